@@ -45,6 +45,8 @@ export class Ownership {
   #known: string;
   /** Set from taking ownership until the first write. The previous owner's last save can still arrive in that time. */
   #arrival: { released?: string } | undefined;
+  /** True until this tab is first shown. It then claims the work, even if the owner has saved since the page loaded. */
+  #isOpening = true;
   #hasWritten = false;
   #isWriting = false;
   #channel: BroadcastChannel | undefined;
@@ -65,7 +67,10 @@ export class Ownership {
     const channel = new BroadcastChannel(`quorate-owner ${import.meta.env.BASE_URL} ${this.work.key}`);
     channel.onmessage = ({ data }: MessageEvent<Message>) => this.#receive(data);
     this.#channel = channel;
-    if (isBegunElsewhere) this.state.value = 'elsewhere';
+    if (isBegunElsewhere) {
+      this.state.value = 'elsewhere';
+      this.#isOpening = false;
+    }
     // A page in the back/forward cache receives no messages, so check again when it becomes visible.
     const onShow = () => !document.hidden && this.#announce();
     const stopRecord = this.#store.subscribe(() => this.#compare());
@@ -131,7 +136,9 @@ export class Ownership {
   }
 
   #announce(): void {
-    if (this.#refresh() !== 'owner' || !this.#isShared) return;
+    const mayClaim = this.#refresh() === 'owner' || this.#isOpening;
+    this.#isOpening = false;
+    if (!mayClaim || !this.#isShared) return;
     this.#arrival = {};
     this.#channel?.postMessage({ kind: 'opened' } satisfies Message);
   }

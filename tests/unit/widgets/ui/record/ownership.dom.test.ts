@@ -1,0 +1,93 @@
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { localBackend } from '../../../../../src/widgets/ui/record/backend.ts';
+import { Ownership } from '../../../../../src/widgets/ui/record/ownership.ts';
+import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
+
+let saved: string;
+let reload;
+
+/** Delivers a message to the other channels when the timers run. */
+class FakeChannel {
+  static readonly open = new Set<FakeChannel>();
+  onmessage;
+
+  constructor() {
+    FakeChannel.open.add(this);
+  }
+
+  postMessage(data) {
+    for (const other of FakeChannel.open) if (other !== this) setTimeout(() => other.onmessage({ data }));
+  }
+
+  close() {
+    FakeChannel.open.delete(this);
+  }
+}
+
+beforeEach(() => {
+  saved = 'first';
+  reload = vi.spyOn(location, 'reload').mockImplementation(() => {});
+  vi.stubGlobal('BroadcastChannel', FakeChannel);
+});
+
+/** A page that has read the saved work, but whose widget has not started yet. */
+const loadPage = () => new Ownership({ key: 'lab', saved: () => saved }, new RecordStore(localBackend));
+
+function start(tab = loadPage(), isBegunElsewhere = false): Ownership {
+  onTestFinished(tab.watch(isBegunElsewhere));
+  vi.runAllTimers();
+  return tab;
+}
+
+function save(tab: Ownership, text: string): void {
+  tab.write(() => {
+    saved = text;
+  });
+}
+
+function showAllTabs(): void {
+  document.dispatchEvent(new Event('visibilitychange'));
+  vi.runAllTimers();
+}
+
+it('only the tab that opened the work last can save it', () => {
+  const [old, opened] = [start(), start()];
+  save(old, 'from the old tab');
+  expect([old.state.value, saved]).toEqual(['elsewhere', 'first']);
+  save(opened, 'from the new tab');
+  expect([opened.state.value, saved]).toEqual(['owner', 'from the new tab']);
+  expect(reload).not.toHaveBeenCalled();
+});
+
+it('a new tab reloads with what the old tab saves as it hands over', () => {
+  const old = start();
+  old.beforeHandOver.add(() => save(old, 'last command'));
+  start();
+  expect([old.state.value, saved]).toEqual(['elsewhere', 'last command']);
+  expect(reload).toHaveBeenCalledOnce();
+});
+
+it('a new tab takes over although the old tab saved while it was loading', () => {
+  const old = start();
+  const opened = loadPage();
+  save(old, 'saved by the clock');
+  start(opened);
+  save(opened, 'outdated');
+  expect([old.state.value, saved]).toEqual(['elsewhere', 'saved by the clock']);
+  expect(reload).toHaveBeenCalledOnce();
+});
+
+it('a tab that has handed over does not take the work back by being shown', () => {
+  const [old, opened] = [start(), start()];
+  save(opened, 'second');
+  showAllTabs();
+  expect([old.state.value, opened.state.value]).toEqual(['outdated', 'owner']);
+  expect(reload).not.toHaveBeenCalled();
+});
+
+it('a tab that only follows an attempt begun elsewhere does not claim it', () => {
+  const owner = start();
+  const follower = start(loadPage(), true);
+  showAllTabs();
+  expect([owner.state.value, follower.state.value]).toEqual(['owner', 'elsewhere']);
+});
