@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { ALIAS_FILES } from './tools/check/aliases.mjs';
+import { NODE_FLAGS } from './tools/test/node-flags.ts';
 
 // Node imports the plugin once. With a static import, Vite would bundle its 450 modules for the root and for each project.
 const { exercisesPlugin }: typeof import('./src/site/build/exercises.ts') = await import(
@@ -78,15 +79,6 @@ export default defineConfig(({ mode }) => ({
     maxWorkers: '100%',
     // No test changes what others see, so one process for each core serves all files. A new one for each took half of the time.
     isolate: false,
-    execArgv: [
-      // Every core is busy, so the collector gains nothing from threads. Copied Worlds die young, given the room.
-      '--single-threaded-gc',
-      '--min-semi-space-size=128',
-      '--max-semi-space-size=128',
-      // Later files need the same functions, which would have to be compiled again.
-      '--no-flush-bytecode',
-      // The optimising compiler has no spare core either. Ten times the default limits it to the hottest functions.
-      '--invocation-count-for-turbofan=30000',
-    ],
+    execArgv: [...NODE_FLAGS],
   },
 }));

@@ -157,7 +157,7 @@ for (const [root, width] of [
   ['/en/', 1366],
 ] as const) {
   test.describe(`${root} at ${width} px`, () => {
-    test.use({ viewport: { width, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
+    test.use({ viewport: { width, height: 768 }, reducedMotion: 'reduce' });
 
     for (const slug of LESSONS) {
       test(`the figures of ${slug} stay legible and keep their height while the reader operates them`, async ({

@@ -13,7 +13,7 @@ const PATIENT = { timeout: 60_000 };
 const MODES = ['Klicken', 'Tippen'];
 const LABS = builtInCatalog().filter(({ kind, id }) => kind === 'lab' && id !== FIRST_HOUR_ID);
 
-test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } });
+test.use({ viewport: LAPTOP, reducedMotion: 'reduce' });
 
 async function helpUntil(page: Page, offer: RegExp): Promise<void> {
   const help = page.locator('.guide-help');

@@ -1,7 +1,7 @@
 /** The same work in two tabs, on plain http. */
 import { expect, type Page, test } from '@playwright/test';
 import { packFile } from '../../src/course/files/packed.ts';
-import { INTRANET_HOST } from '../../tools/browser/chromium.ts';
+import { INTRANET_HOST, SHARED_PROCESS_FLAGS } from '../../tools/browser/chromium.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../unit/course/exercise/shared-files.ts';
 import { compose, share, tasksOf } from './support/assignment.ts';
 import { nearlyPassedExam } from './support/exam.ts';
@@ -12,7 +12,10 @@ test.use({
   baseURL: ({ baseURL }, use) => use(baseURL?.replace('localhost', INTRANET_HOST)),
   // The hand-over depends on timing, so each tab gets its own process, as it does for a learner.
   launchOptions: ({ launchOptions }, use) =>
-    use({ ...launchOptions, args: launchOptions.args.filter((flag) => flag !== '--process-per-site') }),
+    use({
+      ...launchOptions,
+      args: launchOptions.args.filter((flag) => !SHARED_PROCESS_FLAGS.includes(flag)),
+    }),
 });
 
 const offer = (page: Page) => page.getByRole('button', { name: 'Continue here' });

@@ -8,7 +8,7 @@ const PATIENT = { timeout: 60_000 };
 const HINT = 'astro-island:not([ssr]) .wb-keys';
 const SHORTCUT = 'Control+,';
 
-test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
 const prefer = (page: Page, key: string, value: string) =>
   page.addInitScript((entry) => localStorage.setItem(entry.key, entry.value), { key, value });

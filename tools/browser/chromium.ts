@@ -31,6 +31,9 @@ export const TEST_FLAGS = [
   '--js-flags=--single-threaded-gc --min-semi-space-size=32 --no-flush-bytecode --invocation-count-for-turbofan=30000',
 ];
 
+/** A new tab joins the process of its context's other tabs, which has compiled the site's scripts already. */
+export const SHARED_PROCESS_FLAGS: readonly string[] = ['--process-per-site', '--renderer-process-limit=1'];
+
 /** In the browser tests, this name leads to the test server. Unlike localhost, it is not a secure context. */
 export const INTRANET_HOST = 'intranet.test';
 

@@ -2,6 +2,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { ensureChromium } from '../browser/chromium.ts';
 import { findFirefox, findNginx, findWebKit } from '../browser/programs.ts';
+import { NODE_FLAGS } from './node-flags.ts';
 import type { Stage, Step } from './steps.ts';
 
 export function vitest(name: string, mode: string, filters: readonly string[] = []): Step {
@@ -10,10 +11,13 @@ export function vitest(name: string, mode: string, filters: readonly string[] = 
   return { name, command: `npx vitest run --configLoader native --mode ${mode} ${reporters} ${files}` };
 }
 
+/** Playwright's workers inherit the flags. */
+const PLAYWRIGHT = `node ${NODE_FLAGS.join(' ')} node_modules/@playwright/test/cli.js`;
+
 function playwright(name: string, options = ''): Step {
   return {
     name,
-    command: `npx playwright test ${options} --reporter list,./tools/test/playwright-times.ts`,
+    command: `${PLAYWRIGHT} test ${options} --reporter list,./tools/test/playwright-times.ts`,
     prepare() {
       ensureChromium();
       // The tests of prerendering need this one.

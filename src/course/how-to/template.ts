@@ -24,6 +24,7 @@ export function fillTemplate<T>(data: T, values: GuideValues): T {
 }
 
 export function fillText(text: string, values: GuideValues): string {
+  if (!text.includes('{')) return text;
   const words = Object.entries(values).map(([name, value]) => [name, String(value)]);
   return fillShellText(text, Object.fromEntries(words));
 }

@@ -157,7 +157,7 @@ const INPUTS = {
   mouse: { press: (target) => target.click(), drag: (from, to) => from.dragTo(to) },
   taps: { options: PHONE, press: (target) => target.tap() },
   'dragging a finger': { options: PHONE, press: (target) => target.click(), drag: dragByFinger },
-  keyboard: { options: { contextOptions: { reducedMotion: 'reduce' } }, press: pressByKeyboard },
+  keyboard: { options: { reducedMotion: 'reduce' }, press: pressByKeyboard },
 };
 
 async function play(page, { press, drag }, pool, move) {

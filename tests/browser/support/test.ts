@@ -1,6 +1,6 @@
 /**
- * `test` with a browser context that consecutive tests share, so that the site's files stay cached and compiled. Each
- * test still gets a new tab and empty storage. Tests of loading or storage set `sharesContext: false`.
+ * `test` with a browser context that tests with the same options share, so that the site's files stay cached and
+ * compiled. Each test still gets a new tab and empty storage. Tests of loading or storage set `sharesContext: false`.
  */
 import type { Browser } from '@playwright/test';
 import { test as base } from './network.ts';
@@ -30,7 +30,7 @@ function onCall(object: object, names: readonly string[], listener: (result) => 
   }
 }
 
-async function openSharedContext(browser: Browser, options: string, permissions: string[] = []) {
+async function openSharedContext(browser: Browser, permissions: string[] = []) {
   const context = await browser.newContext();
   // This tab runs no script, and keeps the site's process alive.
   const keeper = await context.newPage();
@@ -46,7 +46,7 @@ async function openSharedContext(browser: Browser, options: string, permissions:
   context.on('serviceworker', retire);
   return {
     context,
-    fits: (wanted: string) => isReusable && wanted === options,
+    isReusable: () => isReusable,
     async closeTabs() {
       for (const page of context.pages()) if (page !== keeper) await page.close();
     },
@@ -59,8 +59,14 @@ async function openSharedContext(browser: Browser, options: string, permissions:
   };
 }
 
-/** Playwright starts a new worker after a failure, so a failed test passes nothing on. */
-let shared: Awaited<ReturnType<typeof openSharedContext>> | undefined;
+/**
+ * The contexts of this worker by their options, with the last used one at the end. Playwright starts a new worker after
+ * a failure, so a failed test passes nothing on.
+ */
+const idleContexts = new Map<string, Awaited<ReturnType<typeof openSharedContext>>>();
+
+/** Each holds a process of its own. */
+const IDLE_CONTEXTS_MAX = 3;
 
 export const test = base.extend<{ sharesContext: boolean }>({
   sharesContext: [true, { option: true }],
@@ -71,12 +77,17 @@ export const test = base.extend<{ sharesContext: boolean }>({
       return;
     }
     const options = JSON.stringify([actionTimeout, _combinedContextOptions]);
-    if (shared?.fits(options)) await shared.reset();
-    else {
-      await shared?.context.close();
-      shared = await openSharedContext(browser, options, permissions);
-    }
+    const idle = idleContexts.get(options);
+    idleContexts.delete(options);
+    await idle?.reset();
+    const shared = idle ?? (await openSharedContext(browser, permissions));
     await use(shared.context);
     await shared.closeTabs();
+    if (shared.isReusable()) idleContexts.set(options, shared);
+    else await shared.context.close();
+    for (const [key, { context }] of [...idleContexts].slice(0, -IDLE_CONTEXTS_MAX)) {
+      idleContexts.delete(key);
+      await context.close();
+    }
   },
 });

@@ -1,10 +1,10 @@
-import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, type MockInstance, onTestFinished, vi } from 'vitest';
 import { localBackend } from '../../../../../src/widgets/ui/record/backend.ts';
 import { Ownership } from '../../../../../src/widgets/ui/record/ownership.ts';
 import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
 
 let saved: string;
-let reload;
+let reload: MockInstance;
 
 /** Delivers a message to the other channels when the timers run. */
 class FakeChannel {

@@ -1,0 +1,11 @@
+/** V8 flags for the processes that run tests. They keep every core busy, and use the same code again and again. */
+export const NODE_FLAGS: readonly string[] = [
+  // The collector gains nothing from threads. Copied Worlds die young, given the room.
+  '--single-threaded-gc',
+  '--min-semi-space-size=128',
+  '--max-semi-space-size=128',
+  // Later files need the same functions, which would have to be compiled again.
+  '--no-flush-bytecode',
+  // The optimising compiler has no spare core either. Ten times the default limits it to the hottest functions.
+  '--invocation-count-for-turbofan=30000',
+];
