@@ -1,4 +1,4 @@
-/** V8 flags for the processes that run tests. They keep every core busy, and use the same code again and again. */
+/** V8 flags for test processes, which keep every core busy and run the same code many times. */
 export const NODE_FLAGS: readonly string[] = [
   // The collector gains nothing from threads. Copied Worlds die young, given the room.
   '--single-threaded-gc',

@@ -136,7 +136,8 @@ export class Ownership {
   }
 
   #announce(): void {
-    const mayClaim = this.#refresh() === 'owner' || this.#isOpening;
+    const state = this.#refresh();
+    const mayClaim = state === 'owner' || (state === 'outdated' && this.#isOpening);
     this.#isOpening = false;
     if (!mayClaim || !this.#isShared) return;
     this.#arrival = {};

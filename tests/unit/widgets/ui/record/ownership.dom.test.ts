@@ -2,6 +2,7 @@ import { beforeEach, expect, it, type MockInstance, onTestFinished, vi } from 'v
 import { localBackend } from '../../../../../src/widgets/ui/record/backend.ts';
 import { Ownership } from '../../../../../src/widgets/ui/record/ownership.ts';
 import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { stubProperty } from '../../../support/dom.ts';
 
 let saved: string;
 let reload: MockInstance;
@@ -87,7 +88,17 @@ it('a tab that has handed over does not take the work back by being shown', () =
 
 it('a tab that only follows an attempt begun elsewhere does not claim it', () => {
   const owner = start();
-  const follower = start(loadPage(), true);
+  const follower = loadPage();
+  save(owner, 'second');
+  start(follower, true);
+  expect([owner.state.value, follower.state.value]).toEqual(['owner', 'outdated']);
+});
+
+it('a background tab that has handed over leaves the work with its owner when it is first shown', () => {
+  stubProperty(document, 'hidden', true);
+  const background = start();
+  document.hidden = false;
+  const owner = start();
   showAllTabs();
-  expect([owner.state.value, follower.state.value]).toEqual(['owner', 'elsewhere']);
+  expect([owner.state.value, background.state.value]).toEqual(['owner', 'elsewhere']);
 });
