@@ -1,6 +1,7 @@
 /** A lab on its own page: the workbench with the lab's guide. */
 
 import { useEffect, useMemo } from 'preact/hooks';
+import { isParsing, whenParsed } from '../../ui/browser/parsing.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { initialPart } from '../../ui/frame/saved-part.ts';
@@ -125,6 +126,8 @@ function Lab(props: LabProps) {
 
 /** Starts the lab before it hydrates, if its HTML shows the first step; see `site/labs/choose-first-view.ts`. */
 async function prepare(props: LabProps, island: HTMLElement): Promise<Pick<LabProps, 'started'>> {
+  // The script that chooses the view follows the island, and would replace what has been rendered.
+  if (isParsing()) await whenParsed();
   const mode = INPUT_MODES.find((one) => one === island.dataset.view);
   if (!mode) return {};
   moveLessonWork(props.name, props.lesson.path, location.pathname);

@@ -7,6 +7,7 @@ import { type Task, waitFor } from '../../../course/base/task.ts';
 import { unpackWorld } from '../../../course/start/packed-world.ts';
 import { isSameStart, type Start } from '../../../course/start/start.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
+import { isParsing, whenParsed } from '../../ui/browser/parsing.ts';
 
 /** A precomputed World that was downloaded as a separate file. A lesson's demo uses this to keep the HTML small. */
 export interface DownloadedWorld {
@@ -23,9 +24,7 @@ const unpacked = new WeakMap<Element, ShellWorld>();
 export function* preparedWorld(start: Start, downloaded?: DownloadedWorld): Task<ShellWorld | undefined> {
   if (downloaded && isSameStart(downloaded.start, start)) return unpackWorld(downloaded.packed);
   if (typeof document === 'undefined') return undefined;
-  // With cached scripts, the workbench can start before the rest of the page has arrived.
-  if (document.readyState === 'loading')
-    yield* waitFor(new Promise((resolve) => addEventListener('DOMContentLoaded', resolve)));
+  if (isParsing()) yield* waitFor(whenParsed());
   const element = document.querySelector<HTMLElement>('script[data-prepared-start]');
   if (!element || !isSameStart(JSON.parse(element.dataset.preparedStart ?? ''), start)) return undefined;
   try {
