@@ -19,6 +19,8 @@ const entry = [
   ...layoutComponents,
   'src/site/presenter/{Slide,Notes,Cue}.astro',
   'src/site/presenter/pictures/*.astro',
+  // The build adds these to every guide.
+  'src/site/components/Guide{Step,Cases}.astro',
   'src/site/route-data.ts',
   'src/site/routes/*.{ts,astro}',
   'src/site/client/{reached-directive,island-renderer}.ts',

@@ -550,3 +550,83 @@ exam/summary-and-exam:
 how-to/unlock-guest:
   de:
     1-fehlgeschlagenen-task-finden: [1-gescheiterten-task-finden]
+
+how-to/after-failover:
+  de:
+    replikationsjobs-deaktivieren: [1-originale-schützen]
+    ausgefallenen-node-einschalten: [2-node-zurückholen]
+    alte-disks-umbenennen: [3-alte-disks-umbenennen]
+    replikation-fortsetzen: [4-replikation-fortsetzen]
+    gast-zurückmigrieren: [5-gast-zurückmigrieren]
+  en:
+    disable-the-replication-jobs: [1-protect-the-originals]
+    switch-the-failed-node-on: [2-bring-the-node-back]
+    rename-the-old-disks: [3-rename-the-old-disks]
+    resume-replication: [4-resume-replication]
+    migrate-the-guest-back: [5-migrate-the-guest-back]
+
+how-to/build-cluster:
+  de:
+    proxmox-ve-auf-beiden-servern-installieren: [1-die-drei-rechner-installieren]
+    den-direkten-kabeln-ihre-adressen-geben: [2-die-netze-einrichten]
+    repositories-wählen-und-aktualisieren: [3-repositories-wählen-und-aktualisieren]
+    uhren-prüfen: [4-die-uhren-prüfen]
+    cluster-erstellen: [5-den-cluster-erstellen]
+    qdevice-host-vorbereiten: [6-das-qdevice-hinzufügen]
+    pools-anlegen: [7-pools-und-storage-anlegen]
+    test-vm-anlegen: [8-eine-test-vm-replizieren]
+    ha-einschalten: [9-ha-einschalten]
+    backup-planen: [10-ein-backup-planen]
+  en:
+    install-proxmox-ve-on-both-servers: [1-install-the-three-machines]
+    give-the-direct-cables-their-addresses: [2-set-up-the-networks]
+    choose-the-repositories-and-update: [3-choose-the-repositories-and-update]
+    check-the-clocks: [4-check-the-clocks]
+    create-the-cluster: [5-create-the-cluster]
+    prepare-the-qdevice-host: [6-add-the-qdevice]
+    create-the-pools: [7-create-the-pools-and-the-storage]
+    create-a-test-vm: [8-replicate-a-test-vm]
+    turn-on-ha: [9-turn-on-ha]
+    schedule-a-backup: [10-schedule-a-backup]
+
+how-to/node-down:
+  de:
+    schritte: [1-node-zurückholen-oder-ausgeschaltet-halten]
+    quorum-erzwingen: [2-quorum-herstellen]
+    auf-ha-warten: [3-gäste-starten]
+    ausgefallenen-node-aus-lassen: [4-node-wieder-anschließen-oder-entfernen]
+  en:
+    steps: [1-bring-the-node-back-or-keep-it-off]
+    override-the-quorum: [2-restore-quorum]
+    wait-for-ha: [3-start-the-guests]
+    keep-the-failed-node-off: [4-reconnect-or-remove-the-node]
+
+how-to/rejoin-node:
+  de:
+    gäste-nach-einem-failover-schützen: [1-gäste-nach-einem-failover-schützen]
+    log-lesen: [2-log-lesen]
+    corosyncconf-und-schlüssel-vergleichen: [3-corosyncconf-und-schlüssel-vergleichen]
+    corosync-adressen-prüfen: [4-adressen-und-links-prüfen]
+    cluster-dienste-neu-starten: [5-cluster-dienste-neu-starten]
+    statusdienst-neu-starten: [6-statusdienst-pvestatd-prüfen]
+  en:
+    protect-guests-that-have-failed-over: [1-protect-guests-that-have-failed-over]
+    read-the-log: [2-read-the-log]
+    compare-corosyncconf-and-the-key: [3-compare-corosyncconf-and-the-key]
+    check-the-corosync-addresses: [4-check-addresses-and-links]
+    restart-the-cluster-services: [5-restart-the-cluster-services]
+    restart-the-status-daemon: [6-check-the-status-daemon-pvestatd]
+
+how-to/start-without-quorum:
+  de:
+    stimme-des-qdevice-entfernen: [1-stimme-des-qdevice-entfernen]
+    erwartete-stimmen-senken: [2-erwartete-stimmen-senken]
+    gäste-starten: [3-gäste-starten]
+    nodes-nach-der-reparatur-zurückholen: [4-nodes-zurückholen]
+    qdevice-wieder-mitzählen: [5-qdevice-wieder-mitzählen]
+  en:
+    remove-the-qdevices-vote: [1-remove-the-qdevices-vote]
+    lower-the-expected-votes: [2-lower-the-expected-votes]
+    start-the-guests: [3-start-the-guests]
+    bring-the-nodes-back-once-they-are-repaired: [4-bring-the-nodes-back]
+    restore-the-qdevices-vote: [5-restore-the-qdevices-vote]

@@ -7,8 +7,8 @@ type:
     - { id: ct, facts: [container], label: { de: Container, en: Container } }
 
 release:
-  label: { de: Proxmox VE, en: Proxmox VE }
-  hint: { de: Oben links in der Weboberfläche, en: Top left in the web interface }
+  label: { de: Welche Version von Proxmox VE läuft?, en: Which version of Proxmox VE do you run? }
+  hint: { de: Sie steht oben links in der Weboberfläche., en: The web interface shows it at the top left. }
   isShared: true
   options:
     - { id: '9.2', facts: [can-disarm], label: { de: 9.2 oder neuer, en: 9.2 or newer } }
@@ -16,53 +16,148 @@ release:
     - { id: '8', facts: [has-groups], label: { de: 8 oder älter, en: 8 or older } }
 
 size:
-  label: { de: Nodes im Cluster, en: Nodes in the cluster }
-  hint: { de: Ausgefallene zählen mit, en: Including any that are down }
+  label: { de: Wie viele Nodes hat der Cluster?, en: How many nodes does the cluster have? }
+  hint: { de: Ausgefallene zählen mit., en: Count those that are down too. }
   isShared: true
   options:
-    - { id: '1', facts: [one-node], label: { de: Einer, en: One } }
-    - { id: '2', facts: [two-nodes], label: { de: Zwei, en: Two } }
-    - { id: '3', facts: [three-nodes], label: { de: Drei oder mehr, en: Three or more } }
+    - { id: '1', facts: [one-node], label: { de: Einen Node, en: One node } }
+    - { id: '2', facts: [two-nodes], label: { de: Zwei Nodes, en: Two nodes } }
+    - { id: '3', facts: [three-nodes], label: { de: Drei oder mehr Nodes, en: Three or more nodes } }
 
 qdevice:
-  label: { de: QDevice, en: QDevice }
-  hint: { de: '`pvecm status` nennt `Qdevice`; ein Rest mit `(votes 0)` zählt nicht', en: '`pvecm status` lists `Qdevice`; a leftover with `(votes 0)` does not count' }
+  label: { de: Hat der Cluster ein QDevice?, en: Does the cluster have a QDevice? }
+  hint:
+    de: Dann nennt `pvecm status` in der letzten Zeile `Qdevice`. Ein Rest mit `(votes 0)` zählt nicht.
+    en: If it does, the last line of `pvecm status` names `Qdevice`. A leftover with `(votes 0)` does not count.
   isShared: true
   options:
-    - { id: 'yes', facts: [qdevice], label: { de: Mit QDevice, en: With a QDevice } }
-    - { id: 'no', label: { de: Ohne QDevice, en: Without a QDevice } }
+    - id: 'yes'
+      facts: [qdevice]
+      label: { de: Mit QDevice, en: With a QDevice }
+      says: { de: Der Cluster hat ein QDevice., en: The cluster has a QDevice. }
+    - id: 'no'
+      label: { de: Ohne QDevice, en: Without a QDevice }
+      says: { de: Der Cluster hat kein QDevice., en: The cluster has no QDevice. }
 
 ceph:
-  label: { de: Ceph, en: Ceph }
-  hint: { de: Auf den Nodes dieses Clusters, en: On the nodes of this cluster }
+  label: { de: Läuft Ceph auf den Nodes dieses Clusters?, en: Does Ceph run on the nodes of this cluster? }
   isShared: true
   options:
     - { id: 'yes', facts: [ceph], label: { de: Mit Ceph, en: With Ceph } }
     - { id: 'no', label: { de: Ohne Ceph, en: Without Ceph } }
 
 quorum:
-  label: { de: Haben die übrigen Nodes Quorum?, en: Do the other nodes have quorum? }
+  label: { de: Hat der laufende Node Quorum?, en: Does the running node have quorum? }
   options:
-    - { id: 'yes', label: { de: Mit Quorum, en: With quorum } }
-    - { id: 'no', facts: [no-quorum], label: { de: Ohne Quorum, en: Without quorum } }
+    - id: 'yes'
+      label: { de: 'Quorate: Ja (Yes)', en: 'Quorate: Yes' }
+      says: { de: Der laufende Node hat Quorum., en: The running node has quorum. }
+    - id: 'no'
+      facts: [no-quorum]
+      label: { de: 'Quorate: Nein (No)', en: 'Quorate: No' }
+      says: { de: Der laufende Node hat kein Quorum., en: The running node has no quorum. }
 
+# A guide answers the next three from its signs.
 ha:
-  label: { de: Verwaltet HA den Gast?, en: Does HA manage the guest? }
-  hint: { de: Antworten Sie für einen Gast nach dem anderen, en: Answer for one guest at a time }
+  label: { de: Was zeigt HA für den Gast?, en: What does HA show for the guest? }
   options:
-    - { id: 'yes', facts: [ha-guest], label: { de: Mit HA, en: With HA } }
-    - { id: 'no', label: { de: Ohne HA, en: Without HA } }
+    - id: 'yes'
+      facts: [ha-guest]
+      label:
+        de: '`started`, `fence` oder `recovery`, auf dem ausgefallenen Node'
+        en: '`started`, `fence` or `recovery`, on the failed node'
+      says: { de: HA verwaltet den Gast., en: HA manages the guest. }
+    - id: moved
+      facts: [ha-guest, ha-moved]
+      label: { de: '`started`, auf einem anderen Node', en: '`started`, on another node' }
+      says: { de: HA hat den Gast schon verschoben., en: HA has already moved the guest. }
+    - id: stopped
+      facts: [ha-guest, ha-stopped]
+      label: { de: '`stopped`', en: '`stopped`' }
+      says: { de: HA führt den Gast als gestoppt., en: HA lists the guest as stopped. }
+    - id: error
+      facts: [ha-guest, ha-error]
+      label: { de: '`error`', en: '`error`' }
+      says: { de: HA konnte den Gast nicht starten., en: HA could not start the guest. }
+    - id: 'no'
+      label:
+        de: Er fehlt in der Liste oder ist `ignored`, `disabled` oder `freeze`
+        en: It is not listed, or is `ignored`, `disabled` or `freeze`
+      says: { de: HA kümmert sich nicht um den Gast., en: HA does not look after the guest. }
+
+member:
+  label: { de: Ist der Node noch im Cluster?, en: Is the node still in the cluster? }
+  options:
+    - id: 'no'
+      label: { de: 'Nein: rotes Kreuz oder nicht gelistet', en: 'No: red cross, or not listed' }
+      says: { de: Der Node fehlt im Cluster., en: The node is missing from the cluster. }
+    - id: 'yes'
+      facts: [member]
+      label: { de: 'Ja: grüner Haken oder gelistet', en: 'Yes: green tick, or listed' }
+      says: { de: Der Node ist noch im Cluster., en: The node is still in the cluster. }
+
+lan:
+  label: { de: Antwortet der Node im LAN?, en: Does the node answer on the LAN? }
+  options:
+    - id: 'yes'
+      label: { de: Er antwortet, en: It answers }
+      says: { de: Der Node antwortet im LAN., en: The node answers on the LAN. }
+    - id: 'no'
+      facts: [lan-down]
+      label: { de: Er antwortet nicht, en: It does not answer }
+      says: { de: Der Node antwortet nicht im LAN., en: The node does not answer on the LAN. }
 
 # The questions below are about one task, so the variants of the matrix answer them with `given`.
 power:
   label: { de: Ist der Node wirklich aus?, en: Is the node really off? }
   options:
-    - { id: 'off', label: { de: Er ist aus, en: It is off } }
-    - { id: runs, facts: [node-runs], label: { de: Er läuft, en: It is running } }
-    - { id: unknown, facts: [power-unknown], label: { de: Ich weiß es nicht, en: I cannot tell } }
+    - id: 'off'
+      label: { de: Er ist aus, en: It is off }
+      says: { de: Der Node ist aus., en: The node is off. }
+    - id: runs
+      facts: [node-runs]
+      label: { de: Er läuft, en: It is running }
+      says: { de: Der Node läuft., en: The node is running. }
+    - id: unknown
+      facts: [power-unknown]
+      label: { de: 'Ich weiß es nicht, oder er hängt', en: 'I cannot tell, or it hangs' }
+      says: { de: Der Node läuft vielleicht noch., en: The node may still be running. }
+
+rescue:
+  label: { de: Brauchen Sie die Daten seit der letzten Replikation?, en: Do you need the data since the last replication? }
+  options:
+    - id: 'no'
+      facts: [discard]
+      label: { de: 'Nein, bei keinem Gast', en: 'No, for none of the guests' }
+      says: { de: Sie brauchen die letzten Daten nicht., en: You do not need the latest data. }
+    - id: 'yes'
+      label: { de: 'Ja, oder ich weiß es noch nicht', en: 'Yes, or I do not know yet' }
+      says: { de: Sie behalten die letzten Daten., en: You keep the latest data. }
+
+system:
+  label: { de: Aus welcher Art von Gast retten Sie Dateien?, en: What kind of guest do you rescue files from? }
+  options:
+    - { id: windows, facts: [windows], label: { de: Windows-VM, en: Windows VM } }
+    - { id: linux, facts: [linux], label: { de: Linux-VM, en: Linux VM } }
+    - { id: container, label: { de: Container, en: Container } }
+
+ports:
+  label: { de: Wie viele Netzwerk-Ports hat jeder Server?, en: How many network ports does each server have? }
+  options:
+    - id: '5'
+      facts: [copy-port]
+      label: { de: Fünf oder mehr, en: Five or more }
+      says: { de: Jeder Server hat mindestens fünf Ports., en: Each server has at least five ports. }
+    - id: '4'
+      label: { de: Vier, en: Four }
+      says: { de: Jeder Server hat vier Ports., en: Each server has four ports. }
+    - id: '2'
+      facts: [two-ports]
+      label: { de: Zwei oder drei, en: Two or three }
+      says: { de: Jeder Server hat zwei oder drei Ports., en: Each server has two or three ports. }
 
 bay:
-  label: { de: Schacht für die neue Disk, en: Bay for the new disk }
+  label: { de: Ist ein Schacht für die neue Disk frei?, en: Is a bay free for the new disk? }
   isShared: true
   options:
     - { id: free, label: { de: Einer ist frei, en: One is free } }

@@ -1,13 +1,15 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
-import { CONTROLS, GUIDES } from './support/how-to.ts';
+import { CONTENT, CONTROLS, GUIDES } from './support/how-to.ts';
 import { test } from './support/test.ts';
 
 const UNLOCK = '/en/how-to/unlock-guest/';
 
 const rowOf = (page: Page, hasText: string): Locator =>
   page.locator('.guide-command, .own-command', { hasText }).first();
-const fieldOf = (page: Page, name: string): Locator => page.locator(`main [name=${name}]`).first();
+const fieldOf = (page: Page, name: string): Locator => page.locator(`main [name=${name}]:visible`).first();
+const answer = (page: Page, name: string): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).click();
 const clipboardOf = (page: Page): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -25,7 +27,10 @@ test('the keyboard leads from the index to a guide, its exercise and back', asyn
   await expect(page.getByRole('group', { name: 'Output of zpool status rpool' }).first()).toContainText(
     'FAULTED',
   );
-  await page.locator('.guide-stop > summary', { hasText: 'vfat' }).press('Enter');
+  await page
+    .locator('.guide-check', { hasText: 'vfat' })
+    .getByRole('button', { name: 'Not met' })
+    .press('Enter');
   await expect(page.getByRole('link', { name: 'admin guide’s steps' })).toHaveAttribute('href', /pve-docs/);
   await expectNoViolations(page);
   await follow('Practise this');
@@ -65,6 +70,7 @@ test('Copy asks for missing names at the command, and copies only valid ones', a
 
 test('a command gets brackets for an IPv6 address, and only a disk that fits the guest', async ({ page }) => {
   await page.goto('/en/how-to/rejoin-node/');
+  await page.getByText('They differ, or a file is missing').click();
   await fieldOf(page, 'peer').fill('fd00::11');
   await expect(rowOf(page, 'scp ')).toContainText("scp '[fd00::11]':/etc/corosync/corosync.conf");
 
@@ -83,7 +89,7 @@ test('names survive a reload, Back and the other language, and stay out of the c
   const command = rowOf(page, ' unlock ').locator('.command-line');
   await page.goto(UNLOCK);
   await fieldOf(page, 'guest').fill('105');
-  await fieldOf(page, 'type').selectOption('ct');
+  await answer(page, 'Container');
   await page.reload();
   await expect(command).toHaveText('pct unlock 105');
   await expect(page).toHaveURL(UNLOCK);
@@ -93,7 +99,7 @@ test('names survive a reload, Back and the other language, and stay out of the c
   await expect(command).toHaveText('pct unlock 105');
   await page.goto('/how-to/unlock-guest/');
   await expect(command).toHaveText('pct unlock 105');
-  await page.getByRole('button', { name: 'Felder leeren' }).click();
+  await page.getByRole('button', { name: 'Neu beginnen' }).first().click();
   await page.reload();
   await expect(command).toHaveText('qm unlock {GUEST}');
 });
@@ -105,7 +111,7 @@ test('names carry over to the next guide by their meaning, and can be changed th
   await page.goto('/how-to/remove-dead-node/');
   await expect(rowOf(page, 'delnode')).toContainText('pvecm delnode cellar');
   await page.goto(UNLOCK);
-  await expect(rowOf(page, ' unlock ')).toContainText('{NODE}# pct unlock 105');
+  await expect(rowOf(page, ' unlock ')).toContainText('pct unlock 105');
   await expect(fieldOf(page, 'guest')).toHaveAccessibleDescription(/From another guide/);
   await fieldOf(page, 'guest').fill('106');
   await expect(fieldOf(page, 'guest')).not.toHaveAccessibleDescription(/From another guide/);
@@ -116,13 +122,16 @@ test('names carry over to the next guide by their meaning, and can be changed th
 test('an answer hides its branch in every guide, but not on paper', async ({ page }) => {
   const removal = rowOf(page, 'pvecm qdevice remove');
   await page.goto('/en/how-to/add-node/');
-  await page.getByLabel('QDevice', { exact: true }).selectOption('With a QDevice');
+  await answer(page, 'With a QDevice');
   await expect(removal).toBeVisible();
-  await page.getByLabel('QDevice', { exact: true }).selectOption('Without a QDevice');
+  await answer(page, 'Change: Does the cluster have a QDevice?');
+  await answer(page, 'Without a QDevice');
   await expect(removal).toBeHidden();
   await expect(page.locator('.guide-confirm:visible')).toContainText('must not contain device');
   await page.goto('/how-to/remove-dead-node/');
-  await expect(fieldOf(page, 'qdevice')).toHaveValue('no');
+  await expect(page.locator('#check-qdevice')).toContainText(/kein QDevice\.\s+Aus einer anderen Anleitung/, {
+    useInnerText: true,
+  });
   await expect(removal).toBeHidden();
   await page.emulateMedia({ media: 'print' });
   await expect(removal).toBeVisible();
@@ -136,13 +145,15 @@ test('the update guide folds the checks for other clusters, and leads on to the 
   const stopHa = rowOf(page, 'stop pve-ha-lrm');
   await page.goto('/en/how-to/update-node/');
   await expect(fold).toHaveCount(0);
-  for (const [name, value] of Object.entries({ release: '9.2', size: '2', ceph: 'no', qdevice: 'no' }))
-    await fieldOf(page, name).selectOption(value);
+  for (const name of ['9.2 or newer', 'Two nodes', 'Without Ceph', 'Without a QDevice'])
+    await answer(page, name);
+  await expect(page.locator('.names-status')).toContainText('Next: Expected votes must be at least 2.');
   await expect(stopHa).toBeVisible();
-  await fieldOf(page, 'qdevice').selectOption('yes');
+  await answer(page, 'Change: Does the cluster have a QDevice?');
+  await answer(page, 'With a QDevice');
   await expect(stopHa).toBeHidden();
   await expect(page.locator('.guide-confirm:visible').last()).toContainText('must contain Expected votes: 3');
-  await expect(fold.locator('> summary')).toHaveText(/With Ceph; Nodes in the cluster: Three or more/);
+  await expect(fold.locator('> summary')).toHaveText(/With Ceph; Three or more nodes/);
   await expect(page.locator('.guide-stop:visible')).toHaveCount(3);
   await expect(ceph).toBeHidden();
   await page.emulateMedia({ media: 'print' });
@@ -150,6 +161,7 @@ test('the update guide folds the checks for other clusters, and leads on to the 
   await expect(page.locator('.guide-next')).toBeHidden();
   await page.emulateMedia({ media: null });
   await fold.locator('> summary').press('Enter');
+  await page.locator('.command-host var').first().press('Enter');
   await fieldOf(page, 'node').fill('hv01');
   await expect(ceph).toBeVisible();
   await expectNoViolations(page);
@@ -158,11 +170,11 @@ test('the update guide folds the checks for other clusters, and leads on to the 
   await page.locator('[name=replica]:visible').first().fill('hv02');
   await page.getByRole('button', { name: 'Now update hv02' }).press('Enter');
   await expect(page.getByRole('heading', { name: 'Checks' })).toBeFocused();
-  await expect(fieldOf(page, 'node')).toBeInViewport();
-  await expect(rowOf(page, 'pct migrate')).toContainText('hv02# pct migrate {CT} hv01');
+  await expect(page.getByRole('heading', { name: 'Checks' })).toBeInViewport();
+  await expect(rowOf(page, 'pct migrate')).toContainText('Shell: hv02 pct migrate {CT} hv01');
   await expect(page.locator('[aria-invalid=true]')).toHaveCount(0);
   await page.getByRole('button', { name: 'Now update the next node' }).click();
-  await expect(rowOf(page, 'pct migrate')).toContainText('{NODE}# pct migrate {CT} hv02');
+  await expect(rowOf(page, 'pct migrate')).toContainText('Shell: Node to update pct migrate {CT} hv02');
 });
 
 test('a block for the nested lab refuses one id twice, and is the same copied or selected', async ({
@@ -202,11 +214,14 @@ test.describe('without scripts', () => {
 
   test('a guide has placeholders, their legend, every branch and no controls', async ({ page }) => {
     await page.goto(UNLOCK);
-    await expect(rowOf(page, ' unlock ')).toContainText('{NODE}# qm unlock {GUEST}');
+    await expect(rowOf(page, ' unlock ')).toContainText('qm unlock {GUEST}');
     await expect(page.locator('main')).toContainText(/pct instead of qm.*\{GUEST\} Guest ID/s, {
       useInnerText: true,
     });
-    await expect(page.locator(':is(.own-command, .guide-stop a):not(:visible)')).toHaveCount(0);
-    await expect(page.locator(CONTROLS)).toHaveCount(0);
+    for (const path of [UNLOCK, '/en/how-to/rejoin-node/']) {
+      await page.goto(path);
+      await expect(page.locator(`${CONTENT}:not(:visible)`)).toHaveCount(0);
+      await expect(page.locator(CONTROLS)).toHaveCount(0);
+    }
   });
 });

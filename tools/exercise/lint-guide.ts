@@ -5,9 +5,17 @@ import {
   beginsWith,
   containsStop,
   type Instruction,
+  withVerify,
 } from '../../src/course/how-to/guide.ts';
 import { EXAMPLE_NAME, GUEST_WORDS } from '../../src/course/how-to/names.ts';
-import { factsDecidedBy, termsOf } from '../../src/course/how-to/questions.ts';
+import {
+  type Answers,
+  factsDecidedBy,
+  factsFrom,
+  isConfirmed,
+  isRuledOut,
+  termsOf,
+} from '../../src/course/how-to/questions.ts';
 import { variantsOf } from '../../src/course/how-to/run-variant.ts';
 import { fillText, valuesOf } from '../../src/course/how-to/template.ts';
 import { type loadGuide, runContext } from '../../src/site/how-to/files.ts';
@@ -18,7 +26,7 @@ const COMMAND =
   /^(qm\w*|pct|pve\w+|vzdump|ha-manager|zfs|zpool|systemctl|journalctl|corosync[\w-]*|proxmox-[\w-]+|ceph|apt|sgdisk|parted|wipefs|ifreload|ssh[\w-]*|shutdown|kill|lsblk|ls|cat|grep|sed|nano|mv|cp|rm|ip|ping) /;
 
 function shownCommands(guide: Guide): readonly string[] {
-  return allInstructions([...guide.instructions, ...guide.unplayed])
+  return withVerify([...guide.instructions, ...guide.unplayed])
     .flatMap((one) => (one.kind === 'play' ? actionsOf(guide, one.step, one.prefixes) : []))
     .flatMap(({ command }) => (command ? [`${command.host}# ${command.text}`] : []));
 }
@@ -26,7 +34,7 @@ function shownCommands(guide: Guide): readonly string[] {
 function* commandProblems(guide: Guide): Generator<string> {
   const commands = shownCommands(guide);
   const fields = Object.keys(guide.guide.names);
-  const known = [...fields, ...Object.keys(GUEST_WORDS.vm), 'all'];
+  const known = [...fields, ...Object.keys(GUEST_WORDS.vm), 'all', 'any'];
   for (const command of commands) {
     const [literal] = EXAMPLE_NAME.exec(command) ?? [];
     if (literal) yield `'${command}' has the example's '${literal}' instead of a placeholder.`;
@@ -34,7 +42,8 @@ function* commandProblems(guide: Guide): Generator<string> {
       if (!known.includes(name)) yield `'${command}' uses {${name}}, which the reader cannot fill in.`;
   }
   for (const name of fields)
-    if (!commands.join().includes(`{${name}}`)) yield `No command uses the name '${name}'.`;
+    if (!commands.join().includes(`{${name}}`) && !guide.planned.includes(name))
+      yield `No command uses the name '${name}'.`;
   const filled = ['vm', 'ct'].map((type) => fillText(commands.join('\n'), valuesOf(guide, { type }))).join();
   for (const { text, line } of guide.code)
     if (COMMAND.test(text) && (!filled.includes(text) || EXAMPLE_NAME.test(text)))
@@ -59,11 +68,13 @@ function* conditionProblems(guide: Guide): Generator<string> {
   const signs = Object.keys(guide.guide.signs ?? {});
   const asked = guide.questions.flatMap(factsDecidedBy);
   const known = [...signs, ...asked, ...sources.flatMap(({ given = [] }) => given)];
-  for (const name of asked) if (signs.includes(name)) yield `'${name}' is both a sign and an answer.`;
+  const placed = allInstructions(guide.instructions).map((one) => one.kind === 'ask' && one.question);
+  for (const name of guide.questions.filter(({ id }) => !placed.includes(id)).flatMap(factsDecidedBy))
+    if (signs.includes(name)) yield `'${name}' is a sign, so its question needs an <Ask> with the command.`;
   for (const { id } of guide.questions)
     if (id in guide.guide.names) yield `'${id}' is both a name and a question.`;
-  for (const one of allInstructions(guide.instructions))
-    for (const name of 'condition' in one ? one.condition.replaceAll('!', '').split(/\s+/) : [])
+  for (const one of withVerify(guide.instructions))
+    for (const [name] of 'condition' in one ? termsOf(one.condition) : [])
       if (!known.includes(name))
         yield `Line ${one.line}: '${name}' is neither a sign nor an answer, nor given in a variant.`;
 }
@@ -91,6 +102,34 @@ function* hiddenEvidenceProblems(guide: Guide): Generator<string> {
   }
 }
 
+/** Every way to answer the questions that the page shows, in their order. */
+function answerSets(guide: Guide, block: readonly Instruction[], answers: Answers): readonly Answers[] {
+  return block.reduce<readonly Answers[]>(
+    (sets, one) =>
+      sets.flatMap((set) => {
+        if (one.kind === 'if' && !isRuledOut(one.condition, factsFrom(guide.questions, set)))
+          return answerSets(guide, one.body, set);
+        const question = guide.questions.find(({ id }) => one.kind === 'ask' && id === one.question);
+        return question?.options.map(({ id }) => ({ ...set, [question.id]: id })) ?? [set];
+      }),
+    [answers],
+  );
+}
+
+/** A page with verdicts has exactly one for each set of answers, and its exercise says what each one claims. */
+function* verdictProblems(guide: Guide): Generator<string> {
+  const verdicts = allInstructions(guide.shown).flatMap((one) =>
+    one.kind === 'if' && 'verdict' in one ? one : [],
+  );
+  for (const { line, verdict = '' } of verdicts)
+    if (!guide.guide.verdicts?.[verdict]?.goals) yield `Line ${line}: 'verdicts.${verdict}' has no goals.`;
+  for (const answers of verdicts.length > 0 ? answerSets(guide, guide.shown, {}) : []) {
+    const facts = factsFrom(guide.questions, answers);
+    const given = verdicts.filter(({ condition }) => isConfirmed(condition, facts));
+    if (given.length !== 1) yield `${given.length} verdicts follow the answers ${JSON.stringify(answers)}.`;
+  }
+}
+
 function* labelProblems(guide: Guide, lang: string): Generator<string> {
   const { matrix } = runContext();
   const { names = {}, variants = {} } = guide.texts[lang] ?? {};
@@ -110,10 +149,11 @@ export function lintGuide(pages: Readonly<Record<'de' | 'en', Guide>>): readonly
       ...repeatProblems(guide),
       ...conditionProblems(guide),
       ...hiddenEvidenceProblems(guide),
+      ...verdictProblems(guide),
       ...labelProblems(guide, lang),
     ].map((problem) => `${lang}: ${problem}`),
   );
-  const [de, en] = [pages.de, pages.en].map((page) => `${page.asked} ${outline(page.shown)}`);
+  const [de, en] = [pages.de, pages.en].map((page) => `${page.asked} ${page.planned} ${outline(page.shown)}`);
   return de === en
     ? problems
     : [...problems, 'The languages differ in their questions, commands, checks or links.'];

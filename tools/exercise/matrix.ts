@@ -20,6 +20,7 @@ import {
   outcomesFile,
   runContext,
 } from '../../src/site/how-to/files.ts';
+import { claimChecker } from './guide-claims.ts';
 import { lintGuide } from './lint-guide.ts';
 
 const codeByGuide = await loadGuideCode();
@@ -34,10 +35,22 @@ function variantOf(guide: Guide, id: string): Variant {
 }
 
 export function playVariant(guide: Guide, id: string, observer: Observer = {}): VariantResult {
-  const context = { ...runContext(), codeByGuide, ...observer };
   const variant = variantOf(guide, id);
+  const falseClaims: string[] = [];
+  const claims = claimChecker(falseClaims, guide, variant);
+  const onInstruction: Observer['onInstruction'] = (...event) => {
+    claims.onInstruction?.(...event);
+    observer.onInstruction?.(...event);
+  };
   try {
-    return runVariant(guide, variant, context);
+    const result = runVariant(guide, variant, {
+      ...runContext(),
+      codeByGuide,
+      ...claims,
+      ...observer,
+      onInstruction,
+    });
+    return { ...result, problems: [...result.problems, ...falseClaims] };
   } catch (error) {
     return { problems: [`Setup: ${problemOf(error, []).message}`] };
   }
@@ -52,13 +65,16 @@ function playMistake(
   observer: Observer = {},
 ): readonly string[] {
   const [question = '', option = ''] = mistake.split('=');
-  const context = { ...runContext(), codeByGuide, ...observer };
-  return runMistaken(guide, variantOf(guide, id), context, { mistakes: { [question]: option }, stoppedBy });
+  const falseClaims: string[] = [];
+  const context = { ...runContext(), codeByGuide, ...claimChecker(falseClaims, guide), ...observer };
+  const mistakes = { [question]: option };
+  return [...runMistaken(guide, variantOf(guide, id), context, { mistakes, stoppedBy }), ...falseClaims];
 }
 
-/** Plays a variant once for each wrong answer to each question. */
+/** Plays a variant once for each wrong answer to each question that the reader came to. */
 export function playMistakes(guide: Guide, id: string, result: VariantResult): readonly string[] {
   return (guide.questions ?? [])
+    .filter((question) => result.answers?.[question.id])
     .flatMap(({ id: question, options }) =>
       options.filter((one) => one.id !== result.answers?.[question]).map((one) => `${question}=${one.id}`),
     )
@@ -87,7 +103,7 @@ export function playMatrix(guide: Guide): { outcomes: Record<string, Outcome>; p
     const result = playVariant(guide, id, { onInstruction: (_, one) => reached.add(one) });
     problems.push(...result.problems.map((problem) => `${id}: ${problem}`));
     if (result.problems.length > 0) continue;
-    outcomes[id] = { stoppedBy: result.stoppedBy, costs: result.costs };
+    outcomes[id] = { stoppedBy: result.stoppedBy, costs: result.costs, finding: result.finding };
     problems.push(...playMistakes(guide, id, result));
   }
   return { outcomes, problems: [...problems, ...gapsIn(guide, reached)] };
@@ -96,9 +112,9 @@ export function playMatrix(guide: Guide): { outcomes: Record<string, Outcome>; p
 function recordGuide(id: string): readonly string[] {
   const lint = lintGuide({ de: loadGuide(id, 'de'), en: loadGuide(id) });
   const { outcomes, problems } = playMatrix(loadGuide(id));
-  for (const [variant, { stoppedBy, costs }] of Object.entries(outcomes))
+  for (const [variant, { stoppedBy, costs, finding }] of Object.entries(outcomes))
     console.log(
-      `${id}/${variant}: ${stoppedBy ? `stopped by '${stoppedBy}'` : 'done'}${costs ? ` (${costs})` : ''}`,
+      `${id}/${variant}: ${stoppedBy ? `stopped by '${stoppedBy}'` : 'done'}${costs ? ` (${costs})` : ''}${finding ? `, but "Verify" finds '${finding}'` : ''}`,
     );
   writeFileSync(outcomesFile(id), `${JSON.stringify(outcomes, undefined, 2)}\n`);
   return [...lint, ...problems];

@@ -133,11 +133,6 @@ guide:
     - id: start-ha
       solution: |
         {all}# systemctl start pve-ha-crm pve-ha-lrm
-    - id: verify
-      solution: |
-        @ advance 2m
-        {node}# ha-manager status
-      show: ['^fencing', '^service']
   signs:
     all-votes: { in: pvecm status, shows: 'Expected votes: +(\d+)\n.*\nTotal votes: +\1\b' }
     two-links: { in: corosync-cfgtool -s, shows: 'LINK ID[^]*LINK ID' }

@@ -58,16 +58,21 @@ names:
     hint: Die Zahl vor seinem Namen im Ressourcenbaum
   job:
     label: Replikationsjob
-    hint: JobID in Schritt 1, eine nach der anderen
+    hint: Die Spalte JobID, ein Job nach dem anderen
   dataset:
     label: Dataset des Storage
-    hint: In der Liste vor dem letzten Schrägstrich
+    hint: Der Teil des Disk-Namens in zfs list vor dem letzten Schrägstrich
   disk:
     label: Disk des Gasts
-    hint: Nach dem letzten Schrägstrich oder Doppelpunkt
+    hint: Der Teil nach dem letzten Schrägstrich oder Doppelpunkt, ohne „old-“
   cloudinit:
     label: Storage des Cloud-Init-Laufwerks
     hint: Unter „Hardware“ der VM, vor dem Doppelpunkt
+  part:
+    label: Nummer der Partition
+    hint: In der Liste hinter dem letzten „p“
+  spare:
+    label: ID der Hilfs-VM
 variants:
   trio-one-replica: { label: '3 Nodes, wenn HA den ohne Replikat gewählt hat' }
   after-failover: { label: Ein zweites Failover }
@@ -88,3 +93,8 @@ variants:
   unused-disk: { label: 'unbenutzte Disk' }
   detached-disk: { label: 'ausgehängte Disk ohne Replikat' }
   skipped-disk: { label: 'gestoppter Gast mit nicht replizierter Disk' }
+  short: { label: 'Daten, die nicht gebraucht werden' }
+  short-protected: { label: 'Geschützte Daten, die doch nicht gebraucht werden' }
+  windows-rescue: { label: Klon und Aufräumen bei einer Windows-VM }
+  linux-rescue: { label: Klon und Aufräumen bei einer Linux-VM }
+  container-rescue: { label: Aufräumen bei einem Container }

@@ -58,16 +58,21 @@ names:
     hint: The number before its name in the resource tree
   job:
     label: Replication job
-    hint: JobID in step 1, one after the other
+    hint: The column JobID, one job after the other
   dataset:
     label: Dataset of the storage
-    hint: In the list, before the last slash
+    hint: The part of the disk’s name in zfs list before the last slash
   disk:
     label: Disk of the guest
-    hint: In the list, after the last slash or colon
+    hint: The part after the last slash or colon, without “old-”
   cloudinit:
     label: Storage of the cloud-init drive
     hint: Under the VM’s Hardware, before the colon
+  part:
+    label: Number of the partition
+    hint: In the list, after the last “p”
+  spare:
+    label: ID of the spare VM
 variants:
   trio-one-replica: { label: '3 nodes, if HA chose the one without a replica' }
   after-failover: { label: A second failover }
@@ -88,3 +93,8 @@ variants:
   unused-disk: { label: 'unused disk' }
   detached-disk: { label: 'detached disk without a replica' }
   skipped-disk: { label: 'stopped guest with an unreplicated disk' }
+  short: { label: Data that is not needed }
+  short-protected: { label: 'Data that was protected, but is not needed' }
+  windows-rescue: { label: Clone and clean-up for a Windows VM }
+  linux-rescue: { label: Clone and clean-up for a Linux VM }
+  container-rescue: { label: Clean-up for a container }

@@ -72,6 +72,8 @@ guide:
     dataset: { kind: dataset, example: tank }
     disk: { kind: word, format: guest-disk, example: vm-100-disk-0, ofGuest: true }
     cloudinit: { kind: storage, example: local, role: false }
+    part: { kind: number, example: 3 }
+    spare: { kind: guest, example: 900, differsFrom: [guest], role: false }
   steps:
     - id: check
       solution: |
@@ -80,12 +82,20 @@ guide:
         {replica}# pvesr status
       show: ['^service']
     - id: reconnect
-      solution: '@ fault heal'
-    - id: repair
-      solution: '@ advance 6m'
+      solution: |
+        @ fault heal
+        @ fault power-on {failed}
+        @ until back
+        @ advance 6m
+    - id: log
+      solution: '{failed}# journalctl -b -1 -n 50 --no-pager'
+      inShell: [journalctl -b -1 -n 50 --no-pager]
     - id: disks
       solution: |
         {failed}# zfs list -o name,used | grep -E 'NAME|/(vm|subvol)-{guest}-'
+    - id: renamed
+      solution: |
+        {failed}# zfs list -o name | grep -e -{guest}-
     - id: leftovers
       solution: |
         {failed}# zfs list -t all -o name | grep -E '/(vm|subvol)-{guest}-'
@@ -100,30 +110,39 @@ guide:
     - id: cloud-init
       solution: |
         {failed}# pvesm list {cloudinit} --vmid {guest} | grep -o '^\S*-cloudinit\S*' | xargs pvesm free
-    - id: mount
+    - id: clone
       solution: |
         {failed}# zfs snapshot {dataset}/old-{disk}@rescue
         {failed}# zfs clone {dataset}/old-{disk}@rescue {dataset}/old-{disk}-clone
-        {failed}# lsblk -f /dev/zvol/{dataset}/old-{disk}-clone
-        {failed}# mkdir -p /mnt/rescue && mount -o ro /dev/zvol/{dataset}/old-{disk}-clone-part1 /mnt/rescue
+    - id: mount
+      solution: |
+        {failed}# lsblk -o NAME,SIZE,FSTYPE /dev/zvol/{dataset}/old-{disk}-clone
+        {failed}# mkdir -p /mnt/rescue && mount -t ntfs3 -o ro /dev/zvol/{dataset}/old-{disk}-clone-part{part} /mnt/rescue
+        {failed}# mkdir -p /mnt/rescue && mount -o ro /dev/zvol/{dataset}/old-{disk}-clone-part{part} /mnt/rescue
+    - id: attach
+      solution: '{failed}# qm set {spare} --sata5 /dev/zvol/{dataset}/old-{disk}-clone,backup=0,replicate=0'
+    - id: unmount
+      solution: '{failed}# umount /mnt/rescue'
+    - id: clean-up
+      solution: '{failed}# zfs destroy -R {dataset}/old-{disk}'
     - id: add-job
       solution: "{replica}# pvesr create-local-job {guest}-9 {failed} --schedule '*/15'"
     - id: synced
       solution: |
         @ advance 3m
-        {replica}# pvesr status --guest {guest}
-    - id: verify
-      solution: |
-        {failed}# pvesr status --guest {guest}
-        {failed}# ha-manager status
-      show: ['^service']
+        {replica}# pvesr status
+  conditions:
+    back: { quorate: '{failed}' }
   signs:
     error: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, error' }
     managed: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (started|starting|migrate|relocate)' }
+    ignored: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, ignored' }
     not-moved: { in: ls, shows: '/nodes/{failed}/' }
     moved: { in: pvesr status, shows: '^(\d+)-\d+ +\w+ +local/\S+ +- ' }
     no-sync: { in: pvesr status, shows: '^({guest}-\d+) +\w+ +local/\S+ +- ' }
     jobs: { in: pvesr status, shows: '^{guest}-\d+' }
+    disabled: { in: pvesr status, shows: '^({guest}-\d+) +No ' }
+    job-fails: { in: pvesr status, shows: '^{guest}-\d+ +Yes .* [1-9]\d* \D' }
     job-back: { in: pvesr status, shows: '^{guest}-\d+ +\w+ +local/{failed} ' }
     overwritten: { in: pvesr status, shows: '^{guest}-\d+ +\w+ +local/{failed} +\d' }
     disks: { in: zfs list, shows: '/(\w+-{guest}-\S+)' }
@@ -131,6 +150,18 @@ guide:
     unreplicated: { in: '{qm} config', shows: '^\w+: [^:]+:([^,\s]+)' }
     present: { in: zfs list, shows: '/{disk}$' }
     blocked: { in: '{qm} migrate', shows: 'cloudinit.* already exists' }
+  # Without the first steps, the node's return overwrites the old disks.
+  verdicts:
+    short:
+      script: &return |
+        @ fault heal
+        @ fault power-on {failed}
+        @ advance 32m
+      goals: &overwritten
+        - id: overwritten
+          not: { snapshot-exists: { node: '{failed}', dataset: '{dataset}/{prefix}-{guest}-disk-0', name: unreplicated } }
+      givesUp: [original, second]
+    long: { script: *return, goals: *overwritten }
   # The snapshot marks the writes since the last run, and is lost with them.
   setup: &failure |
     @ advance 7m
@@ -157,7 +188,12 @@ variants:
       @ advance 3m
       PMX2# pvecm expected 1
       @ advance 6m
+  # Here and in three more variants, the job cannot run yet, so that disabling it is only a precaution.
   - id: trio-one-replica
+    verdicts: &kept
+      long:
+        script: *return
+        goals: [{ id: kept, snapshot-exists: { node: PMX1, dataset: tank/vm-100-disk-0, name: unreplicated } }]
     follow: [{ guide: clear-ha-error, values: { node: PMX2, holders: 'PMX1,PMX3' }, next: restart }]
     unavoidable: [data-loss]
   - id: trio-two-replicas
@@ -173,8 +209,40 @@ variants:
       PMX2# mv /etc/pve/nodes/PMX1/qemu-server/100.conf /etc/pve/nodes/PMX2/qemu-server/; qm start 100
       @ advance 10m
   - id: not-recovered
+    verdicts: *kept
     cluster: no-ha
     follow: [{ guide: start-from-replica, next: restart }]
+  - { id: short, cluster: pair-qdevice, given: [discard] }
+  # Another guide has protected the data, which turns out not to be needed.
+  - id: short-protected
+    cluster: pair-qdevice
+    given: [discard, cause-known]
+    verdicts: { short: { script: "PMX2# pvesr enable 100-0\n@ fault power-on PMX1\n@ advance 32m", goals: *overwritten } }
+    setup: |
+      @ advance 7m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault power-off PMX1
+      @ advance 5m
+      PMX2# pvesr disable 100-0 && ha-manager set vm:100 --state ignored
+      @ advance 30s
+    goals: [{ id: managed, ha-started: 100 }]
+  - id: windows-rescue
+    cluster: pair-qdevice
+    given: [copies-files, windows]
+    later: &cleaned
+      goals:
+        - id: original
+          all:
+            - not: { dataset-exists: { node: PMX1, dataset: 'tank/old-{disk}' } }
+            - not: { dataset-exists: { node: PMX1, dataset: 'tank/old-{disk}-clone' } }
+            - guest-in-service: 100
+  - { id: linux-rescue, cluster: pair-qdevice, given: [copies-files, linux], later: *cleaned }
+  - id: container-rescue
+    cluster: container
+    given: [copies-files]
+    values: { disk: subvol-100-disk-0 }
+    unavoidable: [outage]
+    later: *cleaned
   - id: failback-rule
     cluster: pair-qdevice
     start: &rule { setup: 'PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1' }
@@ -230,6 +298,7 @@ variants:
       - { id: home, file-exists: { host: PMX1, path: /etc/pve/nodes/PMX1/qemu-server/100.conf } }
       - { id: stopped, ha-resource: { guest: vm:100, state: stopped } }
   - id: no-ssh
+    verdicts: *kept
     cluster: pair-qdevice
     start: { setup: 'PMX1# echo PermitRootLogin no > /etc/ssh/sshd_config.d/hardening.conf' }
     follow: [{ guide: repair-replication, values: { node: PMX2, replica: PMX1 }, given: [nothing-to-rescue] }]
@@ -262,6 +331,7 @@ variants:
       goals: [{ id: original, dataset-exists: { node: PMX1, dataset: tank/old-vm-100-disk-1 } }]
   # The VM could start on PMX2 only without its second disk, which is now listed as unused.
   - id: detached-disk
+    verdicts: *kept
     cluster: no-ha
     start: { setup: 'PMX1# qm set 100 --scsi1 vmdata:1,replicate=0' }
     setup: |

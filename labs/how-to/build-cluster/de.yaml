@@ -29,17 +29,25 @@ steps:
     done: Der Job hat seine Richtung umgekehrt, und die VM ist wieder geschützt.
 names:
   first:
-    label: Name des ersten Nodes
+    label: Erster Node
     hint: Ohne Domain
   second:
-    label: Name des zweiten Nodes
+    label: Zweiter Node
     hint: Ohne Domain
   witness:
-    label: Name des QDevice-Hosts
+    label: QDevice-Host
   firstLan:
     label: LAN-Adresse des ersten Nodes
+  secondLan:
+    label: LAN-Adresse des zweiten Nodes
   witnessLan:
     label: LAN-Adresse des QDevice-Hosts
+  domain:
+    label: Domain
+  gateway:
+    label: Gateway
+  dns:
+    label: DNS-Server
   first0:
     label: Adresse des ersten Nodes auf Link 0
   first1:
@@ -48,8 +56,10 @@ names:
     label: Adresse des zweiten Nodes auf Link 0
   second1:
     label: Adresse des zweiten Nodes auf Link 1
+  firstCopy:
+    label: Adresse des ersten Nodes für die Replikation
   secondCopy:
-    label: Replikationsadresse des zweiten Nodes
+    label: Adresse des zweiten Nodes für die Replikation
   port0:
     label: Port des ersten Nodes für Link 0
     hint: Sein Name unter System → Netzwerk
@@ -59,13 +69,12 @@ names:
     label: Port des ersten Nodes für die Replikation
   copyNetwork:
     label: Netz der Replikation
-    hint: Die Adresse eines der Nodes darin, mit Präfixlänge
+    hint: Mit Präfixlänge
   cluster:
     label: Name des Clusters
     hint: Höchstens 15 Zeichen. Er lässt sich später nicht ändern
   pool:
     label: Name des neuen Pools
-    hint: Nicht `rpool`, der auf den Boot-Disks liegt
   disk1:
     label: Erste Daten-Disk des ersten Nodes
   disk2:
@@ -76,11 +85,10 @@ names:
     label: Zweite Daten-Disk des zweiten Nodes
   storage:
     label: ID des neuen Storages
-    hint: Nicht `local` oder `local-zfs`, die es schon gibt
   guest:
     label: ID der Test-VM
   nas:
-    label: Adresse des NFS-Servers
+    label: Adresse oder DNS-Name des NFS-Servers
   export:
     label: Pfad seiner Freigabe
 variants:
@@ -98,3 +106,5 @@ variants:
     label: Neue Server mit vertauschten Kabeln für Link 1 und Replikation
   one-server-in-use:
     label: Ein Server, der schon Gäste hat
+  two-ports:
+    label: Neue Server mit zwei Ports

@@ -29,17 +29,25 @@ steps:
     done: The job has reversed itself, so the VM is protected again.
 names:
   first:
-    label: Name of the first node
+    label: First node
     hint: Without the domain
   second:
-    label: Name of the second node
+    label: Second node
     hint: Without the domain
   witness:
-    label: Name of the QDevice host
+    label: QDevice host
   firstLan:
     label: LAN address of the first node
+  secondLan:
+    label: LAN address of the second node
   witnessLan:
     label: LAN address of the QDevice host
+  domain:
+    label: Domain
+  gateway:
+    label: Gateway
+  dns:
+    label: DNS server
   first0:
     label: First node’s address on link 0
   first1:
@@ -48,6 +56,8 @@ names:
     label: Second node’s address on link 0
   second1:
     label: Second node’s address on link 1
+  firstCopy:
+    label: First node’s address for replication
   secondCopy:
     label: Second node’s address for replication
   port0:
@@ -59,13 +69,12 @@ names:
     label: First node’s port for replication
   copyNetwork:
     label: Replication network
-    hint: Either node’s address in it, with the prefix length
+    hint: With the prefix length
   cluster:
     label: Name of the cluster
     hint: At most 15 characters. It cannot be changed later
   pool:
     label: Name of the new pool
-    hint: Not `rpool`, which is on the boot disks
   disk1:
     label: First node’s first data disk
   disk2:
@@ -76,11 +85,10 @@ names:
     label: Second node’s second data disk
   storage:
     label: ID of the new storage
-    hint: Not `local` or `local-zfs`, which exist already
   guest:
     label: ID of the test VM
   nas:
-    label: Address of the NFS server
+    label: Address or DNS name of the NFS server
   export:
     label: Path of its share
 variants:
@@ -98,3 +106,5 @@ variants:
     label: New servers with the cables of link 1 and replication crossed
   one-server-in-use:
     label: One server that already has guests
+  two-ports:
+    label: New servers with two ports

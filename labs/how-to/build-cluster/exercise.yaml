@@ -57,35 +57,40 @@ steps:
     timeout: 40m
 guide:
   names:
-    first: { kind: node, example: PMX1, role: node }
-    second: { kind: node, example: PMX2, differsFrom: [first], role: false }
+    first: { kind: node, example: PMX1, role: node, taken: [localhost] }
+    second: { kind: node, example: PMX2, differsFrom: [first], role: false, taken: [localhost] }
     witness: { kind: node, example: zeuge, differsFrom: [first, second], role: false }
     firstLan: { kind: address, example: 192.0.2.11 }
-    witnessLan: { kind: address, example: 192.0.2.20, differsFrom: [firstLan] }
-    first0: { kind: address, example: 10.10.10.11, differsFrom: [firstLan] }
-    first1: { kind: address, example: 10.10.20.11, differsFrom: [firstLan, first0] }
-    second0: { kind: address, example: 10.10.10.12, differsFrom: [firstLan, first0, first1] }
-    second1: { kind: address, example: 10.10.20.12, differsFrom: [firstLan, first0, first1, second0] }
-    secondCopy: { kind: address, example: 10.10.30.12, differsFrom: [firstLan, first0, first1, second0, second1] }
+    secondLan: { kind: address, example: 192.0.2.12, differsFrom: [firstLan] }
+    witnessLan: { kind: address, example: 192.0.2.20, differsFrom: [firstLan, secondLan] }
+    domain: { kind: word, format: host, example: example.net }
+    gateway: { kind: address, example: 192.0.2.1, differsFrom: [firstLan, secondLan] }
+    dns: { kind: address, example: 192.0.2.1, differsFrom: [firstLan, secondLan] }
+    first0: { kind: address, example: 10.10.10.11, cable: link0 }
+    second0: { kind: address, example: 10.10.10.12, cable: link0, differsFrom: [first0] }
+    first1: { kind: address, example: 10.10.20.11, cable: link1 }
+    second1: { kind: address, example: 10.10.20.12, cable: link1, differsFrom: [first1] }
+    firstCopy: { kind: address, example: 10.10.30.11, cable: copy }
+    secondCopy: { kind: address, example: 10.10.30.12, cable: copy, differsFrom: [firstCopy] }
     port0: { kind: interface, example: eno2 }
     port1: { kind: interface, example: eno3, differsFrom: [port0] }
     copyPort: { kind: interface, example: eno4, differsFrom: [port0, port1] }
-    copyNetwork: { kind: network, example: 10.10.30.12/24 }
+    copyNetwork: { kind: network, example: 10.10.30.0/24, cable: copy }
     cluster: { kind: cluster, example: pve-cluster }
-    pool: { kind: pool, example: tank, role: false }
+    pool: { kind: pool, example: tank, role: false, taken: [rpool] }
     disk1: { kind: disk, example: nvme-A }
     disk2: { kind: disk, example: nvme-B }
     disk3: { kind: disk, example: nvme-C }
     disk4: { kind: disk, example: nvme-D }
-    storage: { kind: storage, example: vmdata, role: false }
-    guest: { kind: guest, example: 100 }
-    nas: { kind: address, example: 192.0.2.30, differsFrom: [firstLan] }
+    storage: { kind: storage, example: vmdata, role: false, taken: [local, local-zfs, backup] }
+    guest: { kind: guest, example: 100, role: false }
+    nas: { kind: address, format: host, example: 192.0.2.30, differsFrom: [firstLan, secondLan] }
     export: { kind: path, example: /export/backup }
   # `repair` is what the reader does to the cables.
-  values: { firstCopy: 10.10.30.11, repair: '@ fault plug {second} {port1}' }
+  values: { lanPort: eno1, secondLink: '{port1}', repair: '@ fault plug {second} {port1}' }
   given: [shell, copy-port]
   setup: ''
-  unavoidable: [outage, data-loss]
+  unavoidable: [outage, data-loss, fenced]
   steps:
     - id: used
       solution: |
@@ -110,6 +115,9 @@ guide:
       solution: |
         {first}# ping -c 2 -I {port0} {second0}; ping -c 2 -I {port1} {second1}
       show: [packet loss]
+    - id: ping-one
+      solution: |
+        {first}# ping -c 2 -I {port0} {second0}
     - id: ping-copy
       solution: |
         {first}# ping -c 2 -I {copyPort} {secondCopy}
@@ -140,6 +148,16 @@ guide:
         @ answer "yes/no" yes
         @ until joined
       show: [successfully added]
+    - id: create-lan
+      solution: |
+        {first}# pvecm create {cluster} --link0 {first0} --link1 {firstLan}
+        @ advance 10s
+    - id: join-lan
+      solution: |
+        {second}# pvecm add {firstLan} --link0 {second0} --link1 {secondLan}
+        @ answer "password" proxmox
+        @ answer "yes/no" yes
+        @ until joined
     - id: links
       solution: |
         {first}# corosync-cfgtool -n
@@ -234,6 +252,24 @@ guide:
         @ advance 2m
         {first}# ha-manager status
       show: ['^fencing', '^service']
+    - id: fence
+      solution: |
+        @ advance 2m
+        @ fault unplug {second} {port0}
+        @ fault unplug {second} {secondLink}
+        @ advance 4m
+        {first}# ha-manager status
+    - id: rebooted
+      solution: |
+        @ fault plug {second} {port0}
+        @ fault plug {second} {secondLink}
+        @ advance 1m
+        {second}# uptime
+        @ until replicated
+    - id: monitor
+      solution: |
+        {all}# pvesh get /nodes/localhost/replication --output-format json
+        {all}# zpool status -x
   conditions:
     disarmed: { file-contains: { host: '{first}', path: /etc/pve/ha/manager_status, text: disarmed } }
     single-link: { links-connected: { node: '{first}', count: 1 } }
@@ -245,15 +281,33 @@ guide:
   signs:
     used: { in: ls /etc/pve, shows: '\.conf\b' }
     unreachable: { in: ping, shows: '100% packet loss' }
+  # Each wiring survives the loss of link 0. With a single LAN cable, HA leaves the guest out of reach.
+  verdicts:
+    five-ports: &redundant
+      isAtEnd: true
+      script: |
+        @ fault unplug {first} {port0}
+        @ advance 5m
+      goals: [{ id: runs, guest-runs: { guest: '{guest}', node: '{first}' } }]
+    four-ports: *redundant
+    two-ports:
+      isAtEnd: true
+      script: |
+        @ fault unplug {first} {lanPort}
+        @ advance 10m
+      goals:
+        - { id: stays, guest-process: { guest: '{guest}', node: '{first}' } }
   goals:
     - id: failed-over
-      guest-runs: { guest: '{guest}', node: '{second}' }
+      guest-runs: { guest: '{guest}', node: '{first}' }
+    - id: fenced
+      watchdog-fired: '{second}'
     - id: votes
       total-votes: { node: '{first}', count: 3 }
     - id: links
       links-redundant: ['{first}', '{second}']
     - id: copied
-      replicated: { guest: '{guest}', to: '{first}' }
+      replicated: { guest: '{guest}', to: '{second}' }
 variants:
   - id: example
     # The installer configures only the LAN, and Debian refuses root's password.
@@ -297,7 +351,7 @@ variants:
     setup: *fresh
     values:
       { first: hv-b, second: hv-a, witness: quorum, cluster: office, pool: data, storage: zfs-data, guest: 4711,
-        firstLan: 192.168.7.52, witnessLan: 192.168.7.5, nas: 192.168.7.9, export: /volume1/pve,
+        firstLan: 192.168.7.52, secondLan: 192.168.7.51, witnessLan: 192.168.7.5, nas: 192.168.7.9, export: /volume1/pve,
         first0: 172.16.0.2, second0: 172.16.0.1, first1: 172.16.1.2, second1: 172.16.1.1, firstCopy: 172.16.9.2, secondCopy: 172.16.9.1,
         port0: nic2, port1: nic3, copyPort: nic4, copyNetwork: 172.16.9.0/24,
         disk1: ata-DC600M_50026B01, disk2: ata-DC600M_50026B02, disk3: ata-DC600M_50026B03, disk4: ata-DC600M_50026B04 }
@@ -333,6 +387,13 @@ variants:
           - { name: quorum, role: witness, addresses: { lan: 192.168.7.5 } }
           - { name: nas, role: storage, addresses: { lan: 192.168.7.9 }, exports: [/volume1/pve] }
   - { id: no-copy-port, start: *servers, setup: *fresh, given: [shell] }
+  - id: two-ports
+    start: *servers
+    setup: |
+      @ fault unplug PMX1 eno3
+      @ fault unplug PMX1 eno4
+    values: { secondLink: '{lanPort}' }
+    given: [two-ports]
   - id: loose-cable
     start: *servers
     setup: '@ fault unplug PMX2 eno3'

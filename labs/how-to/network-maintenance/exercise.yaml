@@ -129,11 +129,6 @@ guide:
     - id: start-ha
       solution: |
         {all}# systemctl start pve-ha-crm pve-ha-lrm
-    - id: verify
-      solution: |
-        @ advance 2m
-        {node}# ha-manager status
-      show: ['^fencing', '^service']
   conditions:
     ha-off:
       any:

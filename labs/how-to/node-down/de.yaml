@@ -36,6 +36,9 @@ names:
   address:
     label: IP-Adresse des ausgefallenen Nodes
     hint: Die Adresse seiner Weboberfläche
+  guest:
+    label: ID des Gasts
+    hint: Die Zahl vor seinem Namen im Baum
 variants:
   starts-again: { label: 'Node, der sich wieder einschalten lässt' }
   held-by-rule: { label: 'HA-Gast, den eine Regel auf dem ausgefallenen Node hält' }
@@ -45,3 +48,10 @@ variants:
   answers-ping: { label: 'Node, der auf einen Ping antwortet' }
   isolated: { label: Laufender Node ganz ohne Netzwerk }
   isolated-pair: { label: Zwei laufende Nodes ohne Quorum }
+  out-of-reach-pair: { label: 'Node, der nicht nachweislich aus ist, ohne Quorum' }
+  ha-services-off: { label: Gestoppte HA-Dienste auf dem laufenden Node }
+  stopped-guest: { label: 'Gast, den HA gestoppt hat' }
+  moved-already: { label: 'Gast, den HA schon verschoben hat' }
+  error-already: { label: 'Gast, den HA nicht starten konnte' }
+  lan-lost: { label: 'Node, der nur sein LAN verloren hat' }
+  lan-stays-down: { label: 'LAN, das sich nicht bald reparieren lässt' }

@@ -36,6 +36,9 @@ names:
   address:
     label: IP address of the failed node
     hint: The address of its web interface
+  guest:
+    label: Guest ID
+    hint: The number before its name in the tree
 variants:
   starts-again: { label: Node that can be switched on again }
   held-by-rule: { label: HA guest that a rule keeps on the failed node }
@@ -45,3 +48,10 @@ variants:
   answers-ping: { label: Node that answers a ping }
   isolated: { label: Running node without any network }
   isolated-pair: { label: Two running nodes without quorum }
+  out-of-reach-pair: { label: 'Node whose power you cannot check, without quorum' }
+  ha-services-off: { label: Stopped HA services on the running node }
+  stopped-guest: { label: Guest that HA has stopped }
+  moved-already: { label: Guest that HA has already moved }
+  error-already: { label: Guest that HA could not start }
+  lan-lost: { label: Node that has lost only its LAN }
+  lan-stays-down: { label: LAN that cannot be repaired soon }

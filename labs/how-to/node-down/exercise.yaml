@@ -44,9 +44,11 @@ guide:
   names:
     node: { kind: node, example: PMX2 }
     address: { kind: address, example: 192.0.2.11, role: failed }
+    guest: { kind: guest, example: 100 }
+  leadsOn: true
   # The linked guides take these values and the facts that are given.
   values:
-    { failed: PMX1, dead: PMX1, lost: PMX1, replica: PMX2, guest: 100, peer: 192.0.2.12, link: 10.10.10.12, own: 10.10.10.11 }
+    { failed: PMX1, dead: PMX1, lost: PMX1, replica: PMX2, peer: 192.0.2.12, link: 10.10.10.12, failedLink: 10.10.10.11, repair: '@ fault heal' }
   # The snapshot marks the writes since the last replication.
   setup: |
     @ advance 2m
@@ -54,16 +56,73 @@ guide:
     @ fault power-off {failed}
     @ advance 40s
   steps:
+    - id: members
+      solution: '{node}# pvecm nodes'
+    # The LAN is repaired while the node is off.
+    - id: give-up
+      solution: |
+        @ fault power-off {failed}
+        {repair}
+        @ advance 30s
+    - id: start-ha
+      solution: |
+        {node}# systemctl enable --now pve-ha-lrm pve-ha-crm
+        @ advance 4m
+    - id: start-guest
+      solution: |
+        {node}# ha-manager set {guest} --state started
+        @ advance 1m
     - id: switch-on
-      solution: '@ fault power-on {failed}'
+      solution: |
+        @ fault power-on {failed}
+        @ advance 3m
     - id: cut-power
       solution: '@ fault power-off {failed}'
     - id: verify
-      solution: '{node}# pvesh get /cluster/resources --type vm'
+      solution: '{all}# qm list; pct list'
   signs:
     answers: { in: ping, shows: bytes from }
+    member: { in: pvecm nodes, shows: ' {failed}$' }
+    ha-guest: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, (?!ignored|disabled|freeze)' }
+    ha-moved: { in: ha-manager status, shows: '^service \w+:{guest} \((?!{failed},)\S+, start' }
+    ha-stopped: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, stopped' }
+    ha-error: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, error' }
+    ha-off: { in: ha-manager status, shows: '^(?:master|lrm {node}) .*old timestamp' }
     error: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, error' }
     stuck: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, (freeze|recovery)' }
+  verdicts:
+    lan:
+      script: '@ advance 10m'
+      goals:
+        - { id: stays, guest-process: { guest: '{guest}', node: '{failed}' } }
+        - &away { id: away, not: { guest-process: { guest: '{guest}', node: '{node}' } } }
+    cut-off:
+      script: '@ advance 5m'
+      goals: [{ id: up, host-up: '{failed}' }]
+    wait:
+      script: '@ advance 4m'
+      goals: [{ id: runs, guest-in-service: '{guest}' }]
+    moved:
+      script: |
+        @ fault power-on {failed}
+        @ advance 35m
+      goals:
+        - id: overwritten
+          not: { snapshot-exists: { node: '{failed}', dataset: '{dataset}/{prefix}-100-disk-0', name: unreplicated } }
+    stopped:
+      script: '@ advance 4m'
+      goals:
+        - { id: moved, file-exists: { host: '{node}', path: '/etc/pve/nodes/{node}/{configs}/{guest}.conf' } }
+        - *away
+    error: &error
+      script: '@ advance 15m'
+      goals: [{ id: error, ha-error: '{guest}' }]
+    by-hand: &nothing-starts
+      script: '@ advance 10m'
+      goals: [*away]
+    by-hand-unsure: *nothing-starts
+    no-quorum: *nothing-starts
+    no-quorum-unsure: *nothing-starts
   unavoidable: [data-loss]
   goals:
     - { id: runs, guest-in-service: '{guest}' }
@@ -77,7 +136,8 @@ variants:
   - id: example
     later: &done
       goals: [{ id: original, guest-in-service: 100 }]
-  - { id: trio-one-replica, values: { holders: 'PMX1,PMX3' } }
+  # Where waiting does not help, the step has a fold for what the reader sees instead.
+  - { id: trio-one-replica, values: { holders: 'PMX1,PMX3' }, verdicts: { wait: *error } }
   - { id: trio-two-replicas, values: { replica: PMX2 } }
   # Migrating a container back restarts it.
   - { id: container, unavoidable: [outage] }
@@ -94,7 +154,39 @@ variants:
   - id: held-by-rule
     cluster: pair-qdevice
     start: { setup: 'PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1 --strict 1' }
+    verdicts: { wait: *nothing-starts }
     unavoidable: [unprotected]
+  - id: ha-services-off
+    cluster: pair-qdevice
+    start: { setup: 'PMX2# systemctl disable --now pve-ha-lrm pve-ha-crm' }
+    verdicts: { wait: *nothing-starts }
+  - id: stopped-guest
+    cluster: pair-qdevice
+    start: { setup: 'PMX1# ha-manager set vm:100 --state stopped' }
+  - id: moved-already
+    cluster: pair-qdevice
+    setup: &late |
+      @ advance 2m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault power-off PMX1
+      @ advance 20m
+  - id: error-already
+    cluster: trio-one-replica
+    values: { holders: 'PMX1,PMX3' }
+    setup: *late
+  - id: lan-lost
+    cluster: pair-qdevice
+    values: &plug { repair: '@ fault plug PMX1 eno1' }
+    setup: &lan |
+      @ advance 2m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault unplug PMX1 eno1
+      @ advance 3m
+  - id: lan-stays-down
+    cluster: pair-qdevice
+    given: [lan-stays-down]
+    values: *plug
+    setup: *lan
   - id: lost-with-backup
     cluster: no-ha
     given: [no-copy, node-lost, gone]
@@ -132,6 +224,14 @@ variants:
       @ fault unplug PMX1 eno3
       @ advance 1m
     later: *done
+  - id: out-of-reach-pair
+    cluster: pair
+    given: [power-unknown]
+    setup: |
+      @ advance 2m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault partition PMX1 PMX2
+      @ advance 4m
   - id: guests-answer
     cluster: pair
     given: [guests-answer]
@@ -141,7 +241,7 @@ variants:
       @ fault partition PMX1 PMX2
       @ advance 1m
     follow: &outside
-      - { guide: rejoin-node, values: { node: PMX2, failed: PMX1, peer: 192.0.2.12, link: 10.10.10.12, own: 10.10.10.11 } }
+      - { guide: rejoin-node, values: { node: PMX2, failed: PMX1, peer: 192.0.2.12, address: 192.0.2.11, link: 10.10.10.12, failedLink: 10.10.10.11 } }
   - id: answers-ping
     cluster: no-ha
     setup: |

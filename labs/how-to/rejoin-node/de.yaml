@@ -30,8 +30,8 @@ names:
     label: Intakter Node
     hint: Ein Node, der noch im Cluster ist
   failed:
-    label: Getrennter Node
-    hint: Der Node mit dem roten Kreuz oder Fragezeichen
+    label: Betroffener Node
+    hint: Der Node, den Sie zurückholen möchten
   peer:
     label: IP-Adresse des intakten Nodes
     hint: Die Adresse seiner Weboberfläche. Tippen Sie `scp` von Hand, setzen Sie eine IPv6-Adresse in eckige Klammern
@@ -39,14 +39,18 @@ names:
     label: Corosync-Adresse des intakten Nodes
     hint: Zuerst die von Link 0, danach alle weiteren
   port:
-    label: Schnittstelle des getrennten Nodes für diesen Link
-    hint: In der Liste oben die mit seiner eigenen Adresse auf dem Link
+    label: Port des betroffenen Nodes für diesen Link
+    hint: In der Liste oben der mit seiner eigenen Adresse auf dem Link
   job:
     label: Replikationsjob
     hint: Die Spalte „JobID“
   guest:
     label: Gast, der den Node gewechselt hat
     hint: Die Zahl vor dem Bindestrich des Jobs
+  address:
+    label: IP-Adresse des betroffenen Nodes
+  failedLink:
+    label: Corosync-Adresse des betroffenen Nodes
 variants:
   failed-over: { label: HA-Gast nach einem Failover }
   just-cut-off: { label: 'Node, den HA gleich zurücksetzt' }
@@ -66,3 +70,5 @@ variants:
   both-quorate: { label: Auf beiden Seiten erzwungenes Quorum }
   removed: { label: Entfernter Node }
   reinstalled: { label: Neu installierter Node }
+  ha-services-off: { label: Gestoppte HA-Dienste }
+  lan-lost: { label: 'Node, der nur sein LAN verloren hat' }

@@ -30,8 +30,8 @@ names:
     label: Working node
     hint: A node that is still in the cluster
   failed:
-    label: Outside node
-    hint: The node with the red cross or question mark
+    label: Affected node
+    hint: The node that you want to bring back
   peer:
     label: IP address of the working node
     hint: The address of its web interface. If you type `scp` by hand, put an IPv6 address in square brackets
@@ -39,7 +39,7 @@ names:
     label: Corosync address of the working node
     hint: That of link 0 first, and then any others
   port:
-    label: Outside node’s interface for that link
+    label: Affected node’s port for that link
     hint: In the list above, the one with its own address on the link
   job:
     label: Replication job
@@ -47,6 +47,10 @@ names:
   guest:
     label: Guest that has failed over
     hint: The job’s number before the hyphen
+  address:
+    label: IP address of the affected node
+  failedLink:
+    label: Corosync address of the affected node
 variants:
   failed-over: { label: HA guest that has failed over }
   just-cut-off: { label: Node that HA is about to reset }
@@ -66,3 +70,5 @@ variants:
   both-quorate: { label: Quorum forced on both sides }
   removed: { label: Removed node }
   reinstalled: { label: Reinstalled node }
+  ha-services-off: { label: Stopped HA services }
+  lan-lost: { label: Node that has lost only its LAN }

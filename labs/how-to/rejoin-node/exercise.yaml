@@ -47,21 +47,23 @@ guide:
     node: { kind: node, example: PMX1 }
     failed: { kind: node, example: PMX2, differsFrom: [node] }
     peer: { kind: address, example: 192.0.2.11 }
+    address: { kind: address, example: 192.0.2.12, role: failed }
+    failedLink: { kind: address, example: 10.10.10.12 }
     link: { kind: address, example: 10.10.10.11 }
     port: { kind: interface, example: eno2 }
     job: { kind: job, example: 100-0, role: false }
     guest: { kind: guest, example: 100 }
-  # `own` is the outside node's first address in corosync.conf. `repair` and `edits` are what the reader does by hand.
-  values: { nodes: [PMX1, PMX2], votes: 3, own: 10.10.10.12, repair: '@ fault heal', edits: '' }
+  # `repair` and `edits` are what the reader does by hand.
+  values: { nodes: [PMX1, PMX2], votes: 3, repair: '@ fault heal', edits: '' }
   setup: *missed-change
   steps:
     - id: check
       solution: |
+        ? {node}# grep '"online": 1' /etc/pve/.members
+        {node}# ping -c 2 {address}
         {node}# grep -E ' name:|_addr|device' /etc/corosync/corosync.conf
-        ? {node}# pvecm nodes
         ? {failed}# pvecm status
-      show: [name, addr, device, Name, PMX, 'Quorate:', CMAP]
-      inShell: [pvecm nodes, pvecm status]
+      inShell: [pvecm status]
     - id: shut-down
       solution: |
         @ fault power-off {failed}
@@ -97,6 +99,15 @@ guide:
         {failed}# nano /etc/network/interfaces
         @ type {failed} "\u001710.10.10.\r\u000b  address 10.10.10.12/24\r\u001710.10.20.\r\u000b  address 10.10.20.12/24\r\u0018y\r"
         {failed}# ifreload -a
+    - id: lan
+      solution: |
+        {failed}# ip -br address
+        {node}# ping -c 2 {address}
+    - id: over-corosync
+      solution: |
+        {node}# grep -A 4 'name: {failed}$' /etc/corosync/corosync.conf
+        {node}# ssh -t root@{failedLink} ip -br address
+        @ answer "continue connecting" yes
     - id: cable
       solution: '{repair}'
     - id: edit
@@ -126,37 +137,40 @@ guide:
     - id: qdevice
       solution: '{all}# systemctl start corosync-qdevice'
     - id: status-daemon
-      solution: |
-        {failed}# systemctl is-active pvestatd
-        {failed}# systemctl restart pvestatd
-    - id: verify
-      solution: |
-        @ advance 2m
-        {failed}# pvecm status
-        {failed}# corosync-cfgtool -s
-      show: ['Quorate:', 'Expected votes:', 'Total votes:', '^LINK', connected]
-      inShell: [pvecm status]
-    - id: hand-back
-      solution: |
-        {node}# ha-manager status
-        {node}# ha-manager set {guest} --state started
+      solution: '{failed}# systemctl restart pvestatd'
+    - id: ha-services
+      solution: '{failed}# systemctl enable --now pve-ha-lrm pve-ha-crm'
   conditions:
     quorate: { quorate: '{node}' }
   signs:
     listed: { in: grep -E, shows: 'name: {failed}$' }
-    member: { in: pvecm nodes, shows: ' {failed}$' }
+    member: { in: "grep '", shows: '"{failed}"' }
+    lan-down: { in: ping, shows: 100% packet loss }
+    has-qdevice: { in: grep -E, shows: device }
     quorate: { in: pvecm status, shows: '^Quorate: +Yes' }
     standalone: { in: pvecm status, shows: does not exist }
     no-file-system: { in: pvecm status, shows: ipcc_send_rec }
     moved: { in: pvesr status, shows: '^(\d+)-\d+ +\w+ +local/{failed} +- ' }
     jobs: { in: pvesr status, shows: '^({guest}-\d+) +\w+ +local/{failed} +- ' }
     managed: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, (started|starting|migrate|relocate)' }
-    ignored: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, ignored' }
     unresolved: { in: journalctl, shows: Unable to resolve node name }
     differs: { in: grep config_version, shows: '^(\w{64})  (\S+)$[^]*^(?!\1)\w{64}  \2$|No such file' }
-    has-address: { in: ip -br, shows: ' {own}/' }
+    has-address: { in: ip -br, shows: ' {failedLink}/' }
     answers: { in: ping, shows: bytes from }
-    reports: { in: systemctl is-active, shows: '^active' }
+  verdicts:
+    outside:
+      script: '@ advance 5m'
+      goals: [{ id: outside, not: { cluster-complete: '{nodes}' } }]
+    lan:
+      script: '@ advance 10m'
+      goals:
+        - &member { id: member, cluster-complete: '{nodes}' }
+        - { id: stays, guest-process: { guest: '{guest}', node: '{failed}' } }
+    services:
+      script: |
+        {failed}# systemctl enable --now pve-ha-lrm pve-ha-crm && systemctl restart pvestatd
+        @ advance 2m
+      goals: [*member, { id: runs, guest-in-service: '{guest}' }]
   goals:
     - { id: complete, cluster-complete: '{nodes}' }
     - { id: votes, total-votes: { node: '{failed}', count: '{votes}' } }
@@ -184,7 +198,7 @@ variants:
   # The rule would move the guest back. The snapshot marks the writes since the last replication.
   - id: failed-over
     cluster: pair-qdevice
-    values: &first { node: PMX2, failed: PMX1, peer: 192.0.2.12, link: 10.10.10.12, own: 10.10.10.11 }
+    values: &first { node: PMX2, failed: PMX1, peer: 192.0.2.12, address: 192.0.2.11, link: 10.10.10.12, failedLink: 10.10.10.11 }
     start:
       setup: &marked |
         PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1
@@ -226,12 +240,14 @@ variants:
     setup: |
       @ advance 2m
       PMX1# systemctl stop corosync
+      @ advance 15s
   - id: file-system-stopped
     cluster: no-ha
     values: *first
     setup: |
       @ advance 2m
       PMX1# systemctl stop pve-cluster
+      @ advance 15s
   - id: unresolved-name
     cluster: pair-qdevice
     setup: |
@@ -258,9 +274,11 @@ variants:
   - id: crossed-cables
     cluster: pair-qdevice
     values:
-      repair: &cross PMX2# sed -i 's/eno2/PORT/;s/eno3/eno2/;s/PORT/eno3/' /etc/network/interfaces && ifreload -a
+      repair: PMX2# sed -i 's/eno2/PORT/;s/eno3/eno2/;s/PORT/eno3/' /etc/network/interfaces && ifreload -a
     start: { setup: '@ advance 2m' }
-    setup: *cross
+    setup: |
+      {repair}
+      @ advance 15s
   - id: wrong-key
     cluster: trio-one-replica
     setup: |
@@ -311,7 +329,7 @@ variants:
     given: [wrong-file]
     values:
       link: 10.10.10.41
-      own: 10.10.10.42
+      failedLink: 10.10.10.42
       edits: '\u001710.10.10.11\r\u000b    ring0_addr: 10.10.10.41\r\u001710.10.10.12\r\u000b    ring0_addr: 10.10.10.42\r'
     setup: |
       @ advance 2m
@@ -327,6 +345,18 @@ variants:
     setup: |
       @ advance 2m
       @ fault kill-unit PMX1 pvestatd
+  - id: ha-services-off
+    cluster: pair-qdevice
+    setup: |
+      PMX2# systemctl disable --now pve-ha-lrm pve-ha-crm
+      @ advance 2m
+  - id: lan-lost
+    cluster: pair-qdevice
+    values: { node: PMX2, failed: PMX1, address: 192.0.2.11, failedLink: 10.10.10.11, repair: '@ fault plug PMX1 eno1' }
+    setup: |
+      @ advance 2m
+      @ fault unplug PMX1 eno1
+      @ advance 1m
   - id: both-quorate
     cluster: pair
     start: { setup: 'PMX1# ha-manager remove vm:100' }

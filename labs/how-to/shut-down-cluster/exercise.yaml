@@ -128,12 +128,6 @@ guide:
     - id: start-guest
       solution: |
         ? {node}# {qm} start {guest}
-    - id: verify
-      solution: |
-        @ advance 2m
-        {node}# ha-manager status
-        {node}# pvesr status
-      show: ['^service']
   signs:
     quorate: { in: pvecm status, shows: 'Quorate: +Yes' }
     running: { in: qm list, shows: '^ *(\d+) .*\brunning ' }
@@ -212,7 +206,7 @@ variants:
     given: [node-lost]
     follow:
       - { guide: start-without-quorum, values: { node: PMX2, address: 192.0.2.11 }, given: [] }
-      - { guide: start-from-replica, skip: 1, next: end }
+      - { guide: start-from-replica, next: end }
     later: *taken-over
   - id: no-quorum
     cluster: no-ha

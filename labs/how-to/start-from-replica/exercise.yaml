@@ -126,10 +126,11 @@ variants:
     setup: |
       @ advance 2m
       PMX1# systemctl stop corosync
+      @ advance 15s
     follow:
       - guide: rejoin-node
         given: []
-        values: { node: PMX2, failed: PMX1, peer: 192.0.2.12, link: 10.10.10.12, own: 10.10.10.11 }
+        values: { node: PMX2, failed: PMX1, peer: 192.0.2.12, address: 192.0.2.11, link: 10.10.10.12, failedLink: 10.10.10.11 }
   - id: with-ha
     cluster: pair-qdevice
     setup: |

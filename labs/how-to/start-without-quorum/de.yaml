@@ -58,3 +58,5 @@ variants:
     label: Endgültiger Verlust von zwei der drei Nodes
   node-and-qdevice-lost:
     label: Endgültiger Verlust von Node und QDevice
+  no-corosync:
+    label: Gestopptes Corosync

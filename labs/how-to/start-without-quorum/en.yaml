@@ -58,3 +58,5 @@ variants:
     label: Two of three nodes lost for good
   node-and-qdevice-lost:
     label: Node and QDevice lost for good
+  no-corosync:
+    label: Stopped Corosync

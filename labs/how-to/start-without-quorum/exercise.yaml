@@ -64,9 +64,10 @@ guide:
     @ fault reset {node}
     @ advance 4m
   steps:
+    - id: status
+      solution: '? {node}# pvecm status'
     - id: verify
       solution: '{node}# pvecm status'
-      show: ['Quorate:', 'Total votes:']
       inShell: [pvecm status]
     - id: override
       solution: |
@@ -87,10 +88,20 @@ guide:
         @ advance 30s
   signs:
     blocked: { in: pvecm status, shows: '^Quorate: +No' }
+    has-quorum: { in: pvecm status, shows: '^Quorate: +Yes' }
     answers: { in: ping, shows: bytes from }
     stopped: { in: qm list, shows: '^ *{guest} .*stopped' }
     error: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, error' }
     no-vote: { in: pvecm status, shows: ',NV,' }
+  verdicts:
+    lower:
+      script: &lower |
+        ? {node}# pvecm expected {count}
+        @ advance 20s
+      goals: [{ id: quorate, quorate: '{node}' }]
+    qdevice-first:
+      script: *lower
+      goals: [{ id: blocked, not: { quorate: '{node}' } }]
   goals:
     - id: quorate
       quorate: '{node}'
@@ -137,6 +148,11 @@ variants:
     setup: |
       @ fault power-off PMX2
       @ advance 1m
+  - id: no-corosync
+    cluster: no-ha
+    setup: |
+      @ advance 2m
+      PMX1# systemctl stop corosync
   - id: guest-waits-for-ha
     cluster: pair-qdevice
     values: { node: PMX2 }
@@ -179,6 +195,7 @@ variants:
   - id: from-replica
     cluster: no-ha
     values: { node: PMX2, failed: PMX1, address: 192.0.2.11 }
+    given: [left-behind, repaired]
     follow: [{ guide: start-from-replica }, { guide: after-failover }]
   - id: survivor-without-replica
     cluster: trio-one-replica

@@ -1,6 +1,7 @@
 /** Decides at which command of a guide the reader enters each name. */
 import { placeholdersIn } from './fill-command.ts';
 import { actionsOf, type Guide, type Instruction } from './guide.ts';
+import { fieldNameOf } from './names.ts';
 
 /** The names whose fields stand at a command, by `placeOf`. */
 export type FieldPlaces = ReadonlyMap<string, readonly string[]>;
@@ -9,9 +10,14 @@ export const placeOf = (line: number, actionKey: string): string => `${line} ${a
 
 /**
  * A field stands at the first command that needs its name. If that is in a branch or loop, which the reader may skip, the
- * field returns at the next such command outside it. A loop asks for its own name again.
+ * field returns at the next such command outside it. A loop asks for its own name again. A command's host needs no
+ * field, and neither do the names that are entered `elsewhere`.
  */
-export function fieldPlaces(guide: Guide, instructions: readonly Instruction[]): FieldPlaces {
+export function fieldPlaces(
+  guide: Guide,
+  instructions: readonly Instruction[],
+  elsewhere: readonly string[] = [],
+): FieldPlaces {
   const places = new Map<string, readonly string[]>();
   const visit = (block: readonly Instruction[], entered: Set<string>): void => {
     for (const one of block) {
@@ -22,13 +28,15 @@ export function fieldPlaces(guide: Guide, instructions: readonly Instruction[]):
       }
       if (one.kind !== 'play') continue;
       for (const { key, command } of actionsOf(guide, one.step, one.prefixes)) {
-        const needed = new Set(placeholdersIn(`${command?.host} ${command?.text}`));
-        const names = [...needed].filter((name) => name in guide.guide.names && !entered.has(name));
+        const needed = new Set(placeholdersIn(command?.text ?? '').map(fieldNameOf));
+        const names = [...needed].filter(
+          (name) => (name === 'type' || name in guide.guide.names) && !entered.has(name),
+        );
         for (const name of names) entered.add(name);
         places.set(placeOf(one.line, key), names);
       }
     }
   };
-  visit(instructions, new Set());
+  visit(instructions, new Set(elsewhere));
   return places;
 }

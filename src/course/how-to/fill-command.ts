@@ -1,6 +1,6 @@
 /** Puts a reader's names into a command, each quoted for its place in the shell. */
 import { GUEST_WORDS, type GuestType, isGuestWord } from './names.ts';
-import { isIpv6 } from './read-names.ts';
+import { isIpv6 } from './subnets.ts';
 
 /** `${name}` is a shell variable, and `{3}` is part of a regular expression. */
 export const PLACEHOLDER = /(?<!\$)\{([a-z]\w*)\}/g;

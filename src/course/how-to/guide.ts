@@ -14,8 +14,18 @@ export type Instruction = { readonly line: number } & (
   | { readonly kind: 'link'; readonly guide: string }
   /** The reader compares an answer with the latest output, which contains `shows` exactly if the fact is true. */
   | { readonly kind: 'confirm'; readonly fact: string; readonly shows: string }
+  /** The reader answers a question, after the commands that show the answer. */
+  | { readonly kind: 'ask'; readonly question: string }
   /** `condition` lists signs and given facts that must all hold, or with `!` must not. */
-  | { readonly kind: 'if' | 'stop'; readonly condition: string; readonly body: readonly Instruction[] }
+  | {
+      readonly kind: 'if' | 'stop';
+      readonly condition: string;
+      /** The id of a branch that tells the reader what to do now. */
+      readonly verdict?: string;
+      readonly body: readonly Instruction[];
+    }
+  /** The shared final check. The first Stop that applies is its finding, and the guide goes on. */
+  | { readonly kind: 'verify'; readonly checks: readonly Instruction[] }
   /** Repeats the body with `name` set to each match of a sign. */
   | {
       readonly kind: 'each';
@@ -43,6 +53,10 @@ const COMMAND = /^\??\s*([\w{][\w.}-]*)#\s?(.*)$/;
 
 export const allInstructions = (instructions: readonly Instruction[]): readonly Instruction[] =>
   instructions.flatMap((one) => [one, ...('body' in one ? allInstructions(one.body) : [])]);
+
+/** Like `allInstructions`, with those of the shared final check. */
+export const withVerify = (instructions: readonly Instruction[]): readonly Instruction[] =>
+  allInstructions(instructions).flatMap((one) => (one.kind === 'verify' ? allInstructions(one.checks) : one));
 
 /** An answer may be wrong, so it never hides a branch that contains a check. */
 export const containsStop = (body: readonly Instruction[]): boolean =>
@@ -92,8 +106,9 @@ export function actionsOf(
   return prefixes?.map(pick) ?? actions;
 }
 
-/** Whether all of the page's commands only read, so that it leaves every change to the guides that it links to. */
-export const changesNothing = (guide: Guide): boolean =>
+/** Whether the page's links are its steps. By default they are if all of its commands only read. */
+export const leadsOn = (guide: Guide): boolean =>
+  guide.guide.leadsOn ??
   allInstructions(guide.instructions)
     .flatMap((one) => (one.kind === 'play' ? actionsOf(guide, one.step, one.prefixes) : []))
     .every(({ command }) => !command || isReadOnly(command.text));

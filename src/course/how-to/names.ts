@@ -8,8 +8,8 @@ export const NAME_KINDS = [
 
 export type NameKind = (typeof NAME_KINDS)[number];
 
-/** Stricter rules for a `word`. They are not kinds, because the kind of a released name must not change. */
-export const WORD_FORMATS = ['drive', 'spare-drive', 'cd-drive', 'guest-disk'] as const;
+/** Other rules than those of a name's kind. They are not kinds, because the kind of a released name must not change. */
+export const WORD_FORMATS = ['drive', 'spare-drive', 'cd-drive', 'guest-disk', 'host'] as const;
 
 export type WordFormat = (typeof WORD_FORMATS)[number];
 
@@ -28,10 +28,16 @@ export const GUEST_WORDS = {
 /** As the host of a command: run it on each cluster node that is up, one after the other. */
 export const EVERY_NODE = '{all}';
 
+/** As the host of a command: run it once, on whichever node. */
+export const ANY_NODE = '{any}';
+
 export type GuestType = keyof typeof GUEST_WORDS;
 
 export const isGuestWord = (name: string): name is keyof typeof GUEST_WORDS.vm =>
   Object.hasOwn(GUEST_WORDS.vm, name);
+
+/** The field that decides a placeholder. */
+export const fieldNameOf = (name = ''): string => (isGuestWord(name) ? 'type' : name);
 
 export interface NameRule {
   readonly kind: NameKind;
@@ -40,6 +46,10 @@ export interface NameRule {
   readonly differsFrom?: readonly string[] | undefined;
   /** Whether a job, disk or backup is refused if its name has another id than the field `guest`. */
   readonly ofGuest?: boolean | undefined;
+  /** Addresses on the same direct cable share a subnet that no other address of the page is in. */
+  readonly cable?: string | undefined;
+  /** The names that exist already. */
+  readonly taken?: readonly string[] | undefined;
   /** What the name means across guides, if not its id. With `false`, it stays in its guide. */
   readonly role?: string | false | undefined;
 }

@@ -27,12 +27,32 @@ export function factsFrom(questions: readonly Question[], answers: Answers): Fac
   );
 }
 
-/** Splits a condition such as `qdevice !quorate` into its names and the values that they must have. */
-export const termsOf = (condition: string): readonly (readonly [name: string, isTrue: boolean])[] =>
-  condition.split(/\s+/).map((term) => [term.replace(/^!/, ''), !term.startsWith('!')]);
+type Term = readonly [name: string, isTrue: boolean];
+
+/** Splits a condition such as `qdevice !quorate | forced` into its alternatives, whose terms must all hold. */
+export const alternativesOf = (condition: string): readonly (readonly Term[])[] =>
+  condition
+    .split('|')
+    .map((part) => (part.match(/\S+/g) ?? []).map((term) => [term.replace(/^!/, ''), !term.startsWith('!')]));
+
+export const termsOf = (condition: string): readonly Term[] => alternativesOf(condition).flat();
+
+export const contradicts = (terms: readonly Term[], facts: Facts): boolean =>
+  terms.some(([name, isTrue]) => facts.get(name) === !isTrue);
 
 export const isRuledOut = (condition: string, facts: Facts): boolean =>
-  termsOf(condition).some(([name, isTrue]) => facts.get(name) === !isTrue);
+  alternativesOf(condition).every((terms) => contradicts(terms, facts));
 
 export const isConfirmed = (condition: string, facts: Facts): boolean =>
-  termsOf(condition).every(([name, isTrue]) => facts.get(name) === isTrue);
+  alternativesOf(condition).some((terms) => terms.every(([name, isTrue]) => facts.get(name) === isTrue));
+
+/** The options of a question for which the terms can hold. Empty if they do not depend on it. */
+export function fittingOptions<Asked extends Question>(
+  question: Asked,
+  terms: readonly Term[],
+): readonly Asked['options'][number][] {
+  const fitting = question.options.filter(
+    ({ id }) => !contradicts(terms, factsFrom([question], { [question.id]: id })),
+  );
+  return fitting.length < question.options.length ? fitting : [];
+}

@@ -1,5 +1,6 @@
 /** Tidies and validates the names that a reader types or pastes. */
 import type { GuestType, NameKind, NameRules, WordFormat } from './names.ts';
+import { isIpv4, isIpv6, subnetOf } from './subnets.ts';
 
 /** A kind or format as the problem means that the text breaks its rule. */
 type Problem =
@@ -15,6 +16,10 @@ type Problem =
   | 'range'
   | 'reserved'
   | 'same'
+  | 'taken'
+  | 'noHost'
+  | 'otherSubnet'
+  | 'sameSubnet'
   | 'otherGuest';
 
 /** An empty field has neither a value nor a problem. */
@@ -33,7 +38,6 @@ interface Format {
 
 const NODE = /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/i;
 const CLUSTER_NAME_MAX = 15;
-const IPV4 = /^((25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(\.(?!$)|$)){4}$/;
 const GUEST_PREFIX = /^(?:(vm|qemu)|ct|lxc|container)\s*[:/-]?\s*(?=\d)/i;
 /** An HA rule can give each of its nodes a priority. */
 const PRIORITY = /:\d+$/;
@@ -44,19 +48,12 @@ const KERNEL_NAME = /^(\/dev\/)?((sd|vd|hd|xvd)[a-z]+\d*|nvme\d+(n\d+(p\d+)?)?|m
 const VM_DRIVE = /^(ide|sata|scsi|virtio|efidisk|tpmstate)(0|[1-9]\d?)$/;
 const CT_DRIVE = /^(rootfs|mp(0|[1-9]\d{0,2}))$/;
 
-export function isIpv6(text: string): boolean {
-  const halves = text.split('::');
-  const groups = halves.flatMap((half) => (half ? half.split(':') : []));
-  if (groups.length === 0 || !groups.every((group) => /^[\da-f]{1,4}$/i.test(group))) return false;
-  return halves.length === 1 ? groups.length === 8 : halves.length === 2 && groups.length < 8;
-}
-
 const withoutDirectory = (text: string): string => text.replace(/^\/dev\/disk\/by-id\/|\s+->\s.*$/g, '');
 
 /** An address with a prefix length that leaves room for a second address. */
 function isNetwork(text: string): boolean {
   const [, address = '', length] = /^(.*)\/([1-9]\d*)$/.exec(text) ?? [];
-  return IPV4.test(address) ? Number(length) < 32 : isIpv6(address) && Number(length) < 128;
+  return isIpv4(address) ? Number(length) < 32 : isIpv6(address) && Number(length) < 128;
 }
 
 /** The key of a disk, also from its line in the configuration or from a label such as `Hard Disk (scsi1)`. */
@@ -64,6 +61,15 @@ const DRIVE: Format = {
   tidy: (text) => text.replace(/:(\s.*)?$/, '').replace(/^[^()]*\((\w+)\)$/, '$1'),
   valid: { test: (text) => [VM_DRIVE, CT_DRIVE, /^unused\d+$/].some((keys) => keys.test(text)) },
 };
+
+const ADDRESS: Format = {
+  tidy: (text) => text.replace(/\/\d{1,3}$/, '').replace(/^\[(.*)\]$/, '$1'),
+  valid: { test: (text) => isIpv4(text) || isIpv6(text) },
+};
+
+/** The last label begins with a letter, so that a mistyped address is not taken for a name. */
+const isDnsName = (text: string): boolean =>
+  /(^|\.)[a-z][^.]*$/i.test(text) && text.split('.').every((label) => NODE.test(label));
 
 const FORMATS: Readonly<Record<NameKind | WordFormat, Format>> = {
   node: { tidy: (text) => text.replace(/^root@|^local\/|\s*\(local\)$|:~#$/g, ''), valid: NODE },
@@ -101,10 +107,8 @@ const FORMATS: Readonly<Record<NameKind | WordFormat, Format>> = {
     tidy: (text) => [...new Set(text.replace(/^resources\s+/, '').match(/[^\s,;]+/g))].join(','),
     valid: { test: (text) => text.split(',').every((id) => /^(vm|ct):[1-9]\d{2,8}$/.test(id)) },
   },
-  address: {
-    tidy: (text) => text.replace(/\/\d{1,3}$/, '').replace(/^\[(.*)\]$/, '$1'),
-    valid: { test: (text) => IPV4.test(text) || isIpv6(text) },
-  },
+  address: ADDRESS,
+  host: { ...ADDRESS, valid: { test: (text) => ADDRESS.valid.test(text) || isDnsName(text) } },
   network: { tidy: (text) => text.replace(/^\[(.*)\]/, '$1'), valid: { test: isNetwork } },
   interface: { tidy: (text) => text.replace(/(@\w+)?:?$/, ''), valid: /^[a-z][\w.-]{1,14}$/i },
   number: { tidy: (text) => text.replace(/^0+(?=\d)/, ''), valid: /^\d{1,15}$/ },
@@ -173,6 +177,31 @@ function thingsIn(kind: NameKind, { value }: Reading): readonly string[] {
   return value.split(',').map((node) => node.replace(PRIORITY, '').toLowerCase());
 }
 
+interface Field {
+  readonly name: string;
+  readonly reading: Reading;
+}
+
+/** The conflict of an address with the plan of the direct cables, if it has one. */
+function cableProblem(
+  rules: NameRules,
+  { name, reading }: Field,
+  fields: readonly Field[],
+): Reading | undefined {
+  const { cable, kind } = rules[name] ?? {};
+  const subnet = subnetOf(reading.value);
+  if (!subnet) return undefined;
+  if (cable && kind === 'address' && /\.(0|255)$|^(0|127|22[4-9]|2[3-5]\d)\./.test(reading.value ?? ''))
+    return { problem: 'noHost' };
+  for (const other of fields) {
+    const [otherCable, otherSubnet] = [rules[other.name]?.cable, subnetOf(other.reading.value)];
+    if (!otherSubnet || !(cable || otherCable)) continue;
+    if (cable === otherCable && subnet !== otherSubnet) return { problem: 'otherSubnet', other: other.name };
+    if (cable !== otherCable && subnet === otherSubnet) return { problem: 'sameSubnet', other: other.name };
+  }
+  return undefined;
+}
+
 /**
  * Reads all fields. Of two that must differ and do not, neither has a value, because either could be the wrong one.
  * `typed.type` is the guest's type, if the reader has chosen it.
@@ -193,10 +222,12 @@ export function readNames(
       const key = (rules[name]?.format && reading.value) ?? '';
       if (typed.type === 'ct' && VM_DRIVE.test(key)) return [name, { problem: 'vmDrive' }];
       if (typed.type === 'vm' && CT_DRIVE.test(key)) return [name, { problem: 'ctDrive' }];
+      if (rules[name]?.taken?.includes(reading.value ?? '')) return [name, { problem: 'taken' }];
       const twin = fields.find(
         (other) => mustDiffer(rules, name, other.name) && other.things.some((one) => things.includes(one)),
       );
-      return [name, twin ? { problem: 'same', other: twin.name } : reading];
+      if (twin) return [name, { problem: 'same', other: twin.name }];
+      return [name, cableProblem(rules, { name, reading }, fields) ?? reading];
     }),
   );
 }

@@ -1,6 +1,8 @@
 /** Tells the commands that a guide may run before its checks from those that change something. */
 import { statementsOf } from '../web-interface/statements.ts';
 
+/** Pings each address that it reads. */
+const PING_EACH = / \| xargs -n 1 ping -c \d+$/;
 const FILTERS = ['grep', 'head', 'tail', 'wc', 'sort', 'uniq', 'cut'];
 
 const READ_ONLY = [
@@ -17,7 +19,7 @@ const READ_ONLY = [
 
 /** False for any command that is not listed, and for redirections, loops and substitutions. */
 export function isReadOnly(line: string): boolean {
-  return statementsOf(line).every(
+  return statementsOf(line.replace(PING_EACH, '')).every(
     ({ source, commands, filters }) =>
       commands?.every((words) => READ_ONLY.some((pattern) => pattern.test(words.join(' ')))) &&
       filters.every((filter) => FILTERS.includes(filter)) &&

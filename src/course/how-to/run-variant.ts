@@ -27,6 +27,8 @@ export interface Outcome {
   readonly stoppedBy?: string | undefined;
   /** The harms that occurred and that the guide declares unavoidable. */
   readonly costs?: readonly string[] | undefined;
+  /** The condition at which the shared final check said that a failover would not work. */
+  readonly finding?: string | undefined;
 }
 
 export interface VariantResult extends Outcome {
@@ -75,7 +77,8 @@ export function beginJourney(
 function playLater(reader: Reader, ending: Ending, { guide }: Guide, variant: Variant): void {
   if (ending === 'stopped') return;
   const usual = ending === 'done' ? guide.later : undefined;
-  const goals = mergeGoals(usual?.goals, variant.later?.goals);
+  const givenUp = [...reader.verdicts].flatMap((id) => guide.verdicts?.[id]?.givesUp ?? []);
+  const goals = mergeGoals(usual?.goals, variant.later?.goals)?.filter(({ id }) => !givenUp.includes(id));
   play(reader.stage, parseScript(reader.stage, variant.later?.script ?? usual?.script, goals), goals);
 }
 
@@ -115,10 +118,10 @@ export function runVariant(guide: Guide, variant: Variant, context: RunContext):
   } catch (error) {
     problems.push(problemOf(error, []).message);
   }
-  const { stoppedBy, answers } = reader;
+  const { stoppedBy, answers, finding } = reader;
   if (stoppedBy !== undefined && journey.changedBy.size === 0) return { stoppedBy, answers, problems };
   const harms = judgeHarms(journey, variant);
-  return { stoppedBy, answers, costs: harms.costs, problems: [...problems, ...harms.problems] };
+  return { stoppedBy, answers, finding, costs: harms.costs, problems: [...problems, ...harms.problems] };
 }
 
 /** The harms that only say that the guide has not been followed to its end. */

@@ -14,6 +14,16 @@ const values = z.optional(z.record(placeholder, z.union([word, z.array(z.string(
 /** What the reader knows without a command, such as that there is no free disk bay. */
 const given = z.optional(z.array(id));
 
+/** What a verdict claims: the goals hold right after the script. */
+const claim = fields({
+  script: z.optional(script),
+  goals,
+  /** Whether the claim is about the cluster as it is at `<Verify>`, and not at the verdict. */
+  isAtEnd: z.optional(z.boolean()),
+  /** The goals under `later` that the verdict tells the reader to give up. */
+  givesUp: given,
+});
+
 /** What a guide sets for all its variants, and a variant for itself. */
 const situation = {
   ...z.pick(drillVariant, { setup: true, goals: true, unavoidable: true }).shape,
@@ -30,6 +40,7 @@ const situation = {
   given,
   /** What happens after the reader has finished, such as a reboot, and what must hold then. */
   later: z.optional(fields({ script: z.optional(script), goals })),
+  verdicts: z.optional(z.record(id, claim)),
 };
 
 /** A link to another guide that the reader follows. */
@@ -61,16 +72,24 @@ export const nameSchema = fields({
   /** The names for which the form refuses the same value. It always does so for two of the kind `disk`. */
   differsFrom: z.optional(z.array(placeholder)),
   ofGuest: z.optional(z.boolean()),
+  cable: z.optional(id),
+  taken: z.optional(z.array(z.string())),
   role: z.optional(z.union([id, z.literal(false)])),
+});
+
+/** What a page needs besides its lab. The shared final check has only this. */
+export const pageSchema = fields({
+  /** Commands that the page shows and the lab does not need. */
+  steps: z.optional(listById(z.pick(step, { id: true, solution: true, show: true, inShell: true }))),
+  /** What the reader looks for: a regular expression for the output of the command that begins with `in`. */
+  signs: z.optional(z.record(id, fields({ in: z.string(), shows: z.string() }))),
 });
 
 export const guideFields = {
   guide: fields({
     names: z.record(placeholder, nameSchema),
-    /** Commands that the page shows and the lab does not need. */
-    steps: z.optional(listById(z.pick(step, { id: true, solution: true, show: true, inShell: true }))),
-    /** What the reader looks for: a regular expression for the output of the command that begins with `in`. */
-    signs: z.optional(z.record(id, fields({ in: z.string(), shows: z.string() }))),
+    ...pageSchema.shape,
+    leadsOn: z.optional(z.boolean()),
     conditions,
     ...situation,
   }),
@@ -99,7 +118,9 @@ export const questionsSchema = z.record(
     label: translated,
     hint: z.optional(translated),
     isShared: z.optional(z.boolean()),
-    options: z.array(fields({ id: z.string(), label: translated, facts: given })),
+    options: z.array(
+      fields({ id: z.string(), label: translated, says: z.optional(translated), facts: given }),
+    ),
   }),
 );
 

@@ -48,10 +48,15 @@ export function parseScript(stage: Stage, script = '', goals?: Goals): readonly 
 }
 
 /** Plays the lines, waits for the goals, and returns what the first command's terminal printed. */
-export function play(stage: Stage, lines: readonly ScriptLine[], goals?: Goals): ShellWorld['output'] {
+export function play(
+  stage: Stage,
+  lines: readonly ScriptLine[],
+  goals?: Goals,
+  timeoutMs = TIMEOUT_MS,
+): ShellWorld['output'] {
   const { simulation } = stage;
   const run = runScript(lines, simulation, {
-    timeoutMs: TIMEOUT_MS,
+    timeoutMs,
     isStrict: true,
     goals: bind(stage, goals),
   });

@@ -39,18 +39,16 @@ function answersAbout(world: World): Answers {
   };
 }
 
-/**
- * Reads what it can from the cluster, and takes the other answers from the facts that are `given`.
- * @throws RangeError when no option of a question fits them.
- */
-export function trueAnswers(questions: readonly Question[], world: World, given: readonly string[]): Answers {
-  const known = answersAbout(world);
-  const answerTo = (question: Question): string => {
-    const option = question.options.find(({ facts = [] }) =>
-      factsDecidedBy(question).every((fact) => facts.includes(fact) === given.includes(fact)),
-    );
-    if (!option) throw new RangeError(`No answer to '${question.id}' fits what is given: [${given}].`);
-    return option.id;
-  };
-  return Object.fromEntries(questions.map((one) => [one.id, known[one.id] ?? answerTo(one)]));
+/** @throws RangeError when no option has exactly the facts that hold. */
+export function answerFor(question: Question, holds: (fact: string) => boolean): string {
+  const truths = factsDecidedBy(question).filter(holds);
+  const option = question.options.find(
+    ({ facts = [] }) => facts.every(holds) && truths.every((fact) => facts.includes(fact)),
+  );
+  if (!option) throw new RangeError(`No answer to '${question.id}' fits what holds: [${truths}].`);
+  return option.id;
 }
+
+/** Reads the answer from the cluster if it can, and otherwise from the facts that are `given`. */
+export const trueAnswer = (question: Question, world: World, given: readonly string[]): string =>
+  answersAbout(world)[question.id] ?? answerFor(question, (fact) => given.includes(fact));

@@ -2,7 +2,8 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { withCurrentPaths } from '../../compat/lesson-paths.ts';
-import { withPlayedLines } from './played-lines.ts';
+import { splitLanguage } from '../../i18n/language.ts';
+import { withGuideParts } from './guide-source.ts';
 
 const FOLDERS = ['../components/', '../figures/', '../../compat/components/'].map(
   (folder) => new URL(folder, import.meta.url),
@@ -42,10 +43,15 @@ export function lessonImports() {
     },
     transform: {
       filter: { id: /content\/docs\/.*\.mdx$/ },
-      handler: (code: string) => {
+      handler: (code: string, file = '') => {
         components ??= lessonComponents();
+        const { lang } = splitLanguage(file.split('/content/docs/').at(-1) ?? '');
+        const isGuide = /^guide:/m.test(FRONT_MATTER.exec(code)?.[0] ?? '');
         return {
-          code: withImports(withCurrentPaths(withPlayedLines(code), components), components),
+          code: withImports(
+            withCurrentPaths(isGuide ? withGuideParts(code, lang) : code, components),
+            components,
+          ),
           map: null,
         };
       },

@@ -12,7 +12,8 @@ const WATCHED = [
   // Glossary terms are marked, and old anchors inserted, when a lesson is compiled.
   { data: 'content/{course,glossary,old-anchors}.yaml', readers: 'content/docs/**/*.mdx' },
   { data: 'labs/**/*.yaml', readers: 'src/site/exercises/index.ts' },
-  { data: '{labs,content/docs,content/docs/*}/how-to/**', readers: 'src/site/how-to/files.ts' },
+  { data: 'content/how-to/*', readers: 'content/docs/**/how-to/*.mdx' },
+  { data: '{labs,content,content/docs,content/docs/*}/how-to/**', readers: 'src/site/how-to/files.ts' },
 ];
 
 /** Adds a file's readers to its update. Astro then invalidates them and their importers, and reloads the page. */

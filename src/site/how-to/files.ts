@@ -4,16 +4,22 @@ import { dirname, join } from 'node:path';
 import type { ExerciseCode } from '../../course/exercise/exercise.ts';
 import { readYaml } from '../../course/exercise/read.ts';
 import { placeholdersIn } from '../../course/how-to/fill-command.ts';
-import { actionsOf, allInstructions, type Guide, guideOfLab } from '../../course/how-to/guide.ts';
+import { actionsOf, type Guide, guideOfLab, withVerify } from '../../course/how-to/guide.ts';
 import { isGuestWord } from '../../course/how-to/names.ts';
 import type { Outcome, RunContext } from '../../course/how-to/run-variant.ts';
-import { matrixSchema, questionsSchema, type WordedQuestion } from '../../course/how-to/schema.ts';
+import {
+  matrixSchema,
+  pageSchema,
+  questionsSchema,
+  type WordedQuestion,
+} from '../../course/how-to/schema.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { checkSentences } from '../../widgets/ui/text/check-sentences.ts';
 import { contentFile } from '../build/content-file.ts';
 import { loadCode } from '../exercises/code.ts';
 import { LABS_FOLDER, readExercise } from '../exercises/files.ts';
 import { type GuidePage, readPage } from './read-page.ts';
+import { withVerifyText } from './verify.ts';
 
 export const GUIDES_FOLDER = join(LABS_FOLDER, 'how-to');
 
@@ -38,17 +44,32 @@ export function questionOf(id: string): WordedQuestion {
 
 /** The page's commands, with their placeholders. */
 export const templatesOf = (guide: Guide & GuidePage): readonly string[] =>
-  allInstructions(guide.shown)
+  withVerify(guide.shown)
     .flatMap((one) => (one.kind === 'play' ? actionsOf(guide, one.step, one.prefixes) : []))
     .flatMap(({ command }) => command?.text ?? []);
 
 const guides = new Map<string, LoadedGuide>();
 
+const readVerify = contentFile(join(GUIDES_FOLDER, 'verify.yaml'), (text) =>
+  pageSchema.parse(readYaml(text).data),
+);
+
+/** Adds the commands and signs of the shared final check to those of a page that has it. */
+function withVerifyScript<Page extends Guide>(page: Page): Page {
+  if (!page.instructions.some(({ kind }) => kind === 'verify')) return page;
+  const [own, { steps = [], signs }] = [page.guide, readVerify()];
+  return {
+    ...page,
+    guide: { ...own, steps: [...(own.steps ?? []), ...steps], signs: { ...own.signs, ...signs } },
+  };
+}
+
 function readGuide(id: string, lang: Lang): LoadedGuide {
   const { file, template } = readExercise(join(GUIDES_FOLDER, id));
-  const page = { ...readPage(readFileSync(pageFile(id, lang), 'utf8')), ...(template ?? guideOfLab(file)) };
+  const mdx = withVerifyText(readFileSync(pageFile(id, lang), 'utf8'), lang);
+  const page = withVerifyScript({ ...readPage(mdx), ...(template ?? guideOfLab(file)) });
   const needsType = templatesOf(page).flatMap(placeholdersIn).some(isGuestWord);
-  const asked = new Set([...(page.asked ?? []), ...(needsType ? ['type'] : [])]);
+  const asked = new Set([...page.asked, ...(needsType ? ['type'] : [])]);
   return { ...page, questions: [...asked].map(questionOf) };
 }
 

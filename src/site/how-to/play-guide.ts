@@ -2,9 +2,10 @@
 import { asyncBuildResult } from '../../course/base/build-results.ts';
 import { patternOf } from '../../course/exercise/bind.ts';
 import { problemOf } from '../../course/exercise/problem.ts';
-import { actionsOf } from '../../course/how-to/guide.ts';
+import { actionsOf, type Guide } from '../../course/how-to/guide.ts';
 import { type Observer, Reader } from '../../course/how-to/reader.ts';
 import { beginJourney, EXAMPLE } from '../../course/how-to/run-variant.ts';
+import type { Variant } from '../../course/how-to/schema.ts';
 import { fillText, valuesOf } from '../../course/how-to/template.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { type ClickLine, clickLines } from '../sessions/click-lines.ts';
@@ -19,11 +20,14 @@ export interface PlayedCommand {
   readonly template: { readonly host: string; readonly text: string };
   /** The output, shortened to the lines that the step is about. Empty if the example does not need the command. */
   readonly output: string;
+  readonly wholeOutput: string;
   readonly path: readonly ClickLine[];
 }
 
 /** What each command showed when it was first played, by the key of its action. */
-type PlayedGuide = Map<string, Pick<PlayedCommand, 'output' | 'path'>>;
+type PlayedGuide = Map<string, Pick<PlayedCommand, 'output' | 'wholeOutput' | 'path'>>;
+
+const HEALTHY: Variant = { id: 'pair-qdevice', setup: '' };
 
 async function playExample(id: string, lang: Lang): Promise<PlayedGuide> {
   const guide = loadGuide(id, lang);
@@ -33,14 +37,21 @@ async function playExample(id: string, lang: Lang): Promise<PlayedGuide> {
     const canClick = !step.inShell?.map(fill).includes(command.text);
     const path = canClick ? clickLines(command, stage.simulation.world, lang) : [];
     return (output) => {
-      if (stage.guide !== guide || played.has(key)) return;
-      played.set(key, { path, output: excerpt(output, (step.show ?? []).map(fill).map(patternOf)) });
+      if (stage.guide.lab !== guide.lab || played.has(key)) return;
+      const patterns = (step.show ?? []).map(fill).map(patternOf);
+      played.set(key, { path, wholeOutput: output, output: excerpt(output, patterns) });
     };
   };
   const variant = guide.variants?.find((one) => one.id === EXAMPLE) ?? { id: EXAMPLE };
   const context = { ...runContext(), codeByGuide: await loadGuideCode(), onCommand };
+  const read = (page: Guide, one: Variant) => new Reader(beginJourney(page, one, context), page, one).read();
+  const instructions = guide.instructions.filter(({ kind }) => kind === 'verify');
+  const { names, steps, signs } = guide.guide;
   try {
-    new Reader(beginJourney(guide, variant, context), guide, variant).read();
+    // The shared final check shows a healthy cluster, whatever the guide's example ends with.
+    if (instructions.length > 0)
+      read({ ...guide, instructions, questions: [], guide: { names, steps, signs } }, HEALTHY);
+    read(guide, variant);
   } catch (cause) {
     throw new Error(`Guide '${id}': ${problemOf(cause, []).message}`, { cause });
   }
@@ -73,6 +84,6 @@ export async function playedCommands(
   return actionsOf(guide, step, prefixes).flatMap(({ key, command }) => {
     if (!command) return [];
     const filled = { host: fillText(command.host, example), text: fillText(command.text, example) };
-    return { ...filled, key, template: command, output: '', path: [], ...played.get(key) };
+    return { ...filled, key, template: command, output: '', wholeOutput: '', path: [], ...played.get(key) };
   });
 }

@@ -1,6 +1,15 @@
 /** Reads from a guide's MDX what it tells the reader to do. */
 import { type MdastNode, mdxToMdast } from 'satteri';
 import type { Instruction } from '../../course/how-to/guide.ts';
+import {
+  attribute,
+  childrenOf,
+  componentOf,
+  descendantsOf,
+  isHeading,
+  lineOf,
+  wordsOf,
+} from './mdx-nodes.ts';
 import { MESSAGES_SLUG } from './messages.ts';
 
 /** The fifth section, "What not to do", holds no instructions. */
@@ -12,26 +21,12 @@ export interface GuidePage {
   readonly unplayed: readonly Instruction[];
   /** The whole page, with each `<NotSimulated>` as a branch. */
   readonly shown: readonly Instruction[];
-  /** The ids of the questions that `<Overview>` asks. Undefined if the page lacks that element. */
-  readonly asked: readonly string[] | undefined;
+  /** The ids of the page's questions. */
+  readonly asked: readonly string[];
+  /** The names that have their place outside the commands: in the plan, or as a question of `<Overview>`. */
+  readonly planned: readonly string[];
   /** The inline code of the instructions' prose. */
   readonly code: readonly { readonly text: string; readonly line: number }[];
-}
-
-const childrenOf = (node: MdastNode): readonly MdastNode[] => ('children' in node ? node.children : []);
-const descendantsOf = (node: MdastNode): readonly MdastNode[] => [
-  node,
-  ...childrenOf(node).flatMap(descendantsOf),
-];
-const lineOf = (node: MdastNode): number => node.position?.start.line ?? 0;
-const componentOf = (node: MdastNode): string => ('name' in node && node.name) || '';
-
-/** An attribute's text: empty if it is absent, and its own name if it has no value. */
-function attribute(node: MdastNode, name: string): string {
-  if (node.type !== 'mdxJsxFlowElement' && node.type !== 'mdxJsxTextElement') return '';
-  const { value } = node.attributes.find((one) => 'name' in one && one.name === name) ?? {};
-  if (value === null) return name;
-  return typeof value === 'string' ? value : (value?.value ?? '');
 }
 
 function prefixesOf(node: MdastNode): readonly string[] | undefined {
@@ -60,6 +55,18 @@ function instructionsOf(node: MdastNode, withUnplayed = false): readonly Instruc
       ];
     case 'Confirm':
       return [{ kind: 'confirm', line, fact: attribute(node, 'fact'), shows: attribute(node, 'shows') }];
+    case 'Ask':
+      return [
+        // An answered check folds away with its fields, like a branch.
+        ...(withUnplayed ? [{ kind: 'if', line, condition: '', body } as const] : body),
+        ...wordsOf(node, 'question').map((question) => ({ kind: 'ask', line, question }) as const),
+      ];
+    case 'Verdict':
+      if (attribute(node, 'if') && !attribute(node, 'only'))
+        throw new Error(`Line ${line}: a <Verdict> needs \`only\`, which says its condition on paper.`);
+      return [{ kind: 'if', line, condition: attribute(node, 'if'), verdict: attribute(node, 'id'), body }];
+    case 'Verify':
+      return [{ kind: 'verify', line, checks: body }];
     case 'If':
       return [{ kind: 'if', line, condition: attribute(node, 'is'), body }];
     case 'Stop':
@@ -78,24 +85,25 @@ function instructionsOf(node: MdastNode, withUnplayed = false): readonly Instruc
 function codeOf(node: MdastNode): GuidePage['code'] {
   if (node.type === 'inlineCode') return [{ text: node.value, line: lineOf(node) }];
   if (componentOf(node) === 'NotSimulated') return [];
-  const summary = attribute(node, 'expect') + attribute(node, 'summary');
+  const summary = ['expect', 'summary', 'title'].map((name) => attribute(node, name)).join();
   const own = [...summary.matchAll(/`([^`]+)`/g)].map(([, text = '']) => ({ text, line: lineOf(node) }));
   return [...own, ...childrenOf(node).flatMap(codeOf)];
 }
 
 export function readPage(mdx: string): GuidePage {
   const blocks = childrenOf(mdxToMdast(mdx));
-  const headings = blocks.flatMap((node, index) =>
-    node.type === 'heading' && node.depth === 2 ? [index] : [],
-  );
+  const headings = blocks.flatMap((node, index) => (isHeading(node, 2) ? [index] : []));
   const read = blocks.slice(0, headings[WARNINGS_SECTION]);
-  const notes = read.flatMap(descendantsOf).filter((node) => componentOf(node) === 'NotSimulated');
-  const overview = read.find((node) => componentOf(node) === 'Overview');
+  const elements = (name: string) => read.flatMap(descendantsOf).filter((node) => componentOf(node) === name);
+  const listed = (element: string, name: string) => elements(element).flatMap((node) => wordsOf(node, name));
   return {
     instructions: read.flatMap((node) => instructionsOf(node)),
-    unplayed: notes.flatMap(childrenOf).flatMap((node) => instructionsOf(node)),
+    unplayed: elements('NotSimulated')
+      .flatMap(childrenOf)
+      .flatMap((node) => instructionsOf(node)),
     shown: read.flatMap((node) => instructionsOf(node, true)),
-    asked: overview && (attribute(overview, 'ask').match(/\S+/g) ?? []),
+    asked: [...listed('Overview', 'ask'), ...listed('Ask', 'question')],
+    planned: [...listed('Overview', 'ask'), ...listed('Fields', 'names')],
     code: read.flatMap(codeOf),
   };
 }

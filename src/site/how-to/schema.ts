@@ -13,6 +13,9 @@ const guide = z.strictObject({
   group: z.enum(GUIDE_GROUPS),
   /** The sort position within its group. */
   order: z.int(),
+  /** How long the guide takes and what downtime it causes, for the line under the title. */
+  time: z.string().optional(),
+  downtime: z.string().optional(),
   /** The messages that Proxmox VE prints in this situation. Search finds the guide by them. */
   messages: z.array(message).default([]),
   /** Other ways to say the task or its symptom, for search. */

@@ -53,7 +53,8 @@ export function clickTemplate(
 ): readonly ClickLine[] {
   const whole = `${command.host} ${command.text}`;
   if (namesIn(whole).length === 0) return path;
-  const example = { ...values, all: /PMX\d/.exec(path[0]?.host ?? path[0]?.where ?? '')?.[0] ?? EVERY_NODE };
+  const node = /PMX\d/.exec(path[0]?.host ?? path[0]?.where ?? '')?.[0] ?? EVERY_NODE;
+  const example = { ...values, all: node, any: node };
   const lines = path.map(({ host, where, rest }) => ({
     host: host && withPlaceholders(host, command.host, example),
     where: withPlaceholders(where, whole, example),

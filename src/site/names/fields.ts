@@ -27,9 +27,9 @@ export function formSetup(fields: readonly NameField[], questions: readonly Ques
   ];
   return {
     rules: Object.fromEntries(
-      fields.map(({ name, kind, format, differsFrom, ofGuest }) => [
+      fields.map(({ name, kind, format, differsFrom, ofGuest, cable, taken }) => [
         name,
-        { kind, format, differsFrom, ofGuest },
+        { kind, format, differsFrom, ofGuest, cable, taken },
       ]),
     ),
     questions: questions.map(({ id, options }) => ({

@@ -1,15 +1,12 @@
 /** Holds what the reader has typed, and shows it in the fields and placeholders of the page. */
 import { markOf, type OwnNames, shellWords, wordFor } from '../../course/how-to/fill-command.ts';
-import { isGuestWord } from '../../course/how-to/names.ts';
-import { factsFrom } from '../../course/how-to/questions.ts';
+import { fieldNameOf, isGuestWord } from '../../course/how-to/names.ts';
 import { guestTypeIn, ownerTypeIn, type Reading, readNames } from '../../course/how-to/read-names.ts';
 import { toLang } from '../../i18n/language.ts';
 import { inRootLanguage } from '../../widgets/ui/frame/page-path.ts';
 import { guideTexts } from '../how-to/texts.ts';
-import { showBranches } from './branches.ts';
 import { Entries } from './entries.ts';
 import type { FormSetup } from './fields.ts';
-import { foldChecks } from './other-checks.ts';
 
 export type Control = HTMLInputElement | HTMLSelectElement;
 
@@ -21,9 +18,6 @@ export const all = <Found extends HTMLElement>(selector: string, root: ParentNod
   ...root.querySelectorAll<Found>(selector),
 ];
 
-/** The field that decides a placeholder. */
-export const fieldNameOf = (name = ''): string => (isGuestWord(name) ? 'type' : name);
-
 export const labelOf = (name = ''): string =>
   document.querySelector(`[data-field="${fieldNameOf(name)}"] label`)?.textContent ?? name;
 
@@ -32,22 +26,22 @@ export function announce(message: string): void {
 }
 
 function showWord(slot: HTMLElement, word: string | undefined): void {
-  slot.textContent = word ?? markOf(slot.dataset.name ?? '');
+  slot.textContent = word ?? slot.dataset.label ?? markOf(slot.dataset.name ?? '');
   slot.toggleAttribute('data-open', word === undefined);
 }
 
 export class NameForm implements OwnNames {
-  readonly #setup: FormSetup;
-  readonly #entries: Entries;
+  readonly setup: FormSetup;
+  readonly entries: Entries;
   #readings: ReadonlyMap<string, Reading> = new Map();
 
   constructor(setup: FormSetup) {
-    this.#setup = setup;
-    this.#entries = new Entries(inRootLanguage(location.pathname), setup.sharedKeys);
+    this.setup = setup;
+    this.entries = new Entries(inRootLanguage(location.pathname), setup.sharedKeys);
   }
 
   get type(): OwnNames['type'] {
-    return this.#entries.values.type === 'ct' ? 'ct' : 'vm';
+    return this.entries.values.type === 'ct' ? 'ct' : 'vm';
   }
 
   valueFor(name: string): string | undefined {
@@ -56,7 +50,7 @@ export class NameForm implements OwnNames {
 
   /** Commands show a VM's words until the type is chosen, but they are not copied. */
   isMissing(name: string): boolean {
-    return isGuestWord(name) ? !this.#entries.values.type : this.valueFor(name) === undefined;
+    return isGuestWord(name) ? !this.entries.values.type : this.valueFor(name) === undefined;
   }
 
   /** Empty if the field is valid or empty. */
@@ -67,7 +61,7 @@ export class NameForm implements OwnNames {
 
   /** Loads the saved names. What was `typed` before the script arrived takes precedence. */
   restore(typed: readonly Control[] = []): void {
-    this.#entries.load();
+    this.entries.load();
     for (const control of typed) this.#take(control);
     this.#update();
     this.showIssues();
@@ -78,14 +72,36 @@ export class NameForm implements OwnNames {
     this.#update();
   }
 
-  clear(): void {
-    this.#entries.clear();
+  /** The reader's answer to a check, or their tick. Empty if there is none. */
+  entry(key: string): string {
+    const { values, isSetAside } = this.entries;
+    return isSetAside ? '' : (values[key] ?? '');
+  }
+
+  isCarried(key: string): boolean {
+    return this.entries.isFromOtherPage(key);
+  }
+
+  /** A new answer replaces those that were set aside. Without one, they count again. */
+  answer(key?: string, value = ''): void {
+    if (key && this.entries.isSetAside) this.clear('answers');
+    if (key) this.entries.set(key, value);
+    this.entries.noteAnswer();
     this.#update();
   }
 
-  /** Empties all names but these, and keeps the answers. */
+  clear(what: 'all' | 'answers' | 'names' = 'all'): void {
+    if (what === 'all') this.entries.clear();
+    for (const key of what === 'all' ? [] : Object.keys(this.entries.values))
+      if (key in this.setup.rules === (what === 'names')) this.entries.set(key, '');
+    if (what === 'answers') this.entries.isSetAside = false;
+    this.#update();
+  }
+
+  /** Empties all names but these, the ticks and the checks. It keeps the answers to the questions. */
   startOver(names: Readonly<Record<string, string | undefined>>): void {
-    for (const name of Object.keys(this.#setup.rules)) this.#entries.set(name, names[name] ?? '');
+    for (const key of new Set([...Object.keys(this.setup.rules), ...Object.keys(this.entries.values)]))
+      if (!this.setup.questions.some(({ id }) => id === key)) this.entries.set(key, names[key] ?? '');
     this.#update();
   }
 
@@ -93,21 +109,21 @@ export class NameForm implements OwnNames {
     for (const control of controls) {
       const issue = this.issueOf(control.name);
       control.setAttribute('aria-invalid', String(issue !== ''));
-      const note = this.#entries.isFromOtherPage(control.name) ? text('names.carried') : '';
+      const note = this.entries.isFromOtherPage(control.name) ? text('names.carried') : '';
       document.getElementById(`${control.id}-issue`)?.replaceChildren(issue || note);
     }
   }
 
   #take({ name, value }: Control): void {
-    this.#entries.set(name, value);
-    const { kind, ofGuest } = this.#setup.rules[name] ?? {};
+    this.entries.set(name, value);
+    const { kind, ofGuest } = this.setup.rules[name] ?? {};
     const type = kind === 'guest' ? guestTypeIn(value) : ofGuest && ownerTypeIn(value);
-    if (type && document.getElementById('name-type')) this.#entries.set('type', type);
+    if (type && document.getElementById('name-type')) this.entries.set('type', type);
   }
 
   #update(): void {
-    const { values } = this.#entries;
-    this.#readings = readNames(this.#setup.rules, values);
+    const { values } = this.entries;
+    this.#readings = readNames(this.setup.rules, values);
     const controls = all<Control>(CONTROLS);
     for (const control of controls) {
       const value = values[control.name] ?? '';
@@ -115,9 +131,10 @@ export class NameForm implements OwnNames {
     }
     this.showIssues(controls.filter(({ name }) => !this.issueOf(name)));
     this.#fillPlaceholders();
-    const facts = factsFrom(this.#setup.questions, values);
-    showBranches(facts);
-    foldChecks(this.#setup.questions, facts, (cases) => text('otherCases', { cases }));
+    for (const field of all('.name-field')) {
+      const value = this.valueFor(field.dataset.field ?? '');
+      field.querySelector('.name-value')?.replaceChildren(value ?? '');
+    }
     document.dispatchEvent(new Event(NAMES_CHANGED));
   }
 

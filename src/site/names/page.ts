@@ -1,7 +1,8 @@
 /** The script of a page with commands for the reader's own machines: fields, placeholders and Copy buttons. */
 import { fillCommand, placeholdersIn } from '../../course/how-to/fill-command.ts';
+import { fieldNameOf } from '../../course/how-to/names.ts';
 import { copyText } from '../../widgets/ui/frame/copy-text.ts';
-import { all, announce, CONTROLS, type Control, fieldNameOf, labelOf, NameForm, text } from './form.ts';
+import { all, announce, CONTROLS, type Control, labelOf, NameForm, text } from './form.ts';
 import { offerNextNode } from './next-node.ts';
 import { closePanel, openPanel, showMessage } from './panel.ts';
 
@@ -9,7 +10,7 @@ import { closePanel, openPanel, showMessage } from './panel.ts';
 const PAUSE_MS = 700;
 const COPIED_MS = 2000;
 
-const form = new NameForm(JSON.parse(all('.names')[0]?.dataset.setup ?? '{}'));
+export const form = new NameForm(JSON.parse(all('.names')[0]?.dataset.setup ?? '{}'));
 let pause: number | undefined;
 
 const isMissing = (name: string): boolean => form.isMissing(name);
@@ -98,7 +99,9 @@ for (const [index, command] of all('.own-command').entries()) {
   first?.setAttribute('tabindex', '0');
 }
 document.addEventListener('input', onInput);
-all('.names-clear')[0]?.addEventListener('click', () => form.clear());
+all('.names-clear')[0]?.addEventListener('click', () =>
+  form.clear(all('.guide-plan').length > 0 ? 'names' : 'all'),
+);
 for (const button of all('.guide-next')) offerNextNode(button, form);
 form.restore(all<Control>(CONTROLS).filter(({ value }) => value !== ''));
 // After Back, the browser shows the page as it was, but another guide may have changed a name since.

@@ -1,5 +1,6 @@
 /** Repeats a command's fields right below it, so that the reader does not lose their place in the guide. */
-import { all, announce, CONTROLS, type Control, fieldNameOf, text } from './form.ts';
+import { fieldNameOf } from '../../course/how-to/names.ts';
+import { all, announce, CONTROLS, type Control, text } from './form.ts';
 
 function create(tag: string, className: string, ...children: (Node | string)[]): HTMLElement {
   const element = Object.assign(document.createElement(tag), { className });
@@ -51,7 +52,8 @@ export function openPanel(row: HTMLElement, names: readonly (string | undefined)
       create('button', 'button names-done', text('names.done')),
     );
     panel.setAttribute('role', 'group');
-    panel.setAttribute('aria-labelledby', 'names-message names-title');
+    panel.setAttribute('aria-labelledby', 'names-message');
+    if (!message) panel.ariaLabel = text('names.title');
   } else if (message) announce(message);
   else panel.remove();
   const control = all<Control>(CONTROLS, row).find((one) => one.name === fieldNameOf(names[0]));

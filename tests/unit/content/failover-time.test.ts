@@ -72,7 +72,6 @@ const OTHER_MEANINGS: readonly { readonly file: string; readonly part: RegExp }[
   { file: 'en/stages/choosing.mdx', part: /needs its database back within five minutes/ },
   // How long to wait when a cluster starts up.
   { file: 'how-to/shut-down-cluster.mdx', part: /^(?:After two minutes|Nach zwei Minuten)/ },
-  { file: 'how-to/start-without-quorum.mdx', part: /up to five minutes|bis zu fünf Minuten/ },
 ];
 
 /** Retired questions and released labs keep their wording, because stored answers refer to it. */

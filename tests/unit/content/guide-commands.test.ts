@@ -78,7 +78,12 @@ it.each(["sed -i '/^{a}:/d' x", 'rm /x/{a}', '{qm} set 100 --delete {a}'])(
   },
 );
 
-it('a ping names its port, unless it only asks whether a node is alive', () => {
-  const plain = PAGES.filter(({ templates }) => templates.some((one) => /\bping (?!-c \d+ -I \{)/.test(one)));
-  expect(plain.map(({ id }) => id).sort()).toEqual(['node-down', 'remove-dead-node', 'start-without-quorum']);
+it('a ping names its port, unless it only asks whether a node answers on the LAN', () => {
+  const plain = PAGES.filter(({ templates }) => templates.some((one) => /\bping -c \d+ \{/.test(one)));
+  expect(plain.map(({ id }) => id).sort()).toEqual([
+    'node-down',
+    'rejoin-node',
+    'remove-dead-node',
+    'start-without-quorum',
+  ]);
 });

@@ -1,6 +1,6 @@
 /** Shows that the matrix notices when a guide for an outage loses one of its safeguards. */
 import { describe, expect, it } from 'vitest';
-import { changesNothing } from '../../../src/course/how-to/guide.ts';
+import { leadsOn } from '../../../src/course/how-to/guide.ts';
 import { loadGuide } from '../../../src/site/how-to/files.ts';
 import { guideIds, playMistakes, playVariant } from '../../../tools/exercise/matrix.ts';
 
@@ -14,8 +14,8 @@ function without(id: string, safeguard: string) {
   return { ...guide, instructions: strip(guide.instructions) };
 }
 
-it('only the first-aid page leaves all changes to other guides', () => {
-  expect(guideIds().filter((id) => changesNothing(loadGuide(id)))).toEqual(['node-down']);
+it('only the first-aid page has links for its steps', () => {
+  expect(guideIds().filter((id) => leadsOn(loadGuide(id)))).toEqual(['node-down']);
 });
 
 it('no guide excuses a guest that runs twice', () => {
@@ -39,27 +39,27 @@ describe('a reader who takes a running node for dead', { timeout: 60_000 }, () =
 describe('without its safeguard', { timeout: 60_000 }, () => {
   it.each([
     ['node-down', 'out-of-reach', 'play cut-power', /Harm 'ran-twice'/],
-    ['node-down', 'pair', 'if !node-runs !can-start no-quorum', /dead end|Timed out/],
+    ['node-down', 'pair', 'if !member !node-runs !can-start no-quorum', /dead end|Timed out/],
     ['rejoin-node', 'pair-qdevice', 'if differs', /Cannot initialize CMAP/],
-    ['rejoin-node', 'pair-qdevice', 'if qdevice', /Harm 'dead-vote'/],
+    ['rejoin-node', 'pair-qdevice', 'if has-qdevice', /Harm 'dead-vote'/],
     ['rejoin-node', 'failed-over', 'if managed', /dead end/],
     ['rejoin-node', 'failed-over', 'if moved', /@unreplicated/],
     ['rejoin-node', 'broken-everywhere', 'play publish', /Timed out.*identical/],
-    ['rejoin-node', 'no-status', 'if !reports', /Timed out.*pvestatd/],
+    ['rejoin-node', 'no-status', 'play status-daemon', /Timed out.*pvestatd/],
+    ['rejoin-node', 'lan-lost', 'if lan-down', /Timed out/],
+    ['node-down', 'lan-lost', 'if member', /Timed out/],
+    ['node-down', 'stopped-guest', 'play start-guest', /Timed out/],
+    ['node-down', 'ha-services-off', 'if ha-off', /dead end/],
     ['remove-dead-node', 'former-ha', 'if leftover', /Timed out.*manager_status/],
   ])('%s fails on %s without "%s"', (id, variant, safeguard, damage) => {
     expect(playVariant(without(id, safeguard), variant).problems.join('\n')).toMatch(damage);
   });
 });
 
-it('HA moves a stopped guest off a failed node and leaves it stopped, as node-down says', () => {
+it('the matrix reports a verdict that the simulator contradicts', () => {
   const guide = loadGuide('node-down');
-  const setup = 'PMX1# ha-manager set vm:100 --state stopped\n@ advance 7m\n@ fault power-off PMX1';
-  const statuses: string[] = [];
-  const onCommand =
-    ({ step }) =>
-    (output: string) =>
-      step.id === 'recovery' && statuses.push(output);
-  playVariant({ ...guide, variants: [{ id: 'pair-qdevice', setup }] }, 'pair-qdevice', { onCommand });
-  expect(statuses[0]).toContain('service vm:100 (PMX2, stopped)');
+  const { verdicts } = guide.guide;
+  const hasty = { ...verdicts, wait: { ...verdicts.wait, script: '@ advance 30s' } };
+  const { problems } = playVariant({ ...guide, guide: { ...guide.guide, verdicts: hasty } }, 'pair-qdevice');
+  expect(problems).toEqual([expect.stringContaining("The verdict 'wait' is wrong")]);
 });

@@ -8,7 +8,7 @@ import {
   WIDTHS,
 } from '../../../widgets/ui/live-figure/figure.ts';
 import { HA_TIMEOUTS } from '../worked/failover-plan.ts';
-import { BothLayouts } from './Still.tsx';
+import { BothLayouts, Still } from './Still.tsx';
 
 interface Props extends Setting {
   readonly figure: Figure;
@@ -58,6 +58,20 @@ export function StillFigure({ figure, lang }: Omit<Props, 'timeouts'>) {
         <Stills figure={figure} lang={lang} timeouts={HA_TIMEOUTS} />
       </div>
     </figure>
+  );
+}
+
+/** The picture of one state, for a guide. The page has its own caption. */
+export function OneStill({ figure, still, ...setting }: Props & { readonly still: number }) {
+  const moment = stateOf(figure, still);
+  const draw = (layout: Layout) => figure.frame({ ...setting, ...moment, layout });
+  const { result, detail } = draw('narrow');
+  return (
+    <Still
+      heights={figure.heights}
+      description={`${result} ${detail}`}
+      draw={(layout) => draw(layout).picture}
+    />
   );
 }
 

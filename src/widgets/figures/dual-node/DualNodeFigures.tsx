@@ -2,6 +2,7 @@
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Figures } from '../../ui/live-figure/figure.ts';
 import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { BOND } from './bond.tsx';
 import { FINISHED } from './finished.tsx';
 import { NETWORKS } from './networks.tsx';
 import { NODES } from './nodes.tsx';
@@ -13,6 +14,7 @@ export const FIGURES: Figures = {
   pools: POOLS,
   networks: NETWORKS,
   wiring: wiringPlan(),
+  bond: BOND,
   finished: FINISHED,
 };
 

@@ -22,7 +22,7 @@ export const NODE_NAMES = ['PMX1', 'PMX2'];
 const CABLES = [{}, {}, { tone: 'healthy' }, { tone: 'healthy' }, { weight: 7 }] as const;
 const PORT_SIZE = 24;
 
-function Port({ number, ...place }: Point & { readonly number: number }) {
+export function Port({ number, ...place }: Point & { readonly number: number }) {
   const half = PORT_SIZE / 2;
   return (
     <At {...place}>

@@ -22,6 +22,9 @@ describe('an answer', () => {
     [{ qdevice: 'yes' }, 'qdevice blocked', false, false],
     [{ release: '9.0' }, '!can-disarm !has-groups', false, true],
     [{ release: '8' }, 'can-disarm', true, false],
+    [{ release: '8' }, 'can-disarm | qdevice', false, false],
+    [{ release: '8', qdevice: 'yes' }, 'can-disarm | qdevice', false, true],
+    [{ release: '8', qdevice: 'no' }, 'can-disarm | qdevice', true, false],
   ])('%j rules out or confirms "%s": %s, %s', (answers, condition, isOut, isIn) => {
     const facts = factsFrom(questions, answers);
     expect([isRuledOut(condition, facts), isConfirmed(condition, facts)]).toEqual([isOut, isIn]);
@@ -81,6 +84,15 @@ describe('the matrix', () => {
     ]);
   });
 
+  it('lints a set of answers without a verdict or with two, and a verdict without a claim', () => {
+    const verdict = (id: string, is: string) => `<Verdict id="${id}" if="${is}" only="…" title="…" />`;
+    const guide = guideWith('<Ask question="qdevice" />', verdict('a', 'qdevice'), verdict('b', 'qdevice'));
+    const problems = lintGuide({ de: guide, en: guide }).join('\n');
+    expect(problems).toContain('2 verdicts follow the answers {"qdevice":"yes"}');
+    expect(problems).toContain('0 verdicts follow the answers {"qdevice":"no"}');
+    expect(problems).toContain("'verdicts.a' has no goals");
+  });
+
   it('lints a check whose command an answer can hide', () => {
     const guide = guideWith(ASK, ...branch('qdevice', 'look'), STOP);
     expect(lintGuide({ de: guide, en: guide }).join()).toContain("no command shows 'running' whatever");
@@ -93,19 +105,19 @@ describe('a name', () => {
     return [...fieldPlaces(guide, guide.shown).values()].map(String);
   }
 
-  it('is entered at the first command that needs it', () => {
-    expect(fieldsOf('typo', 'look', 'tag')).toEqual(['node', 'guest', '']);
+  it('is entered at the first command that needs it, and not for its host', () => {
+    expect(fieldsOf('typo', 'look', 'tag')).toEqual(['', 'type,guest', '']);
   });
 
   it('is asked for again after a branch, and in its loop', () => {
     expect(fieldsOf('typo', ...branch('qdevice', 'look', 'tag'), 'halt')).toEqual([
-      'node',
-      'guest',
       '',
-      'guest',
+      'type,guest',
+      '',
+      'type,guest',
     ]);
     expect(fieldsOf('look', '<ForEach name="guest" in="running">', 'tag', '</ForEach>')).toEqual([
-      'node,guest',
+      'type,guest',
       'guest',
     ]);
   });

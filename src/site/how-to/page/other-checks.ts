@@ -1,23 +1,24 @@
 /** Folds the checks that the reader's answers rule out. An answer may be wrong, so a line says which cases they are for. */
 import {
+  alternativesOf,
   type Facts,
   factsDecidedBy,
-  factsFrom,
+  fittingOptions,
   isRuledOut,
   type Question,
-} from '../../course/how-to/questions.ts';
+} from '../../../course/how-to/questions.ts';
+import { all, text } from '../../names/form.ts';
 
-const CHECKS = '[data-stop], [data-if]:has([data-stop])';
+const CHECKS = '[data-stop], [data-if]:has(.guide-stop)';
 
 const conditionOf = ({ dataset }: HTMLElement): string => dataset.stop ?? dataset.if ?? '';
 
-/** The options of a question for which a condition can hold, as the menu words them. */
+/** The answers to a question for which a condition can hold, as its buttons word them. */
 function casesOf(question: Question, condition: string): readonly string[] {
-  const menu = document.querySelector<HTMLSelectElement>(`select[name="${question.id}"]`);
-  const title = menu?.labels[0]?.textContent ?? '';
-  return [...(menu?.options ?? [])]
-    .filter(({ value }) => value && !isRuledOut(condition, factsFrom([question], { [question.id]: value })))
-    .map(({ text }) => (text.includes(title) || title.endsWith('?') ? text : `${title}: ${text}`));
+  const fitting = alternativesOf(condition).flatMap((terms) => fittingOptions(question, terms));
+  return all<HTMLButtonElement>(`#check-${question.id} .guide-answers > button`)
+    .filter(({ value }) => fitting.some(({ id }) => id === value))
+    .map(({ textContent }) => textContent);
 }
 
 function createFold(): HTMLDetailsElement {
@@ -29,12 +30,8 @@ function createFold(): HTMLDetailsElement {
 
 let foldedFor = '';
 
-/** Neighbouring checks share one fold, whose line `wordLine` makes of their cases. */
-export function foldChecks(
-  questions: readonly Question[],
-  facts: Facts,
-  wordLine: (cases: string) => string,
-): void {
+/** Neighbouring checks share one fold, whose line lists their cases. */
+export function foldChecks(questions: readonly Question[], facts: Facts): void {
   // Moving a check would take the focus from a field in it, so only a changed answer does that.
   if (foldedFor === String([...facts])) return;
   foldedFor = String([...facts]);
@@ -55,6 +52,6 @@ export function foldChecks(
       const own = new Map([...facts].filter(([fact]) => factsDecidedBy(question).includes(fact)));
       if (isRuledOut(condition, own)) cases.push(...casesOf(question, condition));
     }
-    fold.firstElementChild?.replaceChildren(wordLine([...new Set(cases)].join('; ')));
+    fold.firstElementChild?.replaceChildren(text('otherCases', { cases: [...new Set(cases)].join('; ') }));
   }
 }

@@ -1,0 +1,110 @@
+/** Types a guide's commands for a reader, and finds the page's signs in what they printed. */
+import type { World } from '../exercise/exercise.ts';
+import { nodesOf } from '../exercise/facts/since-start.ts';
+import { type Command, commandsOf } from '../script/script.ts';
+import { placeholdersIn } from './fill-command.ts';
+import { type Action, beginsWith } from './guide.ts';
+import { ANY_NODE, EVERY_NODE } from './names.ts';
+import { readNames } from './read-names.ts';
+import { isReadOnly } from './read-only.ts';
+import { parseScript, play, type Stage } from './stage.ts';
+import { fillText } from './template.ts';
+
+/** The time that a reader needs from one command to the next. */
+const READING_MS = 5000;
+const COLOR_CODE = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
+
+/** Called before a command is typed. The returned function receives its output. */
+export type CommandListener = (action: Action, command: Command, stage: Stage) => (output: string) => void;
+
+/** The running nodes of the cluster, or all running nodes while there is no cluster yet. */
+function everyNode(world: World): readonly string[] {
+  const running = nodesOf(world).filter((node) => world.hardware.hosts[node]?.power === 'on');
+  const members = running.filter((node) => world.os[node]?.files['/etc/corosync/corosync.conf']);
+  return members.length > 0 ? members : running;
+}
+
+/** One stage for each time that a command is typed. */
+function stagesFor(host: string | undefined, stage: Stage): readonly Stage[] {
+  if (host !== EVERY_NODE && host !== ANY_NODE) return [stage];
+  return everyNode(stage.simulation.world)
+    .slice(0, host === ANY_NODE ? 1 : undefined)
+    .map((node) => ({ ...stage, values: { ...stage.values, all: node, any: node } }));
+}
+
+export class GuideConsole {
+  /** The first command that did more than read. */
+  firstChange: string | undefined;
+  readonly #onCommand: CommandListener | undefined;
+  readonly #seen: { readonly command: string; readonly output: string }[] = [];
+  /** The fields that the reader has needed so far. */
+  readonly #entered = new Set<string>();
+
+  constructor(onCommand: CommandListener | undefined) {
+    this.#onCommand = onCommand;
+  }
+
+  get latestOutput(): string {
+    return this.#seen.at(-1)?.output ?? '';
+  }
+
+  act(action: Action, stage: Stage): void {
+    this.#enter(action, stage);
+    const output = stagesFor(action.command?.host, stage)
+      .map((one) => this.#type(action, one))
+      .join('');
+    if (action.command) this.#seen.push({ command: action.command.text, output });
+  }
+
+  /** What a sign finds in the latest output of its command: each match, or its first group. */
+  matches(name: string, { guide, values }: Stage): readonly string[] {
+    const sign = guide.guide.signs?.[name];
+    const seen = sign && this.#seen.findLast(({ command }) => beginsWith(guide, command, sign.in));
+    if (!sign || !seen) throw new Error(`The page has not shown a command with the sign '${name}'.`);
+    const pattern = new RegExp(fillText(sign.shows, values), 'gm');
+    return [...new Set([...seen.output.matchAll(pattern)].map(([whole, group]) => group ?? whole))];
+  }
+
+  /** Fills in the fields that a command needs, which must accept the cluster's names. */
+  #enter({ command }: Action, { guide, values }: Stage): void {
+    const needed = placeholdersIn(`${command?.host} ${command?.text}`);
+    for (const name of needed) this.#entered.add(name);
+    const typed = Object.fromEntries([...this.#entered].map((name) => [name, String(values[name])]));
+    for (const [name, { problem }] of readNames(guide.guide.names, {
+      ...typed,
+      type: String(values.type),
+    }))
+      if (problem && needed.includes(name))
+        throw new Error(`The field '${name}' refuses '${typed[name]}' (${problem}).`);
+  }
+
+  #type(action: Action, stage: Stage): string {
+    const lines = parseScript(stage, action.script, action.step.goals);
+    const [command] = commandsOf(lines);
+    if (!command) {
+      play(stage, lines);
+      return '';
+    }
+    const isHarmless = isReadOnly(command.text);
+    if (!isHarmless) this.firstChange ??= command.text;
+    // `grep`, `diff` and `ping` report their finding in the exit code, so only an error message counts for them.
+    const isQuery = isHarmless && command.exit === 0;
+    const report = this.#onCommand?.(action, command, stage);
+    const chunks = play(
+      stage,
+      isQuery ? lines.with(lines.indexOf(command), { ...command, exit: 'ends' }) : lines,
+    );
+    const output = chunks
+      .map(({ text }) => text)
+      .join('')
+      .replace(COLOR_CODE, '');
+    report?.(output);
+    const hasFailed =
+      stage.simulation.world.shell.sessions[command.host]?.lastExit !== 0 &&
+      chunks.some(({ stream }) => stream === 'stderr');
+    if ((isQuery && hasFailed) || output.includes(': not simulated yet'))
+      throw new Error(`'${command.host}# ${command.text}' failed. ${output.trim()}`);
+    stage.simulation.apply({ kind: 'advance', ms: READING_MS });
+    return output;
+  }
+}

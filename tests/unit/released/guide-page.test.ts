@@ -1,0 +1,28 @@
+/** A guide's page as it was written for 0.6.0: menus at the top, "Otherwise, stop" and numbered steps. */
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { withGuideParts } from '../../../src/site/build/guide-source.ts';
+import { loadGuide } from '../../../src/site/how-to/files.ts';
+import { readPage } from '../../../src/site/how-to/read-page.ts';
+import { playMistakes, playVariant } from '../../../tools/exercise/matrix.ts';
+
+const PAGE = readFileSync('tests/released/guide-page-74f48532.txt', 'utf8');
+
+it.each([
+  ['pair-qdevice', undefined],
+  ['has-quorum', '!blocked'],
+])('is still played on %s', { timeout: 60_000 }, (variant, stoppedBy) => {
+  const guide = { ...loadGuide('start-without-quorum'), ...readPage(PAGE) };
+  const result = playVariant(guide, variant);
+  expect(result).toMatchObject({ stoppedBy, answers: { qdevice: 'yes' }, problems: [] });
+  expect(playMistakes(guide, variant, result)).toEqual([]);
+});
+
+it.each([PAGE, PAGE.replaceAll('\n', '\r\n')])('asks in place, and its steps keep their numbers', (page) => {
+  const shown = withGuideParts(page, 'en');
+  expect(shown).toMatch(/## Checks\s+<Ask question="qdevice" \/>/);
+  expect(
+    [...shown.matchAll(/<GuideStep number="(\d)">.*?<\/GuideStep>/gs)].map(([, number]) => number),
+  ).toEqual([...'12345']);
+  expect(readPage(shown).instructions.length).toBe(readPage(page).instructions.length + 1);
+});
