@@ -85,7 +85,8 @@ test('each step of the German first hour and its result fit the screen in both m
     stepIndex++;
   }
   await expect(page.locator('.tour-figure')).toHaveCount(2);
-  await expect(page.locator('.guide a, .guide-actions button')).toHaveCount(1);
+  await expect(page.locator('.guide-actions :is(a, button)')).toHaveCount(1);
+  await expect(page.locator('.guide-text a')).toHaveAttribute('href', '/how-to/build-cluster/');
   await expectFits('the end');
   expect(complaints).toEqual([]);
 });

@@ -4,6 +4,7 @@ import en from '../../../../content/i18n/tour-end.en.json' with { type: 'json' }
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import { textsFor } from '../../../i18n/texts.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
 import type { GuideProps } from './guide-props.ts';
 import './tour-end.css';
 
@@ -24,7 +25,11 @@ export function TourEnd({ lang, scene, guide }: GuideProps) {
           </div>
         ))}
       </dl>
-      {guide.lab.id === 'first-hour' ? <p>{text('next')}</p> : null}
+      {guide.lab.id === 'first-hour' ? (
+        <p>
+          {text('next')} <a href={pagePath(lang, 'how-to/build-cluster')}>{text('build')}</a>
+        </p>
+      ) : null}
     </>
   );
 }

@@ -1,0 +1,149 @@
+/** One reader's path through a guide that asks: answers, the verdict, ticks, the final check and the plan. */
+import { expect, type Page } from '@playwright/test';
+import { expectNoViolations } from './support/accessibility.ts';
+import { test } from './support/test.ts';
+
+const NODE_DOWN = '/en/how-to/node-down/';
+const WAIT = [/^Nothing answers/, /^No: red cross/, /^It is off/, /^Quorate: Yes/, /on the failed node$/];
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
+const verdict = (page: Page) => page.locator('.guide-verdict > .guide-title:visible');
+const steps = (page: Page) => page.locator('.guide-step h3:visible');
+
+async function answer(page: Page, names: readonly RegExp[]): Promise<void> {
+  for (const name of names) await button(page, name).click();
+}
+
+test.use({ viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
+
+test('on a phone, the menu leads to a verdict that is seen and heard, and to the steps of that case', async ({
+  page,
+}) => {
+  await page.goto('/en/');
+  await expect(page.getByRole('main').getByRole('link', { name: 'Is a node down?' })).toBeInViewport();
+  await button(page, 'Menu').click();
+  await page.locator('#site-sections').getByRole('link', { name: 'Is a node down?' }).click();
+  await expect(page.locator('.guide-check').first()).toHaveAttribute('data-state', 'open');
+  await expect(verdict(page)).toHaveCount(0);
+  await answer(page, WAIT);
+  await expect(verdict(page)).toHaveText(/^Wait four minutes/);
+  await expect(page.locator('.guide-verdict:not([hidden])')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.names-status')).toHaveText(
+    /^What to do now: Wait four minutes.* These steps remain: Wait for HA; Keep the failed node off\.$/,
+  );
+  await expect(steps(page)).toHaveText(['Wait for HA', 'Keep the failed node off']);
+  await expectNoViolations(page);
+
+  await button(page, 'Show all cases').click();
+  await expect(steps(page)).toHaveCount(await page.locator('.guide-step').count());
+  await button(page, 'Show only my case').click();
+  await expect(steps(page)).toHaveCount(2);
+  await page.goto(`${NODE_DOWN}#2-restore-quorum`);
+  await expect(page.getByRole('heading', { name: 'Override the quorum' })).toBeInViewport();
+});
+
+test('by keyboard, an answer that stops the guide shows its way on, and can be changed', async ({ page }) => {
+  await page.goto(NODE_DOWN);
+  await button(page, 'The node answers').press('Enter');
+  await expect(verdict(page)).toHaveText(/^The node is running/);
+  await expect(steps(page)).toHaveCount(0);
+  await expect(page.getByRole('heading', { name: 'What not to do' })).toBeVisible();
+  await expect(button(page, 'Change: Does anything')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(button(page, 'Nothing answers')).toBeFocused();
+  await page.keyboard.press('Space');
+  await expect(page.locator('.names-status')).toHaveText('Next: Is the node still in the cluster?');
+  await button(page, /^Yes: green tick/).press('Enter');
+  await expect(verdict(page)).toHaveText(/^Repair the node’s LAN/);
+  await expect(page.locator('.guide-check:visible')).toHaveCount(2);
+});
+
+test('answers and ticks survive a reload, are announced, and are set aside a day later', async ({ page }) => {
+  const notice = page.locator('.guide-earlier');
+  await page.goto(NODE_DOWN);
+  await answer(page, [...WAIT, /^Done: Wait for HA/]);
+  await expect(notice).toBeHidden();
+  await page.goto('/how-to/node-down/');
+  await expect(notice).toContainText('gelten noch');
+  await expect(button(page, 'Wieder öffnen: Auf HA warten')).toBeVisible();
+
+  await page.clock.setFixedTime(Date.now() + 24 * 3_600_000);
+  await page.goto(NODE_DOWN);
+  await expect(notice).toContainText('only if you continue');
+  await expect(verdict(page)).toHaveCount(0);
+  await button(page, 'Continue').click();
+  await expect(verdict(page)).toHaveText(/^Wait four minutes/);
+  await button(page, 'Start again').click();
+  await page.reload();
+  await expect(page.locator('.guide-item[data-state=open]')).toHaveCount(
+    await page.locator('.guide-item').count(),
+  );
+  await expect(notice).toBeHidden();
+});
+
+test('an answer from another guide gives no verdict before the safeguards are answered', async ({ page }) => {
+  await page.goto('/en/how-to/add-node/');
+  await button(page, 'Without a QDevice').click();
+  await page.goto('/en/how-to/start-without-quorum/');
+  await answer(page, [/^Quorate: No/, /^None answers/]);
+  await expect(verdict(page)).toHaveCount(0);
+  await button(page, 'Yes, that is confirmed').click();
+  await expect(verdict(page)).toHaveText(/^Lower the expected votes/);
+});
+
+test('the short way after a failover has three steps, and the final check passes only as a whole', async ({
+  page,
+}) => {
+  const result = page.locator('.guide-verify').locator(verdict(page));
+  await page.goto('/en/how-to/after-failover/');
+  await answer(page, [/^No, for none/, /^On another node/, /^Yes, it is/]);
+  await expect(steps(page)).toHaveText([
+    'Switch the failed node on',
+    'Check the replication',
+    'Migrate the guest back',
+  ]);
+  await answer(page, [/^The numbers are equal/, /^All are connected/, /^All answer/, /old timestamp$/]);
+  await expect(result).toHaveText('That node can take over no guest.');
+  await answer(page, [
+    /^Open: Does every HA guest/,
+    /^Each has such a job/,
+    /^Open: Can every/,
+    /^Nothing stands/,
+  ]);
+  await expect(result).toHaveText('That node can take over no guest.');
+  await answer(page, [/^Change: Is HA ready/, /^All of that/]);
+  await expect(result).toHaveText('The cluster is ready for the next failover.');
+  await expectNoViolations(page);
+});
+
+test('the plan refuses what cannot work, is printed, and reaches a new tab only on request', async ({
+  page,
+  context,
+}) => {
+  const BUILD = '/en/how-to/build-cluster/';
+  const field = (name: string, tab = page) => tab.locator(`.guide-plan [name=${name}]`);
+  await page.goto(BUILD);
+  await field('first0').fill('172.16.2.1');
+  await field('second0').fill('172.16.1.2');
+  await expect(field('second0')).toHaveAccessibleDescription(/is in another subnet/);
+  await expect(page.locator('var', { hasText: '172.16' })).toHaveCount(0);
+  await field('second0').fill('172.16.2.2');
+  await field('first').fill('cellar');
+
+  const other = await context.newPage();
+  await other.goto(BUILD);
+  await expect(field('first0', other)).toHaveValue('');
+  await page.getByRole('checkbox', { name: /^Remember the plan/ }).check();
+  await expect(field('first0', other)).toHaveValue('172.16.2.1');
+  await button(other, 'Start again').click();
+  await other.reload();
+  await expect(field('first', other)).toHaveValue('cellar');
+  await other.emulateMedia({ media: 'print' });
+  await expect(other.locator('.guide-plan')).toContainText(/address on link 0 172\.16\.2\.2/, {
+    useInnerText: true,
+  });
+
+  await page.getByRole('checkbox', { name: /^Remember the plan/ }).uncheck();
+  expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain('plan');
+  await expect(field('first0')).toHaveValue('172.16.2.1');
+});
