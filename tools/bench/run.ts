@@ -12,7 +12,7 @@ import { measureDemoSeeks } from './demo-seek.ts';
 import { measureFigures } from './figure-speed.ts';
 import { measureFirstHour } from './first-hour-size.ts';
 import { measureGrading } from './grading-speed.ts';
-import { measureGuides } from './guide-shape.ts';
+import { measureGuides } from './guide-paths.ts';
 import { measureHa } from './ha-speed.ts';
 import { measureIdleCpu } from './idle-cpu.ts';
 import { measureInspect } from './inspect-speed.ts';
@@ -82,8 +82,8 @@ const GOALS = {
   longRunFactor: 2,
   linkTaskMs: 300,
   guideBytes: 90_000,
-  guideStepsScreens: 1.5,
-  guideFirstScreenFields: 4,
+  guideVerdictTaps: 8,
+  guideShortWayScreens: 3,
   firstHourWords: 2500,
   firstHourSteps: 25,
 };
