@@ -20,9 +20,18 @@ size:
   hint: { de: Ausgefallene zählen mit., en: Count those that are down too. }
   isShared: true
   options:
-    - { id: '1', facts: [one-node], label: { de: Einen Node, en: One node } }
-    - { id: '2', facts: [two-nodes], label: { de: Zwei Nodes, en: Two nodes } }
-    - { id: '3', facts: [three-nodes], label: { de: Drei oder mehr Nodes, en: Three or more nodes } }
+    - id: '1'
+      facts: [one-node]
+      label: { de: Einen, en: One }
+      says: { de: Der Cluster hat einen Node., en: The cluster has one node. }
+    - id: '2'
+      facts: [two-nodes]
+      label: { de: Zwei, en: Two }
+      says: { de: Der Cluster hat zwei Nodes., en: The cluster has two nodes. }
+    - id: '3'
+      facts: [three-nodes]
+      label: { de: Drei oder mehr, en: Three or more }
+      says: { de: Der Cluster hat drei oder mehr Nodes., en: The cluster has three or more nodes. }
 
 qdevice:
   label: { de: Hat der Cluster ein QDevice?, en: Does the cluster have a QDevice? }
@@ -43,8 +52,13 @@ ceph:
   label: { de: Läuft Ceph auf den Nodes dieses Clusters?, en: Does Ceph run on the nodes of this cluster? }
   isShared: true
   options:
-    - { id: 'yes', facts: [ceph], label: { de: Mit Ceph, en: With Ceph } }
-    - { id: 'no', label: { de: Ohne Ceph, en: Without Ceph } }
+    - id: 'yes'
+      facts: [ceph]
+      label: { de: Mit Ceph, en: With Ceph }
+      says: { de: Auf den Nodes läuft Ceph., en: Ceph runs on the nodes. }
+    - id: 'no'
+      label: { de: Ohne Ceph, en: Without Ceph }
+      says: { de: Auf den Nodes läuft kein Ceph., en: Ceph does not run on the nodes. }
 
 quorum:
   label: { de: Hat der laufende Node Quorum?, en: Does the running node have quorum? }

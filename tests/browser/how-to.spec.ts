@@ -145,15 +145,16 @@ test('the update guide folds the checks for other clusters, and leads on to the 
   const stopHa = rowOf(page, 'stop pve-ha-lrm');
   await page.goto('/en/how-to/update-node/');
   await expect(fold).toHaveCount(0);
-  for (const name of ['9.2 or newer', 'Two nodes', 'Without Ceph', 'Without a QDevice'])
-    await answer(page, name);
+  for (const name of ['9.2 or newer', 'Two', 'Without Ceph', 'Without a QDevice']) await answer(page, name);
   await expect(page.locator('.names-status')).toContainText('Next: Expected votes must be at least 2.');
   await expect(stopHa).toBeVisible();
   await answer(page, 'Change: Does the cluster have a QDevice?');
   await answer(page, 'With a QDevice');
   await expect(stopHa).toBeHidden();
   await expect(page.locator('.guide-confirm:visible').last()).toContainText('must contain Expected votes: 3');
-  await expect(fold.locator('> summary')).toHaveText(/With Ceph; Three or more nodes/);
+  await expect(fold.locator('> summary')).toHaveText(
+    /Ceph runs on the nodes; The cluster has three or more nodes/,
+  );
   await expect(page.locator('.guide-stop:visible')).toHaveCount(3);
   await expect(ceph).toBeHidden();
   await page.emulateMedia({ media: 'print' });

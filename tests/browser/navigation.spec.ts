@@ -99,7 +99,7 @@ test.describe('at 320 px without JavaScript', () => {
     for (const slug of ['', 'sandbox/', 'glossary/']) {
       await page.goto(`/en/${slug}`);
       await sectionsOf(page).getByRole('button').press('Enter');
-      for (const name of ['Course', 'Practice', 'Guides', 'Tools', 'Webinar', 'Progress']) {
+      for (const name of ['node down', 'Course', 'Practice', 'Guides', 'Tools', 'Webinar', 'Progress']) {
         await page.keyboard.press('Tab');
         await expect(sectionsOf(page).getByRole('link', { name })).toBeFocused();
       }

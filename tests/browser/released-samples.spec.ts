@@ -117,6 +117,12 @@ async function expectWork(page: Page, sample: Sample) {
   for (const text of saved) expect(file).toContain(text);
 }
 
+/** Two answers of "A node is down" now quote what the reader sees. */
+const REWORDED_ANSWERS = {
+  'Without quorum': 'Quorate: No',
+  'With HA': 'started, fence or recovery, on the failed node',
+};
+
 const BY_KIND = {
   work: expectWork,
   run: expectRun,
@@ -138,7 +144,9 @@ for (const { version, made, samples } of RELEASES.slice(1))
       };
       for (const text of says) await expect.poll(read).toContain(text);
       for (const pattern of matches) await expect.poll(read).toMatch(new RegExp(pattern, 'i'));
-      await expect.poll(() => readSettings(page)).toEqual(expect.arrayContaining(settings.map(squeeze)));
+      await expect
+        .poll(() => readSettings(page))
+        .toEqual(expect.arrayContaining(settings.map((one) => squeeze(REWORDED_ANSWERS[one] ?? one))));
       await expect.poll(() => readPictures(page)).toEqual(expect.arrayContaining([...pictures]));
     });
   }

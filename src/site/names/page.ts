@@ -3,7 +3,6 @@ import { fillCommand, placeholdersIn } from '../../course/how-to/fill-command.ts
 import { fieldNameOf } from '../../course/how-to/names.ts';
 import { copyText } from '../../widgets/ui/frame/copy-text.ts';
 import { all, announce, CONTROLS, type Control, labelOf, NameForm, text } from './form.ts';
-import { offerNextNode } from './next-node.ts';
 import { closePanel, openPanel, showMessage } from './panel.ts';
 
 /** Most names are invalid while half typed, so their message waits for a pause. The commands never wait. */
@@ -102,7 +101,6 @@ document.addEventListener('input', onInput);
 all('.names-clear')[0]?.addEventListener('click', () =>
   form.clear(all('.guide-plan').length > 0 ? 'names' : 'all'),
 );
-for (const button of all('.guide-next')) offerNextNode(button, form);
 form.restore(all<Control>(CONTROLS).filter(({ value }) => value !== ''));
 // After Back, the browser shows the page as it was, but another guide may have changed a name since.
 addEventListener('pageshow', ({ persisted }) => persisted && form.restore());

@@ -25,6 +25,8 @@ function showCheck(check: HTMLElement, form: NameForm, isWaiting: boolean): Stat
   const answered = check.dataset.question || answer === 'pass' ? 'done' : 'stopped';
   const state = answer ? answered : isWaiting ? 'waiting' : 'open';
   check.dataset.state = state;
+  for (const button of all<HTMLButtonElement>('.guide-answers > button', check))
+    button.ariaPressed = button.value === answer ? 'true' : null;
   for (const body of all('.guide-body', check)) setHidden(body, state === 'waiting');
   for (const note of all('.guide-said > small', check)) note.hidden = !form.isCarried(key);
   for (const button of all('.guide-change', check)) {

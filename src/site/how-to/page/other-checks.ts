@@ -13,12 +13,12 @@ const CHECKS = '[data-stop], [data-if]:has(.guide-stop)';
 
 const conditionOf = ({ dataset }: HTMLElement): string => dataset.stop ?? dataset.if ?? '';
 
-/** The answers to a question for which a condition can hold, as its buttons word them. */
+/** The answers to a question for which a condition can hold, in the words of its folded line. */
 function casesOf(question: Question, condition: string): readonly string[] {
   const fitting = alternativesOf(condition).flatMap((terms) => fittingOptions(question, terms));
-  return all<HTMLButtonElement>(`#check-${question.id} .guide-answers > button`)
-    .filter(({ value }) => fitting.some(({ id }) => id === value))
-    .map(({ textContent }) => textContent);
+  return all(`#check-${question.id} [data-said]`)
+    .filter(({ dataset }) => fitting.some(({ id }) => id === dataset.said))
+    .map(({ textContent }) => textContent.replace(/\.$/, ''));
 }
 
 function createFold(): HTMLDetailsElement {

@@ -1,15 +1,11 @@
 /** The button at the end of a guide that repeats it for the next node. */
-import { all, announce, NAMES_CHANGED, type NameForm, text } from './form.ts';
+import { NAMES_CHANGED, type NameForm, text } from '../../names/form.ts';
 
-function returnToChecks(): void {
-  const [link] = all<HTMLAnchorElement>('.guide-outline a');
-  const heading = document.getElementById(decodeURIComponent(link?.hash.slice(1) ?? ''));
-  link?.click();
-  heading?.setAttribute('tabindex', '-1');
-  heading?.focus({ preventScroll: true });
-}
-
-export function offerNextNode(button: HTMLElement, form: NameForm): void {
+export function offerNextNode(
+  button: HTMLElement,
+  form: NameForm,
+  returnToChecks: (message: string) => void,
+): void {
   const { name = '', next = '' } = button.dataset;
   const finished = new Set<string | undefined>();
   /** After a swap, the other name is a node that has had its turn. */
@@ -24,7 +20,6 @@ export function offerNextNode(button: HTMLElement, form: NameForm): void {
     finished.add(form.valueFor(name));
     // The guests and rules that were entered belong to the finished node.
     form.startOver({ [name]: node, [next]: form.valueFor(name) });
-    returnToChecks();
-    if (node) announce(text('next.swapped', { node }));
+    returnToChecks(node ? text('next.swapped', { node }) : '');
   });
 }
