@@ -40,7 +40,7 @@ describe('without its safeguard', { timeout: 60_000 }, () => {
   it.each([
     ['node-down', 'out-of-reach', 'play cut-power', /Harm 'ran-twice'/],
     ['node-down', 'pair', 'if !member !node-runs !can-start no-quorum', /dead end|Timed out/],
-    ['rejoin-node', 'pair-qdevice', 'if differs', /Cannot initialize CMAP/],
+    ['rejoin-node', 'pair-qdevice', 'if differs', /Timed out.*one working cluster/],
     ['rejoin-node', 'pair-qdevice', 'if has-qdevice', /Harm 'dead-vote'/],
     ['rejoin-node', 'failed-over', 'if managed', /dead end/],
     ['rejoin-node', 'failed-over', 'if moved', /@unreplicated/],
