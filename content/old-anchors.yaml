@@ -231,10 +231,12 @@ stages/choosing:
 raid/silent-corruption:
   de:
     silent-data-corruption: [ein-bit-kippt-raid-1-und-zfs-im-vergleich, lesefehler-und-stille-datenfehler, stille-fehler-mit-zpool-scrub-finden, zwei-zeugen-kein-richter, laut-und-still, was-gemessen-wurde, durchgerechnet, die-gegenprobe-mit-zfs]
+    weitere-schwächen-von-raid: [die-sechs-probleme-traditioneller-raid-storages]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, zwei-fragen]
     _end: [übung, weiter]
   en:
     silent-data-corruption: [a-bit-flips-raid-1-versus-zfs, read-errors-and-silent-corruption, finding-silent-corruption-with-zpool-scrub, two-witnesses-no-judge, loud-and-silent, what-was-measured, worked-through, the-cross-check-with-zfs]
+    other-weaknesses-of-raid: [the-six-problems-of-traditional-raid]
     check-yourself: [common-misconceptions, two-questions]
     _end: [lab, next]
 
@@ -269,18 +271,20 @@ raid/layers:
 zfs/basics:
   de:
     die-disk-einer-vm-ist-ein-zvol: [figure-pool-zvol]
+    die-vorteile-gegenüber-einem-raid-controller: [drei-der-sechs-probleme-sind-gelöst]
   en:
     a-vms-disk-is-a-zvol: [figure-pool-zvol]
+    what-you-gain-over-a-raid-controller: [three-of-the-six-problems-are-solved]
 
 zfs/checksums:
   de:
-    die-prüfsumme-verrät-den-schaden: [die-prüfsumme-steht-im-elternblock, wo-die-prüfsumme-steht]
+    die-prüfsumme-verrät-den-schaden: [die-prüfsumme-steht-im-elternblock, wo-die-prüfsumme-steht, figure-checksum-repair]
     selbstheilung-aus-der-anderen-kopie: [selbstheilung-beim-lesen-und-beim-scrub, ohne-redundanz-erkennen-aber-nicht-reparieren, beim-lesen-geheilt, der-scrub, ohne-zweite-kopie, durchgerechnet, wo-die-kette-beginnt]
     ein-scrub-prüft-was-niemand-liest: [zpool-status-read-write-und-cksum, den-status-lesen]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
-    a-checksum-reveals-the-damage: [the-checksum-is-in-the-parent-block, where-the-checksum-lives]
+    a-checksum-reveals-the-damage: [the-checksum-is-in-the-parent-block, where-the-checksum-lives, figure-checksum-repair]
     self-healing-from-the-other-copy: [self-healing-during-reads-and-scrubs, without-redundancy-detection-but-no-repair, healed-on-reading, the-scrub, without-a-second-copy, worked-through, where-the-chain-begins]
     a-scrub-checks-what-nobody-reads: [zpool-status-read-write-and-cksum, reading-the-status]
     check-yourself: [common-misconceptions, three-questions]

@@ -817,8 +817,8 @@
     title: 'Proxmox VE: ZFS on Linux'
     url: https://pve.proxmox.com/wiki/ZFS_on_Linux
   read:
-    de: '#drei-der-sechs-probleme-sind-gelöst'
-    en: '#three-of-the-six-problems-are-solved'
+    de: '#die-vorteile-gegenüber-einem-raid-controller'
+    en: '#what-you-gain-over-a-raid-controller'
   question:
     de: Ein Server geht kaputt, doch die Disks seines ZFS-Pools sind intakt. Sie bauen sie in einen anderen Server mit Proxmox VE ein. Was brauchen Sie noch, um an die Daten zu kommen?
     en: A server dies, but the disks of its ZFS pool are intact. You move them to another server that runs Proxmox VE. What else do you need to get at the data?

@@ -14,7 +14,7 @@ import { eased } from '../../ui/live-figure/time.ts';
 import { flipAction, isFlipped, priceText, SHOWN_BITS, WRITTEN } from './price.ts';
 import { mirrorTexts } from './texts.ts';
 
-export const MIRROR_HEIGHTS = { wide: 330, narrow: 440 } as const;
+export const MIRROR_HEIGHTS = { wide: 330, narrow: 472 } as const;
 /** How long a block takes from one part to the next. */
 export const TRIP_S = 1.2;
 
@@ -27,6 +27,8 @@ const BITS_Y = 72;
 export type DiskIndex = 0 | 1;
 
 interface Places {
+  /** The centre of the count of wrong prices. */
+  readonly tally: Point;
   readonly shop: Point;
   /** The centre of the controller, or of ZFS. */
   readonly middle: Point;
@@ -38,6 +40,7 @@ interface Places {
 
 export const PLACES: Readonly<Record<Layout, Places>> = {
   wide: {
+    tally: { x: 128, y: 28 },
     shop: { x: 300, y: 6 },
     middle: { x: 300, y: 140 },
     disks: [
@@ -60,21 +63,22 @@ export const PLACES: Readonly<Record<Layout, Places>> = {
     ],
   },
   narrow: {
-    shop: { x: 138, y: 6 },
-    middle: { x: 160, y: 132 },
+    tally: { x: 160, y: 14 },
+    shop: { x: 138, y: 38 },
+    middle: { x: 160, y: 164 },
     disks: [
-      { x: 2, y: 194 },
-      { x: 2, y: 320 },
+      { x: 2, y: 226 },
+      { x: 2, y: 352 },
     ],
     cables: [
       [
-        { x: 138, y: 228 },
-        { x: 138, y: 162 },
+        { x: 138, y: 260 },
+        { x: 138, y: 194 },
       ],
       [
-        { x: 138, y: 354 },
-        { x: 290, y: 354 },
-        { x: 290, y: 162 },
+        { x: 138, y: 386 },
+        { x: 290, y: 386 },
+        { x: 290, y: 194 },
       ],
     ],
   },
@@ -135,9 +139,12 @@ export interface MirrorDisk {
   /** The price on the disk. Without it, the disk has failed. */
   readonly content: string | undefined;
   readonly status?: Status | undefined;
+  /** Draws the label that the handles on its bits share. */
+  readonly canFlip?: boolean;
 }
 
-function PriceDisk({ input, index, content, status }: MirrorDisk & { input: FrameInput; index: DiskIndex }) {
+function PriceDisk(props: MirrorDisk & { input: FrameInput; index: DiskIndex }) {
+  const { input, index, content, status, canFlip } = props;
   const { lang, layout } = input;
   return (
     <Disk {...PLACES[layout].disks[index]} {...DISK} state={content === undefined ? 'broken' : 'present'}>
@@ -166,8 +173,13 @@ function PriceDisk({ input, index, content, status }: MirrorDisk & { input: Fram
             {String(bitOf(content, bit))}
           </Block>
         ))}
+      {canFlip && (
+        <text x={DISK.width - 12} y={PRICE_Y + 5} text-anchor="end" fill="var(--accent)" font-weight={600}>
+          {mirrorTexts(lang)('flip.label')}
+        </text>
+      )}
       {status && (
-        <Badge x={DISK.width / 2} y={DISK.height} tone={status.tone}>
+        <Badge x={DISK.width / 2} y={DISK.height + 4} tone={status.tone}>
           {status.text}
         </Badge>
       )}
@@ -181,13 +193,16 @@ interface Props {
   readonly disks: readonly [MirrorDisk, MirrorDisk];
   /** The price that has reached the shop. */
   readonly paid?: string | undefined;
+  /** Every price that a customer has paid so far. */
+  readonly sales: readonly string[];
   /** What the controller or ZFS has found, drawn from the centre of its body. */
   readonly children?: ComponentChildren;
 }
 
-export function MirrorScene({ input, name, disks, paid, children }: Props) {
+export function MirrorScene({ input, name, disks, paid, sales, children }: Props) {
   const { lang, layout } = input;
-  const { shop, middle, cables } = PLACES[layout];
+  const { tally, shop, middle, cables } = PLACES[layout];
+  const count = sales.filter((price) => price !== WRITTEN).length;
   const [left, top] = [-MIDDLE.width / 2, -MIDDLE.height / 2];
   return (
     <>
@@ -197,6 +212,9 @@ export function MirrorScene({ input, name, disks, paid, children }: Props) {
         stroke="var(--cable)"
         stroke-width={2.5}
       />
+      <Badge {...tally} tone={count > 0 ? 'failed' : 'healthy'}>
+        {mirrorTexts(lang)('wrongSales', { count })}
+      </Badge>
       <Shop {...shop} open={1} />
       <Customer x={shop.x + 64} y={shop.y + 55} />
       {paid && (

@@ -1,30 +1,37 @@
 /** ZFS notices a flipped bit by the block's checksum, and repairs it from the other disk. */
-import { ArrowUp } from 'lucide-preact';
 import { blockChecksum, shortChecksum } from '../../../course/models/storage/block-checksum.ts';
 import { verifiedRead } from '../../../course/models/storage/self-healing.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
-import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
+import type { Figure, Frame, FrameInput } from '../../ui/live-figure/figure.ts';
 import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
+import { momentAt, nextOf, phaseAt } from '../../ui/live-figure/time.ts';
+import { EqualSign } from './EqualSign.tsx';
 import {
   bitHandles,
   MIRROR_HEIGHTS,
   type MirrorDisk,
   MirrorScene,
-  PLACES,
   stateOf,
   TRIP_S,
   Trip,
 } from './MirrorScene.tsx';
-import { EXAMPLE_FLIP, flipOf, priceText, WRITTEN } from './price.ts';
+import { EXAMPLE_FLIP, flipsIn, NO_FLIP, priceText, WRITTEN } from './price.ts';
 import { mirrorTexts } from './texts.ts';
 
-const READING_S = 2.5;
+/** When each step begins, in seconds after the flip. */
+const FIRST_READ_S = 1.5;
+const HELD_BACK_S = FIRST_READ_S + TRIP_S;
+const SECOND_READ_S = HELD_BACK_S + 1.5;
+const MATCHED_S = SECOND_READ_S + TRIP_S;
+const PAID_S = MATCHED_S + TRIP_S;
+const REPAIR_S = PAID_S + 2;
+const REPAIRED_S = REPAIR_S + TRIP_S;
 
 export const hasChecksumOf = (original: string) => (content: string) =>
   blockChecksum(content) === blockChecksum(original);
 const isValid = hasChecksumOf(WRITTEN);
+const zfsRead = (onFirst: string) => verifiedRead([onFirst, WRITTEN], isValid);
 
 /** The stored checksum, beside that of the block that was read. */
 function Comparison({ lang, checked }: { readonly lang: Lang; readonly checked: string | undefined }) {
@@ -32,104 +39,79 @@ function Comparison({ lang, checked }: { readonly lang: Lang; readonly checked: 
   const tone = checked && isValid(checked) ? 'healthy' : 'failed';
   return (
     <>
-      <Label x={checked ? -12 : 0} y={5} anchor={checked ? 'end' : 'middle'}>
+      <Label x={checked ? -16 : 0} y={5} anchor={checked ? 'end' : 'middle'}>
         {text('stored', { checksum: shortChecksum(WRITTEN) })}
       </Label>
       {checked && (
-        <Label x={-6} y={5} anchor="start" colour={tone} isBold>
-          {`${tone === 'healthy' ? '=' : '≠'} ${text('computed', { checksum: shortChecksum(checked) })}`}
-        </Label>
+        <>
+          <EqualSign x={0} y={0} isEqual={tone === 'healthy'} />
+          <Label x={16} y={5} anchor="start" colour={tone} isBold>
+            {text('computed', { checksum: shortChecksum(checked) })}
+          </Label>
+        </>
       )}
     </>
   );
 }
 
-function frame(input: FrameInput, canRepair: boolean): Frame {
-  const { lang, layout, time } = input;
+function frame(input: FrameInput): Frame {
+  const { lang, time } = input;
   const text = mirrorTexts(lang);
-  const flip = flipOf(input);
-  const readAt = flip.at + READING_S;
-  const secondReadAt = timeOf(input, 'read');
-  const matchedAt = secondReadAt + TRIP_S;
-  const paidAt = matchedAt + TRIP_S;
-  const repairAt = paidAt + READING_S;
-  const times = {
-    damaged: flip.at,
-    heldBack: readAt + TRIP_S,
-    matched: matchedAt,
-    repaired: repairAt + TRIP_S,
-  };
-  const phase = phaseAt(time, 'summed', times);
-  const { content = WRITTEN, copies } = verifiedRead([flip.content, WRITTEN], isValid);
-  const values = { price: priceText(content, lang), wrong: priceText(flip.content, lang) };
+  const flips = flipsIn(input);
+  const { at, content: damaged } = flips.at(-1) ?? NO_FLIP;
+  const stops = { heldBack: at + HELD_BACK_S, matched: at + PAID_S, repaired: at + REPAIRED_S };
+  const phase = phaseAt(time, 'summed', { damaged: at, ...stops });
+  const { content = WRITTEN, copies } = zfsRead(damaged);
+  const values = { price: priceText(content, lang), wrong: priceText(damaged, lang) };
+  const canFlip = phase === 'summed' || phase === 'repaired';
   const first: MirrorDisk =
     phase === 'repaired'
       ? { content: copies[0]?.content, status: { tone: 'healthy', text: text('repaired') } }
-      : {
-          content: flip.content,
-          status: phase === 'summed' ? undefined : { tone: 'failed', text: text('bitFlipped') },
-        };
-  const checked = phaseAt(time, undefined, { first: times.heldBack, second: matchedAt });
-  const [, second] = PLACES[layout].disks;
-  const handles: Handle[] = phase === 'summed' ? bitHandles(input) : [];
-  if (canRepair && time < secondReadAt)
-    handles.push({
-      action: 'read',
-      x: second.x + 236,
-      y: second.y + 30,
-      icon: ArrowUp,
-      name: text('readSecond'),
-    });
+      : { content: damaged, status: canFlip ? undefined : { tone: 'failed', text: text('bitFlipped') } };
+  const checked = phaseAt(time, undefined, { first: stops.heldBack, second: at + MATCHED_S });
+  const served = flips.filter((flip) => time >= flip.at + PAID_S);
   return {
     picture: (
       <>
         <MirrorScene
           input={input}
           name={text('zfs')}
-          disks={[first, { content: WRITTEN }]}
-          paid={time >= paidAt ? content : undefined}
+          disks={[{ ...first, canFlip }, { content: WRITTEN }]}
+          paid={time >= stops.matched ? content : undefined}
+          sales={served.flatMap((flip) => zfsRead(flip.content).content ?? [])}
         >
-          <Comparison lang={lang} checked={checked && { first: flip.content, second: content }[checked]} />
+          <Comparison lang={lang} checked={checked && { first: damaged, second: content }[checked]} />
         </MirrorScene>
-        <Trip input={input} cable={0} start={readAt} state={stateOf(flip.content)}>
+        <Trip input={input} cable={0} start={at + FIRST_READ_S} state={stateOf(damaged)}>
           {values.wrong}
         </Trip>
-        <Trip input={input} cable={1} start={secondReadAt}>
+        <Trip input={input} cable={1} start={at + SECOND_READ_S}>
           {values.price}
         </Trip>
-        <Trip input={input} cable="shop" start={matchedAt}>
+        <Trip input={input} cable="shop" start={at + MATCHED_S}>
           {values.price}
         </Trip>
-        <Trip input={input} cable={0} start={repairAt} isDownwards>
+        <Trip input={input} cable={0} start={at + REPAIR_S} isDownwards>
           {values.price}
         </Trip>
       </>
     ),
     result: text(`${phase}.result`, values),
     detail: text(`${phase}.detail`, values),
-    handles,
-    nextStop: nextOf(time, [flip.at + 0.1, times.heldBack, paidAt, times.repaired]),
+    handles: canFlip ? bitHandles(input) : [],
+    nextStop: nextOf(time, [at + 0.1, ...Object.values(stops)]),
   };
 }
 
-const HELD_BACK = momentAt(9, { [EXAMPLE_FLIP]: 0 });
+const afterFlip = (seconds: number) => momentAt(seconds, { [EXAMPLE_FLIP]: 0 });
 
 export const DETECT: Figure = {
   texts: textsOfFigure(mirrorTexts, 'detect'),
   heights: MIRROR_HEIGHTS,
-  frame: (input) => frame(input, false),
-  stills: [momentAt(0), HELD_BACK],
-  states: [momentAt(0), momentAt(1, { [EXAMPLE_FLIP]: 0 }), HELD_BACK],
+  frame,
+  stills: [HELD_BACK_S, REPAIRED_S].map(afterFlip),
+  states: [momentAt(0), ...[1, HELD_BACK_S, REPAIRED_S].map(afterFlip)],
 };
 
-const REPAIRED = momentAt(9, { read: 0 });
-
-/** Begins where `DETECT` ends. */
-export const REPAIR: Figure = {
-  texts: textsOfFigure(mirrorTexts, 'repair'),
-  heights: MIRROR_HEIGHTS,
-  frame: (input) =>
-    frame({ ...input, actions: [{ name: EXAMPLE_FLIP, at: -HELD_BACK.time }, ...input.actions] }, true),
-  stills: [momentAt(0), REPAIRED],
-  states: [momentAt(0), momentAt(2 * TRIP_S, { read: 0 }), REPAIRED],
-};
+/** The same figure. Its states begin where ZFS has found the damage. */
+export const REPAIR: Figure = { ...DETECT, states: [HELD_BACK_S, PAID_S, REPAIRED_S].map(afterFlip) };

@@ -18,10 +18,18 @@ export const isFlipped = (content: string, bit: number): boolean =>
 export const priceText = (content: string, lang: Lang): string =>
   mirrorTexts(lang)('euros', { value: content.charCodeAt(0) });
 
-/** What disk 1 holds after the reader's flip, and when that was. */
-export function flipOf({ actions }: Moment): { readonly content: string; readonly at: number } {
-  const [action] = actions;
-  const bit = SHOWN_BITS.find((one) => flipAction(one) === action?.name);
-  if (!action || bit === undefined) return { content: WRITTEN, at: Number.POSITIVE_INFINITY };
-  return { content: flipBit(WRITTEN, bit), at: action.at };
+export interface Flip {
+  /** What disk 1 holds after the flip. */
+  readonly content: string;
+  readonly at: number;
+}
+
+export const NO_FLIP: Flip = { content: WRITTEN, at: Number.POSITIVE_INFINITY };
+
+/** The reader's flips, in order. Each one damages a correct copy. */
+export function flipsIn({ actions }: Moment): Flip[] {
+  return actions.flatMap(({ name, at }) => {
+    const bit = SHOWN_BITS.find((one) => flipAction(one) === name);
+    return bit === undefined ? [] : { content: flipBit(WRITTEN, bit), at };
+  });
 }

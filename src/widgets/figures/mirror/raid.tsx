@@ -1,12 +1,13 @@
 /** RAID-1 corrects an error that a disk reports, and passes on a flipped bit. */
-import { Hammer, Scale } from 'lucide-preact';
+import { Scale } from 'lucide-preact';
 import { verifiedRead } from '../../../course/models/storage/self-healing.ts';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
 import type { Figure, Frame, FrameInput } from '../../ui/live-figure/figure.ts';
 import { textsOfFigure } from '../../ui/live-figure/texts.ts';
 import { momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
+import { failHandle } from './fail-handle.ts';
 import { bitHandles, MIRROR_HEIGHTS, MirrorScene, PLACES, stateOf, TRIP_S, Trip } from './MirrorScene.tsx';
-import { EXAMPLE_FLIP, flipOf, priceText, WRITTEN } from './price.ts';
+import { EXAMPLE_FLIP, flipsIn, NO_FLIP, priceText, WRITTEN } from './price.ts';
 import { mirrorTexts } from './texts.ts';
 
 /** The content of a copy for which the disk reports an error. */
@@ -31,6 +32,7 @@ function readErrorFrame(input: FrameInput): Frame {
       ? { content: WRITTEN }
       : ({ content: undefined, status: { tone: 'failed', text: text('failed') } } as const);
   const [disk] = PLACES[layout].disks;
+  const fail = failHandle(1, { x: disk.x + 264, y: disk.y + 32 }, lang);
   return {
     picture: (
       <>
@@ -39,6 +41,7 @@ function readErrorFrame(input: FrameInput): Frame {
           name={text('controller')}
           disks={[first, { content: WRITTEN }]}
           paid={phase === 'corrected' ? read : undefined}
+          sales={phase === 'corrected' ? [read] : []}
         >
           <Label x={0} y={5} colour="degraded" opacity={time >= failedAt + TRIP_S ? 1 : 0} isBold>
             {text('seesError')}
@@ -57,18 +60,7 @@ function readErrorFrame(input: FrameInput): Frame {
     ),
     result: text(`${phase}.result`, { price }),
     detail: text(`${phase}.detail`),
-    handles:
-      phase === 'healthy'
-        ? [
-            {
-              action: 'fail',
-              x: disk.x + 236,
-              y: disk.y + 30,
-              icon: Hammer,
-              name: text('fail', { number: 1 }),
-            },
-          ]
-        : [],
+    handles: phase === 'healthy' ? [{ ...fail, labelSide: 'left' }] : [],
     nextStop: nextOf(time, [failedAt + TRIP_S, paidAt]),
   };
 }
@@ -83,7 +75,7 @@ export const READ_ERROR: Figure = {
 function flippedBitFrame(input: FrameInput): Frame {
   const { lang, layout, time } = input;
   const text = mirrorTexts(lang);
-  const flip = flipOf(input);
+  const [flip = NO_FLIP] = flipsIn(input);
   const readAt = flip.at + READING_S;
   const paidAt = readAt + 2 * TRIP_S;
   const compareAt = timeOf(input, 'compare');
@@ -92,8 +84,8 @@ function flippedBitFrame(input: FrameInput): Frame {
   const read = raidRead([flip.content, WRITTEN]);
   const prices = { price: priceText(WRITTEN, lang), wrong: priceText(read, lang) };
   const status = phase === 'healthy' ? undefined : ({ tone: 'failed', text: text('bitFlipped') } as const);
-  const { shop } = PLACES[layout];
-  const compare = { action: 'compare', x: shop.x - 92, y: shop.y + 38, icon: Scale };
+  const place = layout === 'wide' ? { x: 100, y: 128 } : { x: 46, y: 70 };
+  const compare = { action: 'compare', ...place, icon: Scale };
   const canCompare = phase === 'passedOn' && time < compareAt;
   const trips = [
     [0, readAt],
@@ -106,8 +98,9 @@ function flippedBitFrame(input: FrameInput): Frame {
         <MirrorScene
           input={input}
           name={text('controller')}
-          disks={[{ content: flip.content, status }, { content: WRITTEN }]}
+          disks={[{ content: flip.content, status, canFlip: phase === 'healthy' }, { content: WRITTEN }]}
           paid={time >= paidAt ? read : undefined}
+          sales={time >= paidAt ? [read] : []}
         >
           <Label
             x={0}

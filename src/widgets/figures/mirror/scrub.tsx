@@ -1,11 +1,11 @@
 /** Damage in a block that nobody reads stays hidden until a scrub checks every copy, or until the good copy fails. */
-import { Hammer, SearchCheck } from 'lucide-preact';
+import { SearchCheck } from 'lucide-preact';
 import { flipBit } from '../../../course/models/storage/block-checksum.ts';
 import { verifiedRead } from '../../../course/models/storage/self-healing.ts';
 import { Block, type BlockState } from '../../ui/drawings/cast/Block.tsx';
 import { Disk } from '../../ui/drawings/cast/Disk.tsx';
 import { between, mix, type Point } from '../../ui/drawings/cast/geometry.ts';
-import { Badge } from '../../ui/drawings/cast/Label.tsx';
+import { Badge, Label } from '../../ui/drawings/cast/Label.tsx';
 import {
   type Figure,
   type Frame,
@@ -16,6 +16,7 @@ import {
 import { textsOfFigure } from '../../ui/live-figure/texts.ts';
 import { eased, linear, momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
 import { hasChecksumOf } from './checksum.tsx';
+import { failHandle } from './fail-handle.ts';
 import { mirrorTexts } from './texts.ts';
 
 /** The content of each block is its name. */
@@ -28,15 +29,16 @@ const CHECKING_S = 2.4;
 const COPYING_S = 1.5;
 
 function frame(input: FrameInput): Frame {
-  const { lang, layout, time } = input;
+  const { lang, layout, time, actions } = input;
   const text = mirrorTexts(lang);
-  const [scrubAt, failedAt] = [timeOf(input, 'scrub'), timeOf(input, 'fail')];
+  const scrubAt = timeOf(input, 'scrub');
   const foundAt = scrubAt + CHECKING_S;
   const repairedAt = foundAt + COPYING_S;
   const isValid = hasChecksumOf(INVOICES);
   const scrubbed = verifiedRead(DAMAGED_COPIES, isValid, { isScrub: true });
   const onFirst = (time >= repairedAt && scrubbed.copies[0]?.content) || DAMAGED_COPIES[0];
-  const hasFailed = time >= failedAt;
+  // The scrub takes the story back to before the failure.
+  const hasFailed = actions.at(-1)?.name === 'fail';
   const afterFailure = verifiedRead([onFirst], isValid).content ? 'survived' : 'lost';
   const phase = hasFailed
     ? afterFailure
@@ -50,16 +52,9 @@ function frame(input: FrameInput): Frame {
     if (name !== INVOICES) return 'stored';
     return isValid(onFirst) ? 'new' : 'damaged';
   };
-  const handleOf = (action: 'scrub' | 'fail', disk: number, label: string): Handle => ({
-    action,
-    x: centreOf(disk),
-    y: 210,
-    icon: action === 'scrub' ? SearchCheck : Hammer,
-    label,
-    name: label,
-  });
-  const fail = handleOf('fail', 1, text('fail', { number: 2 }));
-  const handles = { unnoticed: [handleOf('scrub', 0, text('startScrub')), fail], scrubbed: [fail] };
+  const fail = failHandle(2, { x: centreOf(1), y: 210 }, lang);
+  const label = text('startScrub');
+  const scrub: Handle = { action: 'scrub', x: centreOf(0), y: 210, icon: SearchCheck, label, name: label };
   const lastRow = BLOCKS.indexOf(INVOICES);
   const checkedRow = mix(0, lastRow, linear(time, scrubAt + 0.4, CHECKING_S - 0.8));
   const status = phase === 'lost' ? 'unreadable' : 'unnoticed';
@@ -89,6 +84,11 @@ function frame(input: FrameInput): Frame {
         >
           {text(isValid(onFirst) ? 'repaired' : status)}
         </Badge>
+        {time >= scrubAt && (
+          <Label x={centreOf(0)} y={210} colour="muted">
+            {text('withoutScrub')}
+          </Label>
+        )}
         {phase === 'checking' && (
           <rect
             x={centreOf(0) - 66}
@@ -114,7 +114,7 @@ function frame(input: FrameInput): Frame {
     ),
     result: text(`${phase}.result`),
     detail: text(`${phase}.detail`),
-    handles: phase === 'unnoticed' || phase === 'scrubbed' ? handles[phase] : [],
+    handles: { unnoticed: [fail], lost: [scrub], checking: [], scrubbed: [fail], survived: [] }[phase],
     nextStop: nextOf(time, [foundAt, repairedAt]),
   };
 }

@@ -1,5 +1,5 @@
 /** One stripe of a RAID-5, drawn as a sum. A power cut between its two writes leaves a parity that no longer matches. */
-import { Hammer, ZapOff } from 'lucide-preact';
+import { ZapOff } from 'lucide-preact';
 import { rebuildBlock, withParity } from '../../../course/models/storage/interrupted-write.ts';
 import { Block, type BlockState } from '../../ui/drawings/cast/Block.tsx';
 import { Disk } from '../../ui/drawings/cast/Disk.tsx';
@@ -14,8 +14,12 @@ import {
 } from '../../ui/live-figure/figure.ts';
 import { textsOfFigure } from '../../ui/live-figure/texts.ts';
 import { eased, momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
+import { EqualSign } from './EqualSign.tsx';
+import { failHandle } from './fail-handle.ts';
 import { mirrorTexts } from './texts.ts';
 
+/** The numbers are the shop's stock of two items. */
+const CONTENTS = ['bicycles', 'helmets', 'parity'] as const;
 const [FIRST, SECOND, CHANGED] = [3, 5, 7];
 const BEFORE = withParity([FIRST, SECOND]);
 const AFTER = withParity([CHANGED, SECOND]);
@@ -27,9 +31,11 @@ const WRITING_S = 3;
 const REBUILDING_S = 1.5;
 
 function frame(input: FrameInput): Frame {
-  const { lang, layout, time } = input;
+  const { lang, layout, time, actions } = input;
   const text = mirrorTexts(lang);
-  const [writeAt, failedAt] = [timeOf(input, 'cut'), timeOf(input, 'fail')];
+  const writeAt = timeOf(input, 'cut');
+  // A disk that failed before the power cut has been rebuilt since.
+  const failedAt = actions.at(-1)?.name === 'fail' ? timeOf(input, 'fail') : Number.POSITIVE_INFINITY;
   const cutAt = writeAt + WRITING_S;
   const stripe = time >= cutAt ? BEFORE.with(0, CHANGED) : BEFORE;
   const rebuilt = rebuildBlock(stripe, FAILING_DISK);
@@ -58,16 +64,15 @@ function frame(input: FrameInput): Frame {
     return stripe[disk] === BEFORE[disk] ? 'stored' : 'new';
   };
   const written = eased(time, writeAt, WRITING_S);
-  const handleOf = (action: 'cut' | 'fail', x: number, label: string): Handle => ({
-    action,
-    x,
-    y: 228,
-    icon: action === 'cut' ? ZapOff : Hammer,
-    label,
-    name: label.replace('\n', ' '),
-  });
-  const fail = handleOf('fail', xOf(1.6), text('fail', { number: FAILING_DISK + 1 }));
-  const handles = { inStep: [handleOf('cut', xOf(0.3), text('cut', values)), fail], torn: [fail] };
+  const fail = failHandle(FAILING_DISK + 1, { x: xOf(FAILING_DISK), y: 214 }, lang);
+  const cut: Handle = {
+    action: 'cut',
+    x: xOf(1),
+    y: START_Y,
+    icon: ZapOff,
+    label: text('cut.label'),
+    name: text('cut', values),
+  };
   return {
     picture: (
       <>
@@ -83,23 +88,14 @@ function frame(input: FrameInput): Frame {
               {String(value)}
             </Block>
             <Label x={xOf(disk)} y={171} colour="muted">
-              {text(disk === PARITY_DISK ? 'parity' : 'data')}
+              {text(CONTENTS[disk] ?? 'parity')}
             </Label>
           </g>
         ))}
         <Label x={xOf(0.5)} y={BLOCK_Y + 8} size={24} isBold>
           +
         </Label>
-        <Label
-          x={xOf(1.5)}
-          y={BLOCK_Y + 8}
-          size={24}
-          colour={isBalanced ? 'ink' : 'failed'}
-          opacity={isRebuilding ? 0 : 1}
-          isBold
-        >
-          {isBalanced ? '=' : '≠'}
-        </Label>
+        <EqualSign x={xOf(1.5)} y={BLOCK_Y} scale={1.2} opacity={isRebuilding ? 0 : 1} isEqual={isBalanced} />
         {phase === 'writing' && (
           <Block x={xOf(0)} y={mix(START_Y, BLOCK_Y, written)} {...BLOCK} state="new">
             {String(CHANGED)}
@@ -139,7 +135,7 @@ function frame(input: FrameInput): Frame {
     ),
     result: text(`${phase}.result`, values),
     detail: text(`${phase}.detail`, values),
-    handles: phase === 'inStep' || phase === 'torn' ? handles[phase] : [],
+    handles: phase === 'inStep' || phase === 'torn' ? [fail] : phase === 'rebuilt' && isRebuilt ? [cut] : [],
     nextStop: nextOf(time, [cutAt, rebuiltAt]),
   };
 }
@@ -149,7 +145,7 @@ const MISBUILT = momentAt(6, { cut: 0, fail: 4 });
 
 export const WRITE_HOLE: Figure = {
   texts: textsOfFigure(mirrorTexts, 'writeHole'),
-  heights: { wide: 290, narrow: 290 },
+  heights: { wide: 262, narrow: 262 },
   frame,
   stills: [TORN, MISBUILT],
   states: [momentAt(0), TORN, MISBUILT],

@@ -19,36 +19,51 @@ describe.each([2, 3, 4, 5, 6, 7])('with bit %i flipped', (bit) => {
     expect(textsIn(frameAfter(RAID['flipped-bit'], `flip-${bit}`, 'compare'))).toContain(`€${wrong} or €49?`);
   });
 
-  it('ZFS shows two different checksums, and the customer never gets the price', () => {
+  it('ZFS holds this very price back, sells the right one, and repairs the disk', () => {
     const stops = stopsFrom(ZFS.detect, { time: 0, actions: [{ name: `flip-${bit}`, at: 0 }] });
-    const frames = stops.map((stop) => frameOf(ZFS.detect, stop));
-    expect(frames.map(paidIn).filter(Boolean)).toEqual([]);
-    expect(
-      new Set(
-        textsIn(frames.at(-1))
-          .join(' ')
-          .match(/#\d{4}/g),
-      ).size,
-    ).toBe(2);
+    const frames = stops.slice(2).map((stop) => frameOf(ZFS.detect, stop));
+    const shown = (pattern) => frames.map((frame) => textsIn(frame).join('\n').match(pattern));
+    expect(frames.map(paidIn)).toEqual([undefined, 'pays €49', 'pays €49']);
+    expect(shown(/#\d{4}/g).map((checksums) => new Set(checksums).size)).toEqual([2, 1, 1]);
+    expect(shown(/^€\d+/m).flat()).toEqual([`€${wrong}`, `€${wrong}`, '€49']);
+  });
+
+  it('only RAID counts a wrong price, and ZFS offers every bit again', () => {
+    expect(textsIn(frameAfter(RAID['flipped-bit'], `flip-${bit}`))).toContain('Wrong prices sold: 1');
+    const again = frameAfter(ZFS.detect, 'flip-4', `flip-${bit}`);
+    expect(textsIn(again)).toContain('Wrong prices sold: 0');
+    expect(again.detail).toContain(`€${wrong}`);
+    expect(again.handles).toHaveLength(6);
   });
 });
 
-it('ZFS delivers the good copy, and writes it over the damaged one', () => {
-  const frame = frameAfter(ZFS.repair, 'read');
-  expect(paidIn(frame)).toBe('pays €49');
-  expect(textsIn(frame).filter((text) => text.startsWith('€'))).toEqual(['€49', '€49']);
+it('the states of the view "repair" are still the damage, the sale and the repair', () => {
+  const frames = ZFS.repair.states.map((moment) => frameOf(ZFS.repair, moment));
+  expect(frames.map((frame) => [paidIn(frame), textsIn(frame).includes('repaired')])).toEqual([
+    [undefined, false],
+    ['pays €49', false],
+    ['pays €49', true],
+  ]);
+});
+
+it.each([
+  ['write hole', RAID['write-hole'], ['fail', 'cut', 'fail']],
+  ['scrub', ZFS.scrub, ['fail', 'scrub', 'fail']],
+])('the %s figure offers one handle at a time, and needs no second run', (_, figure, story) => {
+  const offered = [0, 1, 2, 3].map((count) => frameAfter(figure, ...story.slice(0, count)).handles);
+  expect(offered.map((handles) => handles.map(({ action }) => action).join())).toEqual([...story, '']);
 });
 
 it.each([
   [['fail'], 'right: 8 − 3 = 5'],
-  [['cut', 'fail'], 'wrong: 8 − 7 = 1, not 5'],
+  [['fail', 'cut', 'fail'], 'wrong: 8 − 7 = 1, not 5'],
 ])('after %j, RAID-5 calculates "%s"', (actions, sum) => {
   expect(textsIn(frameAfter(RAID['write-hole'], ...actions))).toContain(sum);
 });
 
 it.each([
   [['fail'], false],
-  [['scrub', 'fail'], true],
+  [['fail', 'scrub', 'fail'], true],
 ])('after %j, the invoices survive in the figure as in the simulator: %s', (actions, survives) => {
   play(
     'pair',
