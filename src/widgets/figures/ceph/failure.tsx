@@ -3,10 +3,10 @@ import { Power } from 'lucide-preact';
 import { hostsOf, POOL_SIZE } from '../../../course/models/architecture/ceph-model.ts';
 import { Badge } from '../../ui/drawings/cast/Label.tsx';
 import type { Figure, Frame, FrameInput, Layout } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
+import { liveFigureTexts, textsOfFigure } from '../../ui/live-figure/texts.ts';
 import { momentAt, nextOf } from '../../ui/live-figure/time.ts';
 import { CEPH_LAYOUT, type CephCopies, cephWithout } from '../architecture/copies.ts';
-import { RowNode, shopOf } from '../architecture/Row.tsx';
+import { COMPACT, RowNode, type Shape, shopOf } from '../architecture/Row.tsx';
 import { confirmationTime, networkY, Purchase, rowAt, STEPS, StorageNetwork } from './Purchase.tsx';
 import { cephTexts } from './texts.ts';
 
@@ -22,7 +22,14 @@ const PAUSE_S = 0.8;
 /** The reader knows the way of an order from the figure before, so it travels faster here. */
 const SPEED = 1.6;
 
-const ROWS = { wide: rowAt('wide', 6), narrow: rowAt('narrow', 42) } as const;
+/** It has room for a handle with its label above the disk. */
+const TALL: Shape = {
+  ...COMPACT,
+  height: 146,
+  shop: { x: 46, y: 46, scale: 0.55 },
+  disk: { ...COMPACT.disk, y: 98 },
+};
+const ROWS = { wide: rowAt('wide', 6), narrow: { ...rowAt('narrow', 42), shape: TALL } } as const;
 const heightOf = (layout: Layout): number => networkY(ROWS[layout]) + 45;
 
 const copiesIn = ({ holders }: CephCopies): readonly number[] =>
@@ -95,7 +102,8 @@ function frame(input: FrameInput): Frame {
   const ceph = STAGES[actions.length] ?? HEALTHY;
   const ordered = (actions.at(-1)?.at ?? Number.NEGATIVE_INFINITY) + PAUSE_S;
   const age = (time - ordered) * SPEED;
-  const isOver = age >= endOf(ceph);
+  const end = ordered + endOf(ceph) / SPEED + 0.1;
+  const isOver = time >= end;
   const outcome = ceph.isWritable ? 'degraded' : 'stopped';
   const afterFailure = isOver ? outcome : 'ordering';
   const phase = ceph === HEALTHY ? 'healthy' : afterFailure;
@@ -104,30 +112,25 @@ function frame(input: FrameInput): Frame {
   const powerSwitch = next && {
     action: next,
     id: 'power',
-    ...shopOf(ROWS[layout], NODES.indexOf(next)),
+    x: shopOf(ROWS[layout], NODES.indexOf(next)).x,
+    y: ROWS[layout].top + 53,
     icon: Power,
     name: liveFigureTexts(lang)('switchOff.name', { name: next }),
+    label: liveFigureTexts(lang)('switchOff'),
   };
   return {
     picture: <FailureScene input={input} ceph={ceph} age={age} />,
     result: text(`failure.${phase}.result`, values),
     detail: text(`failure.${phase}.detail`, values),
     handles: powerSwitch && isOver ? [powerSwitch] : [],
-    nextStop: nextOf(time, [ordered + endOf(ceph) / SPEED + 0.1]),
+    nextStop: nextOf(time, [end]),
   };
 }
 
 const FAILED = [momentAt(6, { PMX3: 0 }), momentAt(9, { PMX3: 0, PMX2: 6 })];
 
 export const FAILURE: Figure = {
-  texts: (lang) => {
-    const text = cephTexts(lang);
-    return {
-      title: text('failure.title'),
-      ask: text('failure.ask'),
-      description: text('failure.description'),
-    };
-  },
+  texts: textsOfFigure(cephTexts, 'failure'),
   heights: { wide: heightOf('wide'), narrow: heightOf('narrow') },
   frame,
   stills: FAILED,

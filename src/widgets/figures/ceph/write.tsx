@@ -7,7 +7,8 @@ import type { OrderState } from '../../ui/drawings/cast/Disk.tsx';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
 import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
-import { eased, linear, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
+import { textsOfFigure } from '../../ui/live-figure/texts.ts';
+import { eased, linear, momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
 import { CEPH_LAYOUT, cephWithout, isReplicated } from '../architecture/copies.ts';
 import { DualNodeLinks, type Row, RowNode, restartedShop } from '../architecture/Row.tsx';
 import { failoverCase } from '../failover-case.ts';
@@ -36,6 +37,8 @@ const copiesIn = (storage: Storage): readonly number[] =>
 const CONFIRMED = { zfs: confirmationTime(copiesIn('zfs')), ceph: confirmationTime(copiesIn('ceph')) };
 /** The dual node has confirmed, while Ceph's copies are still on the network. */
 const COPIES_UNDER_WAY = CONFIRMED.zfs + 0.3;
+const BOTH_CONFIRMED = CONFIRMED.ceph + 0.1;
+const BOTH_REOPENED = FAILOVER_S + 0.1;
 
 /** The handle, and later the stopwatch, stand in the `middle`. `network` is the place of the network's name. */
 const LAYOUTS = {
@@ -43,7 +46,7 @@ const LAYOUTS = {
     zfs: rowAt('wide', 2),
     middle: { x: 230, y: 173 },
     ceph: rowAt('wide', 200),
-    network: { x: 150, y: 366 },
+    network: { x: 136, y: 366 },
   },
   narrow: {
     zfs: rowAt('narrow', 60),
@@ -152,21 +155,20 @@ function frame(input: FrameInput): Frame {
   const { lang, layout, time } = input;
   const text = cephTexts(lang);
   const [order, failure] = [timeOf(input, 'order'), timeOf(input, 'unplug')];
-  const phases = [
-    ['reopened', failure + FAILOVER_S],
-    ['failed', failure],
-    ['ceph', order + CONFIRMED.ceph],
-    ['zfs', order + CONFIRMED.zfs],
-    ['ordered', order],
-  ] as const;
-  const phase = phases.find(([, start]) => time >= start)?.[0] ?? 'ready';
+  const phase = phaseAt(time, 'ready', {
+    ordered: order,
+    zfs: order + COPIES_UNDER_WAY,
+    ceph: order + BOTH_CONFIRMED,
+    failed: failure,
+    reopened: failure + BOTH_REOPENED,
+  });
   const action = phase === 'ready' ? 'order' : 'unplug';
   const handle: Handle = {
     action,
     id: 'next',
     ...LAYOUTS[layout].middle,
     icon: action === 'order' ? ShoppingCart : Unplug,
-    name: text(action),
+    name: text(`${action}.name`),
     label: text(action),
     labelSide: 'right',
   };
@@ -176,11 +178,7 @@ function frame(input: FrameInput): Frame {
     result: text(`write.${phase}.result`, values),
     detail: text(`write.${phase}.detail`, values),
     handles: phase === 'ready' || phase === 'ceph' ? [handle] : [],
-    nextStop: nextOf(time, [
-      order + COPIES_UNDER_WAY,
-      order + CONFIRMED.ceph + 0.1,
-      failure + FAILOVER_S + 0.1,
-    ]),
+    nextStop: nextOf(time, [order + COPIES_UNDER_WAY, order + BOTH_CONFIRMED, failure + BOTH_REOPENED]),
   };
 }
 
@@ -188,10 +186,7 @@ const ZFS_CONFIRMED = momentAt(COPIES_UNDER_WAY, { order: 0 });
 const REOPENED = momentAt(13, { order: 0, unplug: 8 });
 
 export const WRITE: Figure = {
-  texts: (lang) => {
-    const text = cephTexts(lang);
-    return { title: text('write.title'), ask: text('write.ask'), description: text('write.description') };
-  },
+  texts: textsOfFigure(cephTexts, 'write'),
   heights: { wide: 380, narrow: 462 },
   frame,
   stills: [ZFS_CONFIRMED, REOPENED],

@@ -63,7 +63,7 @@ function QDeviceAbove({ input: { lang, layout }, headroom, change }: Props) {
   return (
     <>
       {[left, right].map((server, at) => {
-        const x = server.x + server.width * (at === 0 ? 0.4 : 0.6);
+        const x = server.x + server.width * (at === 0 ? 0.15 : 0.85);
         const route = [{ x, y: headroom }, { x, y: qdevice.y }, qdevice] as const;
         return (
           <Fragment key={at}>

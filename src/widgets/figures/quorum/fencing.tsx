@@ -7,9 +7,15 @@ import { HaMark } from '../../ui/drawings/cast/HaMark.tsx';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { Server } from '../../ui/drawings/cast/Server.tsx';
 import { Ring, Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
-import type { Figure, Frame, FrameInput, Layout } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { eased, linear, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
+import {
+  type Figure,
+  type Frame,
+  type FrameInput,
+  type Layout,
+  WIDTHS,
+} from '../../ui/live-figure/figure.ts';
+import { liveFigureTexts, textsOfFigure } from '../../ui/live-figure/texts.ts';
+import { eased, linear, momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
 import { failoverCase } from '../failover-case.ts';
 import { haMarkOf, LabelledShop, shopFrontOf, twoServers } from '../two-servers.tsx';
 import { countOf } from './count.ts';
@@ -145,22 +151,21 @@ function frame(input: FrameInput): Frame {
   const isCut = time >= cut;
   const change: Change = { before: CONNECTED, after: isCut ? CUT_OFF : CONNECTED, age: time - cut };
   const { reset, started, open } = storyOf(input);
-  const counted = recountDuration(change);
-  const phases = [
-    ['open', open],
-    ['starting', started],
-    ['reset', reset],
-    ['minority', counted],
-    ['counting', 0],
-  ] as const;
-  const phase = phases.find(([, start]) => change.age >= start)?.[0] ?? 'connected';
+  const stops = {
+    minority: cut + recountDuration(change) + 0.1,
+    reset: cut + reset + SHUTTER_S,
+    starting: cut + started + SHUTTER_S,
+    open: cut + open + 1,
+  };
+  const phase = phaseAt(time, 'connected', { counting: cut, ...stops });
   const votes = { total: change.after.tallies.get(2)?.total ?? 0, expected: CONNECTED.expected };
   const scissors = {
     action: 'cut',
     ...cutPoint(layoutOf(layout).cable),
+    ...(layout === 'narrow' && { x: WIDTHS.narrow / 2 }),
     icon: Scissors,
     name: text('cut.name'),
-    label: layout === 'wide' ? liveFigureTexts(lang)('cut') : undefined,
+    label: liveFigureTexts(lang)('cut'),
     labelSide: 'above',
   } as const;
   return {
@@ -169,21 +174,14 @@ function frame(input: FrameInput): Frame {
       ? { result: text('votes.counting'), detail: '' }
       : { result: text(`fencing.${phase}.result`), detail: text(`fencing.${phase}.detail`, votes) }),
     handles: isCut ? [] : [scissors],
-    nextStop: nextOf(time, [cut + counted + 0.1, cut + reset + SHUTTER_S, cut + open + 1]),
+    nextStop: nextOf(time, Object.values(stops)),
   };
 }
 
 const afterCut = (seconds: number) => momentAt(seconds, { cut: 0 });
 
 export const FENCING: Figure = {
-  texts: (lang) => {
-    const text = quorumTexts(lang);
-    return {
-      title: text('fencing.title'),
-      ask: text('fencing.ask'),
-      description: text('fencing.description'),
-    };
-  },
+  texts: textsOfFigure(quorumTexts, 'fencing'),
   heights: { wide: layoutOf('wide').height, narrow: layoutOf('narrow').height },
   frame,
   stills: [afterCut(2.5), afterCut(20)],

@@ -8,7 +8,7 @@ import { type Box, between, mix } from '../../ui/drawings/cast/geometry.ts';
 import { Bubble, Label } from '../../ui/drawings/cast/Label.tsx';
 import { Server } from '../../ui/drawings/cast/Server.tsx';
 import type { Figure, Frame, FrameInput, Handle, Layout } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
+import { liveFigureTexts, textsOfFigure } from '../../ui/live-figure/texts.ts';
 import { eased, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
 import { diskOf, heightWithDisk, LabelledShop, shopFrontOf, twoServers } from '../two-servers.tsx';
 import { quorumTexts } from './texts.ts';
@@ -19,14 +19,14 @@ const EARLIER_ORDERS = [1, 2, 3];
 /** Seconds from the last heartbeat until PMX2 notices. */
 const NOTICED = 1.2;
 /** Seconds from the second start. */
-const SALE = { walk: 0.7, pay: 2.2, store: 3, conflict: 3.8 } as const;
+const SALE = { walk: 0.7, pay: 2.2, store: 3, conflict: 3.8, done: 3.9 } as const;
 
 function layoutOf(layout: Layout) {
   const servers = twoServers(layout, TOP, heightWithDisk(layout));
   const bottom = TOP + servers.left.height;
   if (layout === 'wide')
     return { ...servers, cable: servers.cableAt(TOP + 96), labelY: TOP + 64, height: bottom + 14 };
-  return { ...servers, cable: servers.cableBelow(34), labelY: bottom + 82, height: bottom + 88 };
+  return { ...servers, cable: servers.cableBelow(50), labelY: bottom + 22, height: bottom + 94 };
 }
 
 function Bicycle(place: Placement) {
@@ -101,7 +101,7 @@ function Sale({ input: { lang, layout }, server, customer, diskLabel, age }: Sid
   );
 }
 
-function SilenceScene({ input }: { readonly input: FrameInput }) {
+function SilenceScene({ input, canStart }: { readonly input: FrameInput; readonly canStart: boolean }) {
   const { lang, layout, time } = input;
   const [text, common] = [quorumTexts(lang), liveFigureTexts(lang)];
   const { left, right, middle, cable, labelY } = layoutOf(layout);
@@ -112,6 +112,8 @@ function SilenceScene({ input }: { readonly input: FrameInput }) {
   const isConflict = age >= SALE.conflict;
   const look = { lang, layout, tone: isConflict ? 'failed' : undefined } as const;
   const running = common(isConflict ? 'shop.twice' : 'shop.open');
+  // The handle's label takes the place of the state.
+  const stopped = canStart ? '' : common('shop.notStarted');
   const shelf = age < SALE.store && <Bicycle x={0} y={0} />;
   const crowd = { x: shopFrontOf(left, layout).x, y: CUSTOMER_Y, opacity: 1 - eased(age, 0.2, 0.5) };
   const bubbleX = right.x + right.width / 2;
@@ -137,12 +139,7 @@ function SilenceScene({ input }: { readonly input: FrameInput }) {
       >
         {shelf}
       </LabelledShop>
-      <LabelledShop
-        {...look}
-        server={right}
-        open={eased(age, 0, 0.9)}
-        status={age > 0 ? running : common('shop.notStarted')}
-      >
+      <LabelledShop {...look} server={right} open={eased(age, 0, 0.9)} status={age > 0 ? running : stopped}>
         {shelf}
       </LabelledShop>
       <Customers {...crowd} areTurnedAway={isOff} />
@@ -176,7 +173,7 @@ function frame(input: FrameInput): Frame {
   const { right, cable } = layoutOf(layout);
   const [cut, start] = [timeOf(input, 'cut'), timeOf(input, 'start')];
   const phases = [
-    ['conflict', start + SALE.conflict],
+    ['conflict', start + SALE.done],
     ['twice', start],
     ['failed', timeOf(input, 'fail')],
     ['cut', cut],
@@ -190,16 +187,24 @@ function frame(input: FrameInput): Frame {
       ...cutPoint(cable),
       icon: Scissors,
       name: text('cut.name'),
-      label: layout === 'wide' ? liveFigureTexts(lang)('cut') : undefined,
+      label: liveFigureTexts(lang)('cut'),
     });
-  if (phase === 'cut' && time >= cut + NOTICED)
-    handles.push({ action: 'start', x: front.x, y: front.y + 2, icon: Play, name: text('silence.start') });
+  const canStart = phase === 'cut' && time >= cut + NOTICED;
+  if (canStart)
+    handles.push({
+      action: 'start',
+      ...(layout === 'wide' ? { x: front.x + 24, y: front.y + 3 } : { x: front.x, y: front.y + 10 }),
+      icon: Play,
+      name: text('silence.start'),
+      label: text('silence.start.label'),
+      labelSide: layout === 'wide' ? 'right' : 'below',
+    });
   return {
-    picture: <SilenceScene input={input} />,
+    picture: <SilenceScene input={input} canStart={canStart} />,
     result: text(`silence.${phase}.result`),
     detail: text(`silence.${phase}.detail`),
     handles,
-    nextStop: nextOf(time, [cut + NOTICED, start + SALE.conflict + 0.1]),
+    nextStop: nextOf(time, [cut + NOTICED, start + SALE.done]),
     isIdling: phase === 'connected',
   };
 }
@@ -208,14 +213,7 @@ const SILENT = momentAt(2, { cut: 0 });
 const SPLIT_BRAIN = momentAt(8, { cut: 0, start: 2 });
 
 export const SILENCE: Figure = {
-  texts: (lang) => {
-    const text = quorumTexts(lang);
-    return {
-      title: text('silence.title'),
-      ask: text('silence.ask'),
-      description: text('silence.description'),
-    };
-  },
+  texts: textsOfFigure(quorumTexts, 'silence'),
   heights: { wide: layoutOf('wide').height, narrow: layoutOf('narrow').height },
   frame,
   stills: [SILENT, SPLIT_BRAIN],

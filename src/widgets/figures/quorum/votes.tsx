@@ -4,7 +4,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { cutPoint } from '../../ui/drawings/cast/Cable.tsx';
 import { mix } from '../../ui/drawings/cast/geometry.ts';
 import type { Figure, Frame, FrameInput, Handle, Moment } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
+import { liveFigureTexts, textsOfFigure } from '../../ui/live-figure/texts.ts';
 import { eased, momentAt, nextOf } from '../../ui/live-figure/time.ts';
 import { powerSwitchOf } from '../two-servers.tsx';
 import { type Count, countOf, nodeName, type Situation } from './count.ts';
@@ -62,34 +62,30 @@ function handlesFor(
 ): Readonly<Record<Switch, Handle>> {
   const [text, common] = [quorumTexts(lang), liveFigureTexts(lang)];
   const { left, cable, qdevice } = pairLayout(layout, headroom);
-  const power = (name: string, isOff?: boolean) => ({
-    icon: Power,
-    name: common(isOff ? 'switchOn.name' : 'switchOff.name', { name }),
-    label: layout === 'wide' ? common(isOff ? 'switchOn' : 'switchOff') : undefined,
-  });
+  const power = (name: string, isOff?: boolean) => {
+    const label = text(isOff ? 'switch.on' : 'switch.off', { name });
+    const oneLine = label.replace('\n', ' ');
+    return { icon: Power, name: oneLine, label: now.qdevice ? label : oneLine };
+  };
   const middle = cutPoint(cable);
   // The handle leaves the gap in a cut cable free.
   const onCable = now.isCut
-    ? {
-        y: middle.y + 62,
-        icon: Plug,
-        name: text('repair.name'),
-        label: layout === 'wide' ? text('repair') : undefined,
-      }
-    : { icon: Scissors, name: text('cut.name'), label: layout === 'wide' ? common('cut') : undefined };
+    ? { y: middle.y + 62, icon: Plug, name: text('repair.name'), label: text('repair') }
+    : { icon: Scissors, name: text('cut.name'), label: common('cut') };
   return {
     cable: { action: 'cable', ...middle, ...onCable },
     node: {
       action: 'node',
       ...powerSwitchOf(left),
       ...power('PMX1', now.isFirstOff),
-      labelSide: now.qdevice ? 'above' : 'right',
+      labelSide: 'above',
     },
     qdevice: {
       action: 'qdevice',
       x: qdevice.x,
       y: qdevice.y + 38,
       ...power('QDevice', now.qdevice === 'off'),
+      labelSide: 'right',
     },
   };
 }
@@ -125,29 +121,27 @@ function votesFrame({ start, switches }: Variant, headroom: number, input: Frame
       } as const)
     : { open: 0, status: common('shop.notStarted') };
   const home = { open, status: common(open > 0 ? 'shop.open' : 'shop.closed') };
+  const end = changedAt + counted + SHUTTER_S;
   const handles = handlesFor(input, headroom, after.count.situation);
   return {
     picture: <PairScene input={input} headroom={headroom} change={change} shops={[home, standby]} />,
-    ...(isCounting ? { result: text('votes.counting'), detail: '' } : sentenceFor(lang, after.count)),
+    ...(time < end ? { result: text('votes.counting'), detail: '' } : sentenceFor(lang, after.count)),
     handles: switches.map((name) => handles[name]),
-    nextStop: nextOf(time, [changedAt + counted + SHUTTER_S]),
+    nextStop: nextOf(time, [end]),
   };
 }
 
 function votesFigure(variant: Variant): Figure {
   const { name, start, switches } = variant;
-  const headroom = start.qdevice ? 84 : 12;
+  // The handles' labels stand above the servers.
+  const headroom = start.qdevice ? { wide: 108, narrow: 136 } : { wide: 28, narrow: 28 };
   return {
-    texts: (lang) => {
-      const text = quorumTexts(lang);
-      return {
-        title: text(`${name}.title`),
-        ask: text(`${name}.ask`),
-        description: text(`${name}.description`),
-      };
+    texts: textsOfFigure(quorumTexts, name),
+    heights: {
+      wide: pairLayout('wide', headroom.wide).height,
+      narrow: pairLayout('narrow', headroom.narrow).height,
     },
-    heights: { wide: pairLayout('wide', headroom).height, narrow: pairLayout('narrow', headroom).height },
-    frame: (input) => votesFrame(variant, headroom, input),
+    frame: (input) => votesFrame(variant, headroom[input.layout], input),
     stills: [momentAt(0), ...switches.map((action) => momentAt(4, { [action]: 0 }))],
   };
 }

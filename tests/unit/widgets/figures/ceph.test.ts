@@ -16,8 +16,8 @@ describe('the figure on confirming an order', () => {
 
   it('confirms with one copy on ZFS first, and with three on Ceph later', () => {
     expect(figure.states.slice(0, 2).map((moment) => statusesAt(figure, moment))).toEqual([
-      ['Confirmed, stored on 1 node', 'Waits for the receipt'],
-      ['Confirmed, stored on 1 node', 'Confirmed, stored on 3 nodes'],
+      ['Confirmed, stored on 1 server', 'Waits for the receipt'],
+      ['Confirmed, stored on 1 server', 'Confirmed, stored on 3 servers'],
     ]);
   });
 
@@ -35,8 +35,8 @@ describe('the figure on failing nodes', () => {
 
   it('confirms with three and two copies, but not with one', () => {
     expect(figure.states.flatMap((moment) => statusesAt(figure, moment))).toEqual([
-      'Confirmed, stored on 3 nodes',
-      'Confirmed, stored on 2 nodes',
+      'Confirmed, stored on 3 servers',
+      'Confirmed, stored on 2 servers',
       'No receipt: the shop hangs',
     ]);
   });

@@ -62,7 +62,7 @@ it.each([
   [['cable', 'node', 'node'], 'PMX2', 'already had quorum'],
 ])('says after %j why the QDevice votes for %s', (actions, node, reason) => {
   const { result, detail } = frameOf(FIGURES.qdevice, restAfter(FIGURES.qdevice, ...actions));
-  expect(result).toBe(`Only ${node} has quorum.`);
+  expect(result).toBe(`Only ${node} has a majority.`);
   expect(detail).toContain(reason);
 });
 
