@@ -2,14 +2,13 @@
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Figures } from '../../ui/live-figure/figure.ts';
 import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
-import { COMPARISON, UNTIL_REPAIR } from './comparison.tsx';
+import { aloneFigure } from './alone.tsx';
+import { COMPARISON } from './comparison.tsx';
+import { OUTCOMES } from './outcomes.ts';
 
 export const FIGURES: Figures = {
   comparison: COMPARISON,
-  // Released lessons ask for one architecture each.
-  'single-node': UNTIL_REPAIR,
-  'dual-node': COMPARISON,
-  ceph: COMPARISON,
+  ...Object.fromEntries(OUTCOMES.map((outcome) => [outcome.architecture, aloneFigure(outcome)])),
 };
 
 export default withErrorBoundary(playerOf(FIGURES));

@@ -16,7 +16,15 @@ import { architectureTexts } from './texts.ts';
 export const REOPENING = { failover: 6, repair: 15 } as const;
 export const SHUTTER_S = 0.5;
 /** Where the two results stand on a phone, below their headings. */
-export const NARROW_COLUMNS = { downtime: 166, loss: 263 } as const;
+const NARROW_COLUMNS = { downtime: 166, loss: 263 } as const;
+
+export function ColumnHeadings({ lang }: Pick<FrameInput, 'lang'>) {
+  return (['downtime', 'loss'] as const).map((name) => (
+    <Label key={name} x={NARROW_COLUMNS[name]} y={15} colour="muted">
+      {architectureTexts(lang)(name)}
+    </Label>
+  ));
+}
 
 interface Props {
   readonly input: FrameInput;
@@ -25,6 +33,8 @@ interface Props {
   /** The seconds of playback since the failure, and the real ones. */
   readonly age: number;
   readonly seconds: number;
+  /** The whole outage in words. It replaces the running clock. */
+  readonly downtime?: string | undefined;
 }
 
 const reopeningOf = ({ host }: Outcome): number => (host === 0 ? REOPENING.repair : REOPENING.failover);
@@ -34,7 +44,7 @@ const downtimeText = (seconds: number): string =>
     ? `${minuteClockText(Math.round(seconds))}\u00a0min`
     : durationText(Math.round(seconds / 3600) * 3600);
 
-function resultsOf({ input, outcome, age, seconds }: Props) {
+function resultsOf({ input, outcome, age, seconds, downtime }: Props) {
   const text = architectureTexts(input.lang);
   const unknown = { value: '?', colour: 'muted' } as const;
   const isBack = age >= reopeningOf(outcome);
@@ -47,8 +57,10 @@ function resultsOf({ input, outcome, age, seconds }: Props) {
       : ({ value: text('loss.none'), colour: 'healthy' } as const);
   return {
     downtime:
-      age < 0 ? unknown : ({ value: downtimeText(downS), colour: isShort ? 'ink' : 'failed' } as const),
-    loss: isBack ? loss : unknown,
+      age < 0
+        ? unknown
+        : ({ value: downtime ?? downtimeText(downS), colour: isShort ? 'ink' : 'failed' } as const),
+    loss: isBack || downtime ? loss : unknown,
   };
 }
 

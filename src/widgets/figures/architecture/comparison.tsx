@@ -11,9 +11,9 @@ import {
   type Layout,
   WIDTHS,
 } from '../../ui/live-figure/figure.ts';
-import { eased, momentAt, nextOf, timeLapse, timeOf } from '../../ui/live-figure/time.ts';
+import { eased, momentAt, nextOf, phaseAt, timeLapse, timeOf } from '../../ui/live-figure/time.ts';
 import { failoverCase } from '../failover-case.ts';
-import { ArchitectureRow, NARROW_COLUMNS, REOPENING, SHUTTER_S } from './ArchitectureRow.tsx';
+import { ArchitectureRow, ColumnHeadings, REOPENING, SHUTTER_S } from './ArchitectureRow.tsx';
 import { OUTCOMES, REPAIR_S } from './outcomes.ts';
 import { COMPACT, type Row, type Shape, serverOf } from './Row.tsx';
 import { architectureTexts } from './texts.ts';
@@ -31,16 +31,17 @@ const LAYOUTS = {
   narrow: { shape: { ...COMPACT, shop: { ...COMPACT.shop, x: 24 } }, left: 4, top: 44, pitch: 150 },
 } as const;
 
-function rowOf(layout: Layout, at: number): Row {
+export function rowOf(layout: Layout, at: number): Row {
   const { shape, left, top, pitch } = LAYOUTS[layout];
   return { shape, left, right: WIDTHS[layout] - 4, top: top + at * pitch };
 }
 
-const heightOf = (layout: Layout): number => rowOf(layout, 2).top + LAYOUTS[layout].shape.height + 5;
+export const heightOf = (layout: Layout, rows: number): number =>
+  rowOf(layout, rows - 1).top + LAYOUTS[layout].shape.height + 5;
 
 /** From this second of playback on, hours pass instead of minutes. */
 const HOURS_FROM = 10.5;
-const STOPS = [2, REOPENING.failover + 1, REOPENING.repair + SHUTTER_S] as const;
+const END = REOPENING.repair + SHUTTER_S;
 
 function realSeconds({ timeouts }: FrameInput, age: number): number {
   const { openS } = failoverCase(timeouts);
@@ -93,19 +94,13 @@ function Repair({
 
 function ComparisonScene({ input, age }: { readonly input: FrameInput; readonly age: number }) {
   const { lang, layout } = input;
-  const text = architectureTexts(lang);
   const seconds = realSeconds(input, age);
   const ruleAbove = (at: number) =>
     `M4 ${rowOf(layout, at).top - (layout === 'wide' ? 31 : 24)}H${WIDTHS[layout] - 4}`;
   return (
     <>
       <path d={ruleAbove(1) + ruleAbove(2)} stroke="var(--line)" />
-      {layout === 'narrow' &&
-        (['downtime', 'loss'] as const).map((name) => (
-          <Label key={name} x={NARROW_COLUMNS[name]} y={15} colour="muted">
-            {text(name)}
-          </Label>
-        ))}
+      {layout === 'narrow' && <ColumnHeadings lang={lang} />}
       {OUTCOMES.map((outcome, at) => (
         <ArchitectureRow
           key={at}
@@ -126,24 +121,20 @@ function frame(input: FrameInput): Frame {
   const text = architectureTexts(lang);
   const failure = timeOf(input, 'fail');
   const age = time - failure;
-  const phases = [
-    ['repaired', REOPENING.repair],
-    ['waiting', HOURS_FROM],
-    ['failover', REOPENING.failover],
-    ['closed', 0],
-  ] as const;
-  const phase = phases.find(([, start]) => age >= start)?.[0] ?? 'running';
-  const times = {
-    failover: durationText(Math.round(failoverCase(timeouts).openS / 60) * 60),
-    repair: durationText(REPAIR_S),
+  const stops = {
+    failover: failure + REOPENING.failover + 1,
+    waiting: failure + HOURS_FROM + 1,
+    repaired: failure + END,
   };
+  const phase = phaseAt(time, 'running', { closed: failure, ...stops });
+  const times = { failover: durationText(Math.round(failoverCase(timeouts).openS / 60) * 60) };
   const free = serverOf(rowOf(layout, 0), 1);
   const handle = {
     action: 'fail',
     x: free.x + 22,
     y: free.y + free.height / 2,
     icon: Zap,
-    name: text('fail').replace('\n', ' '),
+    name: text('fail.name'),
     label: text('fail'),
     labelSide: 'right',
   } as const;
@@ -152,27 +143,16 @@ function frame(input: FrameInput): Frame {
     result: text(`${phase}.result`, times),
     detail: text(`${phase}.detail`, times),
     handles: phase === 'running' ? [handle] : [],
-    nextStop: nextOf(
-      time,
-      STOPS.map((stop) => failure + stop),
-    ),
+    nextStop: nextOf(time, [failure + 2, ...Object.values(stops)]),
   };
 }
-
-const afterFailure = (seconds: number) => momentAt(seconds, { fail: 0 });
 
 export const COMPARISON: Figure = {
   texts: (lang) => {
     const text = architectureTexts(lang);
     return { title: text('title'), ask: text('ask'), description: text('description') };
   },
-  heights: { wide: heightOf('wide'), narrow: heightOf('narrow') },
+  heights: { wide: heightOf('wide', OUTCOMES.length), narrow: heightOf('narrow', OUTCOMES.length) },
   frame,
-  stills: [momentAt(0), afterFailure(STOPS[2])],
-};
-
-/** Its second state is the end of the outage, with PMX1 still down. */
-export const UNTIL_REPAIR: Figure = {
-  ...COMPARISON,
-  states: [momentAt(0), afterFailure(REOPENING.repair - 0.01)],
+  stills: [momentAt(0), momentAt(END, { fail: 0 })],
 };

@@ -2,14 +2,14 @@
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Figures } from '../../ui/live-figure/figure.ts';
 import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
-import { momentAt } from '../../ui/live-figure/time.ts';
 import { CONFIGURATION } from './configuration.tsx';
 import { JOIN } from './join.tsx';
+import { ONE_SERVER } from './one-server.tsx';
 
 export const FIGURES: Figures = {
   join: JOIN,
   configuration: CONFIGURATION,
-  'one-server': { ...CONFIGURATION, states: [momentAt(0), momentAt(3, { off: 0 })] },
+  'one-server': ONE_SERVER,
 };
 
 export default withErrorBoundary(playerOf(FIGURES));

@@ -12,7 +12,7 @@ import { configurationTexts } from './texts.ts';
 
 const TOP = 52;
 /** On a phone, the cable runs so far below the servers. */
-const CABLE_DEPTH = 40;
+const CABLE_DEPTH = 46;
 
 /** @param cableY the distance from the servers' top to the cable of the wide layout */
 export function pairLayout(layout: Layout, serverHeight: number, cableY: number) {
@@ -57,13 +57,16 @@ export function Pair({ input, servers: { left, right }, off = Number.POSITIVE_IN
   const isOff = time >= off;
   const isWide = layout === 'wide';
   const lotX = shopFrontOf(right, layout).x;
-  const crowdX = isWide ? shopFrontOf(left, layout).x : left.x + 34;
+  const crowdX = isWide ? shopFrontOf(left, layout).x : left.x + 30;
   return (
     <>
       <Customers x={crowdX} y={28} areTurnedAway={isOff} />
-      <Label x={crowdX + 40} y={isOff ? 24 : 34} anchor="start" colour={isOff ? 'failed' : 'muted'}>
-        {common(isOff ? 'customers.turnedAway' : 'customers')}
-      </Label>
+      {/* On a phone, the label of PMX1's power switch needs this place. */}
+      {(isWide || isOff) && (
+        <Label x={crowdX + 40} y={isOff ? 24 : 34} anchor="start" colour={isOff ? 'failed' : 'muted'}>
+          {common(isOff ? 'customers.turnedAway' : 'customers')}
+        </Label>
+      )}
       <Server {...left} name="PMX1" state={isOff ? 'off' : 'on'} />
       <Server {...right} name="PMX2" />
       <LabelledShop

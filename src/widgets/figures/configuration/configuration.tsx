@@ -140,21 +140,22 @@ function frame(input: FrameInput): Frame {
   if (phase === 'before')
     handles.push({
       action: 'add',
-      x: slot.x - (isWide ? 54 : 0),
+      x: slot.x - (isWide ? 54 : 36),
       y: slot.y + 1,
       icon: UserPlus,
       name: text('add.name'),
-      label: isWide ? text('add.label') : undefined,
+      label: text('add.label'),
       labelSide: 'right',
     });
   if (phase === 'added')
     handles.push({
       action: 'off',
       ...powerSwitchOf(left),
+      ...(!isWide && { x: left.x + left.width - 10 }),
       icon: Power,
       name: common('switchOff.name', { name: 'PMX1' }),
-      label: isWide ? common('switchOff') : undefined,
-      labelSide: 'right',
+      label: common('switchOff'),
+      labelSide: isWide ? 'right' : 'above',
     });
   return {
     picture: <ConfigurationScene input={input} />,

@@ -132,7 +132,8 @@ function frame(input: FrameInput): Frame {
     ...cutPoint(layoutOf(layout).cable),
     icon: Plug,
     name: text('join.name'),
-    label: layout === 'wide' ? text('join.label') : undefined,
+    label: text('join.label'),
+    labelSide: layout === 'wide' ? 'below' : 'above',
   };
   return {
     picture: <JoinScene input={input} age={time - join} />,

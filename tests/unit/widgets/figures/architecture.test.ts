@@ -41,15 +41,23 @@ it('reveals each data loss when that shop opens again, and keeps counting for th
     '?,?,?',
     '?,?,?',
     '?,2 orders,none',
+    '?,2 orders,none',
     'none,2 orders,none',
   ]);
   expect(valuesOf(frames.at(-1), 'Downtime')).toEqual(['8 h', '2:55 min', '2:55 min']);
 });
 
-it.each(['single-node', 'dual-node', 'ceph'])('shows the released view %s before and after', (view) => {
-  const { states = FIGURES[view].stills } = FIGURES[view];
-  expect(states.map((moment) => valuesOf(frameOf(figure, moment), 'Downtime').join())).toEqual([
-    '?,?,?',
-    '8 h,2:55 min,2:55 min',
-  ]);
-});
+it.each([
+  ['single-node', /^A single node/, '8 h', 'none'],
+  ['dual-node', /^A dual node/, 'about 4 min', '2 orders'],
+  ['ceph', /^A Ceph cluster/, 'about 4 min', 'none'],
+])(
+  'shows only its own architecture in the released view %s, with the time to plan for',
+  (view, title, downtime, loss) => {
+    const frames = FIGURES[view].stills.map((moment) => frameOf(FIGURES[view], moment));
+    expect(FIGURES[view].texts('en').title).toMatch(title);
+    expect(frames.map((frame) => valuesOf(frame, 'Downtime'))).toEqual([['?'], [downtime]]);
+    expect(valuesOf(frames[1], 'Data loss')).toEqual([loss]);
+    expect(frames[1].result.replace(/\s/g, ' ')).toContain(downtime);
+  },
+);

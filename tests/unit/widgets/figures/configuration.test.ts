@@ -43,9 +43,9 @@ it('leaves PMX2 with the settings and without the disk once PMX1 is off, as the 
   expect(texts).toEqual(expect.arrayContaining(['closed', 'turned away', 'No disk', 'cannot start']));
 });
 
-it('shows the shop open and then closed in the states of "one-server"', () => {
+it('shows one server, on and then off, in "one-server"', () => {
   const figure = FIGURES['one-server'];
-  const [running, off] = figure.states.map((moment) => textsIn(frameOf(figure, moment)));
-  expect(running).toContain('open');
-  expect(off).toContain('closed');
+  const frames = figure.stills.map((moment) => frameOf(figure, moment));
+  expect(frames.map(textsIn)).toEqual([['PMX1'], ['PMX1']]);
+  expect(frames.map(({ result }) => result)).toEqual(['The shop is online.', 'The shop is offline.']);
 });
