@@ -2,14 +2,15 @@
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Figures } from '../../ui/live-figure/figure.ts';
 import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
-import { FAST_MIGRATION, ROUND_STATES, SLOW_MIGRATION } from './migration.tsx';
+import { FAST_MIGRATION, ROUND_STATES } from './migration.tsx';
 import { MOVE } from './move.tsx';
+import { NETWORK } from './network.tsx';
 
 export const FIGURES: Figures = {
   move: MOVE,
   copy: FAST_MIGRATION,
   rounds: { ...FAST_MIGRATION, states: ROUND_STATES },
-  network: SLOW_MIGRATION,
+  network: NETWORK,
 };
 
 export default withErrorBoundary(playerOf(FIGURES));

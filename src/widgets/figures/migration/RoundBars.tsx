@@ -6,7 +6,7 @@ import { At } from '../../ui/drawings/cast/At.tsx';
 import { rounded } from '../../ui/drawings/cast/geometry.ts';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { linear } from '../../ui/live-figure/time.ts';
-import type { Story } from './story.ts';
+import { SHOWN_ROUNDS, type Story } from './story.ts';
 import { migrationTexts } from './texts.ts';
 
 const ROW_PITCH = 19;
@@ -29,14 +29,15 @@ interface Props {
   readonly width: number;
 }
 
-export function RoundBars({ lang, story: { steps, spec, end, switched }, age, y, width }: Props) {
+export function RoundBars({ lang, story: { steps, spec, roundCount }, age, y, width }: Props) {
   const text = migrationTexts(lang);
   const longest = width - ROOM.name - ROOM.time;
-  const isEndless = age >= end && age < switched;
+  const hasMore = roundCount > SHOWN_ROUNDS;
+  const isEndless = !Number.isFinite(roundCount);
   return (
     <At x={ROOM.name} y={y} opacity={linear(age, 0, 0.3)}>
       <path d={`M0 0V${BARS_HEIGHT}`} stroke="var(--line-strong)" />
-      {steps.map((step, at) => {
+      {(hasMore ? steps.slice(0, SHOWN_ROUNDS) : steps).map((step, at) => {
         const hasBegun = age >= step.start;
         const length = Math.max(SHORTEST_BAR, (longest * step.sentGiB) / spec.ramGiB);
         const filled = length * linear(age, step.start, step.end - step.start);
@@ -54,9 +55,15 @@ export function RoundBars({ lang, story: { steps, spec, end, switched }, age, y,
           </At>
         );
       })}
-      {isEndless && (
-        <Label x={7} y={steps.length * ROW_PITCH + 14.5} anchor="start" colour="degraded" isBold>
-          {text('andSoOn')}
+      {hasMore && (
+        <Label
+          x={7}
+          y={SHOWN_ROUNDS * ROW_PITCH + 14.5}
+          anchor="start"
+          colour={isEndless ? 'degraded' : 'ink'}
+          isBold
+        >
+          {isEndless ? text('andSoOn') : text('roundsInAll', { count: roundCount })}
         </Label>
       )}
     </At>

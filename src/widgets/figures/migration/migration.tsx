@@ -1,4 +1,4 @@
-/** The reader starts a live migration. Over a fast network the rounds shrink, and over a slow one they do not. */
+/** The reader starts a live migration. Its rounds shrink until a short pause is enough. */
 import { ArrowRight } from 'lucide-preact';
 import type { Lang } from '../../../i18n/language.ts';
 import { Cable, cutPoint } from '../../ui/drawings/cast/Cable.tsx';
@@ -21,12 +21,13 @@ import { eased, linear, momentAt, nextOf, timeOf } from '../../ui/live-figure/ti
 import { LabelledShop, shopFrontOf, twoServers } from '../two-servers.tsx';
 import { gridSpanOf, Memory } from './Memory.tsx';
 import { amountText, BARS_HEIGHT, RoundBars, timeText } from './RoundBars.tsx';
-import { FLIGHT_S, LULL_S, type Network, STORIES, type Story, SWITCH_S } from './story.ts';
+import { LULL_S, type Story, SWITCH_S, storyOf } from './story.ts';
 import { migrationTexts } from './texts.ts';
 
 const TOP = 46;
+export const FAST_GIGABITS = 10;
 
-function layoutOf(layout: Layout) {
+export function layoutOf(layout: Layout) {
   const grid = gridSpanOf(layout);
   const servers = twoServers(layout, TOP, grid.bottom + 27);
   const barsY = TOP + servers.left.height + 10;
@@ -77,124 +78,93 @@ function MovingShop({ input: { lang, layout }, story, age }: Props) {
   );
 }
 
-function MigrationScene(props: Props) {
+export function MigrationScene(props: Props) {
   const { input, story, age } = props;
   const { lang, layout } = input;
-  const { left, right, middle, cable, barsY } = layoutOf(layout);
-  const isWide = layout === 'wide';
+  const { left, right, cable, barsY } = layoutOf(layout);
   return (
     <>
-      <Cable route={cable} weight={story === STORIES.fast ? 5 : 1.5} />
-      <Label x={middle} y={cable[0].y - (isWide ? 30 : 46)} isBold>
-        {`${story.gigabits}${isWide ? '\u00a0' : '\n'}Gbit/s`}
-      </Label>
+      <Cable route={cable} weight={1.5 + 3.5 * Math.log10(story.gigabits)} />
       <Server {...left} name="PMX1" />
       <Server {...right} name="PMX2" />
       <MovingShop {...props} />
       <Memory {...{ lang, layout, story, age, left, right, cable }} />
-      {isWide && (
-        <Stopwatch
-          x={middle}
-          y={TOP + 16}
-          seconds={Math.round(realSecondsAt(story, age))}
-          opacity={eased(age, 0, 0.3)}
-        />
-      )}
       <RoundBars lang={lang} story={story} age={age} y={barsY} width={WIDTHS[layout]} />
     </>
   );
 }
 
-function sentenceFor(lang: Lang, network: Network, age: number): Pick<Frame, 'result' | 'detail'> {
+const STORY = storyOf(FAST_GIGABITS);
+/** What each round leaves behind for the next, and the end. The sentence changes at these stops. */
+const LATER_STOPS = [...STORY.steps.slice(1).map(({ start }) => start), STORY.end].map((at) => at + LULL_S);
+const FIRST_ROUND_UNDER_WAY = 4;
+
+/** @param at the index of the current step, which is past the last one at the end, and -1 before the start */
+function sentenceFor(lang: Lang, at: number): Pick<Frame, 'result' | 'detail'> {
   const text = migrationTexts(lang);
-  const story = STORIES[network];
-  const at = story.steps.findIndex(({ start, end }) => age >= start && age < end);
-  const step = story.steps[at];
+  const step = STORY.steps[at];
   const phases = [
-    [`${network}.ready`, age < 0],
-    [`${network}.end`, age >= story.end],
+    ['fast.ready', at < 0],
+    ['fast.end', !step],
     ['pause', step?.isPause],
-    [`${network}.first`, at === 0],
+    ['fast.first', at === 0],
   ] as const;
-  const phase = phases.find(([, applies]) => applies)?.[0] ?? (`${network}.again` as const);
+  const phase = phases.find(([, applies]) => applies)?.[0] ?? 'fast.again';
   const values = {
     round: at + 1,
     previous: at,
-    size: amountText(step?.sentGiB ?? story.spec.ramGiB, 'GiB', lang),
-    time: timeText(step?.realS ?? realSecondsAt(story, age), lang),
+    size: amountText(step?.sentGiB ?? STORY.spec.ramGiB, 'GiB', lang),
+    time: timeText(step?.realS ?? STORY.totalS, lang),
   };
   return { result: text(`${phase}.result`, values), detail: text(`${phase}.detail`, values) };
 }
 
-/** The first round under way, what each round leaves behind, the last square on the cable, and the end. */
-function stopsOf({ steps, end }: Story): readonly number[] {
-  const stops = steps.map((step, at) => {
-    if (at === 0) return step.end * 0.6;
-    return step.start + (step.isPause ? 2 * LULL_S + FLIGHT_S / 2 : LULL_S);
-  });
-  return [...stops, end + LULL_S];
-}
-
-/** The action that starts a migration is named after its network, so that a slide can show either. */
-function frame(offered: Network, input: FrameInput): Frame {
-  const { lang, layout, time, actions } = input;
+function frame(input: FrameInput): Frame {
+  const { lang, layout, time } = input;
   const text = migrationTexts(lang);
-  const network = actions[0]?.name === 'fast' ? 'fast' : offered;
-  const story = STORIES[network];
-  const start = timeOf(input, network);
+  const { middle, cable, barsY } = layoutOf(layout);
+  const isWide = layout === 'wide';
+  const start = timeOf(input, 'migrate');
   const age = time - start;
+  const stops = LATER_STOPS.map((stop) => start + stop);
   const handle: Handle = {
-    action: network,
-    ...cutPoint(layoutOf(layout).cable),
+    action: 'migrate',
+    // On a phone, the label is wider than the gap between the servers.
+    ...(isWide ? cutPoint(cable) : { x: middle, y: barsY + 24 }),
     icon: ArrowRight,
     name: text('start.name'),
-    label: layout === 'wide' ? text('start.label') : undefined,
+    label: text('start.label'),
   };
+  const seconds = Math.round(realSecondsAt(STORY, age));
   return {
-    picture: <MigrationScene input={input} story={story} age={age} />,
-    ...sentenceFor(lang, network, age),
-    handles: age < 0 ? [handle] : [],
-    nextStop: nextOf(
-      time,
-      stopsOf(story).map((stop) => start + stop),
+    picture: (
+      <>
+        <MigrationScene input={input} story={STORY} age={age} />
+        <Label x={middle} y={cable[0].y - (isWide ? 30 : 46)} isBold>
+          {`${STORY.gigabits}${isWide ? '\u00a0' : '\n'}Gbit/s`}
+        </Label>
+        {isWide && <Stopwatch x={middle} y={TOP + 16} seconds={seconds} opacity={eased(age, 0, 0.3)} />}
+      </>
     ),
+    ...sentenceFor(
+      lang,
+      [start, ...stops].findLastIndex((stop) => time >= stop),
+    ),
+    handles: age < 0 ? [handle] : [],
+    nextStop: nextOf(time, [start + FIRST_ROUND_UNDER_WAY, ...stops]),
   };
 }
 
-function migrationOver(network: Network): Omit<Figure, 'stills'> {
-  return {
-    texts: (lang) => {
-      const text = migrationTexts(lang);
-      return {
-        title: text(`${network}.title`),
-        ask: text(`${network}.ask`),
-        description: text('description'),
-      };
-    },
-    heights: { wide: layoutOf('wide').height, narrow: layoutOf('narrow').height },
-    frame: (input) => frame(network, input),
-  };
-}
-
-/** The moments at a story's stops, each after the first round. */
-const laterStopsOf = (network: Network) =>
-  stopsOf(STORIES[network])
-    .slice(1)
-    .map((stop) => momentAt(stop, { [network]: 0 }));
-
-export const ROUND_STATES = laterStopsOf('fast');
+export const ROUND_STATES = LATER_STOPS.map((stop) => momentAt(stop, { migrate: 0 }));
 const COPIED = ROUND_STATES.slice(0, 1);
-const SWITCHED = ROUND_STATES.slice(-1);
-const ENDLESS = laterStopsOf('slow').slice(-1);
 
 export const FAST_MIGRATION: Figure = {
-  ...migrationOver('fast'),
-  stills: [...COPIED, ...SWITCHED],
+  texts: (lang) => {
+    const text = migrationTexts(lang);
+    return { title: text('fast.title'), ask: text('fast.ask'), description: text('description') };
+  },
+  heights: { wide: layoutOf('wide').height, narrow: layoutOf('narrow').height },
+  frame,
+  stills: [...COPIED, ...ROUND_STATES.slice(-1)],
   states: [momentAt(0), ...COPIED],
-};
-
-export const SLOW_MIGRATION: Figure = {
-  ...migrationOver('slow'),
-  stills: [momentAt(4, { slow: 0 }), ...ENDLESS],
-  states: [...SWITCHED, ...ENDLESS],
 };

@@ -10,8 +10,8 @@ export const WRITE_S = 0.5;
 export const SWITCH_S = 1;
 /** Nothing is under way so long after a round has begun, which gives the reader a frame to stop at. */
 export const LULL_S = 0.1;
-/** The rounds that are played of a copy that never catches up. */
-const ENDLESS_ROUNDS = 3;
+/** Only the first rounds of a longer copy are shown. */
+export const SHOWN_ROUNDS = 3;
 
 /** A round, or the final pause. `start` and `end` are seconds of playback. */
 export interface Step {
@@ -32,6 +32,9 @@ export interface Transfer {
 export interface Story {
   readonly gigabits: number;
   readonly spec: PreCopySpec;
+  /** All rounds and their real seconds, shown or not. Infinity if the copy never catches up. */
+  readonly roundCount: number;
+  readonly totalS: number;
   readonly steps: readonly Step[];
   readonly transfers: readonly Transfer[];
   readonly end: number;
@@ -64,14 +67,14 @@ function transfersOf(
   });
 }
 
-function storyOf(gigabits: number): Story {
+export function storyOf(gigabits: number): Story {
   const spec = { ramGiB: 16, bandwidthGiBPerS: gibPerSecond(gigabits), dirtyGiBPerS: 0.2 };
-  const { rounds, restGiB, pauseS } = planMigration(spec, false);
-  const copies = rounds.map(({ sentGiB, lengthS }) => ({ isPause: false, sentGiB, realS: lengthS }));
+  const { rounds, copyS, restGiB, pauseS } = planMigration(spec, false);
+  const copies = rounds
+    .slice(0, SHOWN_ROUNDS)
+    .map(({ sentGiB, lengthS }) => ({ isPause: false, sentGiB, realS: lengthS }));
   const parts =
-    pauseS === undefined
-      ? copies.slice(0, ENDLESS_ROUNDS)
-      : [...copies, { isPause: true, sentGiB: restGiB, realS: pauseS }];
+    pauseS === undefined ? copies : [...copies, { isPause: true, sentGiB: restGiB, realS: pauseS }];
   const steps: Step[] = [];
   const transfers: Transfer[] = [];
   let squares: readonly number[] = Array.from({ length: SQUARES }, (_, at) => at);
@@ -88,12 +91,11 @@ function storyOf(gigabits: number): Story {
   return {
     gigabits,
     spec,
+    roundCount: pauseS === undefined ? Number.POSITIVE_INFINITY : rounds.length,
+    totalS: copyS + (pauseS ?? Number.POSITIVE_INFINITY),
     steps,
     transfers,
     end,
     switched: pauseS === undefined ? Number.POSITIVE_INFINITY : end,
   };
 }
-
-export const STORIES = { fast: storyOf(10), slow: storyOf(1) } as const;
-export type Network = keyof typeof STORIES;

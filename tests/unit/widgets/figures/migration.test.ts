@@ -3,7 +3,8 @@ import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { precopy } from '../../../../src/simulator/migration/memory.ts';
 import { FIGURES } from '../../../../src/widgets/figures/migration/MigrationFigures.tsx';
-import { SQUARES, STORIES } from '../../../../src/widgets/figures/migration/story.ts';
+import { SQUARES, storyOf } from '../../../../src/widgets/figures/migration/story.ts';
+import { momentWith } from '../../../../src/widgets/ui/live-figure/time.ts';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 
 /** The simulator caps its bandwidth, so all three sizes are scaled down alike, which keeps the times. */
@@ -24,8 +25,8 @@ function squaresIn({ picture }, state) {
 
 describe('over the fast network', () => {
   const figure = FIGURES.rounds;
-  const { rounds, pauseMs } = simulated(STORIES.fast);
-  const rest = restAfter(figure, 'fast');
+  const { rounds, pauseMs } = simulated(storyOf(10));
+  const rest = restAfter(figure, 'migrate');
 
   it('the rounds and the pause take as long as in the simulator', () => {
     const shown = textsIn(frameOf(figure, rest)).filter((text) => /^[\d.]+\ss$/.test(text));
@@ -59,14 +60,31 @@ describe('over the fast network', () => {
 });
 
 it('leaves everything out of date over the slow network, where the simulator has to slow the VM down', () => {
-  const [first, second] = simulated(STORIES.slow).rounds;
+  const [first, second] = simulated(storyOf(1)).rounds;
   expect(second.bytes).toBe(first.bytes);
   expect(second.throttle).toBeGreaterThan(0);
   expect(Math.floor(first.ms / 1000)).toBe(2 * 60 + 17);
 
-  const frame = frameOf(FIGURES.network, restAfter(FIGURES.network, 'slow'));
+  const frame = frameOf(FIGURES.network, momentWith({ gigabits: 1 }));
   expect(textsIn(frame).filter((text) => text === '2:17\u00a0min')).toHaveLength(3);
   expect(squaresIn(frame, 'stale')[0]).toBe(SQUARES);
+});
+
+it.each(frameOf(FIGURES.network, momentWith({})).sliders[0].values)(
+  'at %s Gbit/s, the shop arrives only if the network sends more than its 0.2 GiB/s of changes',
+  (gigabits) => {
+    const frame = frameOf(FIGURES.network, momentWith({ gigabits }));
+    const catchesUp = (gigabits * 1e9) / 8 > 0.2 * 2 ** 30;
+    expect(frame.result).toMatch(catchesUp ? /open on PMX2/ : /never get shorter/);
+    expect(squaresIn(frame, 'stale')[0]).toBe(catchesUp ? undefined : SQUARES);
+  },
+);
+
+it('counts the rounds that it has no room to draw', () => {
+  // Round 1 takes 68.7 s, and each later one 85.9 % of the one before, until a tenth of a second is enough.
+  const frame = frameOf(FIGURES.network, momentWith({ gigabits: 2 }));
+  expect(textsIn(frame)).toContain(`… ${Math.ceil(Math.log(0.1 / 68.72) / Math.log(0.859))} rounds in all`);
+  expect(frame.result).toMatch(/8:06\smin/);
 });
 
 it.each([
@@ -75,7 +93,7 @@ it.each([
   ['network', [/open on PMX2/, /never get shorter/]],
 ])('keeps the meaning of the states that slides ask of "%s"', (view, results) => {
   const figure = FIGURES[view];
-  expect(figure.states.map((moment) => frameOf(figure, moment).result)).toEqual(
+  expect((figure.states ?? figure.stills).map((moment) => frameOf(figure, moment).result)).toEqual(
     results.map((result) => expect.stringMatching(result)),
   );
 });
