@@ -26,6 +26,11 @@ import { availabilityTexts } from './texts.ts';
 const SPAN_YEARS = 12;
 const MTBF_CHOICES = [1, 2, MTBF_YEARS, 4, 2 * MTBF_YEARS, SPAN_YEARS];
 const MTTR_CHOICES = [FAILOVER_HOURS, 1, 2, REPAIR_HOURS / 2, REPAIR_HOURS, 2 * REPAIR_HOURS];
+const OFFERED = [
+  { name: 'today', mtbf: MTBF_YEARS, mttr: REPAIR_HOURS },
+  { name: 'hardware', mtbf: 2 * MTBF_YEARS, mttr: REPAIR_HOURS },
+  { name: 'repair', mtbf: MTBF_YEARS, mttr: REPAIR_HOURS / 2 },
+] as const;
 const MARGIN = 14;
 /** The height of an outage's bar for each hour that it lasts. */
 const UNITS_PER_HOUR = 4.5;
@@ -150,8 +155,7 @@ function offersFrame(input: FrameInput): Frame {
       valueText: values.mttr,
     },
   ];
-  const isToday = mtbf === MTBF_YEARS && mttr === REPAIR_HOURS;
-  const change = isFailover ? 'restarted' : 'changed';
+  const offer = OFFERED.find((one) => one.mtbf === mtbf && one.mttr === mttr)?.name;
   return {
     picture: (
       <>
@@ -170,7 +174,7 @@ function offersFrame(input: FrameInput): Frame {
       </>
     ),
     result: text('offers.result', values),
-    detail: text(`offers.${isToday ? 'today' : change}`, values),
+    detail: text(`offers.${offer ?? (isFailover ? 'restarted' : 'changed')}`, values),
     sliders,
   };
 }
@@ -180,9 +184,7 @@ export const OFFERS: Figure = {
   heights: { wide: 270, narrow: 338 },
   frame: offersFrame,
   stills: [
-    momentWith({}),
-    momentWith({ mtbf: 2 * MTBF_YEARS }),
-    momentWith({ mttr: REPAIR_HOURS / 2 }),
+    ...OFFERED.map(({ mtbf, mttr }) => momentWith({ mtbf, mttr })),
     momentWith({ mttr: FAILOVER_HOURS }),
   ],
 };

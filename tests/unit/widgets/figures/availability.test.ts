@@ -1,6 +1,7 @@
+import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { FIGURES } from '../../../../src/widgets/figures/availability/AvailabilityFigures.tsx';
-import { momentWith } from '../../../../src/widgets/ui/live-figure/time.ts';
+import { momentAt, momentWith } from '../../../../src/widgets/ui/live-figure/time.ts';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 
 const plain = (text) => text.replace(/\s/g, ' ');
@@ -20,7 +21,7 @@ describe('the two offers', () => {
   it('the shortest recovery is a failover', () => {
     const [, { values }] = frameOf(FIGURES.offers, momentWith({})).sliders;
     const { result, detail } = frameOf(FIGURES.offers, momentWith({ mttr: values[0] }));
-    expect(plain(`${result} ${detail}`)).toMatch(/1 min 20 s .* PMX2 within about 4 min/);
+    expect(plain(`${result} ${detail}`)).toMatch(/1 min 20 s .* PMX2. Allow 4 min/);
   });
 });
 
@@ -44,4 +45,21 @@ it.each([
   const moment = restAfter(FIGURES.budget, ...outages);
   expect(shownIn(FIGURES.budget, moment).filter((text) => text === 'met')).toHaveLength(met);
   expect(plain(frameOf(FIGURES.budget, moment).detail)).toContain(sentence);
+});
+
+it.each([
+  // The squares are hours for the two lower classes, and minutes for the two higher ones.
+  ['repair', [8, 8, 53, 6]],
+  ['failover', [1, 1, 4, 4]],
+])('a %s fills red squares of each budget', (outage, counts) => {
+  const drawn = render(frameOf(FIGURES.budget, restAfter(FIGURES.budget, outage)).picture);
+  const red = [...drawn.matchAll(/<path d="((?:M[^"z]+z)+)" fill="var\(--failed\)"/g)];
+  expect(red.map(([, path]) => path.split('M').length - 1)).toEqual(counts);
+});
+
+it('closes the shop during an outage, and reopens it on PMX2 only after a failover', () => {
+  const { budget } = FIGURES;
+  expect(frameOf(budget, momentAt(1, { failover: 0 })).result).toBe('The shop is closed.');
+  const hosts = ['repair', 'failover'].map((outage) => shownIn(budget, restAfter(budget, outage))[0]);
+  expect(hosts).toEqual(['PMX1', 'PMX2']);
 });
