@@ -31,7 +31,7 @@ function isMoving(figure: Locator): Promise<boolean> {
   });
 }
 
-test('a reader causes a split-brain by keyboard, and hears each result once it has settled', async ({
+test('a reader causes a split-brain by keyboard, and hears each press, step and new handle', async ({
   page,
 }) => {
   const said = await recordAnnouncements(page);
@@ -43,15 +43,17 @@ test('a reader causes a split-brain by keyboard, and hears each result once it h
   await expect.poll(() => isMoving(figure)).toBe(true);
   await tabTo(page, figure.getByRole('button', { name: 'Cut the cable' }));
   await page.keyboard.press('Enter');
-  await expect.poll(() => said.join(), PLAYING).toContain('PMX2 hears nothing');
+  await expect
+    .poll(() => said.join(), PLAYING)
+    .toMatch(/Done: Cut the cable.*PMX2 hears nothing.*New button: Start the shop on PMX2/);
   await page.keyboard.press('Tab');
   await expect(figure.getByRole('button', { name: 'Start the shop on PMX2' })).toBeFocused();
   await page.keyboard.press('Space');
   await expect.poll(() => said.join(), PLAYING).toContain('Split-brain');
-  expect(said).toHaveLength(2);
   expect(await isMoving(figure)).toBe(false);
   await figure.getByRole('button', { name: 'Again' }).press('Enter');
   await expect(figure.getByRole('button', { name: 'Cut the cable' })).toBeVisible();
+  await expect(figure.getByText(/^Before: Split-brain/)).toBeVisible();
   for (const name of ['Pause', 'Play']) await figure.getByRole('button', { name }).click();
   await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
   await expect.poll(() => isMoving(figure)).toBe(false);
@@ -71,15 +73,27 @@ test('a slider answers to the keyboard, and its figure announces the result', as
 test('with reduced motion, the reader steps through fencing', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const figure = await openFigure(page, 'three-nodes');
-  const [status, step] = [figure.getByRole('status'), figure.getByRole('button', { name: 'Next step' })];
+  const [status, step] = [figure.getByRole('status'), figure.getByRole('radio', { checked: true })];
   await figure.getByRole('button', { name: 'Cut the cable' }).click();
   await expect(status).toContainText('PMX1 has lost quorum');
   expect(await isMoving(figure)).toBe(false);
-  await step.press('Enter');
+  await step.press('ArrowRight');
   await expect(status).toContainText('PMX1 has reset itself');
-  await step.press('Enter');
+  await step.press('ArrowRight');
   await expect(status).toContainText('never ran twice');
-  await expect(step).toBeDisabled();
+  await step.press('ArrowLeft');
+  await expect(status).toContainText('PMX1 has reset itself');
+});
+
+test('"Copy link" copies the address of a figure', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const said = await recordAnnouncements(page);
+  const figure = await openFigure(page, 'two-nodes');
+  await figure.getByRole('button', { name: 'Copy link' }).click();
+  await expect.poll(() => said.join()).toContain('Link copied');
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
+    `${page.url()}#figure-quorum-two-nodes`,
+  );
 });
 
 test('"More controls" loads the whole widget in the figure’s place, and so does a link to the widget', async ({
@@ -167,7 +181,10 @@ for (const [root, width] of [
         await expect(page.locator('.live-figure')).not.toHaveCount(0);
         for (const figure of await page.locator('.live-figure:has(.live-player)').all()) {
           const stage = (await reach(figure)).locator('.live-stage:visible');
-          const [step, handles] = [figure.locator('.live-step'), stage.locator('.live-handle')];
+          const [step, handles] = [
+            figure.locator('.live-steps > :checked + input'),
+            stage.locator('.live-handle'),
+          ];
           const sliders = stage.getByRole('slider');
           const heights = new Set();
           for (let clicks = 0; clicks < MOST_CLICKS; clicks++) {
@@ -175,7 +192,7 @@ for (const [root, width] of [
             expect(await stage.evaluate(illegibleWords)).toEqual([]);
             expect((await textSizesIn(stage))[0].px).toBeGreaterThanOrEqual(13);
             const count = await handles.count();
-            const canStep = (await step.count()) > 0 && (await step.isEnabled());
+            const canStep = (await step.count()) > 0;
             if (count > 0 && (!canStep || clicks % 4 === 3)) await handles.nth(clicks % count).click();
             else if (canStep) await step.click();
             else if (clicks < (await sliders.count())) await sliders.nth(clicks).press('End');

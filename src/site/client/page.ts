@@ -3,6 +3,7 @@
 import { whenOpened } from '../../widgets/ui/browser/prerendering.ts';
 import { followAddress } from '../../widgets/ui/frame/address.ts';
 import { recoverFailedScripts } from './failed-scripts.ts';
+import { enableFigureLinks } from './figure-links.ts';
 import { followInDepthLinks } from './in-depth.ts';
 import { followMergedLessons } from './merged-lessons.ts';
 import { prepareNextPages } from './next-page/prepare.ts';
@@ -16,6 +17,7 @@ keepFieldsAcrossReload();
 recoverFailedScripts();
 followInDepthLinks();
 followAddress();
+enableFigureLinks();
 whenOpened(followMergedLessons);
 whenOpened(trackReadingProgress);
 initCompletionDisplay();

@@ -1,14 +1,13 @@
 /** Plays a figure: one line that says what to do, the picture with its handles, and one sentence on what happened. */
-import { Pause, Play, RotateCcw, StepForward } from 'lucide-preact';
 import type { FunctionComponent, RefObject } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { Button } from '../controls/Button.tsx';
-import { type Figure, type Figures, figureNamed, type Layout, type Setting } from './figure.ts';
+import { Controls } from './Controls.tsx';
+import { type Figure, type Figures, figureNamed, type Layout, type Moment, type Setting } from './figure.ts';
 import './live-figure.css';
-import { announced } from '../announce/announced.ts';
-import { Icon, Stage } from './Stage.tsx';
+import { Spoken } from './Spoken.tsx';
+import { Stage } from './Stage.tsx';
 import { liveFigureTexts } from './texts.ts';
-import { type Playback, usePlayback } from './usePlayback.ts';
+import { usePlayback } from './usePlayback.ts';
 
 const LAYOUTS: readonly Layout[] = ['wide', 'narrow'];
 
@@ -28,63 +27,22 @@ function useShownLayout(stages: RefObject<HTMLElement>): Layout | undefined {
   return layout;
 }
 
-/** When the focused handle leaves the picture, the focus stays in the picture instead of falling to the page. */
+/** When the focused handle or dot disappears, the focus goes to the picture instead of falling to the page. */
 function useKeptFocus(stages: RefObject<HTMLElement>): void {
-  const focused = stages.current?.querySelector(':focus');
+  const focused = stages.current?.parentElement?.querySelector(':focus');
   useLayoutEffect(() => {
     if (focused && !focused.isConnected) stages.current?.focus({ preventScroll: true });
   });
 }
 
-function Controls({ lang, playback }: Pick<Setting, 'lang'> & { readonly playback: Playback }) {
-  const text = liveFigureTexts(lang);
-  const { isPaused, canMove, frame } = playback;
-  const showsPlay = isPaused && canMove;
-  const pauseLabel = text(showsPlay ? 'play' : 'pause');
-  return (
-    <div class="live-controls">
-      {/* A figure with sliders follows them at once, so it has no time to pause. */}
-      {!frame.sliders && (
-        <>
-          <Button
-            isQuiet
-            class="live-pause"
-            title={pauseLabel}
-            aria-label={pauseLabel}
-            aria-disabled={!canMove}
-            onClick={playback.togglePause}
-          >
-            <Icon icon={showsPlay ? Play : Pause} />
-          </Button>
-          <Button
-            isQuiet
-            class="live-step"
-            title={text('step')}
-            aria-label={text('step')}
-            aria-disabled={frame.nextStop === undefined}
-            onClick={playback.step}
-          >
-            <Icon icon={StepForward} /> <span>{text('step')}</span>
-          </Button>
-        </>
-      )}
-      <Button isQuiet class="live-again" aria-label={text('again')} onClick={playback.restart}>
-        <Icon icon={RotateCcw} /> <span>{text('again')}</span>
-      </Button>
-    </div>
-  );
-}
-
 function LiveFigure({ figure, ...setting }: Setting & { readonly figure: Figure }) {
   const stages = useRef<HTMLDivElement>(null);
   const shown = useShownLayout(stages);
-  const playback = usePlayback(
-    (moment) => figure.frame({ ...setting, ...moment, layout: shown ?? 'wide' }),
-    stages,
-  );
+  const frameAt = (moment: Moment) => figure.frame({ ...setting, ...moment, layout: shown ?? 'wide' });
+  const playback = usePlayback(frameAt, figure.stills, stages);
   useKeptFocus(stages);
   const { ask, description } = useMemo(() => figure.texts(setting.lang), [figure, setting.lang]);
-  const { frame, moment, isSettled } = playback;
+  const { frame, moment, isPlaying, isWaiting, lastResult } = playback;
   const frameIn = (layout: Layout) => {
     if (layout === (shown ?? 'wide')) return frame;
     return shown ? undefined : figure.frame({ ...setting, ...moment, layout });
@@ -92,7 +50,7 @@ function LiveFigure({ figure, ...setting }: Setting & { readonly figure: Figure 
   return (
     <div class="live-player">
       <p class="live-ask">{ask}</p>
-      <div class="live-stages" ref={stages} tabIndex={-1}>
+      <div class="live-stages" ref={stages} tabIndex={-1} data-waiting-for-reader={isWaiting || undefined}>
         {LAYOUTS.map((layout) => (
           <Stage
             key={layout}
@@ -105,11 +63,10 @@ function LiveFigure({ figure, ...setting }: Setting & { readonly figure: Figure 
         ))}
       </div>
       <p class="live-result">
-        <b>{frame.result}</b> {frame.detail}
+        <b>{frame.result}</b> {!isPlaying && frame.detail}
       </p>
-      <p class="sr-only" role="status" {...announced}>
-        {isSettled && `${frame.result} ${frame.detail}`}
-      </p>
+      <p class="live-last">{lastResult && liveFigureTexts(setting.lang)('last', { result: lastResult })}</p>
+      <Spoken lang={setting.lang} playback={playback} frameAt={frameAt} />
       <Controls lang={setting.lang} playback={playback} />
     </div>
   );

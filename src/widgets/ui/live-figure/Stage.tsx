@@ -6,13 +6,16 @@ import { Picture } from '../drawings/cast/Picture.tsx';
 import { type Frame, type Handle, type Layout, type Scrubber, WIDTHS } from './figure.ts';
 import type { Playback } from './usePlayback.ts';
 
+/** Handles need only `act`. The rest serves a frame's sliders. */
+type Operations = Pick<Playback, 'act'> & Partial<Pick<Playback, 'moment' | 'seek' | 'slide'>>;
+
 interface Props {
   readonly layout: Layout;
   readonly height: number;
   readonly description: string;
   /** Undefined for the layout that the page hides. */
-  readonly frame: Frame | undefined;
-  readonly playback: Playback;
+  readonly frame: Pick<Frame, 'picture' | 'handles' | 'scrubber' | 'sliders'> | undefined;
+  readonly playback: Operations;
 }
 
 export const Icon = memoized(({ icon: Shape }: Pick<Handle, 'icon'>) =>
@@ -30,17 +33,17 @@ const ARROW_STEPS: Readonly<Record<string, number>> = {
 
 interface SliderProps {
   readonly scrubber: Scrubber;
-  readonly playback: Playback;
+  readonly playback: Operations;
   readonly style: Readonly<Record<string, string>>;
 }
 
 /** The thumb glides with the playback, so the input itself has no steps. Only the arrow keys move by `step`. */
 function TimeSlider({ scrubber: { from, to, step, name, valueText }, playback, style }: SliderProps) {
-  const { time } = playback.moment;
+  const time = playback.moment?.time ?? from;
   const steps = Math.round((to - from) / step);
   const position = (time - from) / step;
-  const seek = (at: number): void => playback.seek(at >= steps ? to : from + Math.max(0, at) * step);
-  const pause = (): void => playback.seek(time);
+  const seek = (at: number): void => playback.seek?.(at >= steps ? to : from + Math.max(0, at) * step);
+  const pause = (): void => playback.seek?.(time);
   return (
     <input
       type="range"
@@ -98,7 +101,7 @@ export function Stage({ layout, height, description, frame, playback }: Props) {
           aria-label={name}
           aria-valuetext={valueText}
           onInput={({ currentTarget }) =>
-            playback.slide(action, values[currentTarget.valueAsNumber] ?? value)
+            playback.slide?.(action, values[currentTarget.valueAsNumber] ?? value)
           }
         />
       ))}

@@ -74,9 +74,9 @@ export interface Slider extends Point {
 export interface Frame {
   /** Parts of the cast. */
   readonly picture: ComponentChildren;
-  /** One short sentence on what has happened, shown in bold. */
+  /** One short sentence on what has happened, shown in bold. The clock waits until it can have been read. */
   readonly result: string;
-  /** One more sentence, which gives the reason. */
+  /** One more sentence, which gives the reason. It is hidden while the figure plays. */
   readonly detail: string;
   readonly handles?: readonly Handle[];
   readonly scrubber?: Scrubber | undefined;

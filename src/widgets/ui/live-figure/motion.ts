@@ -46,14 +46,15 @@ export function motionTo(
   const first = frameAt(START);
   const from = earlier.findLast((moment) => moment && leadsTo(moment, target));
   const spanS = target.time - (from?.time ?? 0);
-  const durationS = first.sliders ? SLIDING_S : Math.min(spanS, LONGEST_S);
+  const isSliding = first.sliders !== undefined && target.time === 0;
+  const durationS = isSliding ? SLIDING_S : Math.min(spanS, LONGEST_S);
   const leadInS = from && from === earlier.at(-1) ? 0 : LEAD_IN_S;
   // The scene is set up by values, such as a measured time, and by nothing that a reader would do.
-  const untouched = { time: 0, actions: first.sliders ? [] : target.actions.filter(({ value }) => value) };
+  const untouched = { time: 0, actions: isSliding ? [] : target.actions.filter(({ value }) => value) };
   return (elapsedS) => {
     if (durationS === 0 || elapsedS >= leadInS + durationS) return undefined;
     if (elapsedS < leadInS) return from ?? untouched;
     const share = (elapsedS - leadInS) / durationS;
-    return first.sliders ? sliding(first, target, share) : until(target, target.time - spanS * (1 - share));
+    return isSliding ? sliding(first, target, share) : until(target, target.time - spanS * (1 - share));
   };
 }

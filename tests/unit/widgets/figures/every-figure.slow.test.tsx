@@ -3,6 +3,8 @@ import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
 import { figureNamed, WIDTHS } from '../../../../src/widgets/ui/live-figure/figure.ts';
+import { advance } from '../../../../src/widgets/ui/live-figure/reading.ts';
+import { currentStep, stepsOf } from '../../../../src/widgets/ui/live-figure/steps.ts';
 import { frameOf, reachableMoments, stopsFrom } from './frames.ts';
 
 const MODULES = import.meta.glob('../../../../src/widgets/figures/*/*Figures.tsx', { eager: true });
@@ -12,6 +14,23 @@ const FIGURES = Object.entries(MODULES).flatMap(([path, module]) =>
 /** The player keeps room for so many characters. */
 const LONGEST_SENTENCE = 165;
 const HANDLE_SIZE = 44;
+
+const FRAME_S = 1 / 20;
+
+/** Plays from a press until the figure rests, and returns the words a minute that each passing sentence demands. */
+function readingSpeeds(figure, start, lang) {
+  const frameAt = (time) => frameOf(figure, { ...start, time }, lang);
+  const shown = [];
+  let clock = { time: start.time, caption: { result: '', leftS: 0 } };
+  for (let frame = frameAt(clock.time); frame.nextStop !== undefined; frame = frameAt(clock.time)) {
+    if (shown.at(-1)?.result !== frame.result) shown.push({ result: frame.result, seconds: 0 });
+    shown.at(-1).seconds += FRAME_S;
+    clock = advance(frameAt, { ...clock, frame }, FRAME_S);
+  }
+  return shown
+    .filter(({ result }) => result !== frameAt(clock.time).result)
+    .map(({ result, seconds }) => [result, (60 * result.split(/\s+/).length) / seconds]);
+}
 
 describe.each(FIGURES)('%s', (_, figure) => {
   const isLive = figure.texts('en').ask !== undefined;
@@ -47,6 +66,28 @@ describe.each(FIGURES)('%s', (_, figure) => {
       expect(problems).toEqual([]);
     },
   );
+
+  it.runIf(isLive).each(LANGUAGES)(
+    'shows no passing sentence at more than 180 words a minute (%s)',
+    (lang) => {
+      const stories = new Map(
+        reached.map(({ actions }) => [actions.map(({ name, value }) => [name, value]).join(), actions]),
+      );
+      const speeds = [...stories.values()]
+        .filter((actions) => actions.length > 0)
+        .flatMap((actions) => readingSpeeds(figure, { time: actions.at(-1).at, actions }, lang));
+      expect(speeds.filter(([, wordsPerMinute]) => wordsPerMinute > 180)).toEqual([]);
+    },
+  );
+
+  it.runIf(isLive)('has dots that lead to the end of each story, and marks the one that is shown', () => {
+    const frameAt = (moment) => frameOf(figure, moment);
+    for (const { actions } of reached) {
+      const steps = stepsOf(frameAt, figure.stills, actions);
+      expect(steps.map((step) => currentStep(steps, step))).toEqual(steps.map((_, at) => at));
+      expect(steps.at(-1).frame.nextStop).toBeUndefined();
+    }
+  });
 
   it('has stills that differ in what they say', () => {
     const sentences = figure.stills

@@ -2,13 +2,15 @@
 import { cleanup, fireEvent, render, within } from '@testing-library/preact/pure';
 import { describe, expect, it, vi } from 'vitest';
 import { playerOf } from '../../../../../src/widgets/ui/live-figure/LiveFigure.tsx';
+import { momentAt, nextOf } from '../../../../../src/widgets/ui/live-figure/time.ts';
 import { playFrames, setInView } from '../../../support/dom.ts';
 
 const STOPS_S = [1, 2, 3];
 const TRACK = { x: 0, y: 0, width: 100, valueText: '' };
 const handle = (action) => ({ x: 0, y: 0, action, icon: 'x', name: action });
 
-const figureWith = (partsAt) => ({
+const figureWith = (partsAt, stills = []) => ({
+  stills,
   texts: () => ({ title: 'Title', ask: 'Cut it.', description: 'A cable' }),
   heights: { wide: 100, narrow: 100 },
   frame: (moment) => ({
@@ -28,6 +30,21 @@ const Player = playerOf({
         }
       : { handles: [handle('cut')], isIdling: true },
   ),
+  captions: figureWith(
+    ({ time, actions: [cut, start] }) => {
+      if (!cut) return { result: 'All is well.', handles: [handle('cut')] };
+      if (start) return { result: 'It runs twice.' };
+      return time < 0.5
+        ? { result: 'Six words need two whole seconds.', nextStop: 0.5 }
+        : { result: 'It is silent.', handles: [handle('start')] };
+    },
+    [momentAt(1, { cut: 0, start: 1 })],
+  ),
+  both: figureWith(({ time, actions }) => ({
+    sliders: [{ ...TRACK, name: 'a', action: 'a', values: [10, 20], value: 10 }],
+    handles: [handle('cut')],
+    nextStop: actions.some(({ name }) => name === 'cut') ? nextOf(time, STOPS_S) : undefined,
+  })),
   sliders: figureWith(() => ({
     sliders: ['a', 'b'].map((name) => ({ ...TRACK, name, action: name, values: [10, 20, 40], value: 10 })),
   })),
@@ -39,7 +56,10 @@ const slide = (name, value) => fireEvent.input(control(name), { target: { value 
 const stages = () => document.querySelector('.live-stages');
 const sentence = () => document.querySelector('.live-result').textContent.trim();
 const time = () => Number.parseFloat(sentence());
-const spoken = () => document.querySelector('[role=status]').textContent;
+const spoken = () => [...document.querySelectorAll('[role=status] > p')].map((part) => part.textContent);
+const lastResult = () => document.querySelector('.live-last').textContent;
+const dots = () =>
+  [...document.querySelectorAll('[type=radio]')].map(({ checked }) => (checked ? '●' : '○')).join('');
 
 function open({ view = 'story', share = 1, isReduced = false } = {}) {
   vi.stubGlobal('matchMedia', (query) =>
@@ -68,16 +88,14 @@ describe('the clock', () => {
     expect(isMoving()).toBe(false);
   });
 
-  it('runs in real time, rests exactly at the last stop, and only then announces the result', () => {
+  it('runs in real time, and rests exactly at the last stop', () => {
     open();
     press('cut');
     playFrames(1500);
     expect(time()).toBeCloseTo(1.5, 1);
-    expect(spoken()).toBe('');
     playFrames(3000);
-    expect([sentence(), spoken()]).toEqual(['3 cut', '3 cut']);
-    for (const name of ['Pause', 'Next step'])
-      expect(control(name).getAttribute('aria-disabled')).toBe('true');
+    expect(sentence()).toBe('3 cut');
+    expect(control('Pause').getAttribute('aria-disabled')).toBe('true');
   });
 
   it('does not jump after a late frame', () => {
@@ -102,7 +120,7 @@ describe('the clock', () => {
 describe('a playing figure', () => {
   it.each([
     ['Pause', () => press('Pause'), 0],
-    ['Next step', () => press('Next step'), 1],
+    ['a press on a dot', () => press('Step 2'), 1],
     ['a drag of the time slider', () => slide('Time', 3), 1.5],
     ['focus on the time slider', () => fireEvent.focus(control('Time')), 0],
     ['a press on the time slider', () => fireEvent.pointerDown(control('Time')), 0],
@@ -113,24 +131,24 @@ describe('a playing figure', () => {
     press('cut');
     operate();
     expect(isMoving()).toBe(false);
-    expect(spoken()).toBe(`${expected} cut`);
+    expect(sentence()).toBe(`${expected} cut`);
     press('Play');
     expect(isMoving()).toBe(true);
   });
 
   it.each([
-    ['mend', '1 cut,mend'],
+    ['mend', '1'],
     ['Again', '0'],
   ])('ends a pause with %s', (name, expected) => {
     open();
-    for (const each of ['cut', 'Next step', name]) press(each);
+    for (const each of ['cut', 'Step 2', name]) press(each);
     expect(sentence()).toBe(expected);
     expect(isMoving()).toBe(true);
   });
 
   it('hides a later action when the reader goes back, and replays it afterwards', () => {
     open();
-    for (const name of ['cut', 'Next step', 'mend']) press(name);
+    for (const name of ['cut', 'Step 2', 'mend']) press(name);
     slide('Time', 1);
     expect(sentence()).toBe('0.5 cut');
     slide('Time', 6);
@@ -138,13 +156,71 @@ describe('a playing figure', () => {
   });
 });
 
-it('goes from stop to stop with reduced motion', () => {
+describe('a story', () => {
+  it('shows only its short sentence while it plays, for as long as that takes to read', () => {
+    open({ view: 'captions' });
+    press('cut');
+    playFrames(1950);
+    expect(sentence()).toBe('Six words need two whole seconds.');
+    playFrames(200);
+    expect(sentence()).toBe('It is silent. cut');
+  });
+
+  it('speaks the press and the sentence at once, and the reason and the new handle at the end', () => {
+    open({ view: 'captions' });
+    expect(spoken()).toEqual([]);
+    press('cut');
+    expect(spoken()).toEqual(['Done: cut', 'Six words need two whole seconds.']);
+    playFrames(2200);
+    expect(spoken()).toEqual(['Done: cut', 'It is silent.', 'cut', 'New button: start']);
+  });
+
+  it('has the steps of its stills from the start, which go back and forth', () => {
+    open({ view: 'captions' });
+    expect(dots()).toBe('●○○');
+    press('Step 3');
+    expect([dots(), sentence()]).toEqual(['○○●', 'It runs twice. cut,start']);
+    press('Step 1');
+    expect([dots(), sentence()]).toEqual(['●○○', 'All is well.']);
+    press('cut');
+    expect(dots()).toBe('○●○');
+  });
+
+  it('keeps its last result in view through the next run', () => {
+    open({ view: 'captions' });
+    for (const name of ['Step 3', 'Again', 'cut']) press(name);
+    expect(lastResult()).toBe('Before: It runs twice.');
+    press('Again');
+    expect(lastResult()).toBe('Before: It runs twice.');
+  });
+
+  it('draws attention to its handle only until the reader has operated it', () => {
+    open({ view: 'captions' });
+    expect(stages().hasAttribute('data-waiting-for-reader')).toBe(true);
+    for (const name of ['cut', 'Again']) press(name);
+    expect(stages().hasAttribute('data-waiting-for-reader')).toBe(false);
+  });
+
+  it('keeps the value of a slider in every step', () => {
+    open({ view: 'both' });
+    press('cut');
+    playFrames(1500);
+    slide('a', 1);
+    press('Step 1');
+    expect(sentence()).toBe('0 a20');
+    press('Step 4');
+    expect(sentence()).toBe('3 a20,cut');
+  });
+});
+
+it('goes from step to step with reduced motion', () => {
   open({ isReduced: true });
-  expect([isMoving(), spoken()]).toEqual([false, '']);
+  expect([isMoving(), spoken()]).toEqual([false, []]);
   press('cut');
-  for (const stop of [...STOPS_S, 3]) {
-    expect([isMoving(), spoken()]).toEqual([false, `${stop} cut`]);
-    press('Next step');
+  expect([isMoving(), sentence(), dots()]).toEqual([false, '1 cut', '○●○○']);
+  for (const stop of [2, 3, 1]) {
+    press(`Step ${stop + 1}`);
+    expect([isMoving(), spoken().slice(1, 3)]).toEqual([false, [String(stop), 'cut']]);
   }
 });
 
@@ -154,7 +230,7 @@ it('keeps the focus and ignores the rest of a double click when one handle repla
   press('cut');
   expect(document.activeElement).toBe(stages());
   press('mend', 2);
-  expect(sentence()).toBe('0 cut');
+  expect(spoken()[0]).toBe('Done: cut');
 });
 
 it('keeps the last value of each slider, and has no clock to control then', () => {
@@ -162,6 +238,8 @@ it('keeps the last value of each slider, and has no clock to control then', () =
   slide('a', 1);
   slide('b', 1);
   slide('a', 2);
-  expect(spoken()).toBe('0 b20,a40');
-  expect(document.querySelectorAll('button')).toHaveLength(1);
+  expect(spoken()).toEqual(['0', 'b20,a40']);
+  expect(document.querySelectorAll('button, [type=radio]')).toHaveLength(1);
+  press('Again');
+  expect(lastResult()).toBe('Before: 0');
 });
