@@ -10,6 +10,7 @@ import { measureDeck } from './deck-speed.ts';
 import { measureDemoHeap } from './demo-heap.ts';
 import { measureDemoSeeks } from './demo-seek.ts';
 import { measureFigures } from './figure-speed.ts';
+import { measureFirstFigure } from './first-figure.ts';
 import { measureFirstHour } from './first-hour-size.ts';
 import { measureGrading } from './grading-speed.ts';
 import { measureGuides } from './guide-paths.ts';
@@ -78,6 +79,8 @@ const GOALS = {
   lessonBytes: 120_000,
   scrolledLessonScriptBytes: 130_000,
   figureFrameP95Ms: 33,
+  firstFigureRatio: 0.6,
+  tourScriptBytes: 160_000,
   deckBytes: 120_000,
   deckLagP95Ms: 50,
   longRunFactor: 2,
@@ -122,6 +125,11 @@ const parts = new Map<string, () => unknown>([
   ['guides', async () => measureGuides(await serveSite())],
   ['lessons', async () => measureLessons(await serveSite())],
   ['figures', async () => measureFigures(await serveSite(), values.only)],
+  [
+    'first-figure',
+    async () =>
+      measureFirstFigure(await serveSite(), values.beside && (await serve(values.beside)), values.only),
+  ],
   [
     'cold-load',
     async () =>
