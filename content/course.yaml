@@ -298,7 +298,7 @@ modules:
   - id: M7
     slug: dual-node
     slides: '11'
-    placement: [M2-Q11, M2-Q18, M7-Q2, M7-Q4, M7-Q6, M7-Q14, M7-Q15, M7-Q23, M7-Q24, M7-Q25, M8-Q14, M8-Q16]
+    placement: [M2-Q11, M2-Q18, M7-Q2, M7-Q4, M7-Q6, M7-Q14, M7-Q15, M7-Q23, M7-Q24, M7-Q25, M7-Q26, M7-Q29, M8-Q14, M8-Q16]
     title:
       de: Dual-Node-Cluster mit ZFS
       en: ZFS dual-node cluster
@@ -326,6 +326,14 @@ modules:
         title:
           de: Architektur des Dual-Node-Clusters
           en: Dual-node architecture
+      - id: L7.6
+        slug: networks
+        core: true
+        added: true
+        splitFrom: L7.1
+        title:
+          de: Netze des Dual-Node-Clusters
+          en: Dual-node networks
       - id: L7.2
         slug: replication
         core: true

@@ -218,7 +218,7 @@
     forms: ['bridge', 'bridges']
     definition: 'The virtual switch that guests connect to. It belongs to one node, so each node needs one of the same name.'
 - id: bond
-  lesson: dual-node/architecture
+  lesson: dual-node/networks
   de:
     term: 'Bond'
     full: 'NIC-Teaming'

@@ -1,5 +1,5 @@
 # Keeps links to renamed or removed headings working. See docs/authoring/lessons.md.
-# By page and language: the slug of a current heading, `_top` or `_end`, and the old slugs that lead there.
+# By page and language: the slug of a current heading, `_top`, `_end` or `page#anchor`, and the old slugs that lead there.
 
 availability/index:
   en:
@@ -385,15 +385,23 @@ zfs-limits/shrinking:
 
 dual-node/architecture:
   de:
-    _top: [den-dual-node-cluster-testen, durchgerechnet, den-dual-node-testen]
+    _top: [durchgerechnet]
     jeder-node-hat-seinen-eigenen-pool: [storage-replikation-und-qdevice, was-im-bild-steckt, platz-für-den-ernstfall]
-    corosync-braucht-eigene-netze: [eigene-netze-für-corosync, drei-arten-von-verkehr]
+    dual-node/networks#corosync-braucht-eigene-netze: [corosync-braucht-eigene-netze, eigene-netze-für-corosync, drei-arten-von-verkehr]
+    dual-node/networks#der-verkabelungsplan: [der-verkabelungsplan]
+    dual-node/networks#figure-dual-node-networks: [figure-dual-node-networks]
+    dual-node/networks#figure-dual-node-wiring: [figure-dual-node-wiring]
+    dual-node/networks#spof-dual-node: [spof-dual-node, den-dual-node-cluster-testen, den-dual-node-testen]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
-    _top: [test-the-dual-node-cluster, worked-through, test-the-dual-node]
+    _top: [worked-through]
     each-node-has-its-own-pool: [storage-replication-and-the-qdevice, what-is-in-the-picture, room-for-the-emergency]
-    corosync-needs-dedicated-networks: [dedicated-networks-for-corosync, three-kinds-of-traffic]
+    dual-node/networks#corosync-needs-dedicated-networks: [corosync-needs-dedicated-networks, dedicated-networks-for-corosync, three-kinds-of-traffic]
+    dual-node/networks#the-wiring-plan: [the-wiring-plan]
+    dual-node/networks#figure-dual-node-networks: [figure-dual-node-networks]
+    dual-node/networks#figure-dual-node-wiring: [figure-dual-node-wiring]
+    dual-node/networks#spof-dual-node: [spof-dual-node, test-the-dual-node-cluster, test-the-dual-node]
     check-yourself: [common-misconceptions, three-questions]
     _end: [lab, next]
 

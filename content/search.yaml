@@ -274,6 +274,9 @@ pages:
   dual-node/architecture/:
     en: [two-node cluster, 2 node HA without shared storage]
     de: [Cluster mit zwei Knoten, 2-Node-HA ohne gemeinsamen Speicher]
+  dual-node/networks/:
+    en: [how many network cards or ports, dedicated Corosync network, NIC teaming, wiring plan]
+    de: [wie viele Netzwerkkarten oder Ports, eigenes Netz für Corosync, NIC-Teaming, Verkabelung]
   dual-node/replication/:
     en: [set up replication, schedule and interval, how much data is lost]
     de: [Replizierung einrichten, Zeitplan und Intervall, wie viele Daten gehen verloren]

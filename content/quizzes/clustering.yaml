@@ -572,7 +572,7 @@
 - id: M1-Q19
   type: single
   level: understand
-  lesson: L7.1
+  lesson: L7.6
   source:
     title: 'Proxmox VE Administration Guide: Proxmox Cluster File System (pmxcfs)'
     url: https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html

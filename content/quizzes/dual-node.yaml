@@ -464,7 +464,7 @@
 - id: M7-Q14
   type: single
   level: analyse
-  lesson: L7.1
+  lesson: L7.6
   source:
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
@@ -1006,3 +1006,39 @@
       why:
         de: Ein fehlgeschlagener Lauf wird gemeldet. Ohne Meldung bleibt dagegen der Ausfall des QDevice.
         en: A failed run does send a notification. It is the QDevice that fails without one.
+
+- id: M7-Q29
+  type: single
+  level: apply
+  lesson: L7.6
+  source:
+    title: 'Proxmox VE Administration Guide: High Availability'
+    url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
+  read:
+    de: '#das-lan-braucht-einen-bond'
+    en: '#the-lan-needs-a-bond'
+  question:
+    de: Der Shop läuft mit HA auf PMX1, und Corosync hat zwei eigene Links. Jemand zieht das einzige LAN-Kabel von PMX1. Was geschieht mit dem Shop?
+    en: The shop runs on PMX1 under HA, and Corosync has two links of its own. Someone pulls the only LAN cable of PMX1. What happens to the shop?
+  options:
+    - de: Er läuft auf PMX1 weiter, ist aber unerreichbar
+      en: It keeps running on PMX1, out of reach
+      right: true
+      why:
+        de: HA überwacht das LAN nicht. Nur ein Bond aus zwei Ports hält den Shop erreichbar.
+        en: HA does not watch the LAN. Only a bond of two ports keeps the shop within reach.
+    - de: Er startet nach wenigen Minuten auf PMX2 neu
+      en: It restarts on PMX2 after a few minutes
+      why:
+        de: Die Nodes hören einander über ihre Links weiterhin, also sieht HA keinen Ausfall.
+        en: The nodes still hear each other over their links, so HA sees no failure.
+    - de: Er zieht per Live-Migration auf PMX2 um
+      en: It is live-migrated to PMX2
+      why:
+        de: HA bemerkt das fehlende LAN-Kabel nicht und hat deshalb keinen Anlass für einen Umzug.
+        en: HA does not notice the missing LAN cable, so it has no reason to move the shop.
+    - de: Er bedient seine Kunden über die Corosync-Links weiter
+      en: It serves its customers over the Corosync links
+      why:
+        de: Die Links verbinden nur die beiden Nodes, Kunden erreichen sie nicht.
+        en: The links join only the two nodes, and customers cannot reach them.

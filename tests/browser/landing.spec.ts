@@ -81,7 +81,7 @@ for (const { lang, root } of LANGUAGES) {
     await page.waitForURL(/live-migration/);
     await expectShortPage();
     await expect(primary).toHaveAttribute('href', `${root}clustering/live-migration/`);
-    await expect(progress).toHaveText(/^1 (of|von) 17$/);
+    await expect(progress).toHaveText(/^1 (of|von) 18$/);
   });
 }
 

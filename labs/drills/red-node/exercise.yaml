@@ -41,7 +41,7 @@ variants:
       harm: config-drift
 
   - id: new-addresses
-    lesson: L7.1
+    lesson: L7.6
     howTo: change-corosync-address
     setup: |
       {c}# qm set {vm2} --onboot 1

@@ -3,7 +3,7 @@ format: quorate-exercise
 version: 1
 id: change-corosync-address
 kind: lab
-lesson: L7.1
+lesson: L7.6
 needsNewest: true
 start:
   cluster: pair-qdevice

@@ -9,12 +9,16 @@ import { type LearnerRecord, readEntry, withEntry, writtenAt } from './record.ts
 export interface ModuleLesson {
   readonly id: string;
   readonly added?: boolean | undefined;
+  /** The lesson that this added one was a part of. Only reading that lesson makes it required. */
+  readonly splitFrom?: string | undefined;
 }
 
 /** The added lessons that become required when a learner reads the lesson `id` of this module. */
 export function requiredWith(lessons: readonly ModuleLesson[], id: string): readonly string[] {
-  const added = lessons.filter((lesson) => lesson.added).map((lesson) => lesson.id);
-  return added.includes(id) ? [] : added;
+  const isOlder = !lessons.some((lesson) => lesson.id === id && lesson.added);
+  return lessons
+    .filter(({ added, splitFrom }) => (splitFrom ? splitFrom === id : added && isOlder))
+    .map((lesson) => lesson.id);
 }
 
 /** Marks a lesson as read. `required` is the result of `requiredWith`. */

@@ -26,6 +26,7 @@ export interface LearningStep {
   readonly core?: boolean | undefined;
   /** Set on lessons that were added to a released module. */
   readonly added?: boolean | undefined;
+  readonly splitFrom?: string | undefined;
 }
 
 export interface LearningPath {
@@ -109,13 +110,15 @@ const lastRead = (record: LearnerRecord, steps: readonly LearningStep[]): number
 
 /**
  * Whether the placement test lets the learner skip a lesson. A lesson that was added after the test is skipped along
- * with the rest of its module.
+ * with the lesson that it was split from, or else with the rest of its module.
  */
 function isSkipped(record: LearnerRecord, { steps }: LearningPath, lesson: LearningStep): boolean {
   const result = readEntry(record, 'placement', 'result');
+  const standsIn = (step: LearningStep): boolean =>
+    lesson.splitFrom ? step.id === lesson.splitFrom : !step.added && moduleOf(step) === moduleOf(lesson);
   const tested =
     lesson.added && !result?.added?.includes(lesson.id)
-      ? steps.filter((step) => step.kind === 'lesson' && !step.added && moduleOf(step) === moduleOf(lesson))
+      ? steps.filter((step) => step.kind === 'lesson' && standsIn(step))
       : [lesson];
   return tested.length > 0 && tested.every(({ id }) => result?.skipped.includes(id));
 }

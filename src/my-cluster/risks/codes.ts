@@ -30,7 +30,7 @@ export const RISK_KINDS = {
   haQueued: { severity: 'warning', page: 'dual-node/configuring-ha' },
   maintenance: { severity: 'warning', page: 'how-to/update-node' },
   resilvering: { severity: 'warning', page: 'raid/write-hole' },
-  linkDown: { severity: 'warning', page: 'dual-node/architecture' },
+  linkDown: { severity: 'warning', page: 'dual-node/networks' },
   spareInUse: { severity: 'warning', page: 'how-to/replace-data-disk' },
   diskErrors: { severity: 'warning', page: 'zfs/checksums' },
   replicaNeverRun: { severity: 'warning', page: 'how-to/repair-replication' },
@@ -96,7 +96,7 @@ export const RISK_KINDS = {
   // Like a failed client cable, a failed storage cable blocks the guests only until it is reconnected; they keep
   // running and lose nothing.
   storageNetwork: { severity: 'note', page: 'availability/series-parallel' },
-  clientNetwork: { severity: 'note', page: 'dual-node/architecture' },
+  clientNetwork: { severity: 'note', page: 'dual-node/networks' },
 } as const satisfies Record<string, { severity: Severity; page: string }>;
 
 export type RiskCode = keyof typeof RISK_KINDS;

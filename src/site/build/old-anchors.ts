@@ -1,8 +1,16 @@
 /** Inserts the anchors of `content/old-anchors.yaml` into their pages, where the link validator finds them too. */
+import { posix } from 'node:path';
 import { satteriHeadingIdsPlugin } from '@astrojs/markdown-satteri';
 import { defineHastPlugin, type HastNode, type HastPluginEntry } from 'satteri';
 import { splitLanguage } from '../../i18n/language.ts';
-import { anchorProblems, OLD_ANCHORS_FILE, oldAnchorsOf, PAGE_END, PAGE_TOP } from '../course/old-anchors.ts';
+import {
+  anchorProblems,
+  isOnOtherPage,
+  OLD_ANCHORS_FILE,
+  oldAnchorsOf,
+  PAGE_END,
+  PAGE_TOP,
+} from '../course/old-anchors.ts';
 
 /** The page's headings by slug, including those inside components. */
 function headingsIn(node: HastNode): [string, HastNode][] {
@@ -10,12 +18,19 @@ function headingsIn(node: HastNode): [string, HastNode][] {
   return 'children' in node ? node.children.flatMap(headingsIn) : [];
 }
 
-const anchorElement = (id: string) => ({
+const anchorElement = (id: string, dataMovedTo?: string) => ({
   type: 'element' as const,
   tagName: 'div',
-  properties: { id, className: ['old-anchor', 'not-content'] },
+  properties: { id, className: ['old-anchor', 'not-content'], dataMovedTo },
   children: [],
 });
+
+/** The address is relative, so that it holds under any base path and in both languages. */
+function addressOf(target: string, page: string): string | undefined {
+  if (!isOnOtherPage(target)) return undefined;
+  const [other = '', anchor] = target.split('#');
+  return `${posix.relative(page.replace(/\/index$/, ''), other)}/#${anchor}`;
+}
 
 const insertAnchors: HastPluginEntry = ({ fileURL }) => {
   const [, path = ''] = /\/content\/docs\/(.+)\.mdx$/.exec(fileURL?.pathname ?? '') ?? [];
@@ -29,16 +44,19 @@ const insertAnchors: HastPluginEntry = ({ fileURL }) => {
       const problems = anchorProblems(anchors, [...headings.keys()]);
       if (problems.length > 0)
         throw new Error(`${OLD_ANCHORS_FILE}, ${page} (${lang}): ${problems.join(' ')}`);
-      const elementsFor = (target: string) => (anchors[target] ?? []).map(anchorElement);
+      const elementsFor = (target: string) =>
+        (anchors[target] ?? []).map((id) => anchorElement(id, addressOf(target, page)));
       for (const [slug, heading] of headings)
         if (anchors[slug]) context.insertBefore(heading, elementsFor(slug));
       if (anchors[PAGE_TOP]) context.prependChild(root, elementsFor(PAGE_TOP));
-      if (!anchors[PAGE_END]) return;
+      // Without scripts, a link to a moved section ends at the way on.
+      const atEnd = [PAGE_END, ...Object.keys(anchors).filter(isOnOtherPage)].flatMap(elementsFor);
+      if (atEnd.length === 0) return;
       const summary = root.children.find(
         (node) => node.type === 'mdxJsxFlowElement' && node.name === 'Summary',
       );
-      if (summary) context.insertBefore(summary, elementsFor(PAGE_END));
-      else context.appendChild(root, elementsFor(PAGE_END));
+      if (summary) context.insertBefore(summary, atEnd);
+      else context.appendChild(root, atEnd);
     },
   });
 };

@@ -1,10 +1,10 @@
 /** Applies the course's merged lessons to the learner record: now, and after an import or a write by another tab. */
-import { SUCCESSORS_META, type Successors, withSuccessors } from '../../course/record/merged-lessons.ts';
+import { withSuccessors } from '../../course/record/merged-lessons.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
+import { successorsOfPage } from '../../widgets/ui/record/successors.ts';
 
 export function followMergedLessons(): void {
-  const list = document.querySelector<HTMLMetaElement>(`[name=${SUCCESSORS_META}]`);
-  const successors: Successors = JSON.parse(list?.content ?? '{}');
+  const successors = successorsOfPage();
   const carryOver = (): void => {
     // If storage is full, every update notifies the listeners again, even one that changes nothing.
     if (withSuccessors(recordStore.record, successors) !== recordStore.record)

@@ -2,6 +2,7 @@
 
 import { whenOpened } from '../../widgets/ui/browser/prerendering.ts';
 import { followAddress } from '../../widgets/ui/frame/address.ts';
+import { followMovedSections } from '../forwarding/moved-sections.ts';
 import { recoverFailedScripts } from './failed-scripts.ts';
 import { enableFigureLinks } from './figure-links.ts';
 import { followInDepthLinks } from './in-depth.ts';
@@ -15,6 +16,7 @@ import { revealCurrentPage } from './sidebar.ts';
 
 keepFieldsAcrossReload();
 recoverFailedScripts();
+followMovedSections();
 followInDepthLinks();
 followAddress();
 enableFigureLinks();

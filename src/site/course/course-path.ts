@@ -30,6 +30,7 @@ export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): Lear
       ...step('lesson', lesson.id, lessonSlug(module, lesson), { title: lesson.title[lang] }),
       core: lesson.core,
       added: lesson.added,
+      splitFrom: lesson.splitFrom,
     })),
     step('quiz', module.slug, quizSlug(module), { title: module.title[lang] }),
   ]);

@@ -39,6 +39,8 @@ const lesson = z.strictObject(
     core: z.optional(z.boolean('expected true or false')),
     /** Whether the lesson was added to a released module. Learners who had finished the module do not need it. */
     added: z.optional(z.boolean('expected true or false')),
+    /** The lesson that this added one was a part of. Learners who had read that one have read both. */
+    splitFrom: z.optional(lessonId),
     /** Released lessons that were merged into this one. Their addresses lead here, and their progress counts here. */
     replaces: z.optional(z.array(mergedLesson, 'expected a list of former lessons')),
   },
@@ -122,7 +124,12 @@ function checkIdsAndSlugs(modules: readonly CourseModule[], context: z.core.$Ref
     if (module.id !== `M${number}`) report([number, 'id'], `expected M${number} at this position`);
     if (module.slug === 'course') report([number, 'slug'], 'course is the overview of the course');
     checkSlugs(module.lessons, [number, 'lessons']);
-    for (const [index, { id, slug }] of module.lessons.entries()) {
+    for (const [index, { id, slug, added, splitFrom }] of module.lessons.entries()) {
+      if (splitFrom && !(added && module.lessons.some((one) => one.id === splitFrom && one.id !== id)))
+        report(
+          [number, 'lessons', index, 'splitFrom'],
+          'expected another lesson of this module, and added: true',
+        );
       const owner = pages.get(id);
       if (owner)
         report([number, 'lessons', index, 'id'], `${owner} already has the id ${id}; choose an unused one`);

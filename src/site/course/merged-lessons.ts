@@ -1,5 +1,5 @@
 /** The released lessons that `replaces` in `content/course.yaml` lists, each with the lesson that took its place. */
-import type { Successors } from '../../course/record/merged-lessons.ts';
+import { SPLIT_PREFIX, type Successors } from '../../course/record/merged-lessons.ts';
 import { type CourseLesson, lessonSlug, readCourse } from './course-map.ts';
 
 export interface MergedLesson {
@@ -34,10 +34,12 @@ export function currentLessonPage(page: string): string {
 
 /** What a page needs to carry a learner record over. */
 export function recordSuccessors(): Successors {
-  return Object.fromEntries(
-    mergedLessons().flatMap(({ id, page, successor, successorPage }) => [
-      [id, successor.id],
-      [`page:${page}`, `page:${successorPage}`],
-    ]),
-  );
+  const merged = mergedLessons().flatMap(({ id, page, successor, successorPage }) => [
+    [id, successor.id],
+    [`page:${page}`, `page:${successorPage}`],
+  ]);
+  const split = readCourse()
+    .flatMap(({ lessons }) => lessons)
+    .flatMap(({ id, splitFrom }) => (splitFrom ? [[SPLIT_PREFIX + id, splitFrom]] : []));
+  return Object.fromEntries([...merged, ...split]);
 }

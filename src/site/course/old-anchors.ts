@@ -10,6 +10,9 @@ export const OLD_ANCHORS_FILE = 'content/old-anchors.yaml';
 export const PAGE_TOP = '_top';
 export const PAGE_END = '_end';
 
+/** Whether a target is on another page, such as `zfs/pools#quotas`. */
+export const isOnOtherPage = (target: string): boolean => target.includes('#');
+
 /** The old slugs of one page, by the target that they lead to. */
 export type PageAnchors = Readonly<Record<string, readonly string[]>>;
 
@@ -48,7 +51,7 @@ export function anchorProblems(anchors: PageAnchors, headings: readonly string[]
   const oldSlugs = Object.values(anchors).flat();
   return [
     ...Object.keys(anchors)
-      .filter((target) => !targets.includes(target))
+      .filter((target) => !targets.includes(target) && !isOnOtherPage(target))
       .map(
         (target) =>
           `The heading '${target}' no longer exists. List it and its old slugs under one of: ${targets.join(', ')}.`,

@@ -29,7 +29,7 @@ function titledModules(lang: Lang): Promise<readonly TitledModule[]> {
       slug: module.slug,
       title: module.title[lang],
       lessons: await Promise.all(
-        module.lessons.map(async ({ id, added, replaces, slug, title }) => {
+        module.lessons.map(async ({ id, added, splitFrom, replaces, slug, title }) => {
           const labs = labsOf(id).map(async (lab) => ({
             ...lab,
             title: (await loadExercise(lab.id, lang)).title,
@@ -37,6 +37,7 @@ function titledModules(lang: Lang): Promise<readonly TitledModule[]> {
           return {
             id,
             added,
+            splitFrom,
             replaces: replaces?.map((merged) => merged.id),
             slug,
             title: title[lang],

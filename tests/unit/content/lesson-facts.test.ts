@@ -62,7 +62,7 @@ it('HA ignores a failed LAN cable, so the architecture has a bond and five ports
   const managed = 'PMX1# ha-manager add vm:100\n@ advance 1m';
   const unplugged = '@ fault unplug PMX1 eno1\n@ advance 10m';
   play('pair-qdevice', DUAL_NODE, managed, unplugged, 'PMX2# ha-manager status\n=> vm:100 (PMX1, started)');
-  expectQualified(/^.*(?:network ports per node|Netzwerkanschlüsse).*/gm, /bond.*(?:five|fünf)/i);
+  expectQualified(/^.*(?:network ports per node|Netzwerkports je Node).*/gm, /bond.*(?:five|fünf)/i);
 });
 
 it('a snapshot is free, and a storage is added, only with thin provisioning', () => {

@@ -2,9 +2,11 @@
 import { FILE_BYTES_MAX, type OtherKind, readRecordFile } from '../../../course/record/file.ts';
 import { withImported } from '../../../course/record/import.ts';
 import { importChanges } from '../../../course/record/import-changes.ts';
+import { withSuccessors } from '../../../course/record/merged-lessons.ts';
 import type { LearnerRecord } from '../../../course/record/record.ts';
 import { downloadRecord } from '../../ui/record/export.ts';
 import { recordStore } from '../../ui/record/store.ts';
+import { successorsOfPage } from '../../ui/record/successors.ts';
 
 type Failure =
   | 'damaged'
@@ -66,7 +68,9 @@ export async function readImport(files: readonly File[]): Promise<PendingImport 
 
 export function importRecord({ record: imported, damagedEntries: count }: PendingImport): Outcome {
   if (recordStore.problem === 'newer') return failure('locked');
-  if (!recordStore.update((record) => withImported(record, imported))) return failure('unsaved');
+  // Once the records are merged, it is no longer known which of them read a lesson before its split.
+  const carried = withSuccessors(imported, successorsOfPage());
+  if (!recordStore.update((record) => withImported(record, carried))) return failure('unsaved');
   return count > 0 ? { code: 'partly', isError: true, count } : { code: 'imported' };
 }
 

@@ -14,6 +14,7 @@ export interface TitledModule {
   readonly lessons: readonly {
     readonly id: string;
     readonly added?: boolean | undefined;
+    readonly splitFrom?: string | undefined;
     /** The ids of the released lessons that were merged into this one. */
     readonly replaces?: readonly string[] | undefined;
     readonly slug: string;

@@ -140,6 +140,6 @@ describe('a placement result', () => {
 
   it('from this version skips them only if it says so', () => {
     expect(stepAfter({ skipped: OLD, added: ADDED })).toBe('L5.5');
-    expect(stepAfter({ skipped: [...OLD, 'L5.5'], added: ADDED })).toBe('L7.5');
+    expect(stepAfter({ skipped: [...OLD, 'L5.5', 'L7.6'], added: ADDED })).toBe('L7.5');
   });
 });

@@ -8,18 +8,24 @@ import { oldAnchorPlugins } from '../../../../src/site/build/old-anchors.ts';
 import { withoutSlides } from '../../../../src/site/build/slides.ts';
 import {
   anchorProblems,
+  isOnOtherPage,
   oldAnchorsOf,
   parseOldAnchors,
   readOldAnchors,
   targetOf,
 } from '../../../../src/site/course/old-anchors.ts';
 
-async function compiledIds(file: string, source = readFileSync(file, 'utf8')) {
+async function compiled(file: string, source = readFileSync(file, 'utf8')) {
   const { code } = await mdxToJs(withoutSlides(source), {
     fileURL: pathToFileURL(file),
     features: { math: true, directive: true },
     hastPlugins: [noWrapPlugin, ...oldAnchorPlugins],
   });
+  return code;
+}
+
+async function compiledIds(file: string, source?: string) {
+  const code = await compiled(file, source);
   return [...code.matchAll(/\bid: "([^"]+)"/g)].map(([, id]) => id);
 }
 
@@ -29,10 +35,22 @@ describe('the file of old anchors', () => {
   it.each(pages)('puts the anchors of $page ($lang) before their headings', async ({ page, lang }) => {
     const ids = await compiledIds(`content/docs/${languageFolder(lang)}${page}.mdx`);
     for (const [target, slugs] of Object.entries(oldAnchorsOf(lang, page))) {
-      const expected = target.startsWith('_') ? slugs : [...slugs, target];
+      const expected = target.startsWith('_') || isOnOtherPage(target) ? slugs : [...slugs, target];
       const start = ids.indexOf(slugs[0]);
       expect(ids.slice(start, start + expected.length)).toEqual(expected);
     }
+  });
+
+  it.each(LANGUAGES)('leads moved sections to anchors that the other page has (%s)', async (lang) => {
+    const fileOf = (page: string) => `content/docs/${languageFolder(lang)}${page}.mdx`;
+    const code = await compiled(fileOf('dual-node/architecture'));
+    const addresses = [...code.matchAll(/"data-moved-to": "([^"]+)"/g)].map(([, address]) => address);
+    const headings = await compiledIds(fileOf('dual-node/networks'));
+    const views = readFileSync(fileOf('dual-node/networks'), 'utf8').matchAll(/Figure view="(\w+)"/g);
+    const figures = [...views].map(([, view]) => `figure-dual-node-${view}`);
+    const known = [...headings, ...figures, 'spof-dual-node'].map((id) => `../networks/#${id}`);
+    expect(addresses).toHaveLength(9);
+    expect(known).toEqual(expect.arrayContaining(addresses));
   });
 
   it('stops the build when a target heading is gone', async () => {

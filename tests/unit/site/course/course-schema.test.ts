@@ -37,6 +37,7 @@ describe('the course file', () => {
   });
 
   it.each([
+    ['slug: second', 'slug: second\n        splitFrom: L0.1', '13: splitFrom: expected another lesson'],
     [', en: Two', '', '13: title.en: expected a text'],
     ['slug: second', 'slug: Second one', '12: slug: expected lower-case English words'],
     ['slug: second', 'slug: first', '12: slug: L0.1 already has the slug first'],
