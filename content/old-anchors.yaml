@@ -470,12 +470,14 @@ live-demo/operation:
     auf-jedem-node-einen-pool-anlegen-dazu-den-storage: [pools-und-storage-anlegen, zwei-pools-ein-name, ein-eintrag-für-beide, zwei-gäste-und-ein-herzschlag]
     was-ein-replikationslauf-kopiert: [replikation-einrichten, so-arbeitet-ein-replikationslauf, den-zeitplan-wählen-und-einen-lauf-wiederholen, die-daten-müssen-hinüber]
     mit-einer-live-migration-testen: [live-migration-mit-lokalen-disks, umziehen-während-sie-läuft, durchgerechnet]
+    nicht-replizierte-daten-nach-einem-failover-retten: [figure-failover-return]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [weiter]
   en:
     create-a-pool-on-each-node-and-one-storage: [creating-the-pools-and-storage, two-pools-one-name, one-entry-for-both, two-guests-and-a-heartbeat]
     what-a-replication-run-copies: [setting-up-replication, how-a-replication-run-works, choosing-a-schedule-and-retrying-a-failed-run, the-data-has-to-get-across]
     test-it-with-a-live-migration: [live-migration-with-local-disks, moving-while-it-runs, worked-through]
+    rescue-unreplicated-data-after-a-failover: [figure-failover-return]
     check-yourself: [common-misconceptions, three-questions]
     _end: [next]
 

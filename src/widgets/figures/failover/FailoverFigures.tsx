@@ -2,10 +2,12 @@
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Figures } from '../../ui/live-figure/figure.ts';
 import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { RETURN } from '../replication/return.tsx';
 import { MASTER } from './master.tsx';
-import { PHASES, SHORT_LOCK } from './phases.tsx';
-import { RETURN } from './return.tsx';
+import { PHASES } from './phases.tsx';
+import { TIMERS } from './timers.tsx';
 
-export const FIGURES: Figures = { phases: PHASES, timers: SHORT_LOCK, return: RETURN, master: MASTER };
+/** `return` is the released name of a figure that now continues those on replication. */
+export const FIGURES: Figures = { phases: PHASES, timers: TIMERS, return: RETURN, master: MASTER };
 
 export default withErrorBoundary(playerOf(FIGURES));

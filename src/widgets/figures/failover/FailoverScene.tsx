@@ -1,5 +1,5 @@
 /** The dual node during a failover: its cables, both servers with the shop, the customers and what PMX2 knows. */
-import { Fragment } from 'preact';
+import { type ComponentChildren, Fragment } from 'preact';
 import { Cable } from '../../ui/drawings/cast/Cable.tsx';
 import { Customer, Customers } from '../../ui/drawings/cast/Customer.tsx';
 import { Bubble, Label } from '../../ui/drawings/cast/Label.tsx';
@@ -12,7 +12,6 @@ import { LabelledShop, shopFrontOf } from '../two-servers.tsx';
 import { Countdowns } from './Countdowns.tsx';
 import { layoutOf, TOP } from './layout.ts';
 import { MOVE_S, type Story } from './story.ts';
-import { Timeline } from './Timeline.tsx';
 import { failoverTexts } from './texts.ts';
 
 /** Those who were shopping at the outage, and the room that the row has. */
@@ -28,7 +27,7 @@ interface Props {
   readonly story: Story;
 }
 
-function Network({ input: { layout }, story }: Props) {
+function Network({ input: { lang, layout }, story }: Props) {
   const { right, edge, forkX, cableYs, qdevice, scissors, middle } = layoutOf(layout);
   const cut = story.hasLostPower ? 0 : eased(story.nowS, 0, MOVE_S);
   const junction = { x: forkX, y: cableYs[0] };
@@ -42,7 +41,7 @@ function Network({ input: { layout }, story }: Props) {
             <Cable route={[{ x: right.x, y }, fork]} plugs="start" />
             {layout === 'wide' && !story.wasMaster && (
               <Label x={right.x - 12} y={y - 8} anchor="end" colour="muted">
-                {at === 0 ? 'LAN' : 'Corosync'}
+                {at === 0 ? 'LAN' : liveFigureTexts(lang)('heartbeats')}
               </Label>
             )}
           </Fragment>
@@ -55,7 +54,11 @@ function Network({ input: { layout }, story }: Props) {
         QDevice
       </Label>
       {story.nowS < 0 && (
-        <path d={`M${scissors.x} ${scissors.y - 38}v78`} stroke="var(--line-strong)" stroke-dasharray="3 4" />
+        <path
+          d={`M${scissors.x} ${cableYs[0] - 12}V${scissors.y}`}
+          stroke="var(--line-strong)"
+          stroke-dasharray="3 4"
+        />
       )}
     </>
   );
@@ -160,7 +163,8 @@ function Crowd({ input: { lang, layout }, story: { nowS, axisS } }: Props) {
   );
 }
 
-export function FailoverScene(props: Props) {
+/** The children stand below the servers. */
+export function FailoverScene({ children, ...props }: Props & { readonly children: ComponentChildren }) {
   const { nowS, openS } = props.story;
   const { stopwatch } = layoutOf(props.input.layout);
   return (
@@ -171,7 +175,7 @@ export function FailoverScene(props: Props) {
       <Countdowns {...props} />
       <Crowd {...props} />
       <Stopwatch {...stopwatch} seconds={Math.max(0, Math.min(nowS, openS))} opacity={linear(nowS, -2, 2)} />
-      <Timeline {...props} />
+      {children}
     </>
   );
 }

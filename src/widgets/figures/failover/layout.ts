@@ -31,7 +31,7 @@ export function layoutOf(layout: Layout) {
     edge,
     forkX,
     cableYs,
-    scissors: { x: (edge + forkX) / 2 + (isWide ? 0 : 6), y: ringY - 28 },
+    scissors: isWide ? { x: (edge + forkX) / 2, y: bottom - 10 } : { x: middle - 3, y: bottom - 10 },
     qdevice: { x: forkX, y: TOP + 46 },
     watchdog: { x: edge - ringInset, y: ringY },
     lock: { x: right.x + ringInset, y: ringY },

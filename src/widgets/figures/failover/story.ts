@@ -2,17 +2,14 @@
 import { BOOT_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
 import type { HaTimeouts } from '../../../course/models/cluster/failover-timeline.ts';
 import { mix } from '../../ui/drawings/cast/geometry.ts';
-import type { FrameInput } from '../../ui/live-figure/figure.ts';
-import { eased, linear, sliderValue, timeOf } from '../../ui/live-figure/time.ts';
+import type { FrameInput, Moment } from '../../ui/live-figure/figure.ts';
+import { eased, linear, momentAt, sliderValue, timeOf } from '../../ui/live-figure/time.ts';
 import { type FailoverCase, failoverCase } from '../failover-case.ts';
 
 /** Real seconds per second of playback. It is even, so that the slider's thumb follows the time axis. */
 export const SPEED = 10;
 /** How long a shutter or a padlock takes to move. */
 export const MOVE_S = 5;
-export const SHORT_LOCK_S = 20;
-/** Seconds of playback in which the lock shrinks. */
-export const SHORTENING = 0.7;
 /** Seconds of playback between two renewals. */
 const RENEWAL_PERIOD = 2.5;
 
@@ -23,7 +20,6 @@ export interface Story extends FailoverCase {
   /** The time of playback at which PMX1 was cut off, or lost power. */
   readonly outage: number;
   readonly hasLostPower: boolean;
-  readonly isLockShort: boolean;
   /** PMX1 was the HA master, so PMX2 waits on after the lock has expired. */
   readonly wasMaster: boolean;
   /** The end of the time axis. */
@@ -40,11 +36,7 @@ export interface Story extends FailoverCase {
   readonly renewal: number;
 }
 
-/** The master's own wait shrinks with the lock, as it does in the failover explorer. */
-function withShortLock(timeouts: HaTimeouts): HaTimeouts {
-  const fenceDelayS = (timeouts.fenceDelayS * SHORT_LOCK_S) / timeouts.lockS;
-  return { ...timeouts, lockS: SHORT_LOCK_S, fenceDelayS };
-}
+export const afterCut = (seconds: number): Moment => momentAt(seconds / SPEED, { cut: 0 });
 
 /** A failover of the HA master that took so long. What neither the lock nor the boot took, the new master waited. */
 function measuredCase(timeouts: HaTimeouts, openS: number): FailoverCase {
@@ -61,17 +53,14 @@ function phaseAt(nowS: number, expiredS: number, { resetS, startedS, openS }: Fa
 }
 
 export function storyOf(input: FrameInput): Story {
-  const { time } = input;
-  const isLockShort = time >= timeOf(input, 'shorten');
-  const timeouts = isLockShort ? withShortLock(input.timeouts) : input.timeouts;
+  const { time, timeouts } = input;
   const measuredS = sliderValue(input, 'measured');
   const times = measuredS ? measuredCase(timeouts, measuredS) : failoverCase(timeouts);
   const outage = Math.min(timeOf(input, 'cut'), timeOf(input, 'fail'));
   // Rounding keeps a stop from falling just short of its event.
   const nowS = Math.round((time - outage) * SPEED * 1000) / 1000;
   const expiredS = timeouts.lockS - times.lockAgeS;
-  // With the short lock, the figure stands still until the cut.
-  const renewal = isLockShort ? 0 : (Math.min(time, outage) / RENEWAL_PERIOD) % 1;
+  const renewal = (Math.min(time, outage) / RENEWAL_PERIOD) % 1;
   const refill = eased(renewal, 0.92, 0.08);
   // The reader may cut at any point of a round. The countdowns then drift to the one case that the course shows.
   const ageS = mix(
@@ -84,14 +73,13 @@ export function storyOf(input: FrameInput): Story {
     phase: phaseAt(nowS, expiredS, times),
     outage,
     hasLostPower: time >= timeOf(input, 'fail'),
-    isLockShort,
     wasMaster: measuredS !== undefined,
     axisS: Math.max(3, Math.ceil(times.openS / 60)) * 60,
     nowS,
     watchdogS: timeouts.watchdogS,
     lockS: timeouts.lockS,
     expiredS,
-    endS: isLockShort ? times.resetS - MOVE_S : times.openS + MOVE_S,
+    endS: times.openS + MOVE_S,
     sinceRenewalS: ageS + Math.max(0, nowS),
     renewal,
   };

@@ -9,7 +9,7 @@ export function failoverTexts(lang: Lang): Texts<keyof typeof de> {
   return textsFor(lang, { de, en });
 }
 
-export function figureTexts(lang: Lang, view: 'phases' | 'timers' | 'return'): FigureTexts {
+export function figureTexts(lang: Lang, view: 'phases' | 'timers'): FigureTexts {
   const text = failoverTexts(lang);
   return { title: text(`${view}.title`), ask: text(`${view}.ask`), description: text(`${view}.description`) };
 }

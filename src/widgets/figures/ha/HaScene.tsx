@@ -14,14 +14,7 @@ import type { Figure, FrameInput, Handle, Layout } from '../../ui/live-figure/fi
 import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
 import { linear } from '../../ui/live-figure/time.ts';
 import { ThirdVote } from '../pulled-plug.tsx';
-import {
-  BELOW_SHOP,
-  haMarkOf,
-  LabelledShop,
-  powerSwitchOf,
-  shopFrontOf,
-  twoServers,
-} from '../two-servers.tsx';
+import { BELOW_SHOP, haMarkOf, LabelledShop, shopFrontOf, twoServers } from '../two-servers.tsx';
 import type { Cluster } from './cluster.ts';
 import { LIST_HEIGHT, ResourceList, rowStartOf } from './ResourceList.tsx';
 import { haTexts } from './texts.ts';
@@ -43,12 +36,14 @@ export function haLayout(layout: Layout, shelf: number) {
           note: { x: middle, y: TOP + 20 },
           stopwatch: { x: middle, y: TOP + 72 },
           listY: bottom + 24,
+          power: { x: left.x + left.width - 18, y: TOP + 16, labelSide: 'right' as const },
         }
       : {
           qdevice: { route: cableBelow(36), label: { x: middle - 52, y: bottom + 58 } },
           note: { x: middle + 88, y: bottom + 55 },
           stopwatch: { x: middle + 88, y: bottom + 55 },
           listY: bottom + 74,
+          power: { x: left.x + left.width + 2, y: TOP + 16, labelSide: 'above' as const },
         };
   const list = { x: middle - 156, y: parts.listY, width: 312, height: LIST_HEIGHT };
   return { ...parts, left, right, list, cable: cableAt(TOP + 106), shelfY: TOP + BELOW_SHOP[layout] };
@@ -76,40 +71,34 @@ export function haFigure(
 }
 
 /** Pulls the plug on PMX1, or switches it on again. */
-export function powerHandle({ lang, layout }: FrameInput, { left }: HaLayout, action: 'plug' | 'on'): Handle {
+export function powerHandle({ lang }: FrameInput, { power }: HaLayout, action: 'plug' | 'on'): Handle {
   const text = haTexts(lang);
-  return {
-    id: 'power',
-    action,
-    ...powerSwitchOf(left),
-    icon: Power,
-    name: text(`${action}.name`),
-    label: layout === 'wide' ? text(action) : undefined,
-    labelSide: 'right',
-  };
+  return { id: 'power', action, ...power, icon: Power, name: text(`${action}.name`), label: text(action) };
 }
 
 interface Props {
   readonly input: FrameInput;
   readonly places: HaLayout;
   readonly cluster: Cluster;
-  /** Whether a handle lies in the empty list. */
-  readonly isOffered?: boolean;
+  /** Where a handle lies, whose word needs room. */
+  readonly handleAt?: 'server' | 'list' | undefined;
   /** What the servers hold below the shop. */
   readonly children: ComponentChildren;
 }
 
 const isMigrating = ({ shopAt }: Cluster): boolean => shopAt > 0 && shopAt < 1;
 
-function Crowd({ input: { lang, layout }, places: { left, right }, cluster }: Props) {
+function Crowd({ input: { lang, layout }, places: { left, right }, cluster, handleAt }: Props) {
   const { customersAt, status } = cluster;
   const common = liveFigureTexts(lang);
-  const x = mix(shopFrontOf(left, layout).x, shopFrontOf(right, layout).x, customersAt);
+  const outwards = layout === 'narrow' ? 24 : 0;
+  const x = mix(shopFrontOf(left, layout).x - outwards, shopFrontOf(right, layout).x + outwards, customersAt);
   const areTurnedAway = status !== 'open';
   const served = cluster.isLive ? haTexts(lang)('customers.served') : common('customers');
   const label = areTurnedAway ? common('customers.turnedAway') : served;
   // On a phone, the label changes sides halfway, because there is no room for it on the right of PMX2.
   const side = layout === 'narrow' && customersAt > 0.5 ? -1 : 1;
+  const opacity = handleAt === 'server' ? 0 : linear(Math.abs(customersAt - 0.5), 0, 0.1);
   return (
     <>
       <Customers x={x} y={26} areTurnedAway={areTurnedAway} />
@@ -118,7 +107,7 @@ function Crowd({ input: { lang, layout }, places: { left, right }, cluster }: Pr
         y={label.includes('\n') ? 22 : 32}
         anchor={side > 0 ? 'start' : 'end'}
         colour={areTurnedAway ? 'failed' : 'muted'}
-        opacity={layout === 'narrow' ? linear(Math.abs(customersAt - 0.5), 0, 0.1) : 1}
+        opacity={layout === 'narrow' ? opacity : 1}
       >
         {label}
       </Label>
@@ -145,7 +134,7 @@ function MovingShop({ input: { lang, layout }, places: { left, right, list }, cl
 }
 
 export function HaScene(props: Props) {
-  const { input, places, cluster, isOffered = false, children } = props;
+  const { input, places, cluster, handleAt, children } = props;
   const { lang, layout } = input;
   const [text, common] = [haTexts(lang), liveFigureTexts(lang)];
   const { left, right, cable, qdevice, note, stopwatch, list } = places;
@@ -177,7 +166,12 @@ export function HaScene(props: Props) {
         />
       ))}
       {children}
-      <ResourceList lang={lang} box={list} node={managed > 0 ? node : undefined} isOffered={isOffered} />
+      <ResourceList
+        lang={lang}
+        box={list}
+        node={managed > 0 ? node : undefined}
+        isOffered={handleAt === 'list'}
+      />
       <MovingShop {...props} />
       <Crowd {...props} />
       {seconds !== undefined && <Stopwatch {...stopwatch} seconds={seconds} />}

@@ -4,7 +4,7 @@ import { Label, LINE_HEIGHT } from '../../ui/drawings/cast/Label.tsx';
 import { GUEST_SIZE, Guest } from '../../ui/drawings/cast/Shop.tsx';
 import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
 import { momentAt, nextOf } from '../../ui/live-figure/time.ts';
-import { powerSwitchOf, shopFrontOf } from '../two-servers.tsx';
+import { shopFrontOf } from '../two-servers.tsx';
 import { MIGRATION, migration, RUNNING } from './cluster.ts';
 import { HaScene, haFigure, haLayout } from './HaScene.tsx';
 import { haTexts } from './texts.ts';
@@ -56,15 +56,19 @@ function frame(input: FrameInput): Frame {
   const handle: Handle = {
     id: 'maintenance',
     action,
-    ...powerSwitchOf(places.left),
+    ...places.power,
     icon: isOn ? Check : Wrench,
     name: text(`${action}.name`),
-    label: layout === 'wide' ? text(action) : undefined,
-    labelSide: 'right',
+    label: text(action),
   };
   return {
     picture: (
-      <HaScene input={input} places={places} cluster={{ ...shop, first: isOn ? 'maintenance' : 'on' }}>
+      <HaScene
+        input={input}
+        places={places}
+        cluster={{ ...shop, first: isOn ? 'maintenance' : 'on' }}
+        handleAt={time < end ? undefined : 'server'}
+      >
         <TestVm {...input} isLeftBehind={phase === 'enabled'} />
       </HaScene>
     ),

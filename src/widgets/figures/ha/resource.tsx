@@ -30,7 +30,7 @@ function stepOf(input: FrameInput): Step {
   const { time } = input;
   const [plug, on, add] = [timeOf(input, 'plug'), timeOf(input, 'on'), timeOf(input, 'add')];
   if (time >= add && time >= plug && plug > add) {
-    const phase = time - plug < LAPSE.open ? 'recovering' : 'recovered';
+    const phase = time < plug + LAPSE.rest ? 'recovering' : 'recovered';
     return { phase, cluster: failover(input, time - plug), end: plug + LAPSE.rest };
   }
   if (time >= add) {
@@ -45,7 +45,12 @@ function stepOf(input: FrameInput): Step {
   if (time >= plug) {
     const waited = linear(time, plug, WAIT.duration);
     const cluster = { ...powerCut(time - plug), managed: 0, seconds: WAIT.seconds * waited ** 2 };
-    return { phase: waited < 1 ? 'down' : 'stranded', cluster, end: plug + WAIT.duration, next: 'on' };
+    return {
+      phase: time < plug + WAIT.duration ? 'down' : 'stranded',
+      cluster,
+      end: plug + WAIT.duration,
+      next: 'on',
+    };
   }
   return { phase: 'plain', cluster: { ...RUNNING, managed: 0 }, end: 0, next: 'plug' };
 }
@@ -65,7 +70,12 @@ function frame(input: FrameInput): Frame {
   const offered = time >= end ? next : undefined;
   return {
     picture: (
-      <HaScene input={input} places={places} cluster={cluster} isOffered={offered === 'add'}>
+      <HaScene
+        input={input}
+        places={places}
+        cluster={cluster}
+        handleAt={offered && (offered === 'add' ? 'list' : 'server')}
+      >
         {[places.left, places.right].map(({ x, width }, at) => (
           <Disk
             key={at}
@@ -85,8 +95,16 @@ function frame(input: FrameInput): Frame {
   };
 }
 
+const STRANDED = momentAt(WAIT.duration, { plug: 0 });
+const ADDED = WAIT.duration + BOOT + MARKING;
+const FIRST_TRY = momentAt(ADDED, { plug: 0, on: WAIT.duration, add: WAIT.duration + BOOT });
+
 export const RESOURCE: Figure = {
   ...haFigure('resource', LAYOUTS),
   frame,
-  stills: [momentAt(WAIT.duration, { plug: 0 }), momentAt(MARKING + LAPSE.rest, { add: 0, plug: MARKING })],
+  stills: [
+    STRANDED,
+    { time: ADDED + LAPSE.rest, actions: [...FIRST_TRY.actions, { name: 'plug', at: ADDED }] },
+  ],
+  states: [STRANDED, momentAt(MARKING + LAPSE.rest, { add: 0, plug: MARKING })],
 };

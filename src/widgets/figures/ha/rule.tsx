@@ -1,41 +1,59 @@
-/** A rule prefers PMX1. The reader pulls its plug and switches it on again, and the shop comes back. */
+/** A rule prefers PMX1. The reader pulls its plug and switches it on again, and the shop comes back without its last orders. */
+import { Disk, orderSlotOf } from '../../ui/drawings/cast/Disk.tsx';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
 import type { Figure, Frame, FrameInput } from '../../ui/live-figure/figure.ts';
-import { momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
+import { linear, momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
 import { LAPSE } from '../pulled-plug.tsx';
+import { LAST_CONFIRMED, LAST_COPIED, LastOrders, STRANDED } from '../replication/LastOrders.tsx';
+import { diskOf } from '../two-servers.tsx';
 import { failover, MIGRATION, migration, RUNNING } from './cluster.ts';
 import { HaScene, haFigure, haLayout, powerHandle } from './HaScene.tsx';
 import { haTexts } from './texts.ts';
 
-const SIGN_HEIGHT = 44;
-const LAYOUTS = { wide: haLayout('wide', SIGN_HEIGHT), narrow: haLayout('narrow', SIGN_HEIGHT) };
+/** The rule's sign stands above the disk. */
+const SHELF = { sign: 22, height: 98 } as const;
+const LAYOUTS = { wide: haLayout('wide', SHELF.height), narrow: haLayout('narrow', SHELF.height) };
+const SLOTS = { wide: 7, narrow: 4 } as const;
+/** Seconds of playback after PMX1 is switched on. A migration replicates the disk before the shop moves. */
+const RETURN = { wiping: 0.6, moving: 2.2, end: 2.2 + MIGRATION.end } as const;
 
-/** What the rule says about each node. */
-function Priorities({ lang, layout }: FrameInput) {
+interface ShelfProps {
+  readonly input: FrameInput;
+  readonly node: 'first' | 'second';
+  readonly lost: number;
+  readonly isOff?: boolean;
+}
+
+/** What the rule says about a node, and the orders on its disk. */
+function Shelf({ input: { lang, layout }, node, lost, isOff = false }: ShelfProps) {
   const text = haTexts(lang);
-  const { left, right, shelfY } = LAYOUTS[layout];
+  const isFirst = node === 'first';
+  const { [isFirst ? 'left' : 'right']: server, shelfY } = LAYOUTS[layout];
+  const disk = { ...diskOf(server, layout), y: shelfY + SHELF.sign + 5 };
+  const middle = disk.x + disk.width / 2;
+  const first = LAST_CONFIRMED - SLOTS[layout] + 1;
   return (
     <>
-      {[left, right].map(({ x, width }, at) => (
-        <g key={at}>
-          <rect
-            x={x + 8}
-            y={shelfY}
-            width={width - 16}
-            height={SIGN_HEIGHT}
-            rx={6}
-            fill="var(--sunken)"
-            stroke={at === 0 ? 'var(--ink)' : 'var(--line)'}
-            stroke-width={1.5}
-          />
-          <Label x={x + width / 2} y={shelfY + 18} isBold={at === 0}>
-            {text(at === 0 ? 'rule.preferred' : 'rule.fallback')}
-          </Label>
-          <Label x={x + width / 2} y={shelfY + 36} colour="muted">
-            {text(at === 0 ? 'rule.high' : 'rule.low')}
-          </Label>
-        </g>
-      ))}
+      <rect
+        {...disk}
+        y={shelfY}
+        height={SHELF.sign}
+        rx={6}
+        fill="var(--sunken)"
+        stroke={isFirst ? 'var(--ink)' : 'var(--line)'}
+      />
+      <Label x={middle} y={shelfY + 16} isBold={isFirst}>
+        {text(`rule.${node}.${layout}`)}
+      </Label>
+      <Disk {...disk} />
+      <Label x={middle} y={disk.y + 27} colour={lost > 0 ? 'failed' : 'muted'} isBold={lost > 0}>
+        {text(lost > 0 ? `rule.${node}.lost` : `rule.${node}.disk`, { count: STRANDED.length })}
+      </Label>
+      <LastOrders
+        {...{ first, lost, isOff }}
+        placeOf={(order) => orderSlotOf(disk, SLOTS[layout], order - first)}
+        isOriginal={isFirst}
+      />
     </>
   );
 }
@@ -45,34 +63,44 @@ function frame(input: FrameInput): Frame {
   const text = haTexts(lang);
   const places = LAYOUTS[layout];
   const [plug, on] = [timeOf(input, 'plug'), timeOf(input, 'on')];
-  const phases = [
-    ['returned', on + MIGRATION.end],
-    ['returning', on],
-    ['failed', plug + LAPSE.open],
-    ['down', plug],
-  ] as const;
-  const phase = phases.find(([, from]) => time >= from)?.[0] ?? 'running';
+  const starts = {
+    down: plug,
+    failed: plug + LAPSE.rest,
+    wiping: on,
+    returning: on + RETURN.moving,
+    returned: on + RETURN.end,
+  };
+  const phase = phaseAt(time, 'running', starts);
   const untilReturn = time >= plug ? failover(input, time - plug) : RUNNING;
-  const isWaiting = phase === 'running' || (phase === 'failed' && time >= plug + LAPSE.rest);
+  const back = { ...migration('PMX1', time - starts.returning), isLive: phase === 'returning' };
+  const isWaiting = phase === 'running' || phase === 'failed';
+  const orders = { first: LAST_COPIED + 1, last: LAST_CONFIRMED };
   return {
     picture: (
       <HaScene
         input={input}
         places={places}
-        cluster={time >= on ? migration('PMX1', time - on) : untilReturn}
+        cluster={time >= on ? back : untilReturn}
+        handleAt={isWaiting ? 'server' : undefined}
       >
-        <Priorities {...input} />
+        <Shelf
+          input={input}
+          node="first"
+          lost={linear(time, on + RETURN.wiping, 1.2)}
+          isOff={time >= plug && time < on}
+        />
+        <Shelf input={input} node="second" lost={linear(time, plug + LAPSE.open, 1)} />
       </HaScene>
     ),
-    result: text(`rule.${phase}.result`),
-    detail: text(`rule.${phase}.detail`),
+    result: text(`rule.${phase}.result`, orders),
+    detail: text(`rule.${phase}.detail`, orders),
     handles: isWaiting ? [powerHandle(input, places, phase === 'running' ? 'plug' : 'on')] : [],
-    nextStop: nextOf(time, [plug + LAPSE.rest, on + MIGRATION.end]),
+    nextStop: nextOf(time, Object.values(starts)),
   };
 }
 
 const FAILED = momentAt(LAPSE.rest, { plug: 0 });
-const RETURNED = momentAt(LAPSE.rest + MIGRATION.end, { plug: 0, on: LAPSE.rest });
+const RETURNED = momentAt(LAPSE.rest + RETURN.end, { plug: 0, on: LAPSE.rest });
 
 export const RULE: Figure = {
   ...haFigure('rule', LAYOUTS),

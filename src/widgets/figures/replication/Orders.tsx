@@ -7,19 +7,15 @@ import type { Layout } from '../../ui/live-figure/figure.ts';
 import { eased, linear } from '../../ui/live-figure/time.ts';
 import { LAPSE } from '../pulled-plug.tsx';
 import { shopFrontOf } from '../two-servers.tsx';
-import { confirmedS, ordersUntil, type Situation } from './job.ts';
-import { PLACES } from './layout.ts';
+import { confirmedS, numbersFrom, ordersUntil, type Situation } from './job.ts';
+import { PLACES, SLOTS } from './layout.ts';
 
-const SLOTS = 7;
 /** The real seconds that an order is on its way to the disk. */
 const WAY_S = 36;
 /** The slot of the old orders, whose edge shows behind the first one. */
 const STACK_SLOT = -0.15;
 /** A receipt has room for two digits, so the numbers start again, like those on a roll of tickets. */
 const HIGHEST_NUMBER = 99;
-
-const numbersFrom = (first: number, last: number): readonly number[] =>
-  Array.from({ length: last - first + 1 }, (_, at) => first + at);
 
 interface ReceiptProps extends Point {
   readonly order: number;

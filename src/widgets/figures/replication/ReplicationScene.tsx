@@ -103,7 +103,7 @@ export function ReplicationScene(props: Props) {
       {isOff ? (
         <>
           <Stopwatch {...stopwatch} seconds={failoverAt(input, crashAge).seconds} />
-          <Label x={stopwatch.x} y={stopwatch.y + (layout === 'wide' ? 26 : -14)} colour="muted">
+          <Label x={stopwatch.x} y={stopwatch.y + (layout === 'wide' ? 26 : -18)} colour="muted">
             {common('downtime')}
           </Label>
         </>

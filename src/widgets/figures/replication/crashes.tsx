@@ -7,8 +7,7 @@ import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/fig
 import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
 import { eased, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
 import { LAPSE } from '../pulled-plug.tsx';
-import { powerSwitchOf } from '../two-servers.tsx';
-import { INTERVAL_S, type Job, jobAt, MINUTE_S, type Situation, timeOfDay } from './job.ts';
+import { INTERVAL_S, type Job, jobAt, MINUTE_S, OPENING_S, type Situation, timeOfDay } from './job.ts';
 import { PLACES } from './layout.ts';
 import { ReplicationScene } from './ReplicationScene.tsx';
 import { TIMELINE_HEIGHT } from './Timeline.tsx';
@@ -36,29 +35,29 @@ function plugHandle({ lang, layout }: FrameInput, job: Job): Handle {
   const text = replicationTexts(lang);
   return {
     action: 'plug',
-    ...powerSwitchOf(PLACES[layout].source.server),
+    ...PLACES[layout].plug,
     icon: Power,
     name: text(`plug.${momentOf(job)}`),
-    label: layout === 'wide' ? text('plug') : undefined,
-    labelSide: 'right',
+    label: text('plug'),
   };
 }
 
 function afterCrash(input: FrameInput, situation: Situation): Frame {
   const text = replicationTexts(input.lang);
-  const { job, crashAge } = situation;
+  const { job } = situation;
   const values = { lost: durationText(Math.floor(job.lostS)), synced: timeOfDay(job.lastSyncS) };
-  const isOpen = crashAge >= LAPSE.open;
+  const rest = timeOf(input, 'plug') + LAPSE.rest;
+  const isOpen = input.time >= rest;
   return {
     picture: <ReplicationScene input={input} situation={situation} />,
     result: isOpen ? text.plural('lost', job.confirmed - job.copied) : text('down.result'),
     detail: text(isOpen ? `lost.${momentOf(job)}` : 'down.detail', values),
-    nextStop: nextOf(input.time, [timeOf(input, 'plug') + LAPSE.rest]),
+    nextStop: nextOf(input.time, [rest]),
   };
 }
 
 /** The clock of the first figure. `speed` is in real seconds per second of playback. */
-const STEADY = { startS: 7.75 * MINUTE_S, speed: 32, spanS: 20 * MINUTE_S } as const;
+const STEADY = { startS: OPENING_S, speed: 32, spanS: 20 * MINUTE_S } as const;
 /** The moments to which the reader can step, in seconds after the start of a run. */
 const STEPS_S = { before: -10, during: 30, after: 70 } as const;
 
@@ -117,7 +116,8 @@ function scissorsHandle({ lang, layout }: FrameInput): Handle {
     ...cutPoint(PLACES[layout].cable),
     icon: Scissors,
     name: replicationTexts(lang)('cut.name'),
-    label: layout === 'wide' ? liveFigureTexts(lang)('cut') : undefined,
+    label: liveFigureTexts(lang)('cut'),
+    labelSide: layout === 'wide' ? 'below' : 'left',
   };
 }
 
@@ -143,12 +143,14 @@ function failingFrame(input: FrameInput): Frame {
       handles: [scissorsHandle(input)],
     };
   const end = cut + FAILING_DURATION;
+  const failures = FAILURES.map((failure) => cut + failure);
+  const announced = failures.filter((failure) => time >= failure).length;
   return {
     picture,
-    result: job.failCount > 0 ? text.plural('failed', job.failCount) : text('cut.result'),
+    result: announced > 0 ? text.plural('failed', announced) : text('cut.result'),
     detail: text(time < end ? 'failed.detail' : 'failed.ready', { count: job.confirmed - job.copied }),
     handles: time < end ? [] : [plugHandle(input, job)],
-    nextStop: nextOf(time, [...FAILURES.map((failure) => cut + failure), end]),
+    nextStop: nextOf(time, [...failures, end]),
   };
 }
 

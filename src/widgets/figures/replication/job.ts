@@ -15,6 +15,11 @@ const FAILING_FROM_S = 10 * MINUTE_S;
 /** The shop takes one order a minute, at this second. */
 const ORDER_SECOND = 30;
 const FIRST_HOUR = 8;
+/** The moment at which the figure on a crash opens. */
+export const OPENING_S = 7.75 * MINUTE_S;
+
+export const numbersFrom = (first: number, last: number): readonly number[] =>
+  Array.from({ length: last - first + 1 }, (_, at) => first + at);
 
 /** When the shop confirms an order. The first has the number 1. */
 export const confirmedS = (order: number): number => (order - 1) * MINUTE_S + ORDER_SECOND;

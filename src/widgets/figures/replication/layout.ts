@@ -5,6 +5,8 @@ import { diskOf, heightWithDisk, shopFrontOf, twoServers } from '../two-servers.
 
 const TOP = 50;
 const CUSTOMERS_Y = 26;
+/** How many orders a disk has room for. */
+export const SLOTS = 7;
 
 interface NodePlace {
   readonly server: Box;
@@ -17,7 +19,11 @@ interface NodePlace {
 interface Places {
   readonly source: NodePlace;
   readonly target: NodePlace;
+  /** Where the old disk of PMX1 is set aside. */
+  readonly shelf: Box & { readonly slots: number };
+  readonly plug: Point & { readonly labelSide: 'right' | 'above' };
   readonly cable: Route;
+  readonly cableLabel: Point & { readonly anchor?: 'end' };
   readonly qdevice: { readonly route: Route; readonly label: Point };
   readonly ring: Point;
   readonly ringLabel: Point & { readonly anchor: 'start' };
@@ -36,7 +42,10 @@ function sideBySide(): Places {
   return {
     source: placeOf(left),
     target: placeOf(right),
+    shelf: { ...diskOf(left, 'wide'), y: TOP + 44, slots: 5 },
+    plug: { x: left.x + left.width - 18, y: TOP + 16, labelSide: 'right' },
     cable: cableAt(TOP + 175),
+    cableLabel: { x: middle, y: TOP + 132 },
     qdevice: { route: cableAt(TOP + 56), label: { x: middle, y: TOP + 92 } },
     ring: { x: middle - 36, y: TOP + 128 },
     ringLabel: { x: middle - 14, y: TOP + 124, anchor: 'start' },
@@ -61,11 +70,14 @@ function stacked(): Places {
   return {
     source: placeOf(TOP, { x: 62, y: CUSTOMERS_Y }),
     target: placeOf(TOP + height + gap, { x: 160, y: gapY + 6 }),
-    cable: cableAt(268),
-    qdevice: { route: cableAt(30), label: { x: 82, y: gapY + 5 } },
-    ring: { x: 146, y: gapY },
-    ringLabel: { x: 167, y: gapY - 4, anchor: 'start' },
-    stopwatch: { x: 268, y: CUSTOMERS_Y + 2 },
+    shelf: { x: 9, y: TOP + 46, width: 107, height: 72, slots: 4 },
+    plug: { x: 280, y: TOP + 16, labelSide: 'above' },
+    cable: cableAt(297),
+    cableLabel: { x: 276, y: gapY - 4, anchor: 'end' },
+    qdevice: { route: cableAt(22), label: { x: 72, y: gapY + 5 } },
+    ring: { x: 120, y: gapY },
+    ringLabel: { x: 139, y: gapY - 4, anchor: 'start' },
+    stopwatch: { x: 268, y: CUSTOMERS_Y + 8 },
     timelineY: TOP + 2 * height + gap + 24,
   };
 }

@@ -5,10 +5,8 @@ import { masterOf, measureFailover } from '../../../../src/simulator/experiments
 import { isQuorate } from '../../../../src/simulator/quorum/views.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
 import { BOOT_SECONDS, HA_TIMEOUTS } from '../../../../src/site/figures/worked/failover-plan.ts';
-import { playSession } from '../../../../src/site/sessions/play-session.ts';
 import { FIGURES } from '../../../../src/widgets/figures/failover/FailoverFigures.tsx';
-import { SHORT_LOCK_S, storyOf } from '../../../../src/widgets/figures/failover/story.ts';
-import { frameOf, restAfter, stopsFrom, textsIn, withAction } from './frames.ts';
+import { frameOf, stopsFrom, textsIn, withAction } from './frames.ts';
 import { haShopOn, simulatedCluster } from './simulated-cluster.ts';
 
 const secondsIn = (text) => {
@@ -75,17 +73,46 @@ describe('the figure on the phases', () => {
   });
 });
 
-it('runs the shop twice if the lock is shorter than the watchdog', () => {
-  const texts = textsIn(frameOf(FIGURES.timers, restAfter(FIGURES.timers, 'shorten', 'cut')));
-  expect(texts.filter((text) => text === 'runs twice')).toHaveLength(2);
+describe('the figure on the length of the lock', () => {
+  const figure = FIGURES.timers;
+  const withLock = (value) => frameOf(figure, { time: 0, actions: [{ name: 'lock', at: 0, value }] });
+  const [{ values }] = withLock(HA_TIMEOUTS.lockS).sliders;
+
+  it('has its limit at the time of the watchdog', () => {
+    const claiming = (pattern) => values.filter((value) => pattern.test(withLock(value).result));
+    expect(claiming(/never runs twice/)).toEqual([80, 90, 100, 110, HA_TIMEOUTS.lockS]);
+    expect(claiming(/the limit/)).toEqual([HA_TIMEOUTS.watchdogS]);
+    expect(claiming(/still runs on PMX1/)).toEqual([60]);
+    expect(claiming(/^The shop runs twice/)).toEqual([20, 30, 40, 50]);
+  });
+
+  it.each(values)('draws what it says about a lock of %d s', (value) => {
+    const frame = withLock(value);
+    const texts = textsIn(frame);
+    expect(texts.includes('reset')).toBe(value >= HA_TIMEOUTS.watchdogS);
+    expect(texts.includes('runs twice')).toBe(frame.result === 'The shop runs twice.');
+  });
+
+  it('opens with the failover of the figure on the phases, and saves what the lock is shortened by', () => {
+    const realS = secondsIn(frameOf(FIGURES.phases, FIGURES.phases.stills.at(-1)).result);
+    expect(secondsIn(frameOf(figure, { time: 0, actions: [] }).result)).toBe(realS);
+    expect(secondsIn(withLock(90).result)).toBe(realS - 30);
+  });
 });
 
-it('opens the shortened lock when its time is up, before the watchdog resets PMX1', () => {
-  const moment = restAfter(FIGURES.timers, 'shorten', 'cut');
-  const { expiredS, lockAgeS, startedS, resetS } = storyOf({ ...moment, timeouts: HA_TIMEOUTS });
-  expect(lockAgeS + expiredS).toBe(SHORT_LOCK_S);
-  expect(expiredS).toBeLessThanOrEqual(startedS);
-  expect(startedS).toBeLessThan(resetS);
+it.each([
+  [
+    'phases',
+    [/loses power/, /notices/, /PMX2 waits/, /starts the shop from its replica/, /open again.*about 4\smin/],
+  ],
+  ['timers', [/never runs twice.*safety margin of 50\ss/, /^The shop runs twice/]],
+  ['return', [/exist only on the failed PMX1/, /lost for good/]],
+])('keeps the meaning of the released states of the view %s', (view, meanings) => {
+  const figure = FIGURES[view];
+  for (const [at, meaning] of meanings.entries()) {
+    const { result, detail } = frameOf(figure, (figure.states ?? figure.stills)[at]);
+    expect(`${result} ${detail}`).toMatch(meaning);
+  }
 });
 
 it('takes as long as the simulator with either master, and at most the planned time', () => {
@@ -95,26 +122,4 @@ it('takes as long as the simulator with either master, and at most the planned t
     expect(Math.abs(startedS + BOOT_SECONDS - shown[at])).toBeLessThanOrEqual(HA_TIMEOUTS.roundS);
   }
   expect(shown.map((seconds) => Math.ceil(seconds / 60))).toEqual([3, PLANNED_FAILOVER_MINUTES]);
-});
-
-it('loses what only PMX1 had when it returns, as the simulator does', () => {
-  const snapshots = 'PMX1# zfs list -H -t snapshot -o name';
-  const steps = playSession({
-    start: 'pair-qdevice',
-    stage: 'ha',
-    lines: [
-      'PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated',
-      snapshots,
-      ...['@ fault power-off PMX1', '@ advance 5m', '@ fault power-on PMX1', '@ advance 35m'],
-      snapshots,
-    ],
-  });
-  expect([steps[1], steps.at(-1)].map(({ output }) => output.includes('@unreplicated'))).toEqual([
-    true,
-    false,
-  ]);
-  const figure = FIGURES.return;
-  const ordersAt = (moment) => numbersIn(textsIn(frameOf(figure, moment)));
-  expect(ordersAt(restAfter(figure))).toEqual([1, 1, 2, 2, 3, 4]);
-  expect(ordersAt(restAfter(figure, 'on'))).toEqual([1, 1, 2, 2, 4, 4]);
 });

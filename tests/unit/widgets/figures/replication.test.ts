@@ -11,7 +11,7 @@ const lossIn = (frame) =>
   textsIn(frame)
     .filter((text) => text.endsWith(' lost'))
     .map((text) => text.replace(/^\d+ kept, /, ''));
-const replicaIn = (frame) => textsIn(frame).find((text) => text.startsWith('Replica with'));
+const replicaIn = (frame) => textsIn(frame).find((text) => text.startsWith('Replica:'));
 
 describe('the figure on a crash', () => {
   const figure = FIGURES.crash;
@@ -79,7 +79,7 @@ describe('the figure on failed runs', () => {
       .slice(1, -1)
       .map((frame) => [Number.parseInt(frame.result, 10), minutesAtRisk(frame)]);
     expect(shown).toEqual([...failures]);
-    expect(new Set(frames.map(replicaIn))).toEqual(new Set(['Replica with 5 of them']));
+    expect(new Set(frames.map(replicaIn))).toEqual(new Set(['Replica: 5 orders']));
   });
 
   it('loses more than half an hour, where the same crash without failed runs loses minutes', () => {
