@@ -18,7 +18,12 @@ export function isDemoStage(name: string): name is DemoStage {
   return Object.hasOwn(STAGES, name);
 }
 
-const linesOf = (id: string) => demoStep(id).solution?.trimEnd().split('\n') ?? [];
+/** The demo names VM 100 as the talk does, and the lessons call it `shop`. */
+const linesOf = (id: string) =>
+  demoStep(id)
+    .solution?.replace(/(?<=qm create 100 --name )\S+/, 'shop')
+    .trimEnd()
+    .split('\n') ?? [];
 
 /** The script lines that play the demo up to and including `stage`. */
 export function linesUntil(stage: DemoStage): readonly string[] {

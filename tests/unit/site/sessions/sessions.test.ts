@@ -8,6 +8,11 @@ import { clickLines } from '../../../../src/site/sessions/click-lines.ts';
 import { playSession } from '../../../../src/site/sessions/play-session.ts';
 
 describe('a session of a lesson', () => {
+  it('calls the demo’s VM `shop`', () => {
+    const [{ output }] = playSession({ start: 'pair', stage: 'guests', lines: ['PMX1# qm config 100'] });
+    expect(output).toContain('name: shop\n');
+  });
+
   it('shows its lines with their output, not those played before', () => {
     const steps = playSession({
       start: 'pair',
