@@ -47,6 +47,20 @@ function leavesCore(record: LearnerRecord, { steps }: LearningPath, step: Learni
   );
 }
 
+/** Whether the step leads from a deeper lesson into the core, of which the learner has read nothing. */
+function entersCore(
+  record: LearnerRecord,
+  { steps }: LearningPath,
+  page: string,
+  step: LearningStep,
+): boolean {
+  return (
+    step.core === true &&
+    steps.some(({ slug, core }) => slug === page && !core) &&
+    !steps.some(({ id, core }) => core && readEntry(record, 'lessons', id))
+  );
+}
+
 /** The LMS package of one module is scored on that module, so there the route follows the order of its lessons. */
 export function pathInPackage(path: LearningPath): LearningPath {
   if (typeof window === 'undefined' || !window.quorateIsModulePackage) return path;
@@ -71,7 +85,8 @@ export function nextLink(
     const step = stepAfter(record, path, page);
     if (page === 'course' && !isStart) return resume(step);
     const onward = linkTo(lang, step, isStart ? 'begin' : 'next');
-    return page.endsWith('/quiz') ? { ...onward, label: pathTexts(lang)('skipQuiz') } : onward;
+    if (page.endsWith('/quiz')) return { ...onward, label: pathTexts(lang)('skipQuiz') };
+    return entersCore(record, path, page, step) ? { ...onward, label: pathTexts(lang)('startCore') } : onward;
   }
   const link = resume(nextStep(record, path));
   return isNewcomer(record, path) ? { ...link, label: startLabel } : link;

@@ -141,6 +141,9 @@ describe('the button', () => {
     [undefined, CORE_DONE, 'Go deeper: What a cluster shares, and what it does not'],
     ['course', CORE_DONE, 'Go deeper: What a cluster shares, and what it does not'],
     [undefined, [...read(...CORE), score('course', 2)], 'Continue: Recap and quiz'],
+    ['clustering/central-management', [], 'Start the short course'],
+    ['clustering/central-management', read('L2.3'), 'Start the short course'],
+    ['clustering/central-management', read('L1.1'), 'Next: Live migration'],
     ['zfs/quiz', [], 'Skip the quiz'],
     ['clustering/quiz', [], 'Skip the quiz'],
   ])('has the expected label at the end of %s (%#)', (page, entries, label) => {
