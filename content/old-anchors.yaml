@@ -525,11 +525,13 @@ ceph/zfs-or-ceph:
   de:
     ceph-wartet-auf-jede-kopie: [asynchrone-und-synchrone-replikation, zwei-arten-zu-kopieren]
     was-sollten-sie-wählen: [wann-genügt-zfs-wann-brauchen-sie-ceph, nutzbare-kapazität, durchgerechnet, platz-für-dieselben-disks, was-nicht-im-datenblatt-steht]
+    zum-weiterlesen: [wo-sie-weiterlesen]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
     ceph-waits-for-every-copy: [asynchronous-and-synchronous-replication, two-ways-to-copy]
     which-one-should-you-choose: [when-is-zfs-enough-and-when-do-you-need-ceph, usable-capacity, worked-through, room-on-the-same-disks, what-no-data-sheet-says]
+    further-reading: [where-to-read-on]
     check-yourself: [common-misconceptions, three-questions]
     _end: [lab, next]
 

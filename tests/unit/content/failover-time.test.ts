@@ -3,7 +3,9 @@ import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { PLANNED_FAILOVER_MINUTES } from '../../../src/course/models/cluster/failover-seconds.ts';
 import { failoverRuns } from '../../../src/site/figures/failover-runs.ts';
-import { BOOT_SECONDS, LOCK_SECONDS } from '../../../src/site/figures/worked/failover-plan.ts';
+import { BOOT_SECONDS, HA_TIMEOUTS, LOCK_SECONDS } from '../../../src/site/figures/worked/failover-plan.ts';
+import { workedValue } from '../../../src/site/figures/worked/worked-values.ts';
+import { failoverCase } from '../../../src/widgets/figures/failover-case.ts';
 
 const PLANNED_SECONDS = PLANNED_FAILOVER_MINUTES * 60;
 /** Shorter times are phases of a failover, and longer ones are repairs or limits. */
@@ -113,6 +115,11 @@ describe('the failover time', () => {
     expect(slowest).toBeLessThanOrEqual(PLANNED_SECONDS);
     expect(slowest).toBeGreaterThan(PLANNED_SECONDS - 60);
   });
+});
+
+it('gives lessons a range that begins with the failover of the figures', () => {
+  const minutes = ['mttr/faster.count', 'mttr/planned.minutes'].map((name) => workedValue(name).value);
+  expect(minutes).toEqual([Math.round(failoverCase(HA_TIMEOUTS).openS / 60), PLANNED_FAILOVER_MINUTES]);
 });
 
 describe('the scan', () => {

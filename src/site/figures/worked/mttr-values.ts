@@ -54,6 +54,8 @@ const noFailure = mttfConfidence({ failures: 0, observedHours: 5 * yearHours.com
 
 export const mttrValues = {
   'planned.minutes': minutes(PLANNED_FAILOVER_MINUTES / 60, 0),
+  /** The lower end of the range whose upper end is `planned.minutes`. */
+  'faster.count': plain((FAILOVER_SECONDS.other + BOOT_SECONDS) / 60, 0),
   'other.seconds': seconds(FAILOVER_SECONDS.other / 3600, 0),
   'master.seconds': seconds(FAILOVER_SECONDS.master / 3600, 0),
   'boot.seconds': seconds(BOOT_SECONDS / 3600, 0),

@@ -42,6 +42,7 @@ export const tableValues = {
   'high.month-seconds': seconds(monthly(0.99999), 1),
   'cluster.year-short': hours(yearly(0.9999), 2),
   'cluster.year-minutes-short': minutes(yearly(0.9999), 1),
+  'high.year-minutes-short': minutes(yearly(0.99999), 2),
   'high.year-rounded': hours(yearly(0.99999), 2),
   'cluster.year-mean': minutes(yearly(0.9999, 'mean'), 2),
   'cluster.year-leap': minutes(yearly(0.9999, 'leap'), 2),

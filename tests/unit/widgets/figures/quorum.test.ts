@@ -77,7 +77,7 @@ describe('the figure on fencing', () => {
       ).toBeLessThan(2);
     expect(
       stopsFrom(figure, { ...rest, time: 0 }).map((stop) => badgesIn(frameOf(figure, stop)).join()),
-    ).toEqual(['', 'no quorum,quorum,quorum', 'reset,quorum,quorum', 'reset,quorum,quorum']);
+    ).toEqual(['', 'no quorum,quorum,quorum', ...Array(3).fill('reset,quorum,quorum')]);
     expect(textsIn(frameOf(figure, rest))).toEqual(expect.arrayContaining(['open', '2:55\u00a0min']));
   });
 
