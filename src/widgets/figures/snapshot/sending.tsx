@@ -1,12 +1,12 @@
-/** The shop's disk on two nodes. The first transfer carries every block, and each later one only what has changed. */
-import { Send } from 'lucide-preact';
-import { applyToPool, type BlockPool, SNAPSHOTS_MAX } from '../../../course/models/storage/shared-blocks.ts';
-import { Block } from '../../ui/drawings/cast/Block.tsx';
-import { between, type Point } from '../../ui/drawings/cast/geometry.ts';
+/** The shop's disk on two nodes. The first transfer carries all of it, and each later one only what has changed. */
+import { Hourglass, Send } from 'lucide-preact';
+import { secondsText } from '../../../i18n/duration.ts';
+import { separators } from '../../../i18n/language.ts';
+import { between, coordinates, type Point } from '../../ui/drawings/cast/geometry.ts';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { Server } from '../../ui/drawings/cast/Server.tsx';
+import { Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
 import {
-  type Action,
   type Figure,
   type Frame,
   type FrameInput,
@@ -14,151 +14,143 @@ import {
   WIDTHS,
 } from '../../ui/live-figure/figure.ts';
 import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { eased, momentAt, nextOf } from '../../ui/live-figure/time.ts';
+import { eased, linear, momentAt, nextOf } from '../../ui/live-figure/time.ts';
 import { snapshotTexts } from './texts.ts';
-import { BLOCKS, changeHandle, changeOf, isRewritten, newName, START } from './versions.ts';
+import { GIGABITS_PER_S, SQUARE_GB, SQUARES, secondsFor, type Transfer, transfersIn } from './transfers.ts';
 
-/** Blocks cross one after the other, so a transfer takes as long as it is large. */
-const BLOCK_S = 1.1;
-const SERVER = { y: 4, height: 224 } as const;
-const BLOCK = { width: 44, height: 34, size: 17 } as const;
+const PITCH = 10;
+const FLIGHT_S = 1;
+/** One square leaves so long after the one before. */
+const GAP_S = 0.02;
+/** The reader can wait for up to an hour between two transfers. */
+const MOST_WAITS = 12;
+const PLACES = {
+  wide: { columns: 20, send: { x: 262, y: 104 }, wait: { x: 338, y: 104 } },
+  narrow: { columns: 10, send: { x: 160, y: 104 }, wait: { x: 160, y: 184 } },
+} as const;
+const ALL = Array.from({ length: SQUARES }, (_, square) => square);
 
-function apply(pool: BlockPool, { name }: Action): BlockPool {
-  return name === 'send'
-    ? applyToPool(applyToPool(pool, ['snapshot']), ['send'])
-    : applyToPool(pool, changeOf(name));
+/** How long a transfer plays. The stopwatch shows its real time. */
+const playbackOf = ({ squares }: Transfer): number => FLIGHT_S + (squares.length - 1) * GAP_S;
+
+const LOOKS = {
+  free: { fill: 'none', stroke: 'var(--line)' },
+  stored: { fill: 'var(--data-sector-ground)', stroke: 'var(--data-sector)', 'stroke-width': 0.6 },
+  streaming: { fill: 'var(--data-sector)', stroke: 'var(--panel)' },
+  changed: { fill: 'var(--data-sector)', stroke: 'var(--data-sector)', 'stroke-width': 3 },
+} as const;
+
+/** One path for all squares, each given by its upper left corner. */
+function Squares({ at, look }: { readonly at: readonly Point[]; readonly look: keyof typeof LOOKS }) {
+  return <path d={at.map((corner) => `M${coordinates(corner)}h8v8h-8z`).join('')} {...LOOKS[look]} />;
 }
 
-function frame({ lang, layout, time, actions }: FrameInput): Frame {
+function frame(input: FrameInput): Frame {
+  const { lang, layout, time } = input;
   const text = snapshotTexts(lang);
-  const pool = actions.reduce(apply, START);
-  const { event, dataset, snapshots } = pool;
-  const sent = event.kind === 'sent' ? BLOCKS.filter((_, at) => event.blocks[at]) : [];
-  const sentAt = actions.at(-1)?.at ?? 0;
-  const arrivedAt = sentAt + sent.length * BLOCK_S;
-  const shareOf = (name: string): number => eased(time, sentAt + sent.indexOf(name) * BLOCK_S, BLOCK_S);
-  const earlier = snapshots.at(-2)?.births ?? [];
-  const received = BLOCKS.map((name, at) =>
-    sent.includes(name) && shareOf(name) < 1 ? earlier[at] : pool.replica?.births[at],
-  );
-  const isCurrent = dataset.every((birth, at) => birth === received[at]);
-  const arrived = sent.filter((name) => shareOf(name) === 1).length;
+  const { transfers, unsent } = transfersIn(input);
+  const [first, latest] = [transfers[0], transfers.at(-1)];
+  const isFull = first === latest;
+  const arrivedAt = latest ? latest.at + playbackOf(latest) : 0;
   const isSending = time < arrivedAt;
-
-  const width = layout === 'wide' ? 180 : 122;
-  const lefts = layout === 'wide' ? [40, 380] : [2, 196];
-  const placeOf = (node: number, row: number, isNew: boolean): Point => ({
-    x: (lefts[node] ?? 0) + width / 2 + (isNew ? 27 : -27),
-    y: 66 + row * 47,
-  });
-  const blocksOn = (node: number, births: readonly (number | undefined)[]) =>
-    BLOCKS.map((name, row) => (
-      <g key={name}>
-        {births[row] !== undefined && (
-          <Block
-            {...placeOf(node, row, false)}
-            {...BLOCK}
-            state={isRewritten(births[row]) ? 'old' : 'stored'}
-          >
-            {name}
-          </Block>
-        )}
-        {isRewritten(births[row]) && (
-          <Block {...placeOf(node, row, true)} {...BLOCK} state="new">
-            {newName(name)}
-          </Block>
-        )}
-      </g>
-    ));
-  const newest = [snapshots.length, snapshots.length - Number(isSending)];
   const phaseOf = () => {
-    if (snapshots.length === 0) return 'empty';
-    if (sent.length === 0) return 'behind';
-    return snapshots.length === 1 ? 'full' : 'incremental';
+    if (!latest) return 'empty';
+    if (isSending) return isFull ? 'sendingAll' : 'sendingChanges';
+    if (unsent.length > 0) return 'behind';
+    return isFull ? 'full' : 'incremental';
   };
   const phase = phaseOf();
-  const changeable = BLOCKS.flatMap((name, row) =>
-    isRewritten(dataset[row]) ? [] : changeHandle(name, placeOf(0, row, true), lang),
-  );
-  const send: Handle = {
-    action: 'send',
-    x: WIDTHS[layout] / 2,
-    y: 196,
-    icon: Send,
-    label: text('choice.send'),
-    name: text('choice.send'),
-  };
-  const canAct = !isSending && snapshots.length < SNAPSHOTS_MAX;
+
+  const { columns, ...places } = PLACES[layout];
+  const size = { width: columns * PITCH + 14, height: (SQUARES / columns) * PITCH + 60 };
+  const [left, right] = [2, WIDTHS[layout] - size.width - 2];
+  const middle = WIDTHS[layout] / 2;
+  const on = (x: number) => (square: number) => ({
+    x: x + 8 + (square % columns) * PITCH,
+    y: 46 + Math.floor(square / columns) * PITCH,
+  });
+  const moving = (latest?.squares ?? []).map((square, at) => {
+    const share = eased(time, (latest?.at ?? 0) + at * GAP_S, FLIGHT_S);
+    return { square, share, place: between(on(left)(square), on(right)(square), share) };
+  });
+  const received = isFull ? moving.filter(({ share }) => share === 1).map(({ square }) => square) : ALL;
+  const marked = moving.filter(({ share }) => (isFull ? share > 0 && share < 1 : phase !== 'behind'));
+  const gigabytes = (squares: number): string =>
+    String(squares * SQUARE_GB).replace('.', separators[lang].decimal);
+  const seconds = secondsFor(latest?.squares.length ?? 0);
   const values = {
-    count: sent.length,
-    total: BLOCKS.length,
-    number: snapshots.length,
-    previous: snapshots.length - 1,
+    total: gigabytes(SQUARES),
+    square: gigabytes(1),
+    sent: gigabytes(latest?.squares.length ?? 0),
+    changed: gigabytes(unsent.length),
+    rate: GIGABITS_PER_S,
+    minutes: Math.round(secondsFor(SQUARES) / 60),
+    seconds: secondsText(seconds),
   };
-  const status = {
-    tone: isCurrent ? 'healthy' : 'degraded',
-    text: text(isCurrent ? 'current' : 'outdated'),
-  } as const;
+  const status =
+    isSending || unsent.length > 0
+      ? ({ tone: 'degraded', text: text('outdated') } as const)
+      : ({ tone: 'healthy', text: text('current') } as const);
+  const handleOf = (action: 'send' | 'wait'): Handle => ({
+    action,
+    ...places[action],
+    icon: action === 'send' ? Send : Hourglass,
+    label: text(`choice.${action}`),
+    name: text(`${action}.name`),
+  });
+  const canWait = latest !== undefined && unsent.length < MOST_WAITS;
+  const handles = [...(unsent.length > 0 ? [handleOf('send')] : []), ...(canWait ? [handleOf('wait')] : [])];
   return {
     picture: (
       <>
-        <path
-          d={`M${(lefts[0] ?? 0) + width} 113H${lefts[1]}m-9-6l8 6l-8 6`}
-          fill="none"
-          stroke="var(--cable)"
-          stroke-width={3}
-        />
-        {lefts.map((x, node) => (
-          <Server
-            key={x}
-            x={x}
-            width={width}
-            {...SERVER}
-            name={`PMX${node + 1}`}
-            badge={node === 1 && snapshots.length > 0 ? status : undefined}
-          >
-            <Label x={width / 2} y={198} colour="muted" opacity={newest[node]}>
-              {text('numbered', { number: newest[node] ?? 0 })}
-            </Label>
-          </Server>
-        ))}
-        <Label x={WIDTHS[layout] / 2} y={68} colour="data-sector" opacity={arrived} isBold>
-          {text.plural('sent', arrived)}
+        <path d={`M${left + size.width} 66H${right}`} stroke="var(--cable)" stroke-width={3} />
+        <Label x={middle} y={56} colour="muted">
+          {text('rate', values)}
         </Label>
-        {blocksOn(0, dataset)}
-        {blocksOn(1, received)}
-        {BLOCKS.map((name, row) => {
-          const share = sent.includes(name) ? shareOf(name) : 0;
-          const isNew = isRewritten(dataset[row]);
-          const place = between(placeOf(0, row, isNew), placeOf(1, row, isNew), share, (row - 1) * 47);
+        <Server x={left} y={4} {...size} name="PMX1" />
+        <Server
+          x={right}
+          y={4}
+          {...size}
+          name="PMX2"
+          badge={received.length === SQUARES ? status : undefined}
+        />
+        <Squares at={ALL.map(on(left))} look="stored" />
+        {received.length < SQUARES && <Squares at={ALL.map(on(right))} look="free" />}
+        <Squares at={received.map(on(right))} look="stored" />
+        <Squares
+          at={latest ? [...unsent.map(on(left)), ...marked.map(({ place }) => place)] : []}
+          look={phase === 'sendingAll' ? 'streaming' : 'changed'}
+        />
+        {[first, isFull ? undefined : latest].map((transfer, row) => {
+          if (!transfer) return null;
+          const y = size.height + 40 + row * 30;
+          const share = linear(time, transfer.at, playbackOf(transfer));
           return (
-            <Block
-              key={name}
-              {...place}
-              {...BLOCK}
-              state={isNew ? 'new' : 'stored'}
-              opacity={share > 0 && share < 1 ? 1 : 0}
-            >
-              {isNew ? newName(name) : name}
-            </Block>
+            <g key={row}>
+              <Label x={middle + 26} y={y + 6} anchor="end">
+                {text(row === 0 ? 'row.full' : 'row.incremental', values)}
+              </Label>
+              <Stopwatch x={middle + 86} y={y} seconds={share * secondsFor(transfer.squares.length)} />
+            </g>
           );
         })}
       </>
     ),
     result: text(`${phase}.result`, values),
     detail: text(`${phase}.detail`, values),
-    handles: canAct ? [...(phase === 'empty' ? [] : changeable), ...(isCurrent ? [] : [send])] : [],
+    handles: isSending ? [] : handles,
     nextStop: nextOf(time, [arrivedAt]),
   };
 }
 
-const FIRST = momentAt(4, { send: 0 });
-const BEHIND = momentAt(4, { send: 0, B: 4 });
-const SECOND = { time: 6, actions: [...BEHIND.actions, { name: 'send', at: 4 }] };
+const FIRST = momentAt(5, { send: 0 });
+const BEHIND = momentAt(5, { send: 0, wait: 5 });
+const SECOND = { time: 8, actions: [...BEHIND.actions, { name: 'send', at: 6 }] };
 
 export const SENDING: Figure = {
   texts: textsOfFigure(snapshotTexts, 'send'),
-  heights: { wide: 244, narrow: 244 },
+  heights: { wide: 248, narrow: 348 },
   frame,
   stills: [FIRST, SECOND],
   states: [FIRST, BEHIND, SECOND],

@@ -1,49 +1,86 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { FIGURES } from '../../../../src/widgets/figures/snapshot/SnapshotFigures.tsx';
+import { transfersIn } from '../../../../src/widgets/figures/snapshot/transfers.ts';
+import { play } from '../../shell/damage/play.ts';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 
-const shownAfter = (figure, ...actions) => textsIn(frameOf(figure, restAfter(figure, ...actions)));
-const count = (texts, text) => texts.filter((one) => one === text).length;
+const frameAfter = (figure, ...actions) => frameOf(figure, restAfter(figure, ...actions));
+const shownAfter = (figure, ...actions) => textsIn(frameAfter(figure, ...actions));
+const blocksIn = (texts) => texts.filter((text) => /^(€49|1–\d|PDF|#)/.test(text)).join(' ');
 
 it.each([
-  [['B'], 4, true, true],
-  [['B', 'finish'], 3, false, true],
-  // The unfinished block is left over in free space.
-  [['B', 'cut'], 3, true, true],
-])(
-  'after %j, %i blocks are in use; the old one exists: %s, the new one: %s',
-  (actions, used, hasOld, hasNew) => {
-    const texts = shownAfter(FIGURES.write, ...actions);
-    expect(texts).toContain(`Pool: ${used} blocks in use`);
-    // The list always has its entry B.
-    expect([count(texts, 'B') - 1, count(texts, 'B′')]).toEqual([Number(hasOld), Number(hasNew)]);
-  },
-);
-
-it.each([
-  [[], '0 extra blocks', 3],
-  [['C'], '1 extra block', 4],
-  [['C', 'A', 'B'], '3 extra blocks', 6],
-])('after changes to %j, a snapshot holds %s', (changes, extra, used) => {
-  expect(shownAfter(FIGURES.snapshot, 'snapshot', ...changes)).toEqual(
-    expect.arrayContaining([`Snapshot: ${extra}`, `Pool: ${used} blocks in use`]),
-  );
+  [['order'], '€49 1–5 1–6 PDF', false],
+  [['order', 'finish'], '€49 1–6 PDF', true],
+  [['order', 'cut'], '€49 1–5 PDF', false],
+])('after %j, the pool holds %s, and the customer has a receipt: %s', (actions, blocks, hasReceipt) => {
+  const texts = shownAfter(FIGURES.write, ...actions);
+  expect([blocksIn(texts), texts.includes('6')]).toEqual([blocks, hasReceipt]);
 });
 
-it.each([
-  [['send'], '3 blocks'],
-  [['send', 'B', 'send'], '1 block'],
-  [['send', 'A', 'C', 'send'], '2 blocks'],
-  [['send', 'A', 'send', 'C', 'send'], '1 block'],
-])('after %j, the last transfer has carried %s, and PMX2 is up to date', (actions, sent) => {
-  expect(shownAfter(FIGURES.send, ...actions)).toEqual(expect.arrayContaining([sent, 'up to date']));
+describe('a snapshot', () => {
+  it.each([
+    [['snapshot'], '€49 1–5 1–6 PDF', '1 extra block', ['attack']],
+    [['snapshot', 'attack'], '€49 #?&amp; 1–5 #?&amp; PDF #?&amp;', '3 extra blocks', ['rollback']],
+    [['snapshot', 'attack', 'rollback'], '€49 1–5 PDF', '0 extra blocks', []],
+  ])('after %j, leaves %s in the pool and holds %s', (actions, blocks, extra, next) => {
+    const frame = frameAfter(FIGURES.snapshot, ...actions);
+    expect(blocksIn(textsIn(frame))).toBe(blocks);
+    expect(textsIn(frame)).toContain(`Snapshot: ${extra}`);
+    expect(frame.handles.map(({ action }) => action)).toEqual(next);
+  });
+
+  it('takes no space in its first state, and keeps one block in its second', () => {
+    const [taken, kept] = FIGURES.snapshot.states.map((state) => textsIn(frameOf(FIGURES.snapshot, state)));
+    expect(taken).toContain('Snapshot: 0 extra blocks');
+    expect(kept).toContain('Snapshot: 1 extra block');
+  });
+
+  it('loses the later order in a rollback, as in the simulator', () => {
+    expect(frameAfter(FIGURES.snapshot, 'snapshot', 'attack', 'rollback').result).toContain(
+      'without order 6',
+    );
+    play(
+      'pair',
+      `PMX1# zpool create tank mirror sda sdb; echo 1-5 > /tank/orders; zfs snapshot tank@before
+      PMX1# echo 1-6 > /tank/orders; echo encrypted > /tank/orders
+      PMX1# zfs rollback tank@before; cat /tank/orders
+      => 1-5`,
+    );
+  });
 });
 
-it('a changed block stands beside the old one that the snapshot keeps, and reaches PMX2 only when sent', () => {
-  const [behind, sent] = [
-    shownAfter(FIGURES.send, 'send', 'B'),
-    shownAfter(FIGURES.send, 'send', 'B', 'send'),
-  ];
-  expect([count(behind, 'B'), count(behind, 'B′'), behind.includes('behind')]).toEqual([2, 1, true]);
-  expect([count(sent, 'B'), count(sent, 'B′')]).toEqual([2, 2]);
+describe('sending at 1 Gbit/s, which is 8 s per GB', () => {
+  const plain = (texts) => texts.map((text) => text.replaceAll('\u00a0', ' '));
+
+  it.each([
+    [['send'], []],
+    [
+      ['send', 'wait', 'send'],
+      ['Changes: 2.5 GB', '0:20 min'],
+    ],
+    [
+      ['send', 'wait', 'wait', 'wait', 'wait', 'send'],
+      ['Changes: 10 GB', '1:20 min'],
+    ],
+    [
+      ['send', 'wait', 'wait', 'send', 'wait', 'send'],
+      ['Changes: 2.5 GB', '0:20 min'],
+    ],
+  ])('after %j, shows the first transfer and %j', (actions, latest) => {
+    const texts = plain(shownAfter(FIGURES.send, ...actions));
+    expect(texts.slice(texts.indexOf('up to date'))).toEqual([
+      'up to date',
+      'Everything: 500 GB',
+      '66:40 min',
+      ...latest,
+    ]);
+  });
+
+  it('leaves PMX2 behind for up to an hour, and changes another square every five minutes', () => {
+    const moment = restAfter(FIGURES.send, 'send', ...Array(12).fill('wait'));
+    const frame = frameOf(FIGURES.send, moment);
+    expect(new Set(transfersIn(moment).unsent).size).toBe(12);
+    expect(textsIn(frame)).toContain('behind');
+    expect(frame.handles.map(({ action }) => action)).toEqual(['send']);
+  });
 });
