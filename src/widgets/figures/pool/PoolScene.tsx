@@ -16,10 +16,13 @@ import { type Layout, WIDTHS } from '../../ui/live-figure/figure.ts';
 import { poolTexts } from './texts.ts';
 
 export const POOL_HEIGHT = 192;
+/** The room below the pool for the labels of the handles on its disks. */
+export const LABEL_ROOM = 44;
 /** Where the pool begins if the shop stands above it. */
 export const BELOW_SHOP = 98;
 const DISK_HEIGHT = 102;
 const BLOCK_ROWS = 2;
+const PLAIN_BLOCK = { width: 20, height: 20 } as const;
 const SPACING = { wide: { gap: 10, widest: 84 }, narrow: { gap: 3, widest: 66 } } as const;
 
 export interface PlacedDisk extends FilledDisk, Box {}
@@ -66,16 +69,18 @@ export function sectorPlace({ x, y, width, sectors }: PlacedDisk, at: number): P
   return { x: x + width / 2 + column * 30, y: y + 48 + (at % BLOCK_ROWS) * 27 };
 }
 
-interface DiskProps {
+interface DiskProps extends Pick<PoolProps, 'newBlocks' | 'isPlain'> {
   readonly disk: PlacedDisk;
   readonly state?: 'present' | 'missing' | 'broken';
-  readonly newBlocks?: readonly string[] | undefined;
+  /** In a lost pool, even the blocks on a working disk are out of reach. */
+  readonly isPoolLost: boolean;
 }
 
-function PoolDisk({ disk, state = 'present', newBlocks = [] }: DiskProps) {
+function PoolDisk({ disk, state = 'present', newBlocks = [], isPlain, isPoolLost }: DiskProps) {
   const { x, y, width, height, name, sectors } = disk;
   const stateOf = ({ block, isParity }: (typeof sectors)[number]) => {
     if (state === 'broken') return 'lost';
+    if (isPoolLost) return 'free';
     if (isParity) return 'parity';
     return newBlocks.includes(block.name) ? 'new' : 'stored';
   };
@@ -83,8 +88,13 @@ function PoolDisk({ disk, state = 'present', newBlocks = [] }: DiskProps) {
     <>
       <Disk x={x} y={y} width={width} height={height} label={name} state={state} />
       {sectors.map((sector, at) => (
-        <Block key={at} {...sectorPlace(disk, at)} width={28} state={stateOf(sector)}>
-          {sector.isParity ? 'P' : sector.label}
+        <Block
+          key={at}
+          {...sectorPlace(disk, at)}
+          {...(isPlain ? PLAIN_BLOCK : { width: 28 })}
+          state={stateOf(sector)}
+        >
+          {isPlain ? '' : sector.label}
         </Block>
       ))}
     </>
@@ -111,9 +121,11 @@ interface PoolProps {
   /** The name of a vdev that has left the pool. */
   readonly removed?: string | undefined;
   readonly newBlocks?: readonly string[] | undefined;
+  /** Draws smaller blocks, without their letters. */
+  readonly isPlain?: boolean | undefined;
 }
 
-export function PoolFrames({ lang, plan, failed = [], note, removed, newBlocks }: PoolProps) {
+export function PoolFrames({ lang, plan, failed = [], note, removed, newBlocks, isPlain }: PoolProps) {
   const text = poolTexts(lang);
   const { box, vdevs } = plan;
   const tone = poolTone(plan, failed);
@@ -169,6 +181,8 @@ export function PoolFrames({ lang, plan, failed = [], note, removed, newBlocks }
                   disk={disk}
                   state={isGone ? 'missing' : state}
                   newBlocks={newBlocks}
+                  isPlain={isPlain}
+                  isPoolLost={tone === 'failed'}
                 />
               );
             })}

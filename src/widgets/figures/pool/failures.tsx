@@ -10,6 +10,7 @@ import { eased, momentAt, nextOf } from '../../ui/live-figure/time.ts';
 import { MIRROR, poolOf, TANK } from './example-pool.ts';
 import {
   BELOW_SHOP,
+  LABEL_ROOM,
   lostBlocksIn,
   type PlacedDisk,
   POOL_HEIGHT,
@@ -36,8 +37,9 @@ export function breakHandle({ name, x, y, width, height }: PlacedDisk, lang: Lan
   return {
     action: name,
     x: x + width / 2,
-    y: y + height + 8,
+    y: y + height + 16,
     icon: Hammer,
+    label: poolTexts(lang)('break.label', { name }),
     name: poolTexts(lang)('break', { name }),
   };
 }
@@ -84,7 +86,10 @@ function frame(input: FrameInput, { vdevs }: Pool, label?: string): Frame {
   };
 }
 
-const heightsFrom = (top: number) => ({ wide: top + POOL_HEIGHT + 4, narrow: top + POOL_HEIGHT + 4 });
+const heightsFrom = (top: number) => ({
+  wide: top + POOL_HEIGHT + LABEL_ROOM,
+  narrow: top + POOL_HEIGHT + LABEL_ROOM,
+});
 
 export const MIRROR_FAILURES: Figure = {
   texts: textsOfFigure(poolTexts, 'mirror'),

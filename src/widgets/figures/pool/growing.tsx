@@ -22,6 +22,7 @@ import { breakHandle, listText } from './failures.tsx';
 import {
   BELOW_SHOP,
   blockNamesIn,
+  LABEL_ROOM,
   lostBlocksIn,
   POOL_HEIGHT,
   PoolFrames,
@@ -148,7 +149,7 @@ function frame(input: FrameInput): Frame {
             </Block>
           ))}
         {way && grown ? (
-          <Label x={middle} y={BENCH_Y + 22} colour="muted">
+          <Label x={middle} y={BENCH_Y + LABEL_ROOM + 8} colour="muted">
             {WAYS[way].map(formatMove).join('\n')}
           </Label>
         ) : (

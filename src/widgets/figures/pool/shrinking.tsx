@@ -1,11 +1,10 @@
 /** Two stills: the same mirror is removed from a pool of mirrors, and from a pool with a RAIDZ. */
 import { LAYOUTS } from '../../../course/models/expansion/move.ts';
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
-import { Badge } from '../../ui/drawings/cast/Label.tsx';
+import { Badge, ToneSign } from '../../ui/drawings/cast/Label.tsx';
 import { type Figure, type Frame, type FrameInput, WIDTHS } from '../../ui/live-figure/figure.ts';
 import { momentAt } from '../../ui/live-figure/time.ts';
 import { MIRROR, poolOf, TANK, tryMove } from './example-pool.ts';
-import { listText } from './failures.tsx';
 import { POOL_HEIGHT, PoolFrames, planPool } from './PoolScene.tsx';
 import { poolTexts } from './texts.ts';
 
@@ -23,18 +22,29 @@ function frame({ lang, layout, actions }: FrameInput): Frame {
   const leaving = pool.vdevs.find((vdev) => vdevName(vdev) === TARGET)?.blocks ?? [];
   const moved = result.ok ? leaving.map(({ name }) => name) : [];
   const outcome = result.ok ? 'removed' : 'refused';
-  const values = { target: TARGET, blocks: listText(moved, lang) };
+  const values = { target: TARGET };
+  const plan = planPool(vdevs, layout, 4);
+  const [to = 0, from = 0] = plan.vdevs.map(({ box }) => box.x + box.width / 2);
   return {
     picture: (
       <>
         <PoolFrames
           lang={lang}
-          plan={planPool(vdevs, layout, 4)}
+          plan={plan}
           note=""
           removed={result.ok ? TARGET : undefined}
           newBlocks={moved}
+          isPlain
         />
-        <Badge x={WIDTHS[layout] / 2} y={POOL_HEIGHT + 24} tone={result.ok ? 'healthy' : 'failed'}>
+        <path
+          d={`M${from} 170Q${(from + to) / 2} 250 ${to} 170m-1 9l1-9l9 1`}
+          fill="none"
+          stroke={result.ok ? 'var(--data-sector)' : 'var(--failed)'}
+          stroke-width={2.5}
+          stroke-dasharray={result.ok ? undefined : '3 6'}
+        />
+        {!result.ok && <ToneSign x={(from + to) / 2} y={210} scale={1.8} tone="failed" />}
+        <Badge x={WIDTHS[layout] / 2} y={POOL_HEIGHT + 46} tone={result.ok ? 'healthy' : 'failed'}>
           {text(`shrink.${outcome}.note`, values)}
         </Badge>
       </>
@@ -49,7 +59,7 @@ export const SHRINKING: Figure = {
     title: poolTexts(lang)('shrink.title'),
     description: poolTexts(lang)('shrink.description'),
   }),
-  heights: { wide: 232, narrow: 232 },
+  heights: { wide: 254, narrow: 254 },
   frame,
   stills: [momentAt(0), momentAt(0, { raidz: 0 })],
 };
