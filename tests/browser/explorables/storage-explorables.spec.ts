@@ -73,9 +73,13 @@ test('the write hole corrupts whichever unmodified block is rebuilt', async ({ p
 
 test('a synchronous write survives a torn uberblock', async ({ page }) => {
   const widget = await openWidget(page, '/en/zfs/copy-on-write/', 'power-cut-txg');
-  for (const name of [/Uberblock half written/, 'Pull the plug', 'More controls']) await press(widget, name);
+  for (const name of [/Uberblock half written/, 'Pull the plug']) await press(widget, name);
   await widget.getByRole('radio', { name: 'asynchronously' }).press('ArrowRight');
-  await expectResult(page, 'power-cut-txg', 'uses the previous one. The ZIL restores the change.');
+  await expectResult(
+    page,
+    'power-cut-txg',
+    'uses the previous one. After the restart, the ZIL restores the order.',
+  );
 });
 
 test('better disks lower the risk of a rebuild', async ({ page }) => {

@@ -92,7 +92,7 @@ export const txgCodec = {
 };
 
 /**
- * Returns which version of block A survives a power cut between writing the data and the uberblock; undefined in any
+ * Returns which version of the orders survives a power cut between writing the data and the uberblock; undefined in any
  * other situation.
  */
 export function txgOutcome({ step, mode, isPowered }: TxgSettings) {
