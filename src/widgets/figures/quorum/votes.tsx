@@ -135,6 +135,7 @@ function votesFigure(variant: Variant): Figure {
   const { name, start, switches } = variant;
   // The handles' labels stand above the servers.
   const headroom = start.qdevice ? { wide: 108, narrow: 136 } : { wide: 28, narrow: 28 };
+  const switched = switches.map((action) => momentAt(4, { [action]: 0 }));
   return {
     texts: textsOfFigure(quorumTexts, name),
     heights: {
@@ -142,7 +143,9 @@ function votesFigure(variant: Variant): Figure {
       narrow: pairLayout('narrow', headroom.narrow).height,
     },
     frame: (input) => votesFrame(variant, headroom[input.layout], input),
-    stills: [momentAt(0), ...switches.map((action) => momentAt(4, { [action]: 0 }))],
+    // The dots follow the last still, which must be the action that the figure asks for.
+    stills: [momentAt(0), ...switched.toReversed()],
+    states: [momentAt(0), ...switched],
   };
 }
 
