@@ -134,7 +134,7 @@ function votesFrame({ start, switches }: Variant, headroom: number, input: Frame
 function votesFigure(variant: Variant): Figure {
   const { name, start, switches } = variant;
   // The handles' labels stand above the servers.
-  const headroom = start.qdevice ? { wide: 108, narrow: 136 } : { wide: 28, narrow: 28 };
+  const headroom = start.qdevice ? { wide: 108, narrow: 148 } : { wide: 28, narrow: 28 };
   const switched = switches.map((action) => momentAt(4, { [action]: 0 }));
   return {
     texts: textsOfFigure(quorumTexts, name),

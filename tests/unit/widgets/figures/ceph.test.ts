@@ -16,8 +16,8 @@ describe('the figure on confirming an order', () => {
 
   it('confirms with one copy on ZFS first, and with three on Ceph later', () => {
     expect(figure.states.slice(0, 2).map((moment) => statusesAt(figure, moment))).toEqual([
-      ['Confirmed, stored on 1 server', 'Waits for the receipt'],
-      ['Confirmed, stored on 1 server', 'Confirmed, stored on 3 servers'],
+      ['Confirmed, held by 1 server', 'Waits for the receipt'],
+      ['Confirmed, held by 1 server', 'Confirmed, held by 3 servers'],
     ]);
   });
 
@@ -35,8 +35,8 @@ describe('the figure on failing nodes', () => {
 
   it('confirms with three and two copies, but not with one', () => {
     expect(figure.states.flatMap((moment) => statusesAt(figure, moment))).toEqual([
-      'Confirmed, stored on 3 servers',
-      'Confirmed, stored on 2 servers',
+      'Confirmed, held by 3 servers',
+      'Confirmed, held by 2 servers',
       'No receipt: the shop hangs',
     ]);
   });
