@@ -14,8 +14,8 @@ import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { FACEPLATE_HEIGHT, NetworkSwitch, QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
 import { Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
 import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { eased, momentAt, nextOf, timeLapse, timeOf } from '../../ui/live-figure/time.ts';
+import { liveFigureTexts, textsOfFigure } from '../../ui/live-figure/texts.ts';
+import { eased, momentAt, nextOf, phaseAt, timeLapse, timeOf } from '../../ui/live-figure/time.ts';
 import { failoverCase } from '../failover-case.ts';
 import { haMarkOf, LabelledShop } from '../two-servers.tsx';
 import { DUAL_NODE } from './dual-node.ts';
@@ -171,17 +171,10 @@ function frame(input: FrameInput): Frame {
   const { lang, layout, time } = input;
   const text = dualNodeTexts(lang);
   const { backup, rewired } = storyOf(input);
-  const again = rewired + SECOND_BACKUP;
-  const phases = [
-    ['unharmed', again + JAMMED_AFTER / 2],
-    ['rewired', rewired],
-    ['reset', backup + STORY.reset],
-    ['lost', backup + STORY.lost],
-    ['jam', backup],
-  ] as const;
-  const phase = phases.find(([, start]) => time >= start)?.[0] ?? 'quiet';
+  const [lost, reset] = [backup + STORY.lost + 1, backup + STORY.reset + FADE_S];
+  const unharmed = rewired + SECOND_BACKUP + STORY.unharmed;
+  const phase = phaseAt(time, 'quiet', { jam: backup, lost, reset, rewired, unharmed });
   const isWide = layout === 'wide';
-  const closed = backup + STORY.reset + FADE_S;
   const handles: Handle[] = [];
   if (phase === 'quiet')
     handles.push({
@@ -190,17 +183,17 @@ function frame(input: FrameInput): Frame {
       y: BACKUP_SERVER.y + 20,
       icon: Play,
       name: text('networks.start'),
-      label: isWide ? text('networks.start') : undefined,
-      labelSide: 'right',
+      label: text('networks.start.label'),
+      labelSide: isWide ? 'right' : 'below',
     });
-  if (phase === 'reset' && time >= closed) {
+  if (phase === 'reset') {
     const { gap } = LAYOUTS[layout];
     handles.push({
       action: 'rewire',
       ...(isWide ? { x: gap.x, y: gap.y - 16 } : { x: 34, y: gap.y, labelSide: 'right' }),
       icon: Plug,
-      name: text('networks.rewire').replace('\n', ' '),
-      label: text('networks.rewire'),
+      name: text('networks.rewire'),
+      label: text('networks.rewire.label'),
     });
   }
   return {
@@ -214,7 +207,7 @@ function frame(input: FrameInput): Frame {
     result: text(`networks.${phase}.result`),
     detail: text(`networks.${phase}.detail`),
     handles,
-    nextStop: nextOf(time, [backup + STORY.queued, backup + STORY.lost + 1, closed, again + STORY.unharmed]),
+    nextStop: nextOf(time, [backup + STORY.queued, lost, reset, unharmed]),
     isIdling: phase === 'quiet',
   };
 }
@@ -224,14 +217,7 @@ const RESET = momentAt(12, { backup: 0 });
 const UNHARMED = momentAt(12 + SECOND_BACKUP + STORY.unharmed, { backup: 0, rewire: 12 });
 
 export const NETWORKS: Figure = {
-  texts: (lang) => {
-    const text = dualNodeTexts(lang);
-    return {
-      title: text('networks.title'),
-      ask: text('networks.ask'),
-      description: text('networks.description'),
-    };
-  },
+  texts: textsOfFigure(dualNodeTexts, 'networks'),
   heights: { wide: LAYOUTS.wide.height, narrow: LAYOUTS.narrow.height },
   frame,
   stills: [RESET, UNHARMED],

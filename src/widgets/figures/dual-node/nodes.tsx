@@ -1,4 +1,4 @@
-/** The reader switches off PMX1, and the shop restarts in the memory that PMX2 has kept free. */
+/** The reader switches off PMX1, and finds out how full the nodes may be for the shop to fit into PMX2. */
 import { Power } from 'lucide-preact';
 import { formatPercent } from '../../../availability/notation/percent.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -10,24 +10,38 @@ import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
 import { EmptyLot, GUEST_SIZE, Guest, Shop } from '../../ui/drawings/cast/Shop.tsx';
 import { Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
-import type { Figure, Frame, FrameInput, Layout } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { eased, linear, momentAt, nextOf, timeLapse, timeOf } from '../../ui/live-figure/time.ts';
+import type { Figure, Frame, FrameInput, Layout, Moment, Slider } from '../../ui/live-figure/figure.ts';
+import { SliderTrack } from '../../ui/live-figure/SliderTrack.tsx';
+import { liveFigureTexts, textsOfFigure } from '../../ui/live-figure/texts.ts';
+import {
+  eased,
+  linear,
+  momentAt,
+  nextOf,
+  phaseAt,
+  sliderValue,
+  timeLapse,
+  timeOf,
+} from '../../ui/live-figure/time.ts';
 import { failoverCase } from '../failover-case.ts';
 import { powerSwitchOf, twoServers } from '../two-servers.tsx';
 import { dualNodeTexts } from './texts.ts';
 
 const TOP = 108;
-/** The share of a node's memory that each guest needs. */
-const GUEST_MEMORY = 0.4;
+/** The shares of a node's memory that each guest can be set to need. */
+const SHARES = [0.35, 0.4, 0.45, 0.5, 0.55, 0.6, 0.65];
+/** The host needs memory too, so the guests must not fill all of it. */
+const fits = (share: number): boolean => 2 * share < 1;
+const shareOf = (moment: Moment): number => sliderValue(moment, 'ram') ?? 0.4;
 /** Seconds of playback after the failure. */
-const STORY = { voted: 0.8, started: 3.5, open: 6.5, rest: 7.5 } as const;
+const STORY = { voted: 0.8, started: 3.5, arrived: 4, open: 6.5, rest: 7.5 } as const;
 
 function layoutOf(layout: Layout) {
   const scale = layout === 'wide' ? 1 : 0.66;
   const namesY = TOP + 61 + GUEST_SIZE.height * scale;
   const servers = twoServers(layout, TOP, namesY + 88 - TOP);
   const bottom = TOP + servers.left.height;
+  const trackY = bottom + (layout === 'wide' ? 44 : 90);
   return {
     ...servers,
     namesY,
@@ -38,45 +52,51 @@ function layoutOf(layout: Layout) {
       own: { x: x + width * 0.26, y: TOP + 44, scale },
       spare: { x: x + width * 0.74, y: TOP + 44, scale },
     }),
-    height: bottom + (layout === 'wide' ? 16 : 48),
+    track: { x: servers.middle - 138, y: trackY, width: 276 },
+    height: trackY + 16,
   };
 }
 
 interface MemoryProps {
   readonly lang: Lang;
   readonly server: Box;
+  readonly share: number;
   /** The running guests in the order in which they started, each with the part of its memory that it holds. */
   readonly guests: readonly (readonly [name: string, held: number])[];
 }
 
-function Memory({ lang, server, guests }: MemoryProps) {
+function Memory({ lang, server, share, guests }: MemoryProps) {
   const width = server.width - 14;
-  const block = width * GUEST_MEMORY;
-  const used = guests.reduce((sum, [, held]) => sum + held * GUEST_MEMORY, 0);
+  const used = guests.reduce((sum, [, held]) => sum + held * share, 0);
   return (
     <At x={server.x + 7} y={server.y + server.height - 48}>
       <Label x={1} y={-7} anchor="start" colour="muted">
         RAM
       </Label>
-      <Label x={width - 1} y={-7} anchor="end" isBold>
+      <Label x={width - 1} y={-7} anchor="end" colour={used < 1 ? 'ink' : 'failed'} isBold>
         {formatPercent(rounded(used), lang)}
       </Label>
       <rect width={width} height={26} rx={4} fill="var(--sunken)" stroke="var(--line-strong)" />
-      {guests.map(([name, held], at) => (
-        <At key={name} x={at * block} y={0} opacity={held * 10}>
-          <rect
-            width={rounded(block * held)}
-            height={26}
-            rx={4}
-            fill="var(--healthy-ground)"
-            stroke="var(--healthy)"
-            stroke-width={1.5}
-          />
-          <Label x={block / 2} y={18} colour="healthy" opacity={linear(held, 0.9, 0.1)}>
-            {name}
-          </Label>
-        </At>
-      ))}
+      {guests.map(([name, held], at) => {
+        const room = Math.min(share, 1 - at * share);
+        const tone = at > 0 && used >= 1 ? 'failed' : 'healthy';
+        return (
+          <At key={name} x={at * share * width} y={0} opacity={held * 10}>
+            <rect
+              width={rounded(width * Math.min(room, share * held))}
+              height={26}
+              rx={4}
+              fill={`var(--${tone}-ground)`}
+              stroke={`var(--${tone})`}
+              stroke-width={1.5}
+              stroke-dasharray={tone === 'failed' ? '4 3' : undefined}
+            />
+            <Label x={(room * width) / 2} y={18} colour={tone} opacity={linear(held, 0.9, 0.1)}>
+              {name}
+            </Label>
+          </At>
+        );
+      })}
     </At>
   );
 }
@@ -111,14 +131,19 @@ function NodesScene({ input, age }: { readonly input: FrameInput; readonly age: 
   ]);
   const isOff = age >= 0;
   const isStarted = age >= STORY.started;
-  const isOpen = age >= STORY.open;
+  const share = shareOf(input);
+  const isOpen = age >= STORY.open && fits(share);
+  const isRefused = age >= STORY.open && !fits(share);
+  const shopTone = isRefused ? 'failed' : 'degraded';
   const running = 1 - eased(age, 0, 0.4);
   const booted = linear(age, STORY.started, STORY.open - STORY.started);
   const arrived = eased(age, STORY.started, 0.3);
   const names = [
     [first.own, shop, isOff ? 'muted' : 'ink'],
     [first.spare, spare, 'muted'],
-    [second.spare, isStarted ? shop : spare, isStarted ? 'ink' : 'muted'],
+    isRefused
+      ? ([second.spare, text('nodes.noRoom'), 'failed'] as const)
+      : ([second.spare, isStarted ? shop : spare, isStarted ? 'ink' : 'muted'] as const),
     [second.own, mail, 'ink'],
   ] as const;
   return (
@@ -135,7 +160,12 @@ function NodesScene({ input, age }: { readonly input: FrameInput; readonly age: 
       <Shop {...first.own} open={running} />
       <EmptyLot {...first.spare} />
       <EmptyLot {...second.spare} opacity={1 - arrived} />
-      <Shop {...second.spare} open={booted} opacity={arrived} tone={isOpen ? 'healthy' : 'degraded'} />
+      <Shop
+        {...second.spare}
+        open={fits(share) ? booted : 0}
+        opacity={arrived}
+        tone={isOpen ? 'healthy' : shopTone}
+      />
       <Guest {...second.own} open={1}>
         <path d="M-11-7h22v14h-22zl11 8l11-8" fill="none" stroke-width={1.6} />
       </Guest>
@@ -144,17 +174,18 @@ function NodesScene({ input, age }: { readonly input: FrameInput; readonly age: 
           {name}
         </Label>
       ))}
-      <Memory lang={lang} server={left} guests={[[shop, running]]} />
+      <Memory lang={lang} server={left} share={share} guests={[[shop, running]]} />
       <Memory
         lang={lang}
         server={right}
+        share={share}
         guests={[
           [mail, 1],
           [shop, booted],
         ]}
       />
       <Customers
-        x={mix(first.own.x + 18, second.spare.x - 6, eased(age, STORY.open, 1))}
+        x={mix(first.own.x + 18, second.spare.x - 6, isOpen ? eased(age, STORY.open, 1) : 0)}
         y={TOP - 22}
         areTurnedAway={isOff && !isOpen}
       />
@@ -171,41 +202,61 @@ function NodesScene({ input, age }: { readonly input: FrameInput; readonly age: 
   );
 }
 
+function outcomeOf(share: number) {
+  if (!fits(share)) return 2 * share === 1 ? 'full' : 'over';
+  return share === SHARES.findLast(fits) ? 'limit' : 'both';
+}
+
 function frame(input: FrameInput): Frame {
   const { lang, layout, time } = input;
-  const text = dualNodeTexts(lang);
+  const [text, common] = [dualNodeTexts(lang), liveFigureTexts(lang)];
+  const { left, track } = layoutOf(layout);
   const failure = timeOf(input, 'fail');
-  const age = time - failure;
-  const phases = [
-    ['both', STORY.open],
-    ['starting', STORY.started],
-    ['failed', 0],
-  ] as const;
-  const phase = phases.find(([, start]) => age >= start)?.[0] ?? 'running';
-  const shares = { one: formatPercent(GUEST_MEMORY, lang), both: formatPercent(2 * GUEST_MEMORY, lang) };
+  const share = shareOf(input);
+  const stops = { starting: failure + STORY.arrived, rest: failure + STORY.rest };
+  const step = phaseAt(time, 'running', { failed: failure, ...stops });
+  const phase = step === 'rest' ? outcomeOf(share) : step;
+  const shares = { one: formatPercent(share, lang), both: formatPercent(2 * share, lang) };
   const powerSwitch = {
     action: 'fail',
-    ...powerSwitchOf(layoutOf(layout).left),
+    ...powerSwitchOf(left),
     icon: Power,
-    name: liveFigureTexts(lang)('switchOff.name', { name: 'PMX1' }),
-    label: layout === 'wide' ? liveFigureTexts(lang)('switchOff') : undefined,
+    name: common('switchOff.name', { name: 'PMX1' }),
+    label: layout === 'wide' ? common('switchOff') : text('nodes.off'),
     labelSide: 'right',
   } as const;
+  const slider: Slider = {
+    action: 'ram',
+    ...track,
+    values: SHARES,
+    value: share,
+    name: text('nodes.slider'),
+    valueText: shares.one,
+  };
   return {
-    picture: <NodesScene input={input} age={age} />,
+    picture: (
+      <>
+        <NodesScene input={input} age={time - failure} />
+        <SliderTrack {...slider} />
+      </>
+    ),
     result: text(`nodes.${phase}.result`, shares),
     detail: text(`nodes.${phase}.detail`, shares),
     handles: phase === 'running' ? [powerSwitch] : [],
-    nextStop: nextOf(time, [failure + STORY.voted + 0.2, failure + STORY.rest]),
+    sliders: [slider],
+    nextStop: nextOf(time, [failure + STORY.voted + 0.2, ...Object.values(stops)]),
   };
 }
 
+const FAILED_OVER = momentAt(STORY.rest, { fail: 0 });
+
 export const NODES: Figure = {
-  texts: (lang) => {
-    const text = dualNodeTexts(lang);
-    return { title: text('nodes.title'), ask: text('nodes.ask'), description: text('nodes.description') };
-  },
+  texts: textsOfFigure(dualNodeTexts, 'nodes'),
   heights: { wide: layoutOf('wide').height, narrow: layoutOf('narrow').height },
   frame,
-  stills: [momentAt(0), momentAt(STORY.rest, { fail: 0 })],
+  stills: [0.45, 0.6].map((value) => ({
+    ...FAILED_OVER,
+    actions: [{ name: 'ram', at: 0, value }, ...FAILED_OVER.actions],
+  })),
+  states: [momentAt(0), FAILED_OVER],
 };

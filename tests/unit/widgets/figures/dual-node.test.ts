@@ -86,16 +86,27 @@ it('fills the memory of PMX2 only once the simulator has restarted the shop ther
   const frames = Array.from({ length: Math.ceil(rest.time * 10) + 1 }, (_, at) =>
     textsIn(frameOf(FIGURES.nodes, { ...rest, time: at / 10 })),
   );
-  const usedOnSecond = (texts) =>
-    Number.parseInt(
-      texts.findLast((text) => text.endsWith('%')),
-      10,
-    );
+  const usedOnSecond = (texts) => Number.parseInt(texts[texts.lastIndexOf('RAM') + 1], 10);
   const filling = frames.find((texts) => usedOnSecond(texts) > 40);
   expect(started.host).toBe('PMX2');
   expect(filling).toContain('QDevice votes for PMX2');
   expect(Math.abs(started.seconds - stopwatchIn(filling))).toBeLessThanOrEqual(HA_TIMEOUTS.roundS);
   expect(usedOnSecond(frames.at(-1))).toBe(80);
+});
+
+it.each([
+  [0.35, 'PMX2 runs both guests in 70', true],
+  [0.45, 'The shop just fits: both guests need 90', true],
+  [0.5, 'Half is too much: both guests need 100', false],
+  [0.65, 'The shop does not fit: both guests need 130', false],
+])('fits the shop into PMX2 only below half, here at %d, whenever the slider is set', (value, says, fits) => {
+  const { time, actions } = restAfter(FIGURES.nodes, 'fail');
+  for (const at of [0, time]) {
+    const frame = frameOf(FIGURES.nodes, { time, actions: [...actions, { name: 'ram', at, value }] });
+    expect(frame.result).toContain(says);
+    expect(textsIn(frame).includes('no room')).toBe(!fits);
+    expect(textsIn(frame).includes('turned away')).toBe(!fits);
+  }
 });
 
 it('gives each pool its own name tag, and the second one a disk only with replication', () => {
