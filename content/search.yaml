@@ -275,8 +275,8 @@ pages:
     en: [two-node cluster, 2 node HA without shared storage]
     de: [Cluster mit zwei Knoten, 2-Node-HA ohne gemeinsamen Speicher]
   dual-node/networks/:
-    en: [how many network cards or ports, dedicated Corosync network, NIC teaming, wiring plan]
-    de: [wie viele Netzwerkkarten oder Ports, eigenes Netz für Corosync, NIC-Teaming, Verkabelung]
+    en: [how many network cards or ports, dedicated Corosync network, wiring plan]
+    de: [wie viele Netzwerkkarten oder Ports, eigenes Netz für Corosync, Verkabelung]
   dual-node/replication/:
     en: [set up replication, schedule and interval, how much data is lost]
     de: [Replizierung einrichten, Zeitplan und Intervall, wie viele Daten gehen verloren]
@@ -296,8 +296,8 @@ pages:
     en: [add a node to the cluster, set up a QDevice, network bond or NIC teaming]
     de: [Knoten hinzufügen, QDevice einrichten, Netzwerk-Bond oder NIC-Teaming]
   dual-node/configuring-ha/:
-    en: [set up HA, enable high availability for a VM, set up email notifications over SMTP]
-    de: [HA einrichten, HA für eine VM aktivieren, E-Mail-Benachrichtigung über SMTP einrichten, Mailversand]
+    en: [set up HA, enable high availability for a VM]
+    de: [HA einrichten, HA für eine VM aktivieren]
   getting-started/arriving/:
     en: [downtime and data loss, high availability at a glance, does HA help against ransomware]
     de: [Ausfallzeit und Datenverlust, Hochverfügbarkeit im Überblick, Wiederanlaufzeit oder Wiederherstellungszeit, hilft HA gegen Ransomware]
