@@ -119,12 +119,15 @@ function frame(input: FrameInput): Frame {
   };
 }
 
-const SCRUBBED = momentAt(5, { scrub: 0 });
+const SURVIVED = {
+  time: 6,
+  actions: [...momentAt(6, { fail: 0, scrub: 1 }).actions, { name: 'fail', at: 6 }],
+};
 
 export const SCRUB: Figure = {
   texts: textsOfFigure(mirrorTexts, 'scrub'),
   heights: { wide: 256, narrow: 256 },
   frame,
-  stills: [momentAt(0, { fail: 0 }), SCRUBBED],
-  states: [momentAt(0), SCRUBBED],
+  stills: [momentAt(0, { fail: 0 }), SURVIVED],
+  states: [momentAt(0), momentAt(5, { scrub: 0 })],
 };

@@ -140,13 +140,13 @@ function frame(input: FrameInput): Frame {
   };
 }
 
-const TORN = momentAt(4, { cut: 0 });
-const MISBUILT = momentAt(6, { cut: 0, fail: 4 });
+const TORN = momentAt(6, { fail: 0, cut: 2 });
+const MISBUILT = { time: 8, actions: [...TORN.actions, { name: 'fail', at: 6 }] };
 
 export const WRITE_HOLE: Figure = {
   texts: textsOfFigure(mirrorTexts, 'writeHole'),
   heights: { wide: 262, narrow: 262 },
   frame,
   stills: [TORN, MISBUILT],
-  states: [momentAt(0), TORN, MISBUILT],
+  states: [momentAt(0), momentAt(4, { cut: 0 }), momentAt(6, { cut: 0, fail: 4 })],
 };
