@@ -8,10 +8,8 @@ import { sectionOf } from '../navigation/sections.ts';
 export const PREVIEW_SIZE = { width: 1200, height: 630 } as const;
 
 const OWN_PREVIEWS = {
-  demo: 'demo',
   presenter: 'webinar',
   'presenter/webinar': 'webinar',
-  'my-cluster': 'my-cluster',
   'tools/availability-calculator': 'calculator',
   'tools/vdev-builder': 'capacity',
   'tools/vdev-expansion': 'expansion',
@@ -19,15 +17,20 @@ const OWN_PREVIEWS = {
   'tools/vdev-removal': 'removal',
 } as const;
 
-export type Preview = (typeof OWN_PREVIEWS)[keyof typeof OWN_PREVIEWS] | 'course' | 'home';
+type NameIn<Key> = Key extends `${infer Name}.alt` ? Name : never;
+/** Each picture has an alt text. That of a core lesson or of the tour is named after the page's slug. */
+export type Preview = NameIn<keyof typeof de>;
+
+const isPreview = (name: string): name is Preview => Object.hasOwn(de, `${name}.alt`);
 
 /** A page without a picture of its own shows the course's if it belongs to the course, or else the landing page's. */
 export function previewOf(slug: string): Preview {
   const own: Partial<Record<string, Preview>> = OWN_PREVIEWS;
-  return own[slug] ?? (sectionOf(slug)?.id === 'course' ? 'course' : 'home');
+  return isPreview(slug) ? slug : (own[slug] ?? (sectionOf(slug)?.id === 'course' ? 'course' : 'home'));
 }
 
 /** The picture's path below the site's root. */
-export const previewPath = (preview: Preview, lang: Lang): string => `previews/${preview}.${lang}.png`;
+export const previewPath = (preview: Preview, lang: Lang): string =>
+  `previews/${preview.replaceAll('/', '-')}.${lang}.png`;
 
 export const previewTexts = (lang: Lang): Texts<keyof typeof de> => textsFor(lang, { de, en });

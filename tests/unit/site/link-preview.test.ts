@@ -4,10 +4,15 @@ import { BASE_PLACEHOLDER } from '../../../src/site/build/placeholder.ts';
 import { siteFor } from '../../../src/site/build/portable.ts';
 import { buildSettings } from '../../../src/site/build/settings.ts';
 import { filesOfLanguage } from '../../../src/site/build/site-files.ts';
-import { previewOf } from '../../../src/site/page/link-preview.ts';
+import { findLesson } from '../../../src/site/course/course-map.ts';
+import { previewOf, previewPath } from '../../../src/site/page/link-preview.ts';
 import { searchTitleOf } from '../../../src/site/page/search-title.ts';
+import { lessonSlugs, readPage } from '../../../tools/content/lesson-page.ts';
+import { FIGURE_PREVIEWS } from '../../../tools/diagrams/previews/figure-scenes.tsx';
 import drawn from '../../../tools/diagrams/previews/fingerprints.json' with { type: 'json' };
 import { previewPages } from '../../../tools/diagrams/previews/pages.tsx';
+
+const CORE_SLUGS = lessonSlugs().filter((slug) => findLesson(slug).lesson.core);
 
 describe('the committed pictures', () => {
   const pages = previewPages();
@@ -16,6 +21,19 @@ describe('the committed pictures', () => {
     expect(drawn).toEqual(Object.fromEntries(pages.map(({ path, fingerprint }) => [path, fingerprint])));
     const files = readdirSync('public/previews').map((file) => `previews/${file}`);
     expect(files.sort()).toEqual(pages.map(({ path }) => path).sort());
+  });
+
+  it.each(CORE_SLUGS)('show the title of %s and a figure of that lesson', (slug) => {
+    const { source, frontMatter } = readPage('en', slug);
+    expect(previewOf(slug)).toBe(slug);
+    expect(source).toContain(`Figure view="${FIGURE_PREVIEWS[slug][1]}"`);
+    const { html } = pages.find(({ path }) => path === previewPath(slug, 'en'));
+    expect(html).toContain(`<h1>${frontMatter.title}</h1>`);
+  });
+
+  it('show the bicycle that is sold twice for the tour', () => {
+    const { html } = pages.find(({ path }) => path === previewPath(previewOf('tour'), 'en'));
+    expect(html).toMatch(/Why two servers are not enough.*bicycle is sold twice/);
   });
 
   it.each(pages)('$path is a small PNG of 1200 by 630 that says it is unofficial', ({ path, html }) => {
@@ -36,7 +54,7 @@ it('gives the entry pages and each tool a picture of its own, and other pages a 
     .map((file) => `tools/${file.replace('.mdx', '')}`);
   const entries = ['', 'course', 'demo', 'presenter/webinar', 'my-cluster', ...tools];
   expect(new Set(entries.map(previewOf)).size).toBe(entries.length);
-  expect(['zfs/basics', 'how-to/grow-pool', '404'].map(previewOf)).toEqual(['course', 'home', 'home']);
+  expect(['zfs/copy-on-write', 'how-to/grow-pool', '404'].map(previewOf)).toEqual(['course', 'home', 'home']);
 });
 
 it.each([

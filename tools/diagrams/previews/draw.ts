@@ -36,7 +36,7 @@ async function draw(previews: readonly Pages.PreviewPage[]): Promise<void> {
         );
       if (!fits) throw new Error(`The title of ${path} does not fit. Shorten it.`);
       // A palette makes the file a third as large.
-      const picture = sharp(await page.screenshot()).png({ palette: true, dither: 0 });
+      const picture = sharp(await page.screenshot()).png({ palette: true, dither: 0, quality: 70 });
       writeFileSync(fileOf(path), await picture.toBuffer());
       console.log(`drawn ${path}`);
     }

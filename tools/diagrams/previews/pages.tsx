@@ -1,13 +1,15 @@
 /** Each link preview as an HTML page, from which `draw.ts` takes the picture. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import type { FunctionComponent } from 'preact';
+import type { FunctionComponent, VNode } from 'preact';
 import { render } from 'preact-render-to-string';
 import { LANGUAGES, type Lang } from '../../../src/i18n/language.ts';
 import { navigationTexts } from '../../../src/site/navigation/texts.ts';
 import { type Preview, previewPath, previewTexts } from '../../../src/site/page/link-preview.ts';
 import { Picture } from '../../../src/widgets/ui/drawings/cast/Picture.tsx';
+import { readPage } from '../../content/lesson-page.ts';
 import { Audience, CutCable, DualNode, Failover, Report } from './cluster-scenes.tsx';
+import { FIGURE_PREVIEWS, type FigurePreview, figureScene } from './figure-scenes.tsx';
 import { Downtimes, Expansion, Layouts, Plan, Removal } from './tool-scenes.tsx';
 
 export interface PreviewPage {
@@ -24,7 +26,16 @@ const read = (path: string): string =>
 /** The calculators' German names are too long for one line. */
 const hyphenated = (title: string): string => title.replace('rechner', '\u00adrechner');
 
-function previewsOf(lang: Lang): Record<Preview, readonly [string, FunctionComponent<{ lang: Lang }>]> {
+type DrawnPreview = Exclude<Preview, FigurePreview>;
+
+interface Content {
+  readonly preview: Preview;
+  readonly title: string;
+  readonly line: string;
+  readonly drawing: VNode;
+}
+
+function scenesOf(lang: Lang): Record<DrawnPreview, readonly [string, FunctionComponent<{ lang: Lang }>]> {
   const text = previewTexts(lang);
   const name = navigationTexts(lang);
   return {
@@ -39,6 +50,26 @@ function previewsOf(lang: Lang): Record<Preview, readonly [string, FunctionCompo
     planner: [name('pools.plan'), Plan],
     removal: [name('pools.remove'), Removal],
   };
+}
+
+function contentsOf(lang: Lang): readonly Content[] {
+  const text = previewTexts(lang);
+  const scenes = scenesOf(lang);
+  const drawn = (Object.keys(scenes) as DrawnPreview[]).map((preview) => {
+    const [title, Scene] = scenes[preview];
+    const drawing = (
+      <Picture width={320} height={320}>
+        <Scene lang={lang} />
+      </Picture>
+    );
+    return { preview, title, line: text(`${preview}.line`), drawing };
+  });
+  const fromFigures = (Object.keys(FIGURE_PREVIEWS) as FigurePreview[]).map((preview) => ({
+    preview,
+    title: preview === 'tour' ? text('tour.title') : String(readPage(lang, preview).frontMatter.title),
+    ...figureScene(preview, lang),
+  }));
+  return [...drawn, ...fromFigures];
 }
 
 /** The dark colours for the text and the light ones for the drawing. Other tokens do not make a picture stale. */
@@ -58,24 +89,17 @@ export function previewPages(): readonly PreviewPage[] {
   const logo = read('public/favicon.svg');
   return LANGUAGES.flatMap((lang) => {
     const text = previewTexts(lang);
-    const previews = previewsOf(lang);
-    return (Object.keys(previews) as Preview[]).map((preview) => {
-      const [title, Scene] = previews[preview];
+    return contentsOf(lang).map(({ preview, title, line, drawing }) => {
       const words = render(
         <>
-          <hgroup>
+          <hgroup class={preview in FIGURE_PREVIEWS ? 'long' : undefined}>
             <h1>{hyphenated(title)}</h1>
-            <p>{text(`${preview}.line`)}</p>
+            <p>{line}</p>
           </hgroup>
           <footer>{text('unofficial')}</footer>
         </>,
       );
-      const drawing = render(
-        <Picture width={320} height={320}>
-          <Scene lang={lang} />
-        </Picture>,
-      );
-      const html = `<!doctype html><html lang="${lang}"><style>${styles}</style><main><header>${logo}Quorate</header>${words}</main>${drawing}`;
+      const html = `<!doctype html><html lang="${lang}"><style>${styles}</style><main><header>${logo}Quorate</header>${words}</main>${render(drawing)}`;
       const fingerprint = createHash('sha256').update(html).digest('hex').slice(0, 12);
       return { path: previewPath(preview, lang), html, fingerprint };
     });
