@@ -39,6 +39,8 @@ const SIMULATOR = ['src/simulator/experiments/dual-node.ts', 'src/widgets/workbe
 const PICTURE = ['src/widgets/workbench/picture/ClusterPicture.tsx', ...SIMULATOR];
 const TERMINAL = ['src/widgets/workbench/FreeWorkbench.tsx', ...WORKBENCH_RUNTIME];
 const LAB = ['src/widgets/activities/lab/Lab.tsx', ...LAB_RUNTIME, ...TERMINAL];
+const QUORUM_FIGURES = 'src/widgets/figures/quorum/QuorumFigures.tsx';
+const CEPH_MODEL = 'src/course/models/architecture/ceph-model.ts';
 const CALCULATOR = 'src/widgets/explorables/availability/calculator/Calculator.tsx';
 const families = (...names: string[]): string[] =>
   names.map((name) => `src/shell/programs/families/${name}.ts`);
@@ -64,6 +66,8 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'shell', from: WORKBENCH_RUNTIME, isLazy: true },
   // The picture shares these drawings with the lessons' figures.
   { chunk: 'cast', from: PICTURE, path: /drawings\/cast\/.*\.tsx?$/ },
+  // The figures on quorum need none of the simulator's other rules.
+  { chunk: 'votes', from: [QUORUM_FIGURES], path: /simulator\/quorum\// },
   { chunk: 'picture-base', from: PICTURE, onlyWith: /ClusterPicture|page-scenes/ },
   { chunk: 'workbench-base', from: TERMINAL, onlyWith: /page-scenes/ },
 
@@ -76,6 +80,8 @@ const RULES: readonly ChunkRule[] = [
     isTiny: true,
   },
   { chunk: 'zfs-basics', from: LAB, path: /simulator\/zfs\// },
+  // The figures on Ceph would otherwise load the next chunk, and zod with it.
+  { chunk: 'host-rules', from: [CEPH_MODEL], alsoFrom: TERMINAL, path: /simulator\/|pure-rand/ },
   { chunk: 'small-rules', from: TERMINAL, path: /simulator\/(?!scenarios)|pure-rand/ },
   { chunk: 'starts', from: TERMINAL, path: /\/(scenarios|course\/base|scene|lineeditor)\/|start\.ts/ },
   { chunk: 'saved-runs', from: TERMINAL, path: /course\/(run|files)\/|start\/.*schema|shell\/session\// },
@@ -97,6 +103,13 @@ const RULES: readonly ChunkRule[] = [
   // The formulas of availability are a few hundred bytes each. The pool tools need only the first of these.
   { chunk: 'answers', from: [CALCULATOR], path: /availability\/notation\/duration/ },
   { chunk: 'formulas', from: [CALCULATOR], path: /src\/availability\// },
+
+  // The player, and the drawings that most figures have.
+  {
+    chunk: 'player',
+    from: [QUORUM_FIGURES],
+    path: /(live-figure|drawings\/cast\/|figures\/two-servers).*\.(tsx?|json)$/,
+  },
 ];
 
 /** @throws for a path that no longer exists, which would otherwise change the chunks unnoticed. */

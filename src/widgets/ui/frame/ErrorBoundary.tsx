@@ -35,13 +35,15 @@ class ErrorBoundary extends Component<Props, State> {
   }
 }
 
+type Prepare<Props> = (props: Props, island: HTMLElement) => Promise<Partial<Props>>;
+
 /**
  * Protects a component, including its own hooks and render function. Every island needs it, and a test checks that:
  * `export default withErrorBoundary(Calculator)`. For `prepare`, see `site/client/island-renderer.ts`.
  */
 export function withErrorBoundary<Props extends { lang: Lang }>(
-  Widget: FunctionComponent<Props>,
-  prepare?: (props: Props, island: HTMLElement) => Promise<Partial<Props>>,
+  Widget: FunctionComponent<Props> & { readonly prepare?: Prepare<NoInfer<Props>> },
+  prepare: Prepare<Props> | undefined = Widget.prepare,
 ): FunctionComponent<Props> {
   const Protected = (props: Props) => (
     <ErrorBoundary lang={props.lang}>

@@ -9,19 +9,21 @@ import { Stage } from './Stage.tsx';
 import { liveFigureTexts } from './texts.ts';
 import { usePlayback } from './usePlayback.ts';
 
-const LAYOUTS: readonly Layout[] = ['wide', 'narrow'];
+export const LAYOUTS: readonly Layout[] = ['wide', 'narrow'];
+
+const layoutShownBy = (wide: Element): Layout => (wide.clientWidth > 0 ? 'wide' : 'narrow');
 
 /** The layout that the style sheet shows. Undefined during the build, which draws both. */
-function useShownLayout(stages: RefObject<HTMLElement>): Layout | undefined {
-  const [layout, setLayout] = useState<Layout>();
+export function useShownLayout(stages: RefObject<HTMLElement>, first?: Layout): Layout | undefined {
+  const [layout, setLayout] = useState(first);
   useLayoutEffect(() => {
     const wide = stages.current?.firstElementChild;
     if (!wide) return undefined;
-    const update = (): void => setLayout(wide.clientWidth > 0 ? 'wide' : 'narrow');
+    const update = (): void => setLayout(layoutShownBy(wide));
     // Rendering within the observer's callback could resize the element again, which browsers report as an error.
     const observer = new ResizeObserver(() => setTimeout(update));
     observer.observe(wide);
-    update();
+    if (!first) update();
     return () => observer.disconnect();
   }, []);
   return layout;
@@ -35,9 +37,13 @@ function useKeptFocus(stages: RefObject<HTMLElement>): void {
   });
 }
 
-function LiveFigure({ figure, ...setting }: Setting & { readonly figure: Figure }) {
+function LiveFigure({
+  figure,
+  firstLayout,
+  ...setting
+}: Omit<PlayerProps, 'view'> & { readonly figure: Figure }) {
   const stages = useRef<HTMLDivElement>(null);
-  const shown = useShownLayout(stages);
+  const shown = useShownLayout(stages, firstLayout);
   const frameAt = (moment: Moment) => figure.frame({ ...setting, ...moment, layout: shown ?? 'wide' });
   const playback = usePlayback(frameAt, figure.stills, stages);
   useKeptFocus(stages);
@@ -74,11 +80,19 @@ function LiveFigure({ figure, ...setting }: Setting & { readonly figure: Figure 
 
 export interface PlayerProps extends Setting {
   readonly view: string;
+  readonly firstLayout?: Layout | undefined;
+}
+
+/** Lets the island hydrate only the layout that the page shows. */
+async function prepare(_props: PlayerProps, island: HTMLElement): Promise<Partial<PlayerProps>> {
+  const wide = island.querySelector('.live-stage');
+  return wide ? { firstLayout: layoutShownBy(wide) } : {};
 }
 
 /** The component that plays one of these figures. Wrap it in `withErrorBoundary` to make it an island. */
 export function playerOf(figures: Figures): FunctionComponent<PlayerProps> {
-  return ({ view, lang, timeouts }) => (
-    <LiveFigure figure={figureNamed(figures, view)} lang={lang} timeouts={timeouts} />
+  const Player = ({ view, lang, timeouts, firstLayout }: PlayerProps) => (
+    <LiveFigure figure={figureNamed(figures, view)} {...{ lang, timeouts, firstLayout }} />
   );
+  return Object.assign(Player, { prepare });
 }

@@ -84,7 +84,7 @@ export function Stage({ layout, height, description, frame, playback }: Props) {
     playback.act(action);
   };
   return (
-    <div class="live-stage" data-figure-layout={layout}>
+    <div class="live-stage" data-figure-layout={layout} style={{ '--ratio': `${width} / ${height}` }}>
       <Picture width={width} height={height} description={description}>
         {picture}
       </Picture>

@@ -89,6 +89,13 @@ describe.each(FIGURES)('%s', (_, figure) => {
     }
   });
 
+  it.runIf(isLive).each(cases)('has a word on every handle (%s, %s)', (lang, layout) => {
+    const handles = reached.flatMap((moment) => frameOf(figure, moment, lang, layout).handles ?? []);
+    // A row of bits shares one word in the picture.
+    const bare = handles.filter(({ label, icon }) => !label && typeof icon !== 'string');
+    expect([...new Set(bare.map(({ name }) => name))]).toEqual([]);
+  });
+
   it('has stills that differ in what they say', () => {
     const sentences = figure.stills
       .map((moment) => frameOf(figure, moment))

@@ -1,4 +1,4 @@
-/** The links under a figure, which need no island: "Copy link", and the way back from its widget. */
+/** What a figure does without an island: "Copy link", the way back from its widget, and its stills for print. */
 import { announceNow, prepareLiveRegion } from '../../widgets/ui/announce/announce.ts';
 import { writeAnchor } from '../../widgets/ui/frame/address.ts';
 import { copyText } from '../../widgets/ui/frame/copy-text.ts';
@@ -19,7 +19,15 @@ async function copyLink(figure: Element, button: HTMLElement): Promise<void> {
   setTimeout(() => button.removeAttribute('data-message'), MESSAGE_MS);
 }
 
-export function enableFigureLinks(): void {
+/** While scripts run, the browser keeps a `<noscript>` as text, which spares it half of a figure's elements. */
+function unpackStills(): void {
+  for (const packed of document.querySelectorAll('.live-card > noscript'))
+    packed.outerHTML = packed.textContent;
+}
+
+export function enableFigures(): void {
+  addEventListener('beforeprint', unpackStills);
+  matchMedia('print').addEventListener('change', unpackStills);
   for (const figure of document.querySelectorAll<HTMLElement>('.live-figure[id]')) {
     const button = figure.querySelector<HTMLElement>('.live-copy');
     button?.addEventListener('click', () => copyLink(figure, button));
