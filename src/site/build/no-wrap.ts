@@ -31,6 +31,8 @@ export const noWrapPlugin = defineHastPlugin({
   element: {
     filter: ['code'],
     visit(node, context) {
+      const parent = context.parent(node);
+      if (parent.type === 'element' && parent.tagName === 'pre') return;
       const code = context.textContent(node);
       if (isShortCodeWord(code)) context.setProperty(node, 'className', ['unbroken']);
       // A line may end between the words of a command, but an option must not lose its dashes.

@@ -19,6 +19,10 @@ describe('the no-wrap plugin', () => {
     );
   });
 
+  it('leaves a block of code as it is', async () => {
+    expect(await html('```sh\nnpm run package -- --scorm\n```')).toContain('>npm run package -- --scorm\n<');
+  });
+
   it('joins a product to its version, and a lesson to its number, with a no-break space', async () => {
     expect(await html('Seit Proxmox VE 9 und **OpenZFS 2.3** gilt Lektion 2.4.')).toContain(
       'Proxmox VE\u00a09 und <strong>OpenZFS\u00a02.3</strong> gilt Lektion\u00a02.4.',
