@@ -1,0 +1,72 @@
+/** What the simulator reports for a move of the game, as plain data. */
+import type { Challenge, NodeName } from './game.ts';
+
+/** After each move, so much time passes. A customer comes every minute. */
+export const ROUND_S = 600;
+export const SAMPLE_S = 15;
+export const CUSTOMER_S = 60;
+
+export interface NodeView {
+  readonly state: 'on' | 'off' | 'blocked' | 'fenced';
+  /** Absent if the shop is on the other node. `stuck` runs but does not answer. */
+  readonly shop?: 'open' | 'booting' | 'stuck' | 'stopped' | undefined;
+  /** The numbers of the orders on the node's disks. */
+  readonly orders: readonly number[];
+}
+
+export interface Snapshot {
+  readonly nodes: Readonly<Record<NodeName, NodeView>>;
+  readonly turnedAway: number;
+  /** The confirmed orders that the shop's disk lacked when it last opened. */
+  readonly lost: readonly number[];
+}
+
+/** Why the shop is open or closed at the end of a round. Each has its sentence and its lesson. */
+export const REASONS = {
+  start: 'dual-node/architecture',
+  mirror: 'zfs/basics',
+  bond: 'dual-node/networks',
+  link: 'dual-node/networks',
+  twoVotes: 'dual-node/qdevice',
+  thirdVote: 'dual-node/qdevice',
+  tie: 'dual-node/qdevice',
+  notFenced: 'clustering/quorum',
+  replicaAges: 'dual-node/replication',
+  notNeeded: 'dual-node/architecture',
+  repaired: 'dual-node/architecture',
+  overwritten: 'how-to/after-failover',
+  reopened: 'live-demo/failure',
+  failover: 'live-demo/failure',
+  fenced: 'live-demo/failure',
+  diverged: 'clustering/quorum',
+  disks: 'zfs/basics',
+  lan: 'dual-node/networks',
+  reset: 'dual-node/qdevice',
+  noQuorum: 'clustering/quorum',
+  allOff: 'stages/three-stages',
+  noHa: 'dual-node/configuring-ha',
+  noReplica: 'dual-node/replication',
+  haError: 'how-to/clear-ha-error',
+  notStarted: 'dual-node/configuring-ha',
+  starting: 'live-demo/failure',
+} as const;
+export type Reason = keyof typeof REASONS;
+
+export interface Round {
+  /** The moment before the move, and then one for every `SAMPLE_S`. Empty before the first move. */
+  readonly snapshots: readonly Snapshot[];
+  readonly end: Snapshot;
+  /** How long the shop was closed in this round. */
+  readonly closedS: number;
+  readonly reason: Reason;
+  /** The node that the reason is about. */
+  readonly node: NodeName;
+  /** The challenges that this move or an earlier one has won. */
+  readonly won: readonly Challenge[];
+}
+
+/** The node on which customers reach the shop. */
+export const openNodeOf = ({ nodes }: Snapshot): NodeName | undefined =>
+  nodes.PMX1.shop === 'open' ? 'PMX1' : nodes.PMX2.shop === 'open' ? 'PMX2' : undefined;
+
+export const otherNode = (node: NodeName): NodeName => (node === 'PMX1' ? 'PMX2' : 'PMX1');
