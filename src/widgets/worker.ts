@@ -4,6 +4,8 @@
  */
 import type { GradeRequest } from '../course/assignment/grade/material.ts';
 import { type CheckRequest, checkFiles } from '../course/maker/check-file.ts';
+import type { Game } from '../course/models/shop-game/game.ts';
+import { playGame } from '../course/models/shop-game/play.ts';
 import type { Cluster } from '../my-cluster/assumptions.ts';
 import { judgeLab, type LabRequest } from '../my-cluster/lab-check/judge.ts';
 import { simulateFailures } from '../my-cluster/report/simulate.ts';
@@ -19,6 +21,7 @@ type AnyRequest =
   | JobRequest<'exercise-check', CheckRequest>
   | JobRequest<'grade', GradeRequest>
   | JobRequest<'lab-check', LabRequest>
+  | JobRequest<'shop-game', Game>
   | JobRequest<'years', YearsRequest>
   | JobRequest<'my-cluster', Cluster>;
 
@@ -27,6 +30,7 @@ function jobResults(job: AnyRequest): Iterable<unknown> | AsyncIterable<unknown>
   if (job.name === 'grade') return gradeHandIns(job.request);
   if (job.name === 'my-cluster') return simulateFailures(job.request);
   if (job.name === 'lab-check') return [judgeLab(job.request)];
+  if (job.name === 'shop-game') return [{ game: job.request, round: playGame(job.request) }];
   return job.name === 'arena' ? runComparisonJob(job.request) : runYearsJob(job.request);
 }
 

@@ -7,7 +7,9 @@ const MESSAGE_MS = 4000;
 
 async function copyLink(figure: Element, button: HTMLElement): Promise<void> {
   prepareLiveRegion();
-  const message = await copyText(`${location.origin}${location.pathname}#${figure.id}`).then(
+  // The game keeps its moves behind its anchor.
+  const hash = location.hash.startsWith(`#${figure.id}?`) ? location.hash : `#${figure.id}`;
+  const message = await copyText(location.origin + location.pathname + hash).then(
     () => button.dataset.copied,
     () => {
       writeAnchor(figure.id);

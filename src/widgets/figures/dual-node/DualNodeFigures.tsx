@@ -3,7 +3,6 @@ import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Figures } from '../../ui/live-figure/figure.ts';
 import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
 import { BOND } from './bond.tsx';
-import { FINISHED } from './finished.tsx';
 import { NETWORKS } from './networks.tsx';
 import { NODES } from './nodes.tsx';
 import { POOLS } from './pools.tsx';
@@ -15,7 +14,6 @@ export const FIGURES: Figures = {
   networks: NETWORKS,
   wiring: wiringPlan(),
   bond: BOND,
-  finished: FINISHED,
 };
 
 export default withErrorBoundary(playerOf(FIGURES));

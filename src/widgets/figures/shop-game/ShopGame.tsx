@@ -1,0 +1,130 @@
+/** The game "Try to close the shop". The reader breaks parts and switches safeguards, and the simulator answers. */
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import {
+  CHALLENGES,
+  type Challenge,
+  type Game,
+  MOVES_MAX,
+  partsIn,
+} from '../../../course/models/shop-game/game.ts';
+import { REASONS, ROUND_S, type Round } from '../../../course/models/shop-game/rounds.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { announced } from '../../ui/announce/announced.ts';
+import { writeAnchor } from '../../ui/frame/address.ts';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import { useLinkedSettings } from '../../ui/frame/useLinkedSettings.ts';
+import { Controls } from '../../ui/live-figure/Controls.tsx';
+import type { Layout, Moment } from '../../ui/live-figure/figure.ts';
+import { LAYOUTS, useShownLayout } from '../../ui/live-figure/LiveFigure.tsx';
+import { Stage } from '../../ui/live-figure/Stage.tsx';
+import { timeOf } from '../../ui/live-figure/time.ts';
+import { usePlayback } from '../../ui/live-figure/usePlayback.ts';
+import { gameFrame, moveText } from './frame.tsx';
+import { HEIGHTS } from './layout.ts';
+import { GAME_ANCHOR, GAME_CODEC } from './link.ts';
+import { Challenges, Counters, Safeguards } from './Panels.tsx';
+import './shop-game.css';
+import { gameTexts } from './texts.ts';
+import { useRounds } from './useRounds.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly start: Round;
+  /** The title of each page that a reason leads to, by its slug. */
+  readonly titles: Readonly<Record<string, string>>;
+}
+
+const NO_STILLS: readonly Moment[] = [];
+
+function ShopGame({ lang, start, titles }: Props) {
+  const text = gameTexts(lang);
+  const root = useRef<HTMLDivElement>(null);
+  const stages = useRef<HTMLDivElement>(null);
+  const shown = useShownLayout(stages);
+  const linked = useLinkedSettings(GAME_CODEC);
+  const game = linked.settings;
+  const { played, status } = useRounds(game, start);
+  const { round } = played;
+  const frameIn = (layout: Layout, moment: Moment) =>
+    gameFrame({ lang, layout, game, round, time: moment.time, startedAt: timeOf(moment, 'round') });
+  const playback = usePlayback((moment) => frameIn(shown ?? 'wide', moment), NO_STILLS, root);
+  useLayoutEffect(
+    () => (played.game.moves.length > 0 ? playback.act('round') : playback.restart()),
+    [played],
+  );
+  const { snapshot, share, result, detail } = frameIn(shown ?? 'wide', playback.moment);
+  const isOver = status === 'ready' && share === 1;
+
+  // A solved challenge stays solved when the reader starts again.
+  const [won, setWon] = useState<readonly Challenge[]>([]);
+  const [wonBefore, setWonBefore] = useState(won);
+  useEffect(() => {
+    if (!isOver) return;
+    setWonBefore(won);
+    setWon(CHALLENGES.filter((challenge) => won.includes(challenge) || round.won.includes(challenge)));
+  }, [isOver, played]);
+  const solved = won.find((challenge) => !wonBefore.includes(challenge));
+
+  const change = (next: Game): void => {
+    writeAnchor(GAME_ANCHOR);
+    linked.change(next);
+  };
+  const isFull = game.moves.length >= MOVES_MAX;
+  const act = (action: string): void => {
+    const move = partsIn(game).find((id) => id === action);
+    if (move && !isFull) change({ ...game, moves: [...game.moves, move] });
+  };
+  const lesson = REASONS[round.reason];
+  const notices = [
+    linked.isDamaged && text('damagedLink'),
+    status === 'failed' && text('failed'),
+    isFull && text('full', { count: MOVES_MAX }),
+  ];
+  return (
+    <div class="live-player shop-game" ref={root}>
+      <p class="live-ask">{text('ask')}</p>
+      <Challenges lang={lang} won={won} />
+      <Safeguards lang={lang} game={game} onChange={change} />
+      <div class="live-stages" ref={stages}>
+        {LAYOUTS.map((layout) => (
+          <Stage
+            key={layout}
+            layout={layout}
+            height={HEIGHTS[layout]}
+            description={text('description')}
+            frame={layout === (shown ?? layout) ? frameIn(layout, playback.moment) : undefined}
+            playback={{ act }}
+          />
+        ))}
+      </div>
+      <Counters
+        lang={lang}
+        minutes={Math.floor(((played.game.moves.length - 1 + share) * ROUND_S) / 60)}
+        turnedAway={snapshot.turnedAway}
+        lost={snapshot.lost.length}
+      />
+      <div class="live-result" role="status" {...announced}>
+        <p>
+          <b>{status === 'ready' ? result : moveText(game, lang)}</b>{' '}
+          {isOver && (
+            <>
+              {detail} <a href={pagePath(lang, lesson)}>{text('lesson', { title: titles[lesson] ?? '' })}</a>
+            </>
+          )}
+        </p>
+        {isOver && solved && (
+          <p class="game-solved">
+            {text(won.length < CHALLENGES.length ? 'won' : 'wonAll', {
+              number: CHALLENGES.indexOf(solved) + 1,
+            })}
+          </p>
+        )}
+        {notices.map((notice) => notice && <p key={notice}>{notice}</p>)}
+      </div>
+      <Controls lang={lang} playback={{ ...playback, steps: [], restart: linked.reset }} />
+    </div>
+  );
+}
+
+export default withErrorBoundary(ShopGame);

@@ -1,0 +1,30 @@
+/** A game in the address: `#…?shop=without:ha.bond,moves:pmx1.link1`. */
+import {
+  type Game,
+  MOVES_MAX,
+  NEW_GAME,
+  partsIn,
+  SAFEGUARDS,
+} from '../../../course/models/shop-game/game.ts';
+import type { SettingsCodec } from '../../ui/frame/useLinkedSettings.ts';
+
+export const GAME_ANCHOR = 'figure-dual-node-finished';
+
+const namesIn = (field = ''): readonly string[] => field.toLowerCase().split('.').filter(Boolean);
+
+export const GAME_CODEC: SettingsCodec<Game> = {
+  id: 'shop',
+  initial: NEW_GAME,
+  encode: ({ without, moves }) => ({
+    ...(without.length > 0 ? { without: without.join('.') } : {}),
+    ...(moves.length > 0 ? { moves: moves.join('.') } : {}),
+  }),
+  decode: (fields) => {
+    const [off, names] = [namesIn(fields.without), namesIn(fields.moves)];
+    const without = SAFEGUARDS.filter((safeguard) => off.includes(safeguard));
+    if (without.length < new Set(off).size || names.length > MOVES_MAX) return null;
+    const parts = partsIn({ without });
+    const moves = names.flatMap((name) => parts.filter((part) => part === name));
+    return moves.length === names.length ? { without, moves } : null;
+  },
+};

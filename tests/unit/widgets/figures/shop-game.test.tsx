@@ -1,0 +1,77 @@
+import { render } from 'preact-render-to-string';
+import { describe, expect, it } from 'vitest';
+import { MOVES_MAX, NEW_GAME } from '../../../../src/course/models/shop-game/game.ts';
+import { playGame } from '../../../../src/course/models/shop-game/play.ts';
+import { REASONS } from '../../../../src/course/models/shop-game/rounds.ts';
+import { LANGUAGES } from '../../../../src/i18n/language.ts';
+import { gameFrame } from '../../../../src/widgets/figures/shop-game/frame.tsx';
+import { GAME_CODEC } from '../../../../src/widgets/figures/shop-game/link.ts';
+import { gameTexts } from '../../../../src/widgets/figures/shop-game/texts.ts';
+
+const frameOf = (moves, time, lang = 'en', layout = 'wide') => {
+  const game = { without: [], moves };
+  return gameFrame({ lang, layout, game, round: playGame(game), time, startedAt: 0 });
+};
+
+describe('a frame of the game', () => {
+  it('names the move while time passes, and then gives the outcome and its reason', () => {
+    const playing = frameOf(['pmx1'], 1);
+    expect(playing).toMatchObject({ result: 'PMX1 has failed. Ten minutes pass.', detail: '' });
+    expect(playing.snapshot.lost).toEqual([]);
+    const end = frameOf(['pmx1'], playing.nextStop);
+    expect(end.result).toMatch(
+      /^After 3\smin\s\d+\ss, the shop is open again, on PMX2\. 3 orders are lost\.$/,
+    );
+    expect(end.detail).toContain('from its last copy on PMX2');
+    expect(end.nextStop).toBeUndefined();
+  });
+
+  it('reports lost orders only in the round that lost them', () => {
+    expect(frameOf(['pmx1', 'link1'], 60).result).toBe('The shop stays open on PMX2.');
+  });
+
+  it.each(LANGUAGES.flatMap((lang) => ['wide', 'narrow'].map((layout) => [lang, layout])))(
+    'has a handle of its own for each part, named by its word (%s, %s)',
+    (lang, layout) => {
+      for (const moves of [[], ['pmx1', 'disk2a', 'lan2b', 'link1', 'replication', 'qcable', 'qdevice']]) {
+        const { handles, picture } = frameOf(moves, 1, lang, layout);
+        expect(new Set(handles.map(({ name }) => name)).size).toBe(15);
+        expect(render(picture)).not.toMatch(/undefined|NaN/);
+        for (const one of handles) {
+          expect(one.name.toLowerCase()).toContain(one.label.toLowerCase());
+          const near = handles.filter(({ x, y }) => Math.hypot(x - one.x, y - one.y) < 44);
+          expect(near, one.name).toEqual([one]);
+        }
+      }
+    },
+  );
+
+  it.each(LANGUAGES)('has one sentence for each reason in %s', (lang) => {
+    for (const reason of Object.keys(REASONS))
+      expect(gameTexts(lang)(`why.${reason}`, { node: 'PMX1' })).toMatch(/^[^.{]+\.$/);
+  });
+});
+
+describe('a link to a game', () => {
+  it.each([NEW_GAME, { without: ['qdevice', 'bond'], moves: ['pmx2', 'lan1a', 'pmx2'] }])(
+    'keeps %j',
+    (game) => {
+      expect(GAME_CODEC.decode(GAME_CODEC.encode(game))).toEqual(game);
+    },
+  );
+
+  it('may be written by hand', () => {
+    expect(GAME_CODEC.decode({ without: 'HA.mirror', moves: 'PMX1.' })).toEqual({
+      without: ['mirror', 'ha'],
+      moves: ['pmx1'],
+    });
+  });
+
+  it.each([
+    { moves: 'pmx3' },
+    { moves: 'constructor' },
+    { without: 'ups' },
+    { without: 'bond', moves: 'lan1b' },
+    { moves: 'pmx1.'.repeat(MOVES_MAX + 1) },
+  ])('is refused if it has %j', (fields) => expect(GAME_CODEC.decode(fields)).toBeNull());
+});
