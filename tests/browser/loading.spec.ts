@@ -15,6 +15,7 @@ const BUDGET_KB = {
   firstCommand: 437,
   withFullTerminal: 530,
   lesson: 36,
+  tour: 160,
   lab: 490,
   firstHour: 609,
   demo: 523,
@@ -67,6 +68,17 @@ test('the landing page stays within its budget after a click', async ({ page }) 
   await page.getByRole('button', { name: 'Pull the plug on PMX1' }).click();
   await expect(page.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'off');
   expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.landing);
+});
+
+test('the tour stays within its budget until the game is touched', async ({ page }) => {
+  const kilobytes = watchScripts(page);
+  await page.goto('/tour/');
+  for (const figure of await page.locator('.live-figure').all()) {
+    await figure.scrollIntoViewIfNeeded();
+    await expect(figure.locator('astro-island:not([ssr])')).toHaveCount(1);
+  }
+  expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.tour);
+  expect(page.workers()).toEqual([]);
 });
 
 test('the terminal page stays within its budgets', async ({ page, network }) => {

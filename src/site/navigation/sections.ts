@@ -28,6 +28,9 @@ interface Section {
 /** The course overview, which lists the core and everything that goes deeper. */
 export const OVERVIEW_SLUG = 'course';
 
+/** The article for newcomers. It belongs to no section, and counts for no progress. */
+export const TOUR_SLUG = 'tour';
+
 export const FOOTER_PAGES: readonly PageLink[] = [
   { slug: 'about', label: 'about' },
   { slug: 'references', label: 'sources' },
