@@ -32,7 +32,7 @@ function readErrorFrame(input: FrameInput): Frame {
       ? { content: WRITTEN }
       : ({ content: undefined, status: { tone: 'failed', text: text('failed') } } as const);
   const [disk] = PLACES[layout].disks;
-  const fail = failHandle(1, { x: disk.x + 264, y: disk.y + 32 }, lang);
+  const fail = failHandle(1, { x: disk.x + 271, y: disk.y + 32 }, lang);
   return {
     picture: (
       <>
