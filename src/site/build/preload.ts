@@ -1,7 +1,4 @@
-/**
- * Lets a full-page workbench, the demo in a lesson and a figure at the top of a page request all of their scripts at
- * once, instead of one import after the other.
- */
+/** Lets a full-page workbench, and the demo in a lesson, request all of its scripts at once, instead of one import after the other. */
 
 import type { OutputBundle } from 'rolldown';
 import { splitLanguage } from '../../i18n/language.ts';
@@ -16,20 +13,13 @@ import {
   WORKBENCH_RUNTIME,
 } from './chunks.ts';
 import { exerciseModuleId } from './exercises.ts';
+import { withEarlyFigure } from './first-figure.ts';
 import type { SiteFiles } from './site-files.ts';
 
 const WORKBENCH_PAGE = / data-workbench[^<>]* data-layout="page"/;
 const EAGER_ISLAND = /<astro-island [^>]*client="load"[^>]*>/g;
 /** Matches the live demo's island, except on a slide. */
 const DEMO_ISLAND = /<astro-island (?![^>]*&quot;slide&quot;)[^>]*demo-steps\/[^>]*>/;
-/** Matches a page's text up to its first live figure, and that figure's island. */
-const FIRST_FIGURE =
-  /<div class="sl-markdown-content[" ](.*?)(<astro-island [^>]*>)<div class="live-player"/s;
-const LAST_FIGURE_ID = /.*<figure class="live-figure" id="([^"]+)"/s;
-/** Astro's `client:load`, which it defines only on pages that use it. */
-const LOAD_DIRECTIVE = '(self.Astro??={}).load=async load=>{await(await load())()}';
-/** A figure that follows more text than this is not on the first screen, and loads while the reader scrolls. */
-const FIRST_SCREEN_CHARACTERS = 900;
 /** Matches a prepared World that has a Ceph cluster. */
 const CEPH_WORLD = /"ceph":\{"[\w-]+":\{"fsid"/;
 const ISLAND_SCRIPT = /(?<=(?:component|renderer)-url="[^"]*\/)_astro\/[^"]+/g;
@@ -62,8 +52,8 @@ interface ClientFiles {
 }
 
 /**
- * Activates the preceding template of preload links. On a workbench it stands at the end of the page, so that the
- * scripts download during the first layout, instead of delaying the HTML and the style sheets.
+ * Activates the preceding template of preload links. It stands at the end of the page, so that the scripts download
+ * during the first layout, instead of delaying the HTML and the style sheets.
  */
 const ACTIVATE_PRELOADS = 'document.head.append(document.currentScript.previousElementSibling.content)';
 
@@ -141,27 +131,6 @@ function withPreloads(
 }
 
 /**
- * Starts a figure on the first screen as soon as it is parsed, and paints the page only then. An inline script waits
- * for the style sheets, so the preloads that it activates do not delay them.
- */
-function withFigurePreloads(html: string, base: string, { scripts }: ClientFiles): string {
-  const [, before = '', island = ''] = FIRST_FIGURE.exec(html) ?? [];
-  const text = before.replace(/<(script|style|svg)\b.*?<\/\1>|<[^>]*>/gs, '').replace(/\s+/g, ' ');
-  const id = LAST_FIGURE_ID.exec(before)?.[1];
-  if (!id || text.length > FIRST_SCREEN_CHARACTERS) return html;
-  const files = reachable(island.match(ISLAND_SCRIPT) ?? [], (file) => scripts.get(file)?.imports);
-  const links = [...files].map((file) => `<link rel="modulepreload" href="${base}${file}">`);
-  const eager = island.replace(' client="visible"', ' client="load"');
-  const head = [
-    `<template>${links.join('')}</template><script>${ACTIVATE_PRELOADS}</script>`,
-    `<link rel="expect" href="#${id}" blocking="render">`,
-  ];
-  return html
-    .replace('</head>', () => `${head.join('')}</head>`)
-    .replace(island, () => `<script>${LOAD_DIRECTIVE}</script>${eager}`);
-}
-
-/**
  * Removes duplicate style sheet links, which Astro emits if the server's and the client's chunk have different names.
  * Keeps the last link, with the client's file name, which dynamic imports request.
  */
@@ -202,7 +171,11 @@ export function clientFilesPlugin(client: ClientFiles) {
 
 /** Returns the page at `path` with its preload links. */
 export function preloadedPage(page: string, path: string, base: string, client: ClientFiles): string {
-  const html = withFigurePreloads(withoutRepeatedStyles(page, client), base, client);
+  const html = withEarlyFigure(withoutRepeatedStyles(page, client), (island) => {
+    const own = island.match(ISLAND_SCRIPT) ?? [];
+    const all = [...reachable(own, (file) => client.scripts.get(file)?.imports)];
+    return { own: own.map((file) => base + file), all: all.map((file) => base + file) };
+  });
   const needsPreloads = WORKBENCH_PAGE.test(html) || DEMO_ISLAND.test(html);
   return needsPreloads ? withPreloads(html, base, lazyModules(path, html), client) : html;
 }

@@ -22,10 +22,10 @@ it('preloads the scripts of a figure at the top of a page, and of no later one',
   ]);
 });
 
-it('starts only that figure at once, and paints the page when it is parsed', () => {
+it('starts only that figure at once, and marks it for the style sheet', () => {
   const page = pageWith('');
   expect(page.match(/(?<=client=")\w+/g)).toEqual(['load', 'visible']);
-  expect(page).toContain('<link rel="expect" href="#First" blocking="render">');
+  expect(page.match(/id="\w+" data-first-figure/g)).toEqual(['id="First" data-first-figure']);
 });
 
 it('preloads nothing if the first figure follows a long text', () => {
