@@ -80,7 +80,7 @@ test('with reduced motion, the reader steps through fencing', async ({ page }) =
   await step.press('ArrowRight');
   await expect(status).toContainText('PMX1 has reset itself');
   await step.press('ArrowRight');
-  await expect(status).toContainText('never ran twice');
+  await expect(status).toContainText('PMX2 starts the shop');
   await step.press('ArrowLeft');
   await expect(status).toContainText('PMX1 has reset itself');
 });
@@ -113,6 +113,16 @@ test('"More controls" loads the whole widget in the figure’s place, and so doe
   await page.goto(`${QUORUM}#?votes-majority=votes:1-1-1-1-1`);
   await expect(widget).toBeInViewport();
   await expect(widget).toContainText('PMX5');
+});
+
+test('a press before the figure has loaded is replayed', async ({ page, network }) => {
+  const release = await network.hold('**/QuorumFigures.*.js');
+  await page.goto(QUORUM, { waitUntil: 'commit' });
+  const figure = page.locator('#figure-quorum-silence');
+  await figure.getByRole('button', { name: 'Cut the cable' }).click();
+  release();
+  await expect(figure.locator('.live-result')).toContainText('PMX2 hears nothing');
+  await expect(page.locator('html')).not.toHaveAttribute('data-starting');
 });
 
 for (const [name, javaScriptEnabled, media] of [
