@@ -13,7 +13,7 @@ const LESSON = '/clustering/quorum/';
 const PAGES = [LESSON, '/tour/'];
 
 /** Runs in the page: logs when the first figure was drawn, and when its answer to the press was painted. */
-export async function pressFirstFigure(): Promise<void> {
+async function pressFirstFigure(): Promise<void> {
   const nextFrame = () => new Promise(requestAnimationFrame);
   const figure = () => document.querySelector('.live-player:has(.live-result)');
   const handle = () =>

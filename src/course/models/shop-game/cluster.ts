@@ -36,7 +36,7 @@ function clusterOf(has: (safeguard: Safeguard) => boolean): ClusterSpec {
   };
 }
 
-export function startOf({ without }: Pick<Game, 'without'>): Start {
+function startOf({ without }: Pick<Game, 'without'>): Start {
   const has = (safeguard: Safeguard): boolean => !without.includes(safeguard);
   const vdevs = has('mirror') ? `mirror ${DISKS[1]} ${DISKS[2]}` : DISKS[1];
   const shop = { id: Number(GUEST), type: 'vm', name: 'shop', memoryMib: 2048, diskGib: 32 } as const;

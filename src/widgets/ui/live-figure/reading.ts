@@ -9,7 +9,7 @@ export interface Caption extends Pick<Frame, 'result' | 'nextStop'> {
   readonly leftS: number;
 }
 
-export const readingSeconds = (sentence: string): number =>
+const readingSeconds = (sentence: string): number =>
   (sentence.trim().split(/\s+/).length * 60) / WORDS_PER_MINUTE;
 
 const wordingOf = (sentence: string): string => sentence.replace(/\d+([.,:]\d+)*/g, '0');
