@@ -50,7 +50,7 @@ test('a link replays its moves, "Copy link" passes them on, and a damaged link s
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.goto(`/en/tour/${GAME}?shop=without:ha,moves:link1.pmx1`);
+  await page.goto(`/en/tour/${GAME}?shop=without:ha,moves:link0.pmx1`);
   await expect(resultOf(page)).toContainText('without HA nothing starts the shop', ANSWERING);
   await expect(resultOf(page).getByRole('link')).toHaveAttribute('href', '/en/dual-node/configuring-ha/');
   await page.locator(GAME).getByRole('button', { name: 'Copy link' }).click();

@@ -66,7 +66,9 @@ function ShopGame({ lang, start, titles }: Props) {
   }, [isOver, played]);
   const solved = won.find((challenge) => !wonBefore.includes(challenge));
 
+  const [replayed, setReplayed] = useState<Game>();
   const change = (next: Game): void => {
+    if (next.without !== game.without && next.moves.length > 0) setReplayed(next);
     writeAnchor(GAME_ANCHOR);
     linked.change(next);
   };
@@ -77,6 +79,7 @@ function ShopGame({ lang, start, titles }: Props) {
   };
   const lesson = REASONS[round.reason];
   const notices = [
+    replayed === game && text('replayed'),
     linked.isDamaged && text('damagedLink'),
     status === 'failed' && text('failed'),
     isFull && text('full', { count: MOVES_MAX }),

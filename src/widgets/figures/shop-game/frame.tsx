@@ -36,9 +36,15 @@ const ICONS: Partial<Record<ReturnType<typeof partOf>['kind'], LucideIcon>> = {
   disk: Hammer,
 };
 
+/** Corosync numbers its links from 0. */
+function namesOf(id: PartId) {
+  const { kind, node = '', number = 1 } = partOf(id);
+  return { kind, node, number: kind === 'link' ? number - 1 : number };
+}
+
 function handleOf(game: Game, id: PartId, lang: Lang, layout: Layout): Handle {
   const text = gameTexts(lang);
-  const { kind, node = '', number = 1 } = partOf(id);
+  const { kind, node, number } = namesOf(id);
   const isBroken = brokenParts(game).includes(id);
   return {
     ...handlePlaceOf(layout, id),
@@ -54,7 +60,7 @@ export function moveText(game: Game, lang: Lang): string {
   const text = gameTexts(lang);
   const move = game.moves.at(-1);
   if (!move) return text('building');
-  const { kind, node = '', number = 1 } = partOf(move);
+  const { kind, node, number } = namesOf(move);
   const part = text(`${kind}.part`, { node, number });
   return text(brokenParts(game).includes(move) ? 'broken' : 'repaired', { part });
 }

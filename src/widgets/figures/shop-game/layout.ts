@@ -25,7 +25,7 @@ export function serverOf(layout: Layout, node: NodeName): Box {
 export const insideOf = (layout: Layout): Readonly<Record<'shop' | 'orders' | 'mark', Point>> => ({
   shop: SIZES[layout].shop,
   orders: layout === 'wide' ? { x: 150, y: 96 } : { x: 55, y: 151 },
-  mark: layout === 'wide' ? { x: 102, y: 56 } : { x: 92, y: 112 },
+  mark: layout === 'wide' ? { x: 102, y: 56 } : { x: 89, y: 112 },
 });
 
 export const qdeviceAt = (layout: Layout): Point =>

@@ -1,4 +1,4 @@
-/** A game in the address: `#…?shop=without:ha.bond,moves:pmx1.link1`. */
+/** A game in the address: `#…?shop=without:ha.bond,moves:pmx1.link0`. */
 import {
   type Game,
   MOVES_MAX,

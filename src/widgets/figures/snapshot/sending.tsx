@@ -75,6 +75,7 @@ function frame(input: FrameInput): Frame {
   });
   const received = isFull ? moving.filter(({ share }) => share === 1).map(({ square }) => square) : ALL;
   const marked = moving.filter(({ share }) => (isFull ? share > 0 && share < 1 : phase !== 'behind'));
+  const changed = isFull ? unsent : [...unsent, ...marked.map(({ square }) => square)];
   const gigabytes = (squares: number): string =>
     String(squares * SQUARE_GB).replace('.', separators[lang].decimal);
   const seconds = secondsFor(latest?.squares.length ?? 0);
@@ -119,7 +120,7 @@ function frame(input: FrameInput): Frame {
         {received.length < SQUARES && <Squares at={ALL.map(on(right))} look="free" />}
         <Squares at={received.map(on(right))} look="stored" />
         <Squares
-          at={latest ? [...unsent.map(on(left)), ...marked.map(({ place }) => place)] : []}
+          at={latest ? [...changed.map(on(left)), ...marked.map(({ place }) => place)] : []}
           look={phase === 'sendingAll' ? 'streaming' : 'changed'}
         />
         {[first, isFull ? undefined : latest].map((transfer, row) => {

@@ -27,13 +27,13 @@ describe('a frame of the game', () => {
   });
 
   it('reports lost orders only in the round that lost them', () => {
-    expect(frameOf(['pmx1', 'link1'], 60).result).toBe('The shop stays open on PMX2.');
+    expect(frameOf(['pmx1', 'link0'], 60).result).toBe('The shop stays open on PMX2.');
   });
 
   it.each(LANGUAGES.flatMap((lang) => ['wide', 'narrow'].map((layout) => [lang, layout])))(
     'has a handle of its own for each part, named by its word (%s, %s)',
     (lang, layout) => {
-      for (const moves of [[], ['pmx1', 'disk2a', 'lan2b', 'link1', 'replication', 'qcable', 'qdevice']]) {
+      for (const moves of [[], ['pmx1', 'disk2a', 'lan2b', 'link0', 'replication', 'qcable', 'qdevice']]) {
         const { handles, picture } = frameOf(moves, 1, lang, layout);
         expect(new Set(handles.map(({ name }) => name)).size).toBe(15);
         expect(render(picture)).not.toMatch(/undefined|NaN/);

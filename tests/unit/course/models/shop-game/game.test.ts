@@ -10,16 +10,16 @@ describe('a round', () => {
   it.each([
     ['', 'disk1a', 'PMX1', 'mirror'],
     ['', 'lan1a', 'PMX1', 'bond'],
-    ['', 'link1', 'PMX1', 'link'],
-    ['', 'link1 link2', 'PMX1', 'tie'],
+    ['', 'link0', 'PMX1', 'link'],
+    ['', 'link0 link1', 'PMX1', 'tie'],
     ['', 'qcable', 'PMX1', 'twoVotes'],
     ['', 'pmx2', 'PMX1', 'thirdVote'],
     ['', 'replication', 'PMX1', 'replicaAges'],
     ['', 'disk2a', 'PMX1', 'notNeeded'],
-    ['', 'link1 link1', 'PMX1', 'repaired'],
+    ['', 'link0 link0', 'PMX1', 'repaired'],
     ['', 'pmx1', 'PMX2', 'failover'],
     ['', 'pmx1 pmx1', 'PMX2', 'overwritten'],
-    ['', 'pmx1 pmx1 link1 link2', 'PMX1', 'fenced'],
+    ['', 'pmx1 pmx1 link0 link1', 'PMX1', 'fenced'],
     ['', 'pmx2 pmx1 pmx2 pmx1', 'PMX1', 'diverged'],
     ['', 'disk1a disk1b disk1b', 'PMX1', 'reopened'],
     ['', 'lan1a lan1b lan1a', 'PMX1', 'reopened'],
@@ -73,17 +73,17 @@ describe('a round', () => {
 describe('the challenges', () => {
   it.each([
     ['', 'pmx1', ['loseOrder']],
-    ['', 'link1 link1 pmx1 pmx1', ['loseOrder']],
+    ['', 'link0 link0 pmx1 pmx1', ['loseOrder']],
     ['', 'lan1a lan1b', ['closeShop']],
     ['', 'disk1b disk1a', ['closeShop']],
     ['qdevice', 'pmx2', ['spareServer']],
     ['mirror', 'pmx1', []],
     ['', 'replication pmx1', []],
     ['', 'qdevice pmx2', []],
-    ['bond', 'lan1a link1', []],
+    ['bond', 'lan1a link0', []],
     ['ha', 'pmx1', []],
     ['qdevice link', 'pmx2', []],
-    ['replication', 'pmx1 link1 link1', []],
+    ['replication', 'pmx1 link0 link0', []],
   ])('without "%s", "%s" wins %j', (without, moves, won) => expect(play(without, moves).won).toEqual(won));
 });
 
