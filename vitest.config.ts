@@ -73,7 +73,7 @@ export default defineConfig(({ mode }) => ({
     projects: projectsOf(mode).map((test) => ({ extends: true, test })),
     // A shared server would hand modules that one project has transformed to another that needs Node to load them.
     sharedViteServer: mode === 'main',
-    setupFiles: ['tests/seed.ts'],
+    setupFiles: ['tests/seed.ts', 'tests/unit/support/settle-imports.ts'],
     testTimeout: 60_000,
     // One core is left out otherwise, and on a machine with two of them that is half of the time.
     maxWorkers: '100%',
