@@ -35,7 +35,7 @@ test('one button leads from the finished first hour through the core to its thre
   await expect(page.locator('.cards a')).toHaveText(['Practise', 'Go deeper', 'Build your own']);
 
   const stored = parseRecord(await page.evaluate(() => localStorage.getItem('quorate.record /'))).record;
-  expect([...readSection(stored, 'required').keys()]).toEqual(['L5.5', 'L7.5']);
+  expect([...readSection(stored, 'required').keys()]).toEqual(['L5.5', 'L7.6', 'L7.5']);
 
   // The progress page measures the modules by the route that the learner has taken.
   await page.goto('/en/progress/');
