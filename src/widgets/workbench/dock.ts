@@ -52,7 +52,11 @@ export function closeDock(anchor?: Element): void {
   const candidates = [...(opener ? [opener] : []), ...document.querySelectorAll('.sl-markdown-content > *')];
   setDocked(undefined, anchor ?? candidates.find(isInViewport));
   opener?.removeAttribute('aria-current');
-  if (!anchor) opener?.querySelector('button')?.focus({ preventScroll: true });
+  const run = anchor ? undefined : opener?.querySelector('button');
+  run?.focus({ preventScroll: true });
+  // Tabbing to the workbench may have scrolled the button away, and a keyboard user has to see the focus.
+  if (run?.matches(':focus-visible'))
+    requestAnimationFrame(() => run.scrollIntoView({ block: 'nearest', behavior: 'instant' }));
 }
 
 /** Moves the keyboard focus to a workbench's terminal. */
