@@ -14,7 +14,7 @@ import { eased } from '../../ui/live-figure/time.ts';
 import { flipAction, isFlipped, priceText, SHOWN_BITS, WRITTEN } from './price.ts';
 import { mirrorTexts } from './texts.ts';
 
-export const MIRROR_HEIGHTS = { wide: 330, narrow: 472 } as const;
+export const MIRROR_HEIGHTS = { wide: 334, narrow: 472 } as const;
 /** How long a block takes from one part to the next. */
 export const TRIP_S = 1.2;
 
