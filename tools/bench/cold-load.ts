@@ -2,8 +2,8 @@
  * Measures the time from opening a page with an empty cache to its first response to input, on a throttled CPU and
  * network.
  */
-import type { Browser, Response } from '@playwright/test';
-import { CPU_SLOWDOWN, LAPTOP, NETWORK, withBrowser } from './browser.ts';
+import type { Browser } from '@playwright/test';
+import { openThrottledPage, withBrowser } from './browser.ts';
 import { COLD_LOAD_CASES, type ColdLoadCase, playCase } from './cold-load-cases.ts';
 import { quantile } from './measure.ts';
 import { weightOf } from './page-weights.ts';
@@ -11,13 +11,7 @@ import { weightOf } from './page-weights.ts';
 const RUNS = 5;
 
 async function loadOnce(browser: Browser, base: string, one: ColdLoadCase) {
-  const page = await browser.newPage(LAPTOP);
-  const responses: Response[] = [];
-  page.on('response', (response) => responses.push(response));
-  const session = await page.context().newCDPSession(page);
-  await session.send('Network.enable');
-  await session.send('Network.emulateNetworkConditions', NETWORK);
-  await session.send('Emulation.setCPUThrottlingRate', CPU_SLOWDOWN);
+  const { page, responses } = await openThrottledPage(browser);
   await page.addInitScript(playCase, one);
   const [message] = await Promise.all([
     page.waitForEvent('console', { predicate: (one) => one.text().startsWith('output '), timeout: 120_000 }),

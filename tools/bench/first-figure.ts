@@ -2,8 +2,8 @@
  * Measures the time from opening a page with an empty cache until its first figure has answered a press, on a throttled
  * CPU and network. The handle is pressed as soon as it is drawn. Runs alternate between the two builds.
  */
-import type { Browser, Response } from '@playwright/test';
-import { CPU_SLOWDOWN, LAPTOP, NETWORK, withBrowser } from './browser.ts';
+import type { Browser } from '@playwright/test';
+import { openThrottledPage, withBrowser } from './browser.ts';
 import { quantile } from './measure.ts';
 import { weightOf } from './page-weights.ts';
 
@@ -31,13 +31,7 @@ async function pressFirstFigure(): Promise<void> {
 }
 
 async function loadOnce(browser: Browser, url: string) {
-  const page = await browser.newPage(LAPTOP);
-  const responses: Response[] = [];
-  page.on('response', (response) => responses.push(response));
-  const session = await page.context().newCDPSession(page);
-  await session.send('Network.enable');
-  await session.send('Network.emulateNetworkConditions', NETWORK);
-  await session.send('Emulation.setCPUThrottlingRate', CPU_SLOWDOWN);
+  const { page, responses } = await openThrottledPage(browser);
   await page.addInitScript(pressFirstFigure);
   const [message] = await Promise.all([
     page.waitForEvent('console', {
