@@ -59,7 +59,13 @@ export function Controls({ lang, talk, demos, dialog, command, onClose }: Props)
         {isDark ? text('isDark') : text('slideOf', { index: index + 1, count: slides.length, title })}
       </p>
       {view === 'audience' ? null : (
-        <SpeakerBar {...{ text, show, view, command }} link={() => audienceUrlOf(slide, lang, demo)} />
+        <SpeakerBar
+          text={text}
+          show={show}
+          view={view}
+          command={command}
+          link={() => audienceUrlOf(slide, lang, demo)}
+        />
       )}
       {view !== 'audience' && typeof demo === 'object' && notes ? (
         <DemoNotes key={slide} lang={lang} playback={demo} notes={notes} />

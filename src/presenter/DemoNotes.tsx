@@ -50,7 +50,10 @@ export function DemoNotes({ lang, playback, notes }: Props) {
         }}
       >
         <PlayerBar
-          {...{ lang, play, playback, controls }}
+          lang={lang}
+          play={play}
+          playback={playback}
+          controls={controls}
           steps={timelineOf(shownSteps(steps, playback.selection.chosen), play.form)}
           onUse={releaseFocus}
         >
@@ -66,7 +69,7 @@ export function DemoNotes({ lang, playback, notes }: Props) {
       {createPortal(
         <section class="slide-demo-next not-content">
           <p class="slide-cue">{next ? text('demoNext', { title: next.title }) : text('demoLast')}</p>
-          {next ? <StepInput {...{ lang, play, playback }} step={next} detail="where" /> : null}
+          {next ? <StepInput lang={lang} play={play} playback={playback} step={next} detail="where" /> : null}
         </section>,
         notes.parentElement ?? notes,
       )}

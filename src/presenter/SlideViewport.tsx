@@ -117,7 +117,16 @@ function SlideViewport({ lang }: { readonly lang: Lang }) {
   const command = useCommands(lang, talk, demos, setDialog);
   const Controls = useModule(() => import('./Controls.tsx'), talk !== undefined)?.Controls;
   if (!talk || !Controls) return null;
-  return <Controls {...{ lang, talk, demos, dialog, command }} onClose={() => setDialog(undefined)} />;
+  return (
+    <Controls
+      lang={lang}
+      talk={talk}
+      demos={demos}
+      dialog={dialog}
+      command={command}
+      onClose={() => setDialog(undefined)}
+    />
+  );
 }
 
 export default withErrorBoundary(SlideViewport);

@@ -37,7 +37,10 @@ const STATUS_COMMANDS = [
 const GIVES_UP_EVERY = 5;
 
 const CUSTOM_DRILL = JSON.stringify({
-  ...{ format: 'quorate-exercise', version: 1, id: 'stopped-corosync', kind: 'drill' },
+  format: 'quorate-exercise',
+  version: 1,
+  id: 'stopped-corosync',
+  kind: 'drill',
   start: {
     cluster: 'pair',
     setup: 'PMX1# qm create 100 --name web\nPMX2# systemctl stop corosync\n@ advance 30s',
@@ -69,7 +72,10 @@ async function buildAssignment() {
   ].map((task, index): AssignedTask => ({ ...task, id: `t${index + 1}`, title: task.kind }));
   const assignment = { title: 'Class', note: '', createdAt: 0, tasks };
   const material = await collectMaterial(assignment, {
-    ...{ lang: 'en', sentences: checkSentences('en'), tickets, exercise: loadBuiltInExercise },
+    lang: 'en',
+    sentences: checkSentences('en'),
+    tickets,
+    exercise: loadBuiltInExercise,
     paperLab: async () => undefined,
     questions: async () => new Map(),
   });

@@ -17,9 +17,22 @@ const FIRST_ID = 1000;
  * request.
  */
 const CLICKS = [
-  ...['tree:qemu/100', 'page:hardware', 'page:replication', 'row:100-0', 'button:replication.schedule'],
-  ...['page:summary', 'menu:more', 'tree:datacenter', 'page:search', 'page:ha', 'page:summary'],
-  ...['tree:node/PMX1', 'page:network', 'page:summary', 'button:guest.create-vm', 'close'],
+  'tree:qemu/100',
+  'page:hardware',
+  'page:replication',
+  'row:100-0',
+  'button:replication.schedule',
+  'page:summary',
+  'menu:more',
+  'tree:datacenter',
+  'page:search',
+  'page:ha',
+  'page:summary',
+  'tree:node/PMX1',
+  'page:network',
+  'page:summary',
+  'button:guest.create-vm',
+  'close',
 ];
 
 const control = (page: Page, name: string) => page.locator(`[data-control="${name}"]`).first();

@@ -64,7 +64,9 @@ const eightDisks = fc
 function conversionTask([from, wanted]: readonly [readonly WantedVdev[], readonly WantedVdev[]]): PlanTask {
   const disks = Array.from({ length: 8 }, (_, n): PlanDisk => ({ name: `sd${n}`, sizeBytes: DISK_BYTES }));
   const start = from.map(({ layout, sizes }, id) => ({
-    ...{ id, layout, ashift: 12 },
+    id,
+    layout,
+    ashift: 12,
     disks: disks.splice(0, sizes.length),
   }));
   return { pool: 'tank', version: '2.4', start, free: disks, wanted, usedBytes: 0 };

@@ -30,7 +30,7 @@ function Faults({ lang, scene: name, scenario, initial }: FaultsProps) {
   const session = initial.nodes[0]?.label ?? '';
   useExercise({ scene, name, session, isFree: true, store: 'page' });
   const ownership = scene.isSuspended.value && ownerships.get(scene);
-  if (ownership) return <ContinueHere {...{ lang, ownership }} id={`${name}-faults`} />;
+  if (ownership) return <ContinueHere lang={lang} ownership={ownership} id={`${name}-faults`} />;
   return (
     <section
       class="widget not-content"
@@ -45,7 +45,9 @@ function Faults({ lang, scene: name, scenario, initial }: FaultsProps) {
       </div>
       <div class="living-cluster-picture">
         <ClusterPicture
-          {...{ lang, scene, initial }}
+          lang={lang}
+          scene={scene}
+          initial={initial}
           description={<Description lang={lang} scene={scene} />}
         />
       </div>

@@ -59,12 +59,20 @@ function textsOf({ ticket, title, teaser }: TicketModule, heading: Heading, lang
 function logicOf(ticket: Ticket, id: string): ExerciseFile {
   const own = (finding: Finding) => ({ id: idOf(ticket, finding), own: idOf(ticket, finding) });
   return {
-    ...{ format: 'quorate-exercise', version: 1, id, kind: 'drill', layout: ticket.layout },
+    format: 'quorate-exercise',
+    version: 1,
+    id,
+    kind: 'drill',
+    layout: ticket.layout,
     steps: [{ id: 'ticket', goals: ticket.goals.map(own) }],
     harms: ticket.harms?.map(own),
     variants: ticket.drills.map(
       ({ lesson, layout, setup, deadNode, clues, solution, unavoidable, trap }, index) => ({
-        ...{ id: `cause-${index + 1}`, lesson, layout, deadNode, solution },
+        id: `cause-${index + 1}`,
+        lesson,
+        layout,
+        deadNode,
+        solution,
         setup: withoutEmptyLines(setup),
         clues: clues.map(([run, shows]) => ({ run, shows })),
         unavoidable: unavoidable?.map((harm) => idOf(ticket, harm)),

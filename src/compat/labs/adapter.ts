@@ -16,7 +16,12 @@ function linesOf({ faults = [], commands }: DemoStep): readonly ScriptLine[] {
     ...faults.map((fault): ScriptLine => ({ kind: 'fault', fault })),
     ...commands.map(
       ({ on, line, answers, until }): ScriptLine => ({
-        ...{ kind: 'command', host: on, text: line, exit: 'ends', isFresh: true, answers },
+        kind: 'command',
+        host: on,
+        text: line,
+        exit: 'ends',
+        isFresh: true,
+        answers,
         stopWhen: until && { text: line, isMet: until },
       }),
     ),
@@ -56,24 +61,20 @@ function textsOnly(
   lang: Lang,
 ): Step {
   return {
-    ...{
-      id,
-      title: localise(title, lang),
-      task: localise(caption, lang),
-      done: localise(done, lang),
-      notes: '',
-    },
+    id,
+    title: localise(title, lang),
+    task: localise(caption, lang),
+    done: localise(done, lang),
+    notes: '',
     hints: hints.map((hint) => localise(hint, lang)),
-    ...{
-      solution: [],
-      goals: [],
-      guards: [],
-      advice: [],
-      buttons: [],
-      questions: [],
-      show: [],
-      timeoutMs: 0,
-    },
+    solution: [],
+    goals: [],
+    guards: [],
+    advice: [],
+    buttons: [],
+    questions: [],
+    show: [],
+    timeoutMs: 0,
   };
 }
 
@@ -86,7 +87,11 @@ function adaptStep(step: DemoStep & Partial<LabStep>, lang: Lang): Step {
     text: localise(goal ?? reason, lang),
   });
   return {
-    ...{ ...textsOnly(step, lang), timeoutMs, waitMs, clock, conceal },
+    ...textsOnly(step, lang),
+    timeoutMs,
+    waitMs,
+    clock,
+    conceal,
     solution: linesOf(step),
     goals: checks.filter(({ goal }) => goal).map(goalOf),
     guards: checks.filter(({ goal }) => !goal).map(goalOf),
@@ -104,11 +109,9 @@ export function adaptLab(lab: Lab | PaperLab, lang: Lang, lesson?: string): Exer
   const { id, minutes } = lab;
   const common = {
     ...({ id, kind: 'lab', revision: 1, lang, lesson, minutes } as const),
-    ...{
-      title: localise(lab.title, lang),
-      intro: localise(lab.goal, lang),
-      onHardware: localise(lab.onHardware, lang),
-    },
+    title: localise(lab.title, lang),
+    intro: localise(lab.goal, lang),
+    onHardware: localise(lab.onHardware, lang),
     releasedSteps: lab.steps.map((step) => step.id),
   };
   if (!('scenario' in lab)) {
@@ -120,7 +123,9 @@ export function adaptLab(lab: Lab | PaperLab, lang: Lang, lesson?: string): Exer
   }
   const { scenario, before, view, needsNewest, wrongTurn } = lab;
   return {
-    ...{ ...common, view, needsNewest },
+    ...common,
+    view,
+    needsNewest,
     start: before.length > 0 ? { cluster: scenario, setup: [{ lab: id }] } : { cluster: scenario },
     setups: { 1: setupOf(before) },
     steps: lab.steps.map((step) => adaptStep(step, lang)),

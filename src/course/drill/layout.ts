@@ -119,7 +119,8 @@ export function settingOf(layout: Layout, script: string, seed: number): Setting
   };
   const own = script.trim() === '' ? [] : scriptEntries(fillShellText(script.trimEnd(), names));
   return {
-    ...{ names, layout },
+    names,
+    layout,
     nodes: cluster.hosts.filter(({ role }) => role === 'pve').map(({ name }) => name),
     vmids: guests.map(({ id }) => String(id)),
     start: { cluster, seed, workload: { pools: [pool], guests }, setup: [...WARM_UP, ...own] },

@@ -161,7 +161,8 @@ export const POOL_PARTS: readonly PartKind[] = [
         Object.entries(pool.content.datasets)
           .filter(([name]) => name.includes('/') && !MANAGED_DATASET.test(name))
           .map(([name, { properties, head, snapshots }]) => ({
-            ...{ name, owner: node },
+            name,
+            owner: node,
             version: JSON.stringify([properties, head.objects, snapshots.map(({ guid }) => guid)]),
           })),
       ),

@@ -29,7 +29,8 @@ function removedParts({ id, list, coveredBy = [] }: PartKind): RemovalFinder {
       return [...before]
         .filter((name) => !left.has(name))
         .map((name) => ({
-          ...{ id, coveredBy },
+          id,
+          coveredBy,
           text: fillPlaceholders(sentences[`harm.${id}`] ?? id, { name, owner: owner ?? '' }),
           isMet(other: World) {
             const names = namesIn(other, owner);
@@ -59,7 +60,9 @@ function filesOf(world: World): ReadonlyMap<string, StoredFile> {
   );
   const shared = currentNodes(world).flatMap((host) =>
     Object.entries(world.pmxcfs.hosts[host]?.database.entries ?? {}).map(([path, { content }]) => ({
-      ...{ key: path, host, path: `/etc/pve/${path}` },
+      key: path,
+      host,
+      path: `/etc/pve/${path}`,
       version: content,
     })),
   );
@@ -70,7 +73,9 @@ function filesOf(world: World): ReadonlyMap<string, StoredFile> {
         Object.entries(head.objects)
           .filter(([, { kind }]) => kind === 'file')
           .map(([name, file]) => ({
-            ...{ key: `${host} ${dataset}/${name}`, host, path: `${dataset}/${name}` },
+            key: `${host} ${dataset}/${name}`,
+            host,
+            path: `${dataset}/${name}`,
             version: JSON.stringify(file),
           })),
       ),

@@ -58,7 +58,11 @@ export function surveyOf(before: World, after: World, script: string): Survey {
     .flatMap((world) => hosts.flatMap((host) => clusterGuests(world, host)))
     .map(({ type, vmid }) => `${type === 'lxc' ? 'ct' : 'vm'}:${vmid}`);
   return {
-    ...{ before, after, hosts, steadyHosts, script },
+    before,
+    after,
+    hosts,
+    steadyHosts,
+    script,
     nodes: hosts.filter(isNode),
     steadyNodes: steadyHosts.filter(isNode),
     guests: distinct(guests).toSorted((one, other) => one.slice(3).localeCompare(other.slice(3))),

@@ -107,8 +107,11 @@ export function readStandaloneExercise(text: string): { readonly file: ExerciseF
   if (otherKind) return otherKind;
   if (Number(version) > VERSION) return { problem: 'newer' };
   const refuse = (cause: ExerciseProblem['cause'], { path, row, message }: Problem): ExerciseProblem => ({
-    ...{ problem: 'exercise', cause, message },
-    ...{ line: yaml.lineOf(path, row), field: path.join('.') },
+    problem: 'exercise',
+    cause,
+    message,
+    line: yaml.lineOf(path, row),
+    field: path.join('.'),
   });
   const valid = validateExercise(yaml.data);
   if ('problems' in valid)

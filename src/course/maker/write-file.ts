@@ -151,7 +151,9 @@ export function formTextsOf(file: ExerciseFile, lang: Lang): FormTexts {
         return text === undefined ? [] : [[goalKey(goal), text] as const];
       });
       return {
-        ...{ title: heading ?? '', task: own.task ?? '', hints: (own.hints ?? []).join('\n') },
+        title: heading ?? '',
+        task: own.task ?? '',
+        hints: (own.hints ?? []).join('\n'),
         goals: wordings.length > 0 ? Object.fromEntries(wordings) : undefined,
       };
     }),

@@ -43,7 +43,14 @@ export function simulatedCopyStart(inventory: Inventory, guestIds: readonly stri
     ? []
     : inventory.guests.filter(({ id }) => guestIds.includes(String(id)));
   const healthy: Inventory = {
-    ...{ name, links, hasQdevice, qdeviceAddress, isLms, isQdeviceSilent, twoNode, autoTieBreaker },
+    name,
+    links,
+    hasQdevice,
+    qdeviceAddress,
+    isLms,
+    isQdeviceSilent,
+    twoNode,
+    autoTieBreaker,
     nodes: inventory.nodes.map(({ name, id, votes, addresses, isOffline }) => ({
       name,
       id,

@@ -62,7 +62,10 @@ export function withStoredVerdicts(tasks: readonly Task[], result: PastedResult)
 /** The steps of an exercise as tasks that have not been checked. */
 export function tasksOf({ steps }: Exercise): Task[] {
   return steps.map(({ id, title, task, hints, goals }) => ({
-    ...{ id, title, task, hint: hints.at(-1) },
+    id,
+    title,
+    task,
+    hint: hints.at(-1),
     goals: goals.map((goal) => ({ key: `${id}/${goal.id}`, text: goal.text })),
   }));
 }

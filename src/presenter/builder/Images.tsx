@@ -72,7 +72,7 @@ export function Images({ editing, slideId }: ImagesProps) {
       {deck.images?.length ? (
         <ul class="builder-images" aria-label={text('image.all')}>
           {deck.images.map((image) => (
-            <ImageRow key={image.name} {...{ editing, slideId, image }} />
+            <ImageRow key={image.name} editing={editing} slideId={slideId} image={image} />
           ))}
         </ul>
       ) : null}

@@ -13,7 +13,9 @@ export function RecordedDemo({ lang, slide }: { readonly lang: Lang; readonly sl
   const name = useMemo(() => `${id}-${fingerprintOf({ start, steps })}`, [slide]);
   return (
     <Demo
-      {...{ lang, recorded, hosts }}
+      lang={lang}
+      recorded={recorded}
+      hosts={hosts}
       outline={recorded}
       scene={name}
       scenario={start}

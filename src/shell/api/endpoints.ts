@@ -69,8 +69,20 @@ export interface Endpoint {
 }
 
 const INTERFACE_TYPES = [
-  ...['bridge', 'bond', 'eth', 'alias', 'vlan', 'fabric', 'OVSBridge', 'OVSBond', 'OVSPort', 'OVSIntPort'],
-  ...['vnet', 'any_bridge', 'any_local_bridge', 'include_sdn'],
+  'bridge',
+  'bond',
+  'eth',
+  'alias',
+  'vlan',
+  'fabric',
+  'OVSBridge',
+  'OVSBond',
+  'OVSPort',
+  'OVSIntPort',
+  'vnet',
+  'any_bridge',
+  'any_local_bridge',
+  'include_sdn',
 ];
 const RESOURCE_TYPES = ['vm', 'storage', 'node', 'sdn'];
 

@@ -70,7 +70,10 @@ function deviceBlockNode(
     ...numbers,
     // A logical volume has no single start offset, because it may be fragmented.
     startBytes: device.kind === 'volume' ? 0 : startBytes,
-    ...{ sizeBytes, logicalSectorBytes, physicalSectorBytes, isRotational },
+    sizeBytes,
+    logicalSectorBytes,
+    physicalSectorBytes,
+    isRotational,
     links,
     ...useOf(world, host, device),
     ...(contents ? { contents } : {}),

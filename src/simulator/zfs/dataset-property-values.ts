@@ -20,7 +20,15 @@ export const COMPRESSIONS: IndexValues = {
     'on | off | lzjb | gzip | gzip-[1-9] | zle | lz4 | zstd | zstd-[1-19] | ' +
     'zstd-fast | zstd-fast-[1-10,20,30,40,50,60,70,80,90,100,500,1000]',
   words: [
-    ...['on', 'off', 'lzjb', 'gzip', ...numbered('gzip', upTo(9)), 'zle', 'lz4', 'zstd', 'zstd-fast'],
+    'on',
+    'off',
+    'lzjb',
+    'gzip',
+    ...numbered('gzip', upTo(9)),
+    'zle',
+    'lz4',
+    'zstd',
+    'zstd-fast',
     ...numbered('zstd', upTo(19)),
     ...numbered('zstd-fast', FAST_LEVELS),
   ],
@@ -31,8 +39,18 @@ export const DEDUPS: IndexValues = {
   values:
     'on | off | verify | sha256[,verify] | sha512[,verify] | skein[,verify] | edonr,verify | blake3[,verify]',
   words: [
-    ...['on', 'off', 'verify', 'sha256', 'sha256,verify', 'sha512', 'sha512,verify', 'skein'],
-    ...['skein,verify', 'edonr,verify', 'blake3', 'blake3,verify'],
+    'on',
+    'off',
+    'verify',
+    'sha256',
+    'sha256,verify',
+    'sha512',
+    'sha512,verify',
+    'skein',
+    'skein,verify',
+    'edonr,verify',
+    'blake3',
+    'blake3,verify',
   ],
 };
 

@@ -23,8 +23,24 @@ export interface Revision {
 
 /** The fields of an exercise, step or variant that change neither a replay nor a verdict. */
 const PRESENTATION = [
-  ...['$schema', 'texts', 'lesson', 'howTo', 'minutes', 'view', 'guided', 'tool', 'mistake'],
-  ...['advice', 'predict', 'show', 'showClicked', 'hidesPath', 'inShell', 'clues', 'trap', 'firstHourSteps'],
+  '$schema',
+  'texts',
+  'lesson',
+  'howTo',
+  'minutes',
+  'view',
+  'guided',
+  'tool',
+  'mistake',
+  'advice',
+  'predict',
+  'show',
+  'showClicked',
+  'hidesPath',
+  'inShell',
+  'clues',
+  'trap',
+  'firstHourSteps',
 ];
 
 const withoutPresentation = (part: object): object =>

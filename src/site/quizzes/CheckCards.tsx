@@ -50,7 +50,8 @@ function Rows({ lang, question }: Props<Extract<LocalQuestion, { type: 'order' |
 }
 
 function Cards({ lang, name, question }: Props) {
-  if (question.type === 'order' || question.type === 'match') return <Rows {...{ lang, name, question }} />;
+  if (question.type === 'order' || question.type === 'match')
+    return <Rows lang={lang} name={name} question={question} />;
   if (question.type === 'numeric') {
     const { unit, why } = question;
     const text = quizTexts(lang);

@@ -85,7 +85,10 @@ export function ActionsMenu(props: Props) {
               </Button>
             )}
             <TerminalActions
-              {...{ lang, scene, host, screen }}
+              lang={lang}
+              scene={scene}
+              host={host}
+              screen={screen}
               link={isFinal ? undefined : (link ?? (() => location.href))}
               onScreenChange={close}
             />

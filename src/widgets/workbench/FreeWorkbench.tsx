@@ -62,7 +62,9 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
     <div data-terminal={name}>
       <Workbench
         {...shared}
-        {...{ name, scene, link }}
+        name={name}
+        scene={scene}
+        link={link}
         layout={isDocked ? 'dock' : layout}
         guide={
           <div class="wb-prose" data-cluster={cluster}>

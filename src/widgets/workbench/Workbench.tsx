@@ -104,7 +104,10 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const terminal = (tabs: readonly string[], activeHost: string) => (
     <div class="term" data-pane="terminal">
       <SessionWindow
-        {...{ lang, scene, terminals, screen }}
+        lang={lang}
+        scene={scene}
+        terminals={terminals}
+        screen={screen}
         hosts={tabs}
         host={activeHost}
         panelId={`${name}-panel`}
@@ -121,7 +124,13 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const overview = (
     <>
       <ClusterPane
-        {...{ lang, scene, host, view, conceal, canFault, showsDescription }}
+        lang={lang}
+        scene={scene}
+        host={host}
+        view={view}
+        conceal={conceal}
+        canFault={canFault}
+        showsDescription={showsDescription}
         picture={props.picture}
         firstPicture={firstPicture}
         adaptPicture={props.adaptPicture}
@@ -130,7 +139,9 @@ function ActiveWorkbench(props: WorkbenchProps) {
       {terminal(hosts, host)}
       {props.isFinal ? null : (
         <TimelinePane
-          {...{ lang, scene, hasDetails }}
+          lang={lang}
+          scene={scene}
+          hasDetails={hasDetails}
           conceal={Boolean(conceal)}
           selectPhases={props.selectPhases}
           onToggle={() => panes.setDetails(!hasDetails)}
@@ -159,14 +170,15 @@ function ActiveWorkbench(props: WorkbenchProps) {
         {props.choices}
         <Remount scene={scene}>
           <ClockControls
-            {...{ lang, scene }}
+            lang={lang}
+            scene={scene}
             isScripted={props.isScripted}
             label={props.clockLabel}
             hasUndo={!props.isFinal && !props.isScripted}
             isFolded={isGuided || Boolean(props.player)}
           />
         </Remount>
-        <ActionsMenu {...props} {...{ terminals, host, screen, panes }} />
+        <ActionsMenu {...props} terminals={terminals} host={host} screen={screen} panes={panes} />
       </Toolbar>
       <SceneNotice lang={lang} scene={scene} canCancel={!props.isFinal} />
       <p class="paper-only">{text('onPaper')}</p>
@@ -181,13 +193,22 @@ function ActiveWorkbench(props: WorkbenchProps) {
           data-details={hasDetails}
         >
           <BrowserTabs
-            {...{ lang, scene, nodes, front }}
+            lang={lang}
+            scene={scene}
+            nodes={nodes}
+            front={front}
             hideStates={Boolean(conceal)}
             firstTabs={
-              <PaneTabs {...{ lang, panes }} picture={props.picture} isActive={front === undefined} />
+              <PaneTabs lang={lang} panes={panes} picture={props.picture} isActive={front === undefined} />
             }
           >
-            <FocusShortcut {...{ lang, layout, root, hasGuide }} onTerminal={panes.revealTerminal} />
+            <FocusShortcut
+              lang={lang}
+              layout={layout}
+              root={root}
+              hasGuide={hasGuide}
+              onTerminal={panes.revealTerminal}
+            />
             {guide ? (
               <SizeButton
                 label={text('showGuide')}
@@ -210,7 +231,11 @@ function ActiveWorkbench(props: WorkbenchProps) {
             overview
           ) : browserView ? (
             <browserView.BrowserPane
-              {...{ lang, scene, front, terminals, terminal }}
+              lang={lang}
+              scene={scene}
+              front={front}
+              terminals={terminals}
+              terminal={terminal}
               highlight={props.webHighlight}
               outputFrom={props.requestsFrom ?? props.outputFrom}
             />
@@ -222,7 +247,10 @@ function ActiveWorkbench(props: WorkbenchProps) {
         </div>
         {browserView && front !== undefined && !props.picture ? (
           <browserView.SmallPicture
-            {...{ lang, scene, conceal, canFault }}
+            lang={lang}
+            scene={scene}
+            conceal={conceal}
+            canFault={canFault}
             initial={firstPicture}
             adapt={props.adaptPicture}
           />
@@ -239,7 +267,7 @@ export function Workbench(props: WorkbenchProps) {
   return (
     <section class="wb not-content" id={name} aria-label={title} data-workbench data-layout={layout}>
       <Toolbar {...props} isGuided={false} />
-      <ContinueHere {...{ lang, ownership }} id={name} />
+      <ContinueHere lang={lang} ownership={ownership} id={name} />
     </section>
   );
 }

@@ -11,9 +11,28 @@ import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
 import { facts, importOrThrow } from './support.ts';
 
 const SECRETS = [
-  ...['key', 'tn_api_key', 'apikey', 'API-KEY', 'encryption-key', 'keyring', 'master-pubkey'],
-  ...['secret', 'client_secret', 'token', 'api-token', 'token_secret', 'pool_token', 'Password', 'passwd'],
-  ...['chap_pass', 'freenas_password', 'passphrase', 'pwd', 'psk', 'credentials', 'comment'],
+  'key',
+  'tn_api_key',
+  'apikey',
+  'API-KEY',
+  'encryption-key',
+  'keyring',
+  'master-pubkey',
+  'secret',
+  'client_secret',
+  'token',
+  'api-token',
+  'token_secret',
+  'pool_token',
+  'Password',
+  'passwd',
+  'chap_pass',
+  'freenas_password',
+  'passphrase',
+  'pwd',
+  'psk',
+  'credentials',
+  'comment',
 ]
   .map((name) => `\t${name} HIDDEN\n`)
   .join('');
@@ -137,7 +156,7 @@ function collect() {
       env: { PATH: `${root}/bin:${process.env.PATH}`, ROOT: root, HOME: root },
       encoding: 'utf8',
       // Keeps an interactive shell away from the terminal that runs the tests.
-      ...{ detached: true },
+      detached: true,
     });
     const read = (name: string) => readFileSync(join(root, name), 'utf8').replaceAll(root, '');
     return {

@@ -44,7 +44,9 @@ describe('API responses', () => {
       'ha/rules',
       'replication',
     ].map((path) => `/cluster/${path}`),
-    ...['/storage', '/nodes/PMX1/qemu/100/config', '/nodes/PMX1/lxc/101/config'],
+    '/storage',
+    '/nodes/PMX1/qemu/100/config',
+    '/nodes/PMX1/lxc/101/config',
     ...['PMX1', 'PMX2'].flatMap((node) =>
       ['qemu', 'lxc', 'replication', 'status', 'network'].map((path) => `/nodes/${node}/${path}`),
     ),

@@ -40,8 +40,16 @@ function openVersion1(settings = {}, guest = {}) {
     storages: [{ id: 'vmdata', kind: 'zfs', type: 'zfspool', pool: 'tank' }],
     guests: [
       {
-        ...{ id: 100, type: 'vm', name: 'erp', node: 'a', memoryMib: 512, diskGib: 8, storages: ['vmdata'] },
-        ...{ replicas: [{ node: 'b', schedule: '*/5' }], isHa: true, ...guest },
+        id: 100,
+        type: 'vm',
+        name: 'erp',
+        node: 'a',
+        memoryMib: 512,
+        diskGib: 8,
+        storages: ['vmdata'],
+        replicas: [{ node: 'b', schedule: '*/5' }],
+        isHa: true,
+        ...guest,
       },
     ],
     ...settings,

@@ -32,8 +32,14 @@ function rowOf(node: string, outcomes: Record<number, Outcome>, { failure, impac
   return {
     failure: { id: `${failure?.kind ?? 'node'}:${node}`, kind: 'node', node, ...failure },
     impact: {
-      ...{ quorum: 'holds', withoutQuorum: [], fenced: [], wasMaster: false },
-      ...{ pools: [], cutOff: [], storages: [], ...impact },
+      quorum: 'holds',
+      withoutQuorum: [],
+      fenced: [],
+      wasMaster: false,
+      pools: [],
+      cutOff: [],
+      storages: [],
+      ...impact,
     },
     guests: Object.entries(outcomes).map(([id, outcome]) => ({ id: Number(id), outcome })),
     unseen,

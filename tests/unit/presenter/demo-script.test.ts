@@ -73,7 +73,12 @@ describe('a recorded demo in print', () => {
     lines: readonly string[],
     more: Partial<RecordedStep> = {},
   ): RecordedStep => ({
-    ...{ id, title: 'Step', caption: '', waitMs: 100, keepsRunning: false, state: '' },
+    id,
+    title: 'Step',
+    caption: '',
+    waitMs: 100,
+    keepsRunning: false,
+    state: '',
     actions: lines.map((text) => ({ afterMs: 2000, input: { kind: 'shell.line', session: 'PMX2', text } })),
     ...more,
   });

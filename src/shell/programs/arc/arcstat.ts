@@ -108,8 +108,11 @@ function statisticsNow({ ctx, host }: Process): ArcStatistics {
 function* show(process: Process, names: readonly string[], seconds: number, rounds: number): ProgramRun {
   const first = statisticsNow(process);
   const seen = process.ensureState('arcstat', () => ({
-    ...{ kind: 'arcstat' as const, rounds: 0, isPausing: false },
-    ...{ hits: first('hits'), misses: first('misses') },
+    kind: 'arcstat' as const,
+    rounds: 0,
+    isPausing: false,
+    hits: first('hits'),
+    misses: first('misses'),
   }));
   for (;;) {
     if (!seen.isPausing) {

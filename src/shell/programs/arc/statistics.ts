@@ -44,22 +44,36 @@ const ENTRY_BYTES = 272;
 function accesses({ accesses: { recent, frequent, misses } }: ArcView): Record<string, number> {
   const hits = recent + frequent;
   return {
-    ...{ hits, misses, demand_data_hits: hits, demand_data_misses: misses },
-    ...{ mru_hits: recent, mfu_hits: frequent },
+    hits,
+    misses,
+    demand_data_hits: hits,
+    demand_data_misses: misses,
+    mru_hits: recent,
+    mfu_hits: frequent,
   };
 }
 
 function sizes({ held, blocks, sizeBytes, logicalBytes }: ArcView): Record<string, number> {
   const { recent, frequent, metadata, dirty, headers } = held;
   return {
-    ...{ hash_elements: blocks, hash_elements_max: blocks },
-    ...{ size: sizeBytes, uncompressed_size: logicalBytes },
+    hash_elements: blocks,
+    hash_elements_max: blocks,
+    size: sizeBytes,
+    uncompressed_size: logicalBytes,
     compressed_size: recent + frequent + metadata + dirty,
-    ...{ hdr_size: headers, data_size: recent + frequent + dirty, metadata_size: metadata },
-    ...{ anon_size: dirty, anon_data: dirty },
-    ...{ mru_size: recent + metadata, mru_data: recent, mru_metadata: metadata },
-    ...{ mru_evictable_data: recent, mru_evictable_metadata: metadata },
-    ...{ mfu_size: frequent, mfu_data: frequent, mfu_evictable_data: frequent },
+    hdr_size: headers,
+    data_size: recent + frequent + dirty,
+    metadata_size: metadata,
+    anon_size: dirty,
+    anon_data: dirty,
+    mru_size: recent + metadata,
+    mru_data: recent,
+    mru_metadata: metadata,
+    mru_evictable_data: recent,
+    mru_evictable_metadata: metadata,
+    mfu_size: frequent,
+    mfu_data: frequent,
+    mfu_evictable_data: frequent,
     arc_meta_used: metadata + headers,
   };
 }
@@ -67,9 +81,16 @@ function sizes({ held, blocks, sizeBytes, logicalBytes }: ArcView): Record<strin
 function limits(view: ArcView): Record<string, number> {
   const { minBytes, maxBytes, targetBytes, memoryBytes, freeBytes, reservedBytes } = view;
   return {
-    ...{ meta: WHOLE / 4, pd: WHOLE / 2, pm: WHOLE / 2 },
-    ...{ c: targetBytes, c_min: minBytes, c_max: maxBytes, arc_dnode_limit: Math.floor(maxBytes / 10) },
-    ...{ memory_all_bytes: memoryBytes, memory_free_bytes: freeBytes, arc_sys_free: reservedBytes },
+    meta: WHOLE / 4,
+    pd: WHOLE / 2,
+    pm: WHOLE / 2,
+    c: targetBytes,
+    c_min: minBytes,
+    c_max: maxBytes,
+    arc_dnode_limit: Math.floor(maxBytes / 10),
+    memory_all_bytes: memoryBytes,
+    memory_free_bytes: freeBytes,
+    arc_sys_free: reservedBytes,
     memory_available_bytes: freeBytes - reservedBytes,
   };
 }

@@ -7,7 +7,7 @@ import type { Process, Program } from '../../types.ts';
 import { declareOptions, noteIgnored, type Options, parseOptions } from '../options.ts';
 import { UNSIMULATED } from './unsimulated-options.ts';
 
-const OPTIONS = declareOptions(...['-s=', '-o=', '-t=', '-L=', '-U=', '-p', '-c=', '-g', '-k', '-l', '-n=']);
+const OPTIONS = declareOptions('-s=', '-o=', '-t=', '-L=', '-U=', '-p', '-c=', '-g', '-k', '-l', '-n=');
 /** Exit code when no device matches. */
 const EXIT_NOT_FOUND = 2;
 

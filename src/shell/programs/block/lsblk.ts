@@ -10,9 +10,23 @@ import { type Cell, type CellStyle, LSBLK_COLUMNS, LSBLK_LISTS } from './lsblk-c
 import { UNSIMULATED } from './unsimulated-options.ts';
 
 const OPTIONS = declareOptions(
-  ...['-a/--all', '-b/--bytes', '-d/--nodeps', '-e/--exclude=', '-f/--fs', '-I/--include=', '-i/--ascii'],
-  ...['-J/--json', '-l/--list', '-m/--perms', '-n/--noheadings', '-o/--output=', '-O/--output-all'],
-  ...['-P/--pairs', '-p/--paths', '-r/--raw', '-S/--scsi'],
+  '-a/--all',
+  '-b/--bytes',
+  '-d/--nodeps',
+  '-e/--exclude=',
+  '-f/--fs',
+  '-I/--include=',
+  '-i/--ascii',
+  '-J/--json',
+  '-l/--list',
+  '-m/--perms',
+  '-n/--noheadings',
+  '-o/--output=',
+  '-O/--output-all',
+  '-P/--pairs',
+  '-p/--paths',
+  '-r/--raw',
+  '-S/--scsi',
 );
 
 /** Exit codes when some, or all, of the named devices are not found. */

@@ -15,7 +15,21 @@ const VERSION = `mke2fs ${E2FSPROGS}\n`;
 /** Options that change the layout or request a dry run, which are not simulated. */
 const UNSIMULATED_LETTERS = ['n', 'm', 'b', 'i', 'I', 'N', 'O', 'E', 'T', 'U'] as const;
 const OPTIONS = declareOptions(
-  ...['-q', '-F', '-v', '-n', '-V', '-L=', '-m=', '-b=', '-i=', '-I=', '-N=', '-O=', '-E=', '-T=', '-U='],
+  '-q',
+  '-F',
+  '-v',
+  '-n',
+  '-V',
+  '-L=',
+  '-m=',
+  '-b=',
+  '-i=',
+  '-I=',
+  '-N=',
+  '-O=',
+  '-E=',
+  '-T=',
+  '-U=',
 );
 
 function progressText(bytes: number, uuid: string): string {

@@ -20,17 +20,15 @@ import {
 import { UNSIMULATED } from './unsimulated-options.ts';
 
 const OPTIONS = declareOptions(
-  ...[
-    '-a/--all',
-    '-x/--xall',
-    '-A/--attributes',
-    '-H/--health',
-    '-i/--info',
-    '-d/--device=',
-    '--scan',
-    '-t/--test=',
-    '-l/--log=',
-  ],
+  '-a/--all',
+  '-x/--xall',
+  '-A/--attributes',
+  '-H/--health',
+  '-i/--info',
+  '-d/--device=',
+  '--scan',
+  '-t/--test=',
+  '-l/--log=',
 );
 const HELP = '\nUse smartctl -h to get a usage summary\n\n';
 /** Bits of the exit code. */

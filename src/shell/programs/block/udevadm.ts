@@ -14,8 +14,15 @@ import { UNSIMULATED } from './unsimulated-options.ts';
 const OPTIONS: Readonly<Record<string, readonly string[]>> = {
   settle: ['-t/--timeout=', '-E/--exit-if-exists='],
   trigger: [
-    ...['-v/--verbose', '-n/--dry-run', '-t/--type=', '-c/--action=', '-s/--subsystem-match=', '-w/--settle'],
-    ...['-y/--sysname-match=', '-a/--attr-match=', '--name-match='],
+    '-v/--verbose',
+    '-n/--dry-run',
+    '-t/--type=',
+    '-c/--action=',
+    '-s/--subsystem-match=',
+    '-w/--settle',
+    '-y/--sysname-match=',
+    '-a/--attr-match=',
+    '--name-match=',
   ],
   control: ['-R/--reload', '-l/--log-level=', '-s/--stop-exec-queue', '-S/--start-exec-queue'],
   info: ['-q/--query=', '-n/--name=', '-p/--path=', '-r/--root'],

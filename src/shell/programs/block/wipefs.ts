@@ -11,15 +11,13 @@ import { type DeviceSignature, signaturesOn } from './signatures.ts';
 import { UNSIMULATED } from './unsimulated-options.ts';
 
 const OPTIONS = declareOptions(
-  ...[
-    '-a/--all',
-    '-f/--force',
-    '-n/--no-act',
-    '-q/--quiet',
-    '-t/--types=',
-    '-o/--offset=',
-    '-i/--noheadings',
-  ],
+  '-a/--all',
+  '-f/--force',
+  '-n/--no-act',
+  '-q/--quiet',
+  '-t/--types=',
+  '-o/--offset=',
+  '-i/--noheadings',
 );
 const COLUMNS = [
   { name: 'DEVICE', minWidth: 5 },

@@ -171,8 +171,14 @@ function* run(process: Process): ProgramRun {
 /** The supported commands, split into words for tab completion. */
 const COMMANDS = [
   ...Object.keys(VIEWS),
-  ...['osd in', 'osd out', 'osd set noout', 'osd unset noout', 'osd pool get', 'osd pool set'],
-  ...['osd ok-to-stop', 'osd safe-to-destroy'],
+  'osd in',
+  'osd out',
+  'osd set noout',
+  'osd unset noout',
+  'osd pool get',
+  'osd pool set',
+  'osd ok-to-stop',
+  'osd safe-to-destroy',
 ].map((command) => command.split(' '));
 
 export const ceph: Program = {

@@ -47,15 +47,14 @@ function poolRow(cluster: CephCluster, pool: Pool, nowMs: number): readonly stri
   const used = usedBytes(cluster, nowMs, pool);
   const leftBytes = availableBytes(cluster, pool);
   return [
-    ...[
-      name,
-      String(id),
-      String(pgCount),
-      formatCephBytes(storedBytes),
-      formatCephCount(objects),
-      formatCephBytes(used),
-    ],
-    ...[percentOf(used, used + leftBytes * size), formatCephBytes(leftBytes)],
+    name,
+    String(id),
+    String(pgCount),
+    formatCephBytes(storedBytes),
+    formatCephCount(objects),
+    formatCephBytes(used),
+    percentOf(used, used + leftBytes * size),
+    formatCephBytes(leftBytes),
   ];
 }
 

@@ -6,8 +6,20 @@ import { formatCephBytes } from './numbers.ts';
 import { bucketsOf, crushTable, NAME_TITLE, reweightText, weightText } from './osd-tables.ts';
 
 const TITLES = [
-  ...['ID', 'CLASS', 'WEIGHT', 'REWEIGHT', 'SIZE', 'RAW USE', 'DATA', 'OMAP', 'META', 'AVAIL'],
-  ...['%USE', 'VAR', 'PGS', 'STATUS'],
+  'ID',
+  'CLASS',
+  'WEIGHT',
+  'REWEIGHT',
+  'SIZE',
+  'RAW USE',
+  'DATA',
+  'OMAP',
+  'META',
+  'AVAIL',
+  '%USE',
+  'VAR',
+  'PGS',
+  'STATUS',
 ];
 
 interface Usage {
@@ -54,8 +66,14 @@ export function osdDfText(cluster: CephCluster, nowMs: number, isTree: boolean):
     const own = usageOf([osd], used);
     const count = groups.filter(({ acting }) => acting.includes(osd.id)).length;
     return [
-      ...[String(osd.id), osd.deviceClass, weightText([osd]), reweightText(osd), ...usageCells(own)],
-      ...[twoDecimals(variance(own)), String(count), osd.isUp ? 'up' : 'down'],
+      String(osd.id),
+      osd.deviceClass,
+      weightText([osd]),
+      reweightText(osd),
+      ...usageCells(own),
+      twoDecimals(variance(own)),
+      String(count),
+      osd.isUp ? 'up' : 'down',
       ...(isTree ? [`        osd.${osd.id}`] : []),
     ];
   };

@@ -27,8 +27,13 @@ function osdRow(osd: Osd): readonly string[] {
   const { id, deviceClass, isUp } = osd;
   const status = isUp ? 'up' : 'down';
   return [
-    ...[String(id), deviceClass, weightText([osd]), `        osd.${id}`],
-    ...[status, reweightText(osd), '1.00000'],
+    String(id),
+    deviceClass,
+    weightText([osd]),
+    `        osd.${id}`,
+    status,
+    reweightText(osd),
+    '1.00000',
   ];
 }
 

@@ -90,8 +90,18 @@ export const DEFAULT_FIELDS = {
   pv: ['pv_name', 'vg_name', 'pv_fmt', 'pv_attr', 'pv_size', 'pv_free'],
   vg: ['vg_name', 'pv_count', 'lv_count', 'snap_count', 'vg_attr', 'vg_size', 'vg_free'],
   lv: [
-    ...['lv_name', 'vg_name', 'lv_attr', 'lv_size', 'pool_lv', 'origin', 'data_percent'],
-    ...['metadata_percent', 'move_pv', 'mirror_log', 'copy_percent', 'convert_lv'],
+    'lv_name',
+    'vg_name',
+    'lv_attr',
+    'lv_size',
+    'pool_lv',
+    'origin',
+    'data_percent',
+    'metadata_percent',
+    'move_pv',
+    'mirror_log',
+    'copy_percent',
+    'convert_lv',
   ],
 } as const;
 

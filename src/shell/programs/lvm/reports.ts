@@ -9,15 +9,13 @@ import { EXIT, selectRows, volumeRows } from './selection.ts';
 import { DEFAULT_SIZE_STYLE, isUnit, type SizeStyle } from './size.ts';
 
 const OPTIONS = declareOptions(
-  ...[
-    '-a/--all',
-    '-o/--options=',
-    '--noheadings',
-    '--units=',
-    '--nosuffix',
-    '--separator=',
-    '--reportformat=',
-  ],
+  '-a/--all',
+  '-o/--options=',
+  '--noheadings',
+  '--units=',
+  '--nosuffix',
+  '--separator=',
+  '--reportformat=',
 );
 
 /** Real options that are not simulated, because the reports are too short to need them. */

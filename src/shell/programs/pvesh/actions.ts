@@ -97,7 +97,14 @@ const TABLE = `
 `;
 
 const TOOLS: readonly Pick<ToolProgram, 'name' | 'tool'>[] = [
-  ...[haManager, pct, pvenode, pvesm, pvesr, pveum, qm, vzdump],
+  haManager,
+  pct,
+  pvenode,
+  pvesm,
+  pvesr,
+  pveum,
+  qm,
+  vzdump,
   {
     name: 'node',
     tool: {

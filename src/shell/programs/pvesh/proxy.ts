@@ -12,8 +12,13 @@ import type { Method } from './methods.ts';
 
 /** Options that pvesh handles itself and does not pass to the API. */
 const OWN_OPTIONS = new Set([
-  ...['api_path', 'noproxy', 'quiet'],
-  ...['human-readable', 'noborder', 'noheader', 'output-format'],
+  'api_path',
+  'noproxy',
+  'quiet',
+  'human-readable',
+  'noborder',
+  'noheader',
+  'output-format',
 ]);
 
 /** Returns the options to pass to the API. */

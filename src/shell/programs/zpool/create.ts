@@ -84,7 +84,12 @@ function readRequest(call: Invocation): CreateRequest {
   if (name === undefined) call.usage('missing pool name argument');
   if (vdevs.length === 0) call.usage('missing vdev specification');
   return {
-    ...{ name, vdevs, poolProperties, filesystemProperties, mountpoint, altroot },
+    name,
+    vdevs,
+    poolProperties,
+    filesystemProperties,
+    mountpoint,
+    altroot,
     isForced: given.has('f'),
     isDryRun: given.has('n'),
     enablesFeatures: enablesFeatures && !given.has('d'),

@@ -28,7 +28,15 @@ export const sync: Subcommand = {
 
 /** The activities that `zpool wait -t` accepts. */
 const ACTIVITIES = [
-  ...['discard', 'free', 'initialize', 'replace', 'remove', 'resilver', 'scrub', 'trim', 'raidz_expand'],
+  'discard',
+  'free',
+  'initialize',
+  'replace',
+  'remove',
+  'resilver',
+  'scrub',
+  'trim',
+  'raidz_expand',
 ];
 
 function parseWaitRequest(call: Invocation): PoolWaitRequest {

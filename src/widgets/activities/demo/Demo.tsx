@@ -153,7 +153,13 @@ function Demo(props: DemoProps) {
   const isPictureOnlyStep = step && !hasCommands(step) && play.phase !== 'done';
   return (
     <Workbench
-      {...{ lang, name, scene, hosts, layout, adaptPicture, isFullSize }}
+      lang={lang}
+      name={name}
+      scene={scene}
+      hosts={hosts}
+      layout={layout}
+      adaptPicture={adaptPicture}
+      isFullSize={isFullSize}
       title={text('title')}
       link={link}
       isGuided={isPage}
@@ -168,7 +174,9 @@ function Demo(props: DemoProps) {
           />
         ) : undefined
       }
-      player={onSlide ? undefined : <Player {...player} {...{ size, isInLesson, announced }} />}
+      player={
+        onSlide ? undefined : <Player {...player} size={size} isInLesson={isInLesson} announced={announced} />
+      }
       clockLabel={onSlide ? undefined : text('simulatedTime')}
       menu={onSlide ? undefined : menu}
       choices={onSlide ? undefined : choices}

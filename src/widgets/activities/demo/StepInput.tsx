@@ -14,7 +14,7 @@ export function StepInput({ lang, play, playback, step, detail }: Props) {
   const clicks = playback?.screen.clicks.value;
   const world = playback?.screen.world;
   if (play.form === 'type') return <StepCommands step={step} />;
-  return clicks && world ? <clicks.StepClicks {...{ lang, step, world, detail }} /> : null;
+  return clicks && world ? <clicks.StepClicks lang={lang} step={step} world={world} detail={detail} /> : null;
 }
 
 interface SwitchProps extends ControlProps {

@@ -57,7 +57,7 @@ function Result(props: Props) {
           {grade.text}
         </p>
       ) : null}
-      <TicketResult {...{ lang, closing }} />
+      <TicketResult lang={lang} closing={closing} />
       <h3>{drillTexts(lang)('cause')}</h3>
       <Cause {...props} />
       {earlier ? <EarlierAttempt lang={lang} fields={earlier} /> : null}
@@ -106,7 +106,7 @@ function Fix({ lang, incident, lessons }: Props) {
       {incident.advice && <Paragraph text={incident.advice} />}
       <h3>{drillTexts(lang)('trap')}</h3>
       <Paragraph text={incident.trap.text} />
-      <FurtherReading {...{ lang, incident, lessons }} />
+      <FurtherReading lang={lang} incident={incident} lessons={lessons} />
     </>
   );
 }
@@ -134,7 +134,7 @@ export function DebriefView(props: Props) {
       class="drill drill-debrief"
       stepKey={id}
       takesFocus
-      position={<StepMenu {...{ lang, label, steps, shown }} onShow={setShown} />}
+      position={<StepMenu lang={lang} label={label} steps={steps} shown={shown} onShow={setShown} />}
       title={text(id === 'result' ? `result.${closing.debrief.result}` : id)}
       actions={
         <>

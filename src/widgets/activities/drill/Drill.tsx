@@ -66,7 +66,7 @@ function Drill(props: Props) {
   const state = useIncident(props);
   const view = useModule(loadView, true);
   if (typeof state !== 'string' && view)
-    return <view.DrillView key={state.drillCase.number} {...{ lang, lessons, ...state }} />;
+    return <view.DrillView key={state.drillCase.number} lang={lang} lessons={lessons} {...state} />;
   return (
     <p role="status">
       {text(typeof state === 'string' ? state : 'loading')}{' '}

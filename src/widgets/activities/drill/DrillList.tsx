@@ -101,11 +101,11 @@ function DrillList({ lang, tickets }: Props) {
         <Button isPrimary onClick={openRandom}>
           <Shuffle /> {text('random')}
         </Button>
-        <CaseForm {...{ lang, tickets }} />
+        <CaseForm lang={lang} tickets={tickets} />
       </div>
       <ul class="plain-list" aria-label={text('queue')}>
         {tickets.map((ticket) => (
-          <TicketCard key={ticket.id} {...{ lang, ticket, record, isLoaded }} />
+          <TicketCard key={ticket.id} lang={lang} ticket={ticket} record={record} isLoaded={isLoaded} />
         ))}
       </ul>
     </div>

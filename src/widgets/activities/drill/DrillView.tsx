@@ -65,7 +65,9 @@ export function TicketWorkbench({
   const scene = openScene(`${name} ${visit}`, { scenario: incident.start, lang });
   const work = useMemo(() => new TicketWork(number, incident, scene, store), [scene]);
   const session = useExercise({
-    ...{ scene, name, store: work },
+    scene,
+    name,
+    store: work,
     fields: () => work.fields(),
     onHelp: (kind) => work.count(kind),
   });
@@ -87,13 +89,20 @@ export function TicketWorkbench({
   const exit = useMemo(() => (isDebrief ? next() : undefined), [isDebrief]);
   const guide = !closing ? (
     <TicketView
-      {...{ lang, incident, lessons, work, scene }}
+      lang={lang}
+      incident={incident}
+      lessons={lessons}
+      work={work}
+      scene={scene}
       onHint={andSave(() => work.showHint())}
       onClose={andSave(() => work.close())}
     />
   ) : exit ? (
     <DebriefView
-      {...{ lang, incident, closing, lessons }}
+      lang={lang}
+      incident={incident}
+      closing={closing}
+      lessons={lessons}
       earlier={work.earlier}
       grade={isGraded ? gradeOf(closing.debrief, lang) : undefined}
       exit={(isPrimary) => (
@@ -103,11 +112,15 @@ export function TicketWorkbench({
       )}
     />
   ) : (
-    <CauseQuestion {...{ lang, incident }} onAnswer={(id) => work.answer(id)} />
+    <CauseQuestion lang={lang} incident={incident} onAnswer={(id) => work.answer(id)} />
   );
   return (
     <Workbench
-      {...{ lang, name, scene, hosts, ...heading }}
+      lang={lang}
+      name={name}
+      scene={scene}
+      hosts={hosts}
+      {...heading}
       layout="page"
       guide={
         <>
@@ -118,7 +131,11 @@ export function TicketWorkbench({
       conceal={!isDebrief}
       isGuided
       offersInputMode
-      picture={isDebrief ? undefined : <ServerRoom key={scene.runs.value} {...{ lang, incident, scene }} />}
+      picture={
+        isDebrief ? undefined : (
+          <ServerRoom key={scene.runs.value} lang={lang} incident={incident} scene={scene} />
+        )
+      }
       onReset={() => void work.restart()}
     />
   );

@@ -118,7 +118,7 @@ export function ServerRoom({ lang, incident, scene }: Props) {
       <ul class="plain-list" aria-label={text('room')}>
         {hosts.map((host) => (
           <li key={host.name}>
-            <HostCard {...{ lang, host, networks, chosen }} onChoose={choose} />
+            <HostCard lang={lang} host={host} networks={networks} chosen={chosen} onChoose={choose} />
           </li>
         ))}
       </ul>

@@ -21,7 +21,7 @@ export function TicketHints({ shown, ...props }: CaseProps & { readonly shown: n
   const hint = (markdown: string, commands: readonly Command[], more?: ComponentChildren) => (
     <div key={markdown}>
       <p>
-        <TextWithCommands {...{ lang, commands }} text={markdown} />
+        <TextWithCommands lang={lang} commands={commands} text={markdown} />
       </p>
       {more}
     </div>

@@ -61,7 +61,7 @@ export function TicketResult({ lang, closing }: Props) {
   const sentences = (found: readonly { readonly text: string }[]) => found.map((one) => `${one.text}.`);
   return (
     <>
-      <Costs {...{ lang, closing }} />
+      <Costs lang={lang} closing={closing} />
       {notes.length > 0 && <Paragraph class="guide-note" text={notes.join(' ')} />}
       {help && <p class="drill-help guide-note">{help}</p>}
       <Warnings title={text('harm')} items={sentences(harms)} />

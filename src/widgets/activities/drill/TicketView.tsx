@@ -52,7 +52,9 @@ export function TicketView({ lang, incident, lessons, work, scene, onHint, onClo
       {isConfirmingGiveUp ? (
         <Button onClick={({ detail }) => detail <= 1 && onClose()}>{text('giveUp')}</Button>
       ) : null}
-      {isConfirmingGiveUp || (isRestored && help === 'giveUp') ? null : <HelpButton {...{ lang, offer }} />}
+      {isConfirmingGiveUp || (isRestored && help === 'giveUp') ? null : (
+        <HelpButton lang={lang} offer={offer} />
+      )}
       <Button
         isPrimary={isRestored || isConfirmingGiveUp}
         onClick={() => (isRestored ? onClose() : setGivingUp(!isConfirmingGiveUp))}
@@ -65,7 +67,10 @@ export function TicketView({ lang, incident, lessons, work, scene, onHint, onClo
     <GuideFrame
       class="drill drill-ticket"
       stepKey="ticket"
-      position={[text('from', { from: incident.from }), <LookUp key="look-up" {...{ lang, lessons }} />]}
+      position={[
+        text('from', { from: incident.from }),
+        <LookUp key="look-up" lang={lang} lessons={lessons} />,
+      ]}
       title={incident.exercise.title}
       actions={isReady ? actions : null}
     >
@@ -73,11 +78,13 @@ export function TicketView({ lang, incident, lessons, work, scene, onHint, onClo
         {outdated && <p class="guide-warning">{text(`outdated.${outdated}`)}</p>}
       </div>
       {work.earlier ? <EarlierAttempt lang={lang} fields={work.earlier} /> : null}
-      <TicketBrief {...{ lang, incident, met }} />
-      {isReady && inputMode.value === 'click' ? <CommandNote {...{ lang, incident }} /> : null}
-      <p class="guide-moves">{isReady ? <WaitButton {...{ lang, scene }} /> : null}</p>
+      <TicketBrief lang={lang} incident={incident} met={met} />
+      {isReady && inputMode.value === 'click' ? <CommandNote lang={lang} incident={incident} /> : null}
+      <p class="guide-moves">{isReady ? <WaitButton lang={lang} scene={scene} /> : null}</p>
       <div {...announced}>
-        {isReady && shown > 0 ? <TicketHints {...{ lang, incident, lessons, shown }} /> : null}
+        {isReady && shown > 0 ? (
+          <TicketHints lang={lang} incident={incident} lessons={lessons} shown={shown} />
+        ) : null}
       </div>
       {shown === 0 ? <p class="guide-note">{text('hintsCount')}</p> : null}
       <div role="status" {...announced}>

@@ -46,7 +46,8 @@ function CurrentPart({ lang, course }: Props) {
           const finish = () => finishWritten(open, questions);
           return (
             <Written
-              {...{ lang, questions }}
+              lang={lang}
+              questions={questions}
               attempt={open}
               timer={<Timer lang={lang} attempt={open} onExpired={finish} />}
               onChange={(change) => changeAttempt(open, change)}
@@ -59,7 +60,13 @@ function CurrentPart({ lang, course }: Props) {
   }
   if (drawn && incidents)
     return (
-      <incidents.ExamIncident key={incidentsOf(open).length} {...{ lang, course, drawn }} attempt={open} />
+      <incidents.ExamIncident
+        key={incidentsOf(open).length}
+        lang={lang}
+        course={course}
+        drawn={drawn}
+        attempt={open}
+      />
     );
   if (drawn || !module) return <p role="status">{examTexts(lang)('preparing')}</p>;
   return <module.Practical key={practical.seed} lang={lang} attempt={open} practical={practical} />;

@@ -32,5 +32,5 @@ export function ExamIncident({ lang, course: { tickets, lessons }, attempt, draw
     true,
   );
   if (!incident) return <p role="status">{text('preparing')}</p>;
-  return <IncidentView {...{ lang, attempt, drawn, incident, lessons }} />;
+  return <IncidentView lang={lang} attempt={attempt} drawn={drawn} incident={incident} lessons={lessons} />;
 }

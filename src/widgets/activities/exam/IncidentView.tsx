@@ -68,7 +68,8 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
       );
   };
   const session = useExercise({
-    ...{ scene, name },
+    scene,
+    name,
     store: {
       ...examPartStore(attempt, (latest) => incidentsOf(latest)[earlierIncidents.length]?.run),
       read: () =>
@@ -115,7 +116,7 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
       }
       actions={
         <>
-          <WaitButton {...{ lang, scene }} />
+          <WaitButton lang={lang} scene={scene} />
           <Submit
             lang={lang}
             summary={text(isRestored ? 'incident.submit' : 'incident.submitOpen')}
@@ -125,17 +126,20 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
         </>
       }
     >
-      <TicketBrief {...{ lang, incident, met }} />
+      <TicketBrief lang={lang} incident={incident} met={met} />
       <p class="guide-note">{text('incident.brief')}</p>
     </GuideFrame>
   ) : !result ? (
     <CauseQuestion
-      {...{ lang, incident }}
+      lang={lang}
+      incident={incident}
       onAnswer={(id) => answerIncident(attempt, id, incident.cause.id)}
     />
   ) : (
     <DebriefView
-      {...{ lang, incident, lessons }}
+      lang={lang}
+      incident={incident}
+      lessons={lessons}
       closing={{ debrief, help: {}, isAsking: false, answer: result.answer }}
       grade={{ isPassed, text: text(isPassed ? 'incident.passed' : 'incident.failed') }}
       exit={(isPrimary) => (
@@ -149,7 +153,11 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
   const number = earlierIncidents.filter(isIncidentPassed).length + 1;
   return (
     <Workbench
-      {...{ lang, name, scene, hosts, guide }}
+      lang={lang}
+      name={name}
+      scene={scene}
+      hosts={hosts}
+      guide={guide}
       layout="page"
       title={text('incident.title', { number, total: INCIDENTS_TO_PASS })}
       isFinal={!result}
@@ -157,7 +165,11 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
       isGuided
       back={{ href: pagePath(lang, 'exam'), label: text('pause') }}
       offersInputMode
-      picture={result ? undefined : <ServerRoom key={scene.runs.value} {...{ lang, incident, scene }} />}
+      picture={
+        result ? undefined : (
+          <ServerRoom key={scene.runs.value} lang={lang} incident={incident} scene={scene} />
+        )
+      }
     />
   );
 }

@@ -79,7 +79,7 @@ export function PracticalResult({ tasks, ...props }: Props & { readonly tasks: E
       </p>
       {result && reports ? (
         <>
-          <ReportResults {...{ lang, reports, result }} />
+          <ReportResults lang={lang} reports={reports} result={result} />
           <details open={metTasks(result).length < TASKS_TO_PASS}>
             <summary>{text('allTasks')}</summary>
             <TaskList lang={lang} tasks={assigned} met={result.met} />

@@ -47,7 +47,9 @@ export function Practical(props: Props) {
   const isReady = exercise && scene.runs.value > 0;
   return (
     <Workbench
-      {...{ lang, name, scene }}
+      lang={lang}
+      name={name}
+      scene={scene}
       hosts={HOSTS}
       title={text('build')}
       layout="page"

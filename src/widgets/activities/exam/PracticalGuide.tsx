@@ -109,7 +109,7 @@ export function PracticalGuide(props: Props) {
   const position = (
     <>
       <Timer lang={lang} attempt={attempt} onExpired={finish} />
-      <StepMenu {...{ lang, shown }} label={text('tasksMet', counts)} steps={pages} onShow={setShown} />
+      <StepMenu lang={lang} shown={shown} label={text('tasksMet', counts)} steps={pages} onShow={setShown} />
       <p role="status" class="sr-only exam-count">
         {text('tasksMet', counts)}
       </p>
@@ -138,16 +138,21 @@ export function PracticalGuide(props: Props) {
       title={task ? `${shown + 1}. ${task.title}` : lastTitle}
       actions={
         <>
-          <WaitButton {...{ lang, scene }} />
+          <WaitButton lang={lang} scene={scene} />
           {forwardButton}
         </>
       }
     >
       {needsAnotherFailover ? <p>{text('practicalAgain')}</p> : null}
-      {task ? <PracticalTask key={task.id} {...{ lang, task, isMet }} facts={exercise.intro} /> : null}
+      {task ? (
+        <PracticalTask key={task.id} lang={lang} task={task} isMet={isMet} facts={exercise.intro} />
+      ) : null}
       {task || asked.length === 0 ? null : (
         <Measurements
-          {...{ lang, status, asked, hasFailover }}
+          lang={lang}
+          status={status}
+          asked={asked}
+          hasFailover={hasFailover}
           reports={practical.reports}
           onChange={(report, typed) =>
             changePractical(attempt, practical, (now) => ({

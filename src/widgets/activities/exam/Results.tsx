@@ -79,7 +79,14 @@ export function Results({ lang, course, attempts, justEnded }: Props) {
         ) : null}
       </div>
       {status === 'passed' && result ? (
-        <Certificate {...{ lang, course, attempt, score, result }} number={attempts.indexOf(attempt) + 1} />
+        <Certificate
+          lang={lang}
+          course={course}
+          attempt={attempt}
+          score={score}
+          result={result}
+          number={attempts.indexOf(attempt) + 1}
+        />
       ) : null}
       {score.isPassed ? null : <p class="exam-prose exam-graded">{text('writtenFailed')}</p>}
       {leadsToCourse ? (
@@ -98,7 +105,9 @@ export function Results({ lang, course, attempts, justEnded }: Props) {
         />
         {hasIncidents(attempt) ? (
           <IncidentResults
-            {...{ lang, course, attempt }}
+            lang={lang}
+            course={course}
+            attempt={attempt}
             isNext={score.isPassed && isPracticalPassed(result)}
           />
         ) : null}

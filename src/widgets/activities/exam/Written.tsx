@@ -44,7 +44,15 @@ function Question(props: Props & { readonly questionKey: string }) {
     graded?.verdict === 'unclear' && answer?.kind === 'number' && answer.typed.trim() !== '';
   return (
     <>
-      <QuestionFields {...{ lang, question, label, answer }} id="exam" seed={attempt.seed} onChange={save} />
+      <QuestionFields
+        lang={lang}
+        question={question}
+        label={label}
+        answer={answer}
+        id="exam"
+        seed={attempt.seed}
+        onChange={save}
+      />
       <p class="question-hint" id="exam-verdict" role="status">
         {isUnreadable ? ungradableMessage(question, graded, lang) : ''}
       </p>
@@ -110,7 +118,7 @@ export function Written(props: Props) {
         </div>
         {at === total - 1 ? <p class="question-hint">{text('lastQuestion')}</p> : null}
       </form>
-      <Navigator {...{ lang, attempt, answered }} onGo={go} />
+      <Navigator lang={lang} attempt={attempt} answered={answered} onGo={go} />
     </div>
   );
 }

@@ -100,7 +100,7 @@ export function TaskList({ text, tasks, paths }: Props) {
           </p>
           <ul class="lc-goals">
             {task.goals.map((goal) => (
-              <Goal key={goal.key} {...{ text, goal }} />
+              <Goal key={goal.key} text={text} goal={goal} />
             ))}
           </ul>
           {task.hint ? (

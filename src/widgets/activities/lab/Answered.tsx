@@ -38,7 +38,7 @@ export function Answered({ lang, question, isRevealed }: Props) {
     <div class="lab-answered answer-cards">
       <Paragraph text={question.question} />
       {answerParts(question, lang).map(({ text, why }, at) => (
-        <AnswerCard key={text} {...{ lang, state, text, why }} mark={at === 0 ? mark : ''} />
+        <AnswerCard key={text} lang={lang} state={state} text={text} why={why} mark={at === 0 ? mark : ''} />
       ))}
     </div>
   );

@@ -45,7 +45,9 @@ function useSession(props: LabProps) {
   const { scene, current } = session;
   useEffect(() => void moveLessonWork(name, lesson.path, location.pathname), []);
   const exercise = useExercise({
-    ...{ scene, name, session: hosts[0] ?? '' },
+    scene,
+    name,
+    session: hosts[0] ?? '',
     store: host?.store ?? 'own',
     fields: () => current.peek()?.guide.fields,
     onHelp: (kind) => current.peek()?.guide.countHelp(kind),
@@ -77,7 +79,13 @@ function Lab(props: LabProps) {
   const front = guide?.paneSwitcher.front.value;
   return (
     <Workbench
-      {...{ lang, name, title, hosts, view, canBeOlder, scene }}
+      lang={lang}
+      name={name}
+      title={title}
+      hosts={hosts}
+      view={view}
+      canBeOlder={canBeOlder}
+      scene={scene}
       layout="page"
       firstPicture={started && guide?.view.value.stepIndex === 0 ? props.firstPicture : undefined}
       back={lesson}

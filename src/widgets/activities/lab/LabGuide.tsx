@@ -36,7 +36,7 @@ export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
     return {
       content: (
         <>
-          <OpenStep key={step.id} {...props} {...{ step, help, hints }} />
+          <OpenStep key={step.id} {...props} step={step} help={help} hints={hints} />
           {extra}
           {!ending && isEarlierRevision(guide.lab) ? (
             <p class="guide-note">{text('earlierRevision')}</p>
@@ -47,8 +47,8 @@ export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
         <PredictButtons lang={lang} onSkip={() => guide.predict('')} />
       ) : (
         <>
-          <Help {...props} {...{ step, help }} hintCount={hints.length} />
-          <Moves {...props} {...{ step, help }} which="next" />
+          <Help {...props} step={step} help={help} hintCount={hints.length} />
+          <Moves {...props} step={step} help={help} which="next" />
         </>
       ),
     };
@@ -61,17 +61,22 @@ export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
       before: (
         <>
           {isEarly ? <p>{text('alreadyDone')}</p> : null}
-          <Goals {...{ lang, goals }} />
+          <Goals lang={lang} goals={goals} />
           {isEarly && alreadyDone ? <Paragraph text={alreadyDone} /> : null}
         </>
       ),
       after: (
         <>
           {prediction ? (
-            <PredictionResult {...{ lang, prediction, outcome }} predicted={predicted[id]} />
+            <PredictionResult
+              lang={lang}
+              prediction={prediction}
+              outcome={outcome}
+              predicted={predicted[id]}
+            />
           ) : null}
           {questions.map((question) => (
-            <Answered key={question.id} {...{ lang, question }} />
+            <Answered key={question.id} lang={lang} question={question} />
           ))}
           {undoesInputs && index === stepIndex - 1 ? <p class="guide-note">{text('undoesInputs')}</p> : null}
         </>
@@ -80,10 +85,16 @@ export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
   };
   return (
     <Steps
-      {...{ lang, lessons, steps, intro, stepIndex, openIndex, resultOf }}
+      lang={lang}
+      lessons={lessons}
+      steps={steps}
+      intro={intro}
+      stepIndex={stepIndex}
+      openIndex={openIndex}
+      resultOf={resultOf}
       preface={
         ending || Object.keys(predicted).length > 0 ? null : (
-          <RepeatNote {...{ lang, lesson }} lab={guide.lab} />
+          <RepeatNote lang={lang} lesson={lesson} lab={guide.lab} />
         )
       }
       laterIntro={guided ? undefined : 'folded'}

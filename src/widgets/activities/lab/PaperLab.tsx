@@ -40,7 +40,7 @@ function PaperLab({ name, ...props }: Props) {
   );
   const [revealed, setRevealed] = useState<object>();
   if (ownership && ownership.state.value !== 'owner')
-    return <ContinueHere {...{ lang, ownership }} id={name} />;
+    return <ContinueHere lang={lang} ownership={ownership} id={name} />;
   const openIndex = Math.min(progress.result ?? progress.step, progress.step);
   const step = steps[progress.step];
   const { hints = [], questions = [] } = step ?? {};
@@ -69,7 +69,8 @@ function PaperLab({ name, ...props }: Props) {
           <>
             <Paragraph class="guide-task" text={step.task} />
             <Questions
-              {...{ lang, questions }}
+              lang={lang}
+              questions={questions}
               id={`${name}-${step.id}`}
               answered={progress.answered}
               revealed={revealed === question ? question?.id : undefined}
@@ -90,16 +91,18 @@ function PaperLab({ name, ...props }: Props) {
     : {
         content: (
           <>
-            {ending?.content ?? <Credit {...{ lang, id }} isHowTo={lesson.isHowTo} />}
+            {ending?.content ?? <Credit lang={lang} id={id} isHowTo={lesson.isHowTo} />}
             {restartButton}
           </>
         ),
-        actions: ending?.actions ?? <ContinueButton {...{ lang, lesson }} />,
+        actions: ending?.actions ?? <ContinueButton lang={lang} lesson={lesson} />,
       };
   return (
     <div class="lab-paper not-content" id={name} data-pagefind-ignore>
       <Steps
-        {...{ lang, steps, openIndex }}
+        lang={lang}
+        steps={steps}
+        openIndex={openIndex}
         intro={props.goal}
         laterIntro="open"
         stepIndex={progress.step}

@@ -21,7 +21,7 @@ export function RepeatNote({ lang, lesson, lab: { id, firstHour } }: Props) {
     <div class="guide-box lab-repeat">
       <Paragraph text={firstHour.text} />
       <p>
-        {labTexts(lang)('skippable')} <ContinueButton {...{ lang, lesson }} isSkip />
+        {labTexts(lang)('skippable')} <ContinueButton lang={lang} lesson={lesson} isSkip />
       </p>
     </div>
   );

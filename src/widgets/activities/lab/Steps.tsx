@@ -98,7 +98,8 @@ export function Steps(props: Props) {
   );
   const title = step?.title ?? screen?.title ?? text('complete');
   const items = steps.map(({ title, chapter }, at) => ({
-    ...{ title, chapter },
+    title,
+    chapter,
     isDone: at < stepIndex && at <= openIndex,
     isLocked: at > openIndex,
   }));
@@ -124,7 +125,7 @@ export function Steps(props: Props) {
       {hasTask && step.idea ? <Paragraph class="lab-idea" text={step.idea} /> : null}
       {step && isEarlier ? <Paragraph class="guide-task" text={step.task} /> : null}
       <div class="lab-stack" {...announced}>
-        {step && isDone ? <Result key={index} {...props} {...{ step, index }} /> : null}
+        {step && isDone ? <Result key={index} {...props} step={step} index={index} /> : null}
         {step && isDone && !isEarlier ? <p class="sr-only">{text('wayToNext')}</p> : null}
       </div>
       {/* Stays mounted but hidden while an earlier step is viewed, so that a half-entered answer is kept. */}

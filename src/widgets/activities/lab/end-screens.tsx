@@ -52,7 +52,7 @@ function Summary({ lesson, ...props }: GuideProps & { readonly lesson: LessonLin
   const { ms, inputs } = guide.taken;
   return (
     <>
-      <Credit {...{ lang, id }} isHowTo={lesson.isHowTo} />
+      <Credit lang={lang} id={id} isHowTo={lesson.isHowTo} />
       <p class="lab-figures guide-note">{labTexts(lang)('figures', { time: clockText(ms), inputs })}</p>
     </>
   );

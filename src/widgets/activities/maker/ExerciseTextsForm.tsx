@@ -33,7 +33,9 @@ interface FieldProps {
 function Field({ label, value, onChange, rows, hint, refusal }: FieldProps) {
   const id = useId();
   const shared = {
-    ...{ id, value, class: 'input' },
+    id,
+    value,
+    class: 'input',
     'aria-describedby': hint ? `${id}-hint` : undefined,
     ref: (field: HTMLInputElement | HTMLTextAreaElement | null) => field?.setCustomValidity(refusal || ''),
     onInput: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
@@ -144,7 +146,8 @@ export function ExerciseTextsForm({ lang, words, goals, onChange, onSubmit, chil
             {text('step', { number: index + 1 })}
           </legend>
           <StepFields
-            {...{ lang, step }}
+            lang={lang}
+            step={step}
             goals={goals[index] ?? []}
             hasTitle={hasSeveralSteps}
             isFirst={index === 0}

@@ -74,7 +74,7 @@ function Stage({ lang, scene, ...session }: Props & DraftSession) {
     );
   }
   return stage === 'goals' ? (
-    <GoalStage {...shared} {...{ recorded, recorder }} onBack={reopenLastStep} />
+    <GoalStage {...shared} recorded={recorded} recorder={recorder} onBack={reopenLastStep} />
   ) : (
     <CheckStage {...shared} recorded={recorded} />
   );
@@ -105,10 +105,10 @@ export function Guide({ lang, scene, session }: Props & { readonly session: Draf
           <p class="maker-warning">{text(draft.stage === 'build' ? 'lostStart' : 'lostStep')}</p>
         ) : null}
         {draft.stage === 'goals' || draft.stage === 'texts' ? (
-          <LateActions {...{ lang, scene, draft }} />
+          <LateActions lang={lang} scene={scene} draft={draft} />
         ) : null}
       </div>
-      <Stage {...{ lang, scene, ...session, update }} />
+      <Stage lang={lang} scene={scene} {...session} update={update} />
       <a class="maker-list-link" href="#own-exercises">
         {text('list.title')}
       </a>

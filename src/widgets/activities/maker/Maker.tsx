@@ -24,7 +24,7 @@ function Maker({ start, ...shared }: Props) {
       name={MAKER}
       scene={scene}
       layout="page"
-      guide={<Guide {...{ lang, scene, session }} />}
+      guide={<Guide lang={lang} scene={scene} session={session} />}
       pane="cluster"
       offersInputMode
       confirmReset={{

@@ -60,14 +60,14 @@ function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps
   };
   return (
     <div ref={root}>
-      <ExerciseTextsForm {...{ lang, words, goals }} onChange={setEdits} onSubmit={submit}>
+      <ExerciseTextsForm lang={lang} words={words} goals={goals} onChange={setEdits} onSubmit={submit}>
         <p class="field-hint">{text('list.editNote')}</p>
         <div class="button-row">
           <Button type="submit" isPrimary>
             {text('list.save')}
           </Button>
         </div>
-        {files ? <Check {...{ lang, files, onResult }} /> : null}
+        {files ? <Check lang={lang} files={files} onResult={onResult} /> : null}
         <div role="alert" class="maker-notice">
           {failed ? <Problems lang={lang} result={failed} /> : null}
         </div>
@@ -107,7 +107,7 @@ function Row({ onDelete, ...props }: RowProps & { readonly onDelete: () => void 
           {open === 'share' ? (
             <Share lang={lang} id={id} file={source} />
           ) : (
-            <EditTexts {...props} {...{ file, edits, setEdits }} />
+            <EditTexts {...props} file={file} edits={edits} setEdits={setEdits} />
           )}
         </Dialog>
       ) : null}
@@ -145,7 +145,9 @@ function OwnExercises({ lang }: { readonly lang: Lang }) {
           {ids.toReversed().map((id) => (
             <Row
               key={id}
-              {...{ lang, tools, id }}
+              lang={lang}
+              tools={tools}
+              id={id}
               source={ownExercises.read(id) ?? ''}
               onDelete={() => remove(id)}
             />

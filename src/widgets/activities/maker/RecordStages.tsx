@@ -99,7 +99,7 @@ export function BuildStage({ lang, scene, recorder, update }: Props) {
           <Flag /> {text('build.mark')}
         </Button>
       </div>
-      <Notes {...{ lang, scene, busy }} />
+      <Notes lang={lang} scene={scene} busy={busy} />
       <Begin lang={lang} scene={MAKER} scenario="pair-qdevice" />
     </>
   );
@@ -162,7 +162,7 @@ export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
   return (
     <>
       <p>{text('solve.how')}</p>
-      <StepList {...{ lang, recorder, steps }} />
+      <StepList lang={lang} recorder={recorder} steps={steps} />
       {marks.length === 1 && !hasOpenStep ? (
         <p class="field-hint">{text(actions.length > 1 ? 'solve.markedLate' : 'solve.needsAction')}</p>
       ) : null}
@@ -178,7 +178,7 @@ export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
           {text('solve.endStep')}
         </Button>
       </div>
-      <Notes {...{ lang, scene, busy }} />
+      <Notes lang={lang} scene={scene} busy={busy} />
       <p class="field-hint">{text('solve.steps')}</p>
       <div class="button-row">
         <button type="button" class="button-link" onClick={() => update(withMarks(draft, marks.length - 1))}>

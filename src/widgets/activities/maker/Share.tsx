@@ -22,7 +22,7 @@ export function Share({ lang, id, file }: Props) {
   const path = useMemo(() => exerciseLink(lang, file), [file]);
   return (
     <div class="maker-stack">
-      <ShareLink {...{ lang, path }} />
+      <ShareLink lang={lang} path={path} />
       <div class="button-row">
         <Button onClick={() => saveFile(exerciseFileName(id), file, 'application/yaml')}>
           <Download /> {text('share.file')}

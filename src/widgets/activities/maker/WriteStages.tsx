@@ -46,7 +46,9 @@ export function GoalStage({
   return (
     <>
       <GoalChoice
-        {...{ lang, recorder, recorded }}
+        lang={lang}
+        recorder={recorder}
+        recorded={recorded}
         goals={draft.goals}
         onChange={(goals) => update({ goals })}
       />
@@ -159,7 +161,7 @@ export function ShareStage({
           <p>
             <Status tone="healthy">{text('share.checked')}</Status>
           </p>
-          <Share {...{ lang, id, file }} />
+          <Share lang={lang} id={id} file={file} />
         </>
       )}
       <div class="button-row">

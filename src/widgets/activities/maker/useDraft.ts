@@ -56,7 +56,9 @@ export function useDraft(scene: ClusterScene): DraftSession {
     asOwner(scene, () => storeDraft(draft));
   };
   const session = useExercise({
-    ...{ scene, name: MAKER, isFree: true },
+    scene,
+    name: MAKER,
+    isFree: true,
     store: {
       key: MAKER,
       saved: () => [readDraft(), readDraftRun()],

@@ -80,12 +80,22 @@ export function FailureTable({ lang, cluster, rows, findings }: Props) {
         headings={COLUMNS.map((column) => text(`column.${column}`))}
       >
         {table.map((row) => (
-          <FailureRow key={row.rows[0].failure.id} {...{ text, row }} onOpen={() => setOpened(row.rows[0])} />
+          <FailureRow
+            key={row.rows[0].failure.id}
+            text={text}
+            row={row}
+            onOpen={() => setOpened(row.rows[0])}
+          />
         ))}
       </Table>
       <p class="mc-muted">{text('report.footnote')}</p>
       {opened && workbench ? (
-        <workbench.RowWorkbench {...{ lang, cluster }} row={opened} onClose={() => setOpened(undefined)} />
+        <workbench.RowWorkbench
+          lang={lang}
+          cluster={cluster}
+          row={opened}
+          onClose={() => setOpened(undefined)}
+        />
       ) : null}
     </div>
   );

@@ -76,7 +76,7 @@ export function FixTrial({ text, cluster, rows, assessment, finding, fixed }: Pr
   }, [newRows]);
   return (
     <div class="mc-trial">
-      <Progress {...{ text, simulation }} />
+      <Progress text={text} simulation={simulation} />
       <div role="status" {...announced}>
         <p>
           {result ? <b>{result.summary}</b> : null}{' '}
@@ -106,7 +106,7 @@ export function FixTrial({ text, cluster, rows, assessment, finding, fixed }: Pr
             ))}
           </tr>
           {result.changes.map((change) => (
-            <ChangedRow key={change.id} {...{ text, change }} />
+            <ChangedRow key={change.id} text={text} change={change} />
           ))}
         </Table>
       ) : null}

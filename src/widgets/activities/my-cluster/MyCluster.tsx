@@ -79,7 +79,14 @@ function MyCluster({ lang }: { readonly lang: Lang }) {
 
   return (
     <div class="mc not-content" id={WIDGET_ID} data-pagefind-ignore>
-      <PasteForm {...{ text, box, problem }} onProblem={setProblem} onAnalyse={analyse} onClear={clear} />
+      <PasteForm
+        text={text}
+        box={box}
+        problem={problem}
+        onProblem={setProblem}
+        onAnalyse={analyse}
+        onClear={clear}
+      />
       {imported ? (
         <Report
           {...imported}

@@ -21,7 +21,9 @@ export function Progress({ text, simulation }: Props) {
         {problemOf({ text, simulation })}
       </p>
       <JobBar
-        {...{ phase, run, cancel }}
+        phase={phase}
+        run={run}
+        cancel={cancel}
         progress={total ? done / total : 0}
         label={total === undefined ? text('report.building') : text('report.progress', { done, total })}
         buttonLabels={{ cancel: text('report.cancel'), again: text('report.again') }}

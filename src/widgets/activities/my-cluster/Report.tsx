@@ -76,8 +76,11 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
   const { findings, notChecked } = assessment;
   const { date, isAnonymised } = cluster.inventory;
   // The report re-renders for every simulated failure. Memoising these elements keeps them from re-rendering with it.
-  const risks = useMemo(() => <Risks {...{ lang, cluster, assessment, rows }} />, [assessment]);
-  const nodes = useMemo(() => <NodeCards {...{ lang, cluster }} />, [cluster]);
+  const risks = useMemo(
+    () => <Risks lang={lang} cluster={cluster} assessment={assessment} rows={rows} />,
+    [assessment],
+  );
+  const nodes = useMemo(() => <NodeCards lang={lang} cluster={cluster} />, [cluster]);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     heading.current?.focus({ preventScroll: true });
@@ -98,7 +101,7 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
       </h2>
       <div class="mc-result">
         <div id="mc-verdict" role="status" {...announced}>
-          <Verdict {...{ text, assessment }} />
+          <Verdict text={text} assessment={assessment} />
         </div>
         <NeverChecked text={text} />
       </div>
@@ -111,7 +114,7 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
         </p>
       ) : null}
       <Actions lang={lang} cluster={pasted} />
-      <Progress {...{ text, simulation }} />
+      <Progress text={text} simulation={simulation} />
       {findings.length > 0 ? (
         <>
           <h3>{text('report.risks')}</h3>
@@ -127,18 +130,20 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
         <details>
           <summary>{text('report.assume')}</summary>
           <AssumptionFields lang={lang} cluster={pasted} onChange={onAssume} />
-          <Verdict {...{ text, assessment }} />
+          <Verdict text={text} assessment={assessment} />
         </details>
       </div>
       <h3>{text('report.title')}</h3>
       <p class="mc-muted mc-lead">{rows ? failureCountText : text('report.unfinished')}</p>
       {simulation.rows.length > 0 ? (
-        <FailureTable {...{ lang, cluster, findings }} rows={simulation.rows} />
+        <FailureTable lang={lang} cluster={cluster} findings={findings} rows={simulation.rows} />
       ) : null}
       <h3>{text('nodes')}</h3>
       {nodes}
-      {paste ? <Notes {...{ text, paste, onShowLines }} /> : null}
-      <div class="mc-folds">{paste ? <ReadLines {...{ text, paste, onShowLines }} /> : null}</div>
+      {paste ? <Notes text={text} paste={paste} onShowLines={onShowLines} /> : null}
+      <div class="mc-folds">
+        {paste ? <ReadLines text={text} paste={paste} onShowLines={onShowLines} /> : null}
+      </div>
     </section>
   );
 }

@@ -98,7 +98,14 @@ function RiskItem({ lang, cluster, assessment, rows, finding, isTried, onTry }: 
         ) : null}
       </div>
       {isTried && fixed && rows ? (
-        <FixTrial {...{ text, cluster, rows, assessment, finding, fixed }} />
+        <FixTrial
+          text={text}
+          cluster={cluster}
+          rows={rows}
+          assessment={assessment}
+          finding={finding}
+          fixed={fixed}
+        />
       ) : null}
       <div id={`${id}-fix`} class="mc-fix" data-open={isOpen}>
         <p>
@@ -107,7 +114,7 @@ function RiskItem({ lang, cluster, assessment, rows, finding, isTried, onTry }: 
             {text(page.startsWith('how-to/') ? 'advice.guide' : 'advice.lesson')}
           </a>
         </p>
-        <Commands {...{ text, finding }} />
+        <Commands text={text} finding={finding} />
       </div>
     </li>
   );

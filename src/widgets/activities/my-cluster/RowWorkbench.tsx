@@ -64,7 +64,10 @@ export function RowWorkbench({ lang, cluster, row, onClose }: Props) {
   const heading = text('bench.title', { failure: title });
   return (
     <WorkbenchDialog
-      {...{ lang, scene, adaptPicture, onClose }}
+      lang={lang}
+      scene={scene}
+      adaptPicture={adaptPicture}
+      onClose={onClose}
       name={NAME}
       hosts={hosts}
       title={heading}

@@ -61,12 +61,16 @@ export function AttemptWorkbench({ lang, title, task, result, start, journal, on
   }, []);
   return (
     <WorkbenchDialog
-      {...{ lang, scene, name, title, onClose }}
+      lang={lang}
+      scene={scene}
+      name={name}
+      title={title}
+      onClose={onClose}
       hosts={[]}
       onReset={play}
       guide={
         <div class="wb-prose">
-          <Findings {...{ lang, text, task, result }} />
+          <Findings lang={lang} text={text} task={task} result={result} />
           <p>{text('bench.hint')}</p>
         </div>
       }

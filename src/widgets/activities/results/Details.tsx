@@ -38,7 +38,7 @@ export function Details({ lang, tasks, attempt: { received, task, result }, star
   const title = `${plainText(received.name)}: ${taskTitle(tasks, task)}`;
   return (
     <>
-      <Dialog {...{ title, onClose }} close={text('close')} isWide>
+      <Dialog title={title} onClose={onClose} close={text('close')} isWide>
         <div class="results-details">
           <p class="results-muted">
             {text('details.file', { time: timeText(lang, received.handedInAt) })}{' '}
@@ -51,7 +51,7 @@ export function Details({ lang, tasks, attempt: { received, task, result }, star
               </Button>
             </p>
           ) : null}
-          <Findings {...{ lang, text, task, result }} />
+          <Findings lang={lang} text={text} task={task} result={result} />
           {list && actions ? (
             <>
               <h3>{text('actions')}</h3>
@@ -72,7 +72,12 @@ export function Details({ lang, tasks, attempt: { received, task, result }, star
       </Dialog>
       {isWorkbenchOpen && workbench && start && journal ? (
         <workbench.AttemptWorkbench
-          {...{ lang, title, task, result, start, journal }}
+          lang={lang}
+          title={title}
+          task={task}
+          result={result}
+          start={start}
+          journal={journal}
           onClose={() => setWorkbenchOpen(false)}
         />
       ) : null}

@@ -35,7 +35,7 @@ export function Findings({ lang, text, task, result }: Props & { readonly lang: 
   return (
     <div class="results-findings">
       <p>
-        <StatusWord {...{ text, status }} />
+        <StatusWord text={text} status={status} />
         {met ? `: ${met}` : null}
       </p>
       {task.kind === 'quiz' || task.kind === 'exam' ? (
@@ -67,7 +67,7 @@ export function Findings({ lang, text, task, result }: Props & { readonly lang: 
           <ul class="plain-list">
             {items.map((item) => (
               <li key={item.id}>
-                <ItemState {...{ text, task, item }} />{' '}
+                <ItemState text={text} task={task} item={item} />{' '}
                 <span>
                   <InlineMarkdown text={plainText(item.text)} />
                   {item.wrongAnswer ? (

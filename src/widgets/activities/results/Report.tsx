@@ -56,8 +56,16 @@ export function Report({ lang, tickets, id, assignment, handIns: all, onRemove }
     };
     return (
       <>
-        <ResultsTable {...{ lang, tasks, rows, gradesOf, isRunning }} onOpen={setOpened} onRemove={remove} />
-        <MostMissed {...{ lang, tasks }} grades={handIns.map(gradesOf)} />
+        <ResultsTable
+          lang={lang}
+          tasks={tasks}
+          rows={rows}
+          gradesOf={gradesOf}
+          isRunning={isRunning}
+          onOpen={setOpened}
+          onRemove={remove}
+        />
+        <MostMissed lang={lang} tasks={tasks} grades={handIns.map(gradesOf)} />
       </>
     );
   }, [rows, revision, isRunning]);
@@ -104,7 +112,8 @@ export function Report({ lang, tickets, id, assignment, handIns: all, onRemove }
       {rows.length > 0 ? results : null}
       {opened ? (
         <Details
-          {...{ lang, tasks }}
+          lang={lang}
+          tasks={tasks}
           attempt={opened}
           start={material && startOf(material, opened.task.id)}
           onClose={() => setOpened(undefined)}

@@ -82,7 +82,7 @@ function Results({ lang, tickets }: Props) {
           </button>
         ) : null}
       </div>
-      <FileMessages {...{ lang, inbox }} shownId={id} />
+      <FileMessages lang={lang} inbox={inbox} shownId={id} />
       {id !== undefined && assignments.size > 1 ? (
         <Select
           id={selectId}
@@ -101,7 +101,11 @@ function Results({ lang, tickets }: Props) {
       ) : null}
       {report && assignment && id !== undefined ? (
         <report.Report
-          {...{ lang, tickets, id, assignment, handIns }}
+          lang={lang}
+          tickets={tickets}
+          id={id}
+          assignment={assignment}
+          handIns={handIns}
           onRemove={(received) => setInbox((before) => withoutHandIn(before, received))}
         />
       ) : null}

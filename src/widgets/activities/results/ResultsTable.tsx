@@ -48,7 +48,7 @@ function Cell({ text, title, attempt, onOpen }: CellProps) {
   return (
     <>
       <button type="button" aria-haspopup="dialog" aria-label={label} onClick={() => onOpen(attempt)}>
-        <StatusWord {...{ text, status }} />
+        <StatusWord text={text} status={status} />
       </button>
       {met ? <div>{met}</div> : null}
       {harms.length > 0 ? (
@@ -106,7 +106,11 @@ function PersonRow({
           const title = taskTitle(tasks, task);
           return (
             <td key={task.id} data-label={title}>
-              {result ? <Cell {...{ text, title, onOpen }} attempt={{ received, task, result }} /> : ungraded}
+              {result ? (
+                <Cell text={text} title={title} onOpen={onOpen} attempt={{ received, task, result }} />
+              ) : (
+                ungraded
+              )}
             </td>
           );
         })}
@@ -201,7 +205,7 @@ export function ResultsTable({ rows, gradesOf, ...shared }: Props) {
             ))}
           </tbody>
           <tfoot>
-            <Totals {...{ lang, tasks }} grades={rows.map(({ received }) => gradesOf(received))} />
+            <Totals lang={lang} tasks={tasks} grades={rows.map(({ received }) => gradesOf(received))} />
           </tfoot>
         </table>
       </section>

@@ -71,11 +71,11 @@ export function PlayedFile({ file, setting, refuse }: Props) {
   const { start } = exercise;
   if (!start) return <PlayedPaper setting={setting} paper={paperExerciseOf(exercise)} />;
   return (
-    <AfterSetup {...{ setting, start, refuse }}>
+    <AfterSetup setting={setting} start={start} refuse={refuse}>
       {incident ? (
-        <PlayedTicket {...{ setting, incident }} />
+        <PlayedTicket setting={setting} incident={incident} />
       ) : (
-        <PlayedLab {...{ setting, start }} lab={exercise} />
+        <PlayedLab setting={setting} start={start} lab={exercise} />
       )}
     </AfterSetup>
   );

@@ -47,7 +47,7 @@ function createLabHost({ setting, lab, start }: Props) {
       title: verdict?.result === 'harmed' ? sharedTexts(lang)('verdict.harmed') : undefined,
       content: (
         <>
-          <StepsVerdict {...{ lang, verdict }} />
+          <StepsVerdict lang={lang} verdict={verdict} />
           <p>{setting.ending}</p>
         </>
       ),
@@ -69,9 +69,10 @@ function createLabHost({ setting, lab, start }: Props) {
     return {
       conceal: isUnsolved,
       picture: isUnsolved ? (
-        <ServerRoom key={scene.runs.value} {...{ lang, scene }} incident={serverRoomIncident} />
+        <ServerRoom key={scene.runs.value} lang={lang} scene={scene} incident={serverRoomIncident} />
       ) : undefined,
-      ...{ pane: 'terminal', highlight: [] },
+      pane: 'terminal',
+      highlight: [],
     };
   };
   const host: LabHost = {

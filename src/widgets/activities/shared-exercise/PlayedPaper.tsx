@@ -22,7 +22,9 @@ export function PlayedPaper({
       <h2>{title}</h2>
       <Note setting={setting} />
       <PaperLab
-        {...{ ...lab, lang, store }}
+        {...lab}
+        lang={lang}
+        store={store}
         name="paper-exercise"
         lesson={{ ...back, path: back.href }}
         ending={{ content: <p>{setting.ending}</p>, actions: <NextLink setting={setting} /> }}

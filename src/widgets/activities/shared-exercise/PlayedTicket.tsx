@@ -16,7 +16,10 @@ export function PlayedTicket({ setting, incident, number = 0 }: Props) {
   const { lang, lessons, attempt, back, link } = setting;
   return (
     <TicketWorkbench
-      {...{ lang, lessons, incident, number }}
+      lang={lang}
+      lessons={lessons}
+      incident={incident}
+      number={number}
       store={ticketStore(attempt)}
       heading={{ title: incident.exercise.title, back, link }}
       isGraded

@@ -55,8 +55,8 @@ function SharedExercise({ lang, lessons }: Props) {
   if (!fields) return <ExerciseFilePicker lang={lang} />;
   if (!player) return <p role="status">{sharedTexts(lang)('loading')}</p>;
   const field = fields.file ?? '';
-  const refuse = (problem: string) => <ExerciseFilePicker {...{ lang, problem }} />;
-  return <player.LinkedExercise key={field} {...{ lang, lessons, field, refuse }} />;
+  const refuse = (problem: string) => <ExerciseFilePicker lang={lang} problem={problem} />;
+  return <player.LinkedExercise key={field} lang={lang} lessons={lessons} field={field} refuse={refuse} />;
 }
 
 export default withErrorBoundary(SharedExercise);

@@ -47,7 +47,7 @@ function Reasons({ lang, verdict }: { readonly lang: Lang; readonly verdict: Tas
     <>
       <p>
         <strong>
-          <StatusWord {...{ text, status }} />
+          <StatusWord text={text} status={status} />
         </strong>
       </p>
       <p>{reasons.join(' ')}</p>
@@ -68,7 +68,7 @@ export function StepsVerdict({
 }) {
   return (
     <div class="played-harms" role="status" {...announced}>
-      {verdict ? <Reasons {...{ lang, verdict }} /> : <p>{sharedTexts(lang)('verdict.pending')}</p>}
+      {verdict ? <Reasons lang={lang} verdict={verdict} /> : <p>{sharedTexts(lang)('verdict.pending')}</p>}
     </div>
   );
 }

@@ -54,11 +54,14 @@ export function LinkedExercise({ lang, lessons, field, refuse }: Props) {
   // one keeps the work.
   const { texts: _, ...logic } = read.file;
   const setting: ExercisePageContext = {
-    ...{ lang, lessons, back: { ...other, label: text('back') }, next: other },
+    lang,
+    lessons,
+    back: { ...other, label: text('back') },
+    next: other,
     attempt: new SavedAttempt(recordStore, `exercise:${fingerprintOf(logic)}`),
     note: text('note'),
     ending: text('ending'),
     link: () => linkWith(EXERCISE_PART, { file: field }),
   };
-  return <PlayedFile {...{ setting, refuse }} file={read.file} />;
+  return <PlayedFile setting={setting} refuse={refuse} file={read.file} />;
 }

@@ -16,7 +16,11 @@ export function paperExerciseOf({
   releasedSteps,
 }: Exercise): PaperExercise {
   const paperSteps = steps.map(({ id: step, title: heading, task, done, hints, questions }) => ({
-    ...{ id: step, title: heading, task, done, hints },
+    id: step,
+    title: heading,
+    task,
+    done,
+    hints,
     questions: questions.map(({ ask }) => ask()),
   }));
   return { id, revision, title, tool, goal: intro, steps: paperSteps, releasedSteps };

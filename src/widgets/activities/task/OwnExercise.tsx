@@ -19,5 +19,5 @@ interface Props {
 export function OwnExercise({ setting, text, refuse }: Props) {
   const read = useMemo(() => readStandaloneExercise(text), [text]);
   if ('problem' in read) return <>{refuse(exerciseProblemText(setting.lang, read))}</>;
-  return <PlayedFile {...{ setting, refuse }} file={read.file} />;
+  return <PlayedFile setting={setting} refuse={refuse} file={read.file} />;
 }

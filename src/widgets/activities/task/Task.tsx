@@ -14,7 +14,7 @@ function Task(course: TaskCourseData) {
   const view = useModule(loadView, true);
   if (fields === undefined || !view) return <p role="status">{taskTexts(course.lang)('loading')}</p>;
   const { assignment: id = '', task: taskId = '' } = fields ?? {};
-  return <view.TaskView key={`${id} ${taskId}`} {...{ course, id, taskId }} />;
+  return <view.TaskView key={`${id} ${taskId}`} course={course} id={id} taskId={taskId} />;
 }
 
 export default withErrorBoundary(Task);

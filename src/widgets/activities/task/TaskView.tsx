@@ -62,11 +62,15 @@ async function loadTaskContent(
     const drillCase = parseCase(course.tickets, String(task.case));
     const incident =
       drillCase && (await loadIncident(drillCase, lang, assignedRevision(task)).catch(ignoreUnknownExercise));
-    return incident ? <PlayedTicket {...{ setting, incident }} number={task.case} /> : unknownTaskView;
+    return incident ? (
+      <PlayedTicket setting={setting} incident={incident} number={task.case} />
+    ) : (
+      unknownTaskView
+    );
   }
   if (task.kind === 'exercise') {
     const { OwnExercise } = await importWithRetry(() => import('./OwnExercise.tsx'));
-    return <OwnExercise {...{ setting, refuse }} text={task.file} />;
+    return <OwnExercise setting={setting} refuse={refuse} text={task.file} />;
   }
   if (task.kind !== 'lab') return refuse(taskTexts(lang)('elsewhere', { title: task.title }));
   if (!task.start) {
@@ -74,10 +78,10 @@ async function loadTaskContent(
       course.paperLabs.filter(({ id }) => id === task.lab),
       assignedRevision(task),
     );
-    return paper ? <PlayedPaper {...{ setting, paper }} /> : unknownTaskView;
+    return paper ? <PlayedPaper setting={setting} paper={paper} /> : unknownTaskView;
   }
   const lab = await loadExercise(task.lab, lang, {}, assignedRevision(task)).catch(ignoreUnknownExercise);
-  return lab?.kind === 'lab' ? <PlayedLab {...{ setting, lab }} start={task.start} /> : unknownTaskView;
+  return lab?.kind === 'lab' ? <PlayedLab setting={setting} lab={lab} start={task.start} /> : unknownTaskView;
 }
 
 interface Props {
@@ -99,7 +103,9 @@ export function TaskView({ course, id, taskId }: Props) {
     const { title, tasks } = assignment;
     const positionNote = text('note', { title, number: tasks.indexOf(task) + 1, tasks: tasks.length });
     const setting: ExercisePageContext = {
-      ...{ lang, lessons, back },
+      lang,
+      lessons,
+      back,
       attempt: new SavedAttempt(recordStore, workKey(id, taskId)),
       note: task.kind === 'exercise' ? `${positionNote} ${text('own')}` : positionNote,
       ending: text('ending'),

@@ -48,7 +48,12 @@ export async function runStep(
   const pane = source.dataset.shows === 'cluster' ? 'cluster' : 'terminal';
   render(
     <TranscriptDock
-      {...{ lang, name, scene, player, hosts, pane }}
+      lang={lang}
+      name={name}
+      scene={scene}
+      player={player}
+      hosts={hosts}
+      pane={pane}
       paneKey={++presses}
       view={viewFor(transcript)}
     />,
@@ -62,5 +67,8 @@ export async function runStep(
 export function openLinkedRun(): void {
   if (!container.isConnected) document.querySelector('.sl-markdown-content')?.prepend(container);
   openDock(name);
-  render(<TranscriptDock {...{ lang, name, scene, player }} hosts={['PMX1']} />, container);
+  render(
+    <TranscriptDock lang={lang} name={name} scene={scene} player={player} hosts={['PMX1']} />,
+    container,
+  );
 }

@@ -90,7 +90,10 @@ function FailingNode({ input: { lang, layout }, story }: Props) {
         badge={look ?? { tone: 'healthy', text: common('server.quorate') }}
       />
       <LabelledShop
-        {...{ lang, layout, status, tone }}
+        lang={lang}
+        layout={layout}
+        status={status}
+        tone={tone}
         server={left}
         open={1 - eased(nowS, stoppedS, MOVE_S)}
       />
@@ -120,7 +123,9 @@ function Survivor({ input: { lang, layout }, story }: Props) {
     <>
       <Server {...right} name="PMX2" badge={{ tone: 'healthy', text: common('server.quorate') }} />
       <LabelledShop
-        {...{ lang, layout, ...shops[phase] }}
+        lang={lang}
+        layout={layout}
+        {...shops[phase]}
         server={right}
         open={linear(nowS, startedS, openS - startedS)}
       />

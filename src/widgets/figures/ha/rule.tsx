@@ -50,7 +50,9 @@ function Shelf({ input: { lang, layout }, node, lost, isOff = false }: ShelfProp
         {text(lost > 0 ? `rule.${node}.lost` : `rule.${node}.disk`, { count: STRANDED.length })}
       </Label>
       <LastOrders
-        {...{ first, lost, isOff }}
+        first={first}
+        lost={lost}
+        isOff={isOff}
         placeOf={(order) => orderSlotOf(disk, SLOTS[layout], order - first)}
         isOriginal={isFirst}
       />

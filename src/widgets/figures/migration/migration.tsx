@@ -88,7 +88,7 @@ export function MigrationScene(props: Props) {
       <Server {...left} name="PMX1" />
       <Server {...right} name="PMX2" />
       <MovingShop {...props} />
-      <Memory {...{ lang, layout, story, age, left, right, cable }} />
+      <Memory lang={lang} layout={layout} story={story} age={age} left={left} right={right} cable={cable} />
       <RoundBars lang={lang} story={story} age={age} y={barsY} width={WIDTHS[layout]} />
     </>
   );

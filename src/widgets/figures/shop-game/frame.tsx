@@ -119,7 +119,17 @@ export function gameFrame({ lang, layout, game, round, time, startedAt }: Input)
   const ordering = isIdling ? time / IDLE_ORDER_S : isOver ? 0 : (share * ROUND_S) / CUSTOMER_S + 0.5;
   const copying = copyingAt(snapshots, position);
   return {
-    picture: <GameScene {...{ lang, layout, game, snapshot, time, copying }} ordering={ordering % 1} />,
+    picture: (
+      <GameScene
+        lang={lang}
+        layout={layout}
+        game={game}
+        snapshot={snapshot}
+        time={time}
+        copying={copying}
+        ordering={ordering % 1}
+      />
+    ),
     result: isOver ? outcomeText(round, lang) : moveText(game, lang),
     detail: isOver ? text(`why.${reason}`, { node }) : '',
     handles: partsIn(game).map((id) => handleOf(game, id, lang, layout)),

@@ -44,7 +44,7 @@ function Wager({ lang, id = 'wager', answers }: WagerProps) {
         id={id}
         title={text('firstHour.title')}
         question={text('question')}
-        stage={<FirstHourFigures {...{ lang, measured, answers }} />}
+        stage={<FirstHourFigures lang={lang} measured={measured} answers={answers} />}
         summary={text('firstHour.summary')}
       />
     );

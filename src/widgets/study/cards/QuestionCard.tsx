@@ -25,7 +25,9 @@ export function QuestionCard({ lang, question, seed, nextDueTexts, onGrade }: Pr
   return (
     <div class="card">
       <QuestionForm
-        {...{ lang, question, seed }}
+        lang={lang}
+        question={question}
+        seed={seed}
         id="card-question"
         label={text('missed')}
         settled={answer}

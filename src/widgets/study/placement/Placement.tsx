@@ -74,7 +74,7 @@ function Placement({ lang, course, modules }: Props) {
       ) : (
         <>
           {result ? (
-            <PlacementResult {...{ lang, course, result }} />
+            <PlacementResult lang={lang} course={course} result={result} />
           ) : (
             <>
               <p>{text('intro', { count })}</p>

@@ -62,7 +62,7 @@ export function PlacementResult({ lang, course, result }: Props): JSX.Element {
       <p>
         <NextStepButton lang={lang} path={course.path} />
       </p>
-      <Modules {...{ lang, course, result }} />
+      <Modules lang={lang} course={course} result={result} />
       <p class="question-hint">
         {text(round ? 'rule' : 'earlierRule')} {text('effect')}
       </p>

@@ -75,11 +75,13 @@ function Backup({ lang }: { readonly lang: Lang }) {
         onFiles={onFiles}
       />
       <p role="status" data-error={outcome?.isError}>
-        {outcome ? <Message {...{ lang, outcome }} /> : ''}
+        {outcome ? <Message lang={lang} outcome={outcome} /> : ''}
       </p>
       {pending ? (
         <ImportPreview
-          {...{ lang, pending, record }}
+          lang={lang}
+          pending={pending}
+          record={record}
           onClose={(isConfirmed) => {
             setOutcome(isConfirmed ? importRecord(pending) : { code: 'cancelled' });
             setPending(undefined);

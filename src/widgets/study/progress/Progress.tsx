@@ -43,8 +43,8 @@ function Progress({ lang, course }: Props) {
           <LinkButton href={pagePath(lang, 'assignment')}>{progressTexts(lang)('assignments')}</LinkButton>
         </p>
       ) : null}
-      <Recommendation {...{ lang, course, record, onCore }} />
-      <Totals {...{ lang, course, record }} />
+      <Recommendation lang={lang} course={course} record={record} onCore={onCore} />
+      <Totals lang={lang} course={course} record={record} />
       <section aria-labelledby="progress-modules">
         <h2 id="progress-modules">{progressTexts(lang)('modules')}</h2>
         {groupsOf(lang, course).map(({ title, modules }) => (
@@ -52,12 +52,20 @@ function Progress({ lang, course }: Props) {
             <h3>{title}</h3>
             <ol class="plain-list progress-modules">
               {modules.map((module) => (
-                <ModuleRow key={module.slug} {...{ lang, course, module, record, evidence, routeIds }} />
+                <ModuleRow
+                  key={module.slug}
+                  lang={lang}
+                  course={course}
+                  module={module}
+                  record={record}
+                  evidence={evidence}
+                  routeIds={routeIds}
+                />
               ))}
             </ol>
           </Fragment>
         ))}
-        <EarlierPlacement {...{ lang, record }} />
+        <EarlierPlacement lang={lang} record={record} />
         <p class="progress-note">{progressTexts(lang)('levelRule')}</p>
       </section>
     </div>

@@ -58,7 +58,10 @@ function Item({
         {isOpen ? (
           <div class="quiz">
             <QuestionReview
-              {...{ lang, question, seed, answer }}
+              lang={lang}
+              question={question}
+              seed={seed}
+              answer={answer}
               id={`review-${number}`}
               label={text('review.question', { number })}
               storedVerdict={answers || result === 'skipped' ? undefined : result}
@@ -78,7 +81,7 @@ export function AnswerReview(props: Props): JSX.Element {
     <section class="answer-review">
       <h2>{text('review.title')}</h2>
       <Checkbox label={text('review.showAll')} value={showsAll} onChange={setShowsAll} />
-      <WithQuestions {...{ lang, keys, modules }}>
+      <WithQuestions lang={lang} keys={keys} modules={modules}>
         {(questions) => (
           <ul class="plain-list">
             {keys

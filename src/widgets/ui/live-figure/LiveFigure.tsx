@@ -92,7 +92,12 @@ async function prepare(_props: PlayerProps, island: HTMLElement): Promise<Partia
 /** The component that plays one of these figures. Wrap it in `withErrorBoundary` to make it an island. */
 export function playerOf(figures: Figures): FunctionComponent<PlayerProps> {
   const Player = ({ view, lang, timeouts, firstLayout }: PlayerProps) => (
-    <LiveFigure figure={figureNamed(figures, view)} {...{ lang, timeouts, firstLayout }} />
+    <LiveFigure
+      figure={figureNamed(figures, view)}
+      lang={lang}
+      timeouts={timeouts}
+      firstLayout={firstLayout}
+    />
   );
   return Object.assign(Player, { prepare });
 }

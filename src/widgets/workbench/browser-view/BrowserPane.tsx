@@ -50,7 +50,13 @@ export function BrowserPane(props: Props) {
   return (
     <div data-pane="web" onClickCapture={focusShell}>
       <HighlightContext.Provider value={highlight}>
-        <WebInterface {...{ lang, scene, outputFrom }} host={front} shell={<NodeShell {...props} />} />
+        <WebInterface
+          lang={lang}
+          scene={scene}
+          outputFrom={outputFrom}
+          host={front}
+          shell={<NodeShell {...props} />}
+        />
       </HighlightContext.Provider>
     </div>
   );

@@ -130,7 +130,8 @@ export function SmallPicture({ lang, scene, canFault = true, conceal = false, in
               {networks.map((network) => (
                 <SmallNetwork
                   key={network.key}
-                  {...{ controls, network }}
+                  controls={controls}
+                  network={network}
                   cableName={(column) => text('cableOf', { node: nodes[column]?.label ?? '' })}
                 />
               ))}

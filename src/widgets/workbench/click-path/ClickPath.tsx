@@ -68,7 +68,8 @@ export function ClickPath({ steps, detail, lang }: Props) {
       {shown.map((step, at) => (
         <Step
           key={at}
-          {...{ step, lang }}
+          step={step}
+          lang={lang}
           isNoteNew={shown.findIndex(({ note }) => note === step.note) === at}
         />
       ))}

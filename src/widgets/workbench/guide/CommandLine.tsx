@@ -49,12 +49,12 @@ export function TextWithCommands({ lang, text, commands, inputs }: TextProps) {
     return (
       <span class="guide-quoted-command">
         {before}
-        <CommandLine {...{ lang, host, line }}>
+        <CommandLine lang={lang} host={host} line={line}>
           <InlineMarkdown text={`\`${line}\``} />
         </CommandLine>
         {after && <span>{after}</span>}
       </span>
     );
   };
-  return <InlineMarkdown {...{ text, wrapCode }} />;
+  return <InlineMarkdown text={text} wrapCode={wrapCode} />;
 }

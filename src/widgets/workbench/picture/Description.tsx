@@ -25,7 +25,12 @@ export function Description({ lang, scene }: { readonly lang: Lang; readonly sce
   useEffect(() => setDownGuests(description?.downGuests ?? []), [description?.downGuests.join()]);
   useEffect(() => void scene.wake(), [scene]);
   return (
-    <section class="pic-description" aria-label={workbenchTexts(lang)('description')} {...{ ref, tabIndex }}>
+    <section
+      class="pic-description"
+      aria-label={workbenchTexts(lang)('description')}
+      ref={ref}
+      tabIndex={tabIndex}
+    >
       <ul>
         {description?.sentences.map(({ key, tone, text }) => (
           <li key={key}>

@@ -26,7 +26,14 @@ export function FaultMenu({ item, anchor, actions, emptyText, onChoose, onClose 
   };
   const beside = anchor.closest<HTMLElement>('.pic-diagram, .pic-vdev') ?? anchor;
   return (
-    <Popup {...{ anchor, beside, onClose }} class="pic-menu" role="menu" aria-label={item.name}>
+    <Popup
+      anchor={anchor}
+      beside={beside}
+      onClose={onClose}
+      class="pic-menu"
+      role="menu"
+      aria-label={item.name}
+    >
       <strong aria-hidden="true">{item.name}</strong>
       {actions.map((action) => (
         <Button

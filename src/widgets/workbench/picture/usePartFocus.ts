@@ -10,7 +10,9 @@ const PARTS = 'button.pic-part, .pic-power';
 const identityOf = (part?: HTMLElement) => part?.dataset.part?.replace(/^guest \S+/, 'guest');
 
 /** Returns the root's attributes. `data-keyboard` says whether the keyboard has just `entered`, or `moved` within. */
-export function usePartFocus(root: RefObject<HTMLElement>): HTMLAttributes<HTMLDivElement> {
+export function usePartFocus(
+  root: RefObject<HTMLElement>,
+): HTMLAttributes<HTMLDivElement> & { readonly 'data-keyboard': string | undefined } {
   const [last, setLast] = useState<{ readonly part: HTMLElement; readonly keyboard: string | undefined }>();
   const currentPart = () => {
     if (last?.part.isConnected) return last.part;
@@ -25,7 +27,7 @@ export function usePartFocus(root: RefObject<HTMLElement>): HTMLAttributes<HTMLD
   });
   return {
     role: 'toolbar',
-    ...{ 'data-keyboard': last?.keyboard },
+    'data-keyboard': last?.keyboard,
     onFocusIn({ target: part, relatedTarget: from }) {
       if (!(part instanceof HTMLElement && part.matches(PARTS))) return;
       const way = from instanceof Node && root.current?.contains(from) ? 'moved' : 'entered';

@@ -81,7 +81,13 @@ export function RichScreen({
     <>
       {isSecret ? (
         // Each prompt gets a new field, so that a repeated one is announced again.
-        <PasswordField key={`${host}-${view.lines.length}`} {...{ name, terminals, view, container }} />
+        <PasswordField
+          key={`${host}-${view.lines.length}`}
+          name={name}
+          terminals={terminals}
+          view={view}
+          container={container}
+        />
       ) : null}
       <div class="term-rich" ref={container} />
     </>

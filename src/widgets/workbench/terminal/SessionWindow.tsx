@@ -87,7 +87,11 @@ export function SessionWindow(props: Props) {
     <>
       <div class="term-head">
         <Tabs
-          {...{ text, scene, hosts, panelId, hideStates }}
+          text={text}
+          scene={scene}
+          hosts={hosts}
+          panelId={panelId}
+          hideStates={hideStates}
           active={host}
           onChoose={(next) => {
             terminals.choose(next);

@@ -47,7 +47,9 @@ export function TimelinePane({ lang, scene, conceal, selectPhases, hasDetails, o
         ) : null}
       </div>
       <PhaseStrip
-        {...{ lang, scene, isShown }}
+        lang={lang}
+        scene={scene}
+        isShown={isShown}
         phases={story && (selectPhases?.(story.phases) ?? story.phases)}
       />
       {hasDetails || Details ? (

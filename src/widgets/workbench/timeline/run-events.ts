@@ -15,7 +15,11 @@ function describeOperation(operation: Operation, { lang, guest }: StoryFormatOpt
   const about = operation.isGuest ? operation.about.map(guest) : operation.about;
   const name = about.join(', ') || '–';
   return {
-    ...{ key: seq, atMs, kind, about, isMinor },
+    key: seq,
+    atMs,
+    kind,
+    about,
+    isMinor,
     isConsequence: false,
     text: timelineTexts(lang)(`event.${kind}`, { name, host, other }),
     ...(error === undefined ? {} : { detail: error }),

@@ -59,15 +59,25 @@ export function clusterLogTable(viewer: Viewer): Table {
     title: text('log.cluster'),
     hidesTitle: true,
     head: [
-      ...[text('page.time'), text('node'), text('log.service'), 'PID'],
-      ...[text('userName'), text('severity'), text('zfs.message')],
+      text('page.time'),
+      text('node'),
+      text('log.service'),
+      'PID',
+      text('userName'),
+      text('severity'),
+      text('zfs.message'),
     ],
     minor: [2, 3, 4],
     rows: entries.toReversed().map(({ uid, loggedAtMs, node, tag, pid, user, priority, message }) => ({
       id: `${node}:${loggedAtMs}:${uid}`,
       cells: [
         timestampText(viewer, epochSecondsOf(world, loggedAtMs)),
-        ...[node, tag, String(pid), user, SEVERITIES[priority] ?? '', message],
+        node,
+        tag,
+        String(pid),
+        user,
+        SEVERITIES[priority] ?? '',
+        message,
       ],
     })),
   };

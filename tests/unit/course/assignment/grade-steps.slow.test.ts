@@ -95,7 +95,9 @@ describe('steps', () => {
   it('ignore marks, help and results that a hand-in claims', async () => {
     const claims = {
       marks: { back: { position: 0, atMs: 0 }, _end: { position: 999, atMs: 1 } },
-      ...{ isRead: true, status: 'passed', items: [] },
+      isRead: true,
+      status: 'passed',
+      items: [],
     };
     const works = [
       await play(outage.start, POWER_OFF_SCRIPT, POWER_ON_SCRIPT, START_VM),

@@ -4,14 +4,20 @@ import { bindStandalone, readStandaloneExercise } from '../../../../src/course/m
 
 export function customExercise(steps: readonly object[], fields: object = {}) {
   const textsOf = ({ id, questions = [], guards = [] }) => ({
-    ...{ title: id, task: 'Do it.' },
+    title: id,
+    task: 'Do it.',
     warnings: Object.fromEntries(guards.map((guard) => [guard.id, 'Not like that.'])),
     questions: Object.fromEntries(
       questions.map((one) => [one.id, { question: 'Is it?', why: 'So.', options: { yes: 'Yes', no: 'No' } }]),
     ),
   });
   const file = JSON.stringify({
-    ...{ format: 'quorate-exercise', version: 1, id: 'own', kind: 'lab', start: { cluster: 'pair' }, steps },
+    format: 'quorate-exercise',
+    version: 1,
+    id: 'own',
+    kind: 'lab',
+    start: { cluster: 'pair' },
+    steps,
     texts: { en: { title: 'Own', steps: Object.fromEntries(steps.map((step) => [step.id, textsOf(step)])) } },
     ...fields,
   });

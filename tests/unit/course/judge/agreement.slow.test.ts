@@ -19,27 +19,21 @@ import { fakeBrowser } from '../../widgets/activities/shared-exercise/task-page.
 import { grade, openDrill, tickets } from '../assignment/grading.ts';
 
 const LINES = [
-  ...[
-    'qm list',
-    'pvecm status',
-    'zpoool',
-    'ping {a}',
-    'qm stop {vm}',
-    'qm start {vm}',
-    'reboot',
-    'pvecm expected 1',
-  ],
-  ...[
-    'zpool offline {pool} {disk1}',
-    'zpool detach {pool} {disk2}',
-    'pvesr disable {vm}-0',
-    'systemctl stop corosync',
-  ],
-  ...[
-    'qm migrate {vm} {b} --online --with-local-disks',
-    'zfs destroy -r {pool}/vm-{vm}-disk-0',
-    'pvecm qdevice remove',
-  ],
+  'qm list',
+  'pvecm status',
+  'zpoool',
+  'ping {a}',
+  'qm stop {vm}',
+  'qm start {vm}',
+  'reboot',
+  'pvecm expected 1',
+  'zpool offline {pool} {disk1}',
+  'zpool detach {pool} {disk2}',
+  'pvesr disable {vm}-0',
+  'systemctl stop corosync',
+  'qm migrate {vm} {b} --online --with-local-disks',
+  'zfs destroy -r {pool}/vm-{vm}-disk-0',
+  'pvecm qdevice remove',
 ];
 const line = fc.record({
   host: fc.constantFrom('a', 'b'),

@@ -45,7 +45,9 @@ export const sentences = ({ offers }) =>
 /** Writes the exercise file, with every offered goal that has no caveat. */
 export function fileOf(recorded, choices = {}) {
   return writeExercise(recorded, {
-    ...{ id: 'own', kind: 'drill', lang: 'en' },
+    id: 'own',
+    kind: 'drill',
+    lang: 'en',
     words: { title: 'Own', steps: recorded.steps.map(() => ({ title: '', task: 'Repair it.', hints: '' })) },
     goals: recorded.steps.map(({ offers }) =>
       offers.filter(({ caveat }) => !caveat).map(({ check }) => check),

@@ -29,7 +29,7 @@ describe('a packed World', () => {
 
   it('stores a repeated long string once', () => {
     const texts = Array.from({ length: 3 }, () => 'key '.repeat(100));
-    expect(packWorld({ ...world, ...{ texts } }).match(/(key ){100}/g)).toHaveLength(1);
+    expect(packWorld({ ...world, texts }).match(/(key ){100}/g)).toHaveLength(1);
     expect(repacked({ texts }).texts).toEqual(texts);
   });
 

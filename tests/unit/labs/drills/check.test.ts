@@ -61,7 +61,10 @@ it('reports a fault that heals by waiting', async () => {
 it('accepts a drill that has a start and steps instead of variants', async () => {
   const path = join(folder, 'plain.exercise.yaml');
   const plain = {
-    ...{ format: 'quorate-exercise', version: 1, id: 'plain', kind: 'drill' },
+    format: 'quorate-exercise',
+    version: 1,
+    id: 'plain',
+    kind: 'drill',
     start: { cluster: 'pair', setup: 'PMX1# systemctl stop pveproxy' },
     steps: [
       {

@@ -33,8 +33,15 @@ async function playBothWays(incident: Incident, script, goals) {
 
 /** The drills whose ticket does not announce a command. */
 const CLICKED_ALONE = [
-  ...['vm-start-1', 'vm-start-2', 'red-node-2', 'service-down-2', 'reboot-2', 'reboot-3'],
-  ...['migration-1', 'migration-2', 'replication-1'],
+  'vm-start-1',
+  'vm-start-2',
+  'red-node-2',
+  'service-down-2',
+  'reboot-2',
+  'reboot-3',
+  'migration-1',
+  'migration-2',
+  'replication-1',
 ];
 /** Steps that the real web interface can do and the simulated one cannot. The task history works, but has no filter. */
 const NOT_SIMULATED = { 'join-1': ['vzdump', 'qmrestore'], 'vm-start-3': ['pvenode'] };

@@ -85,7 +85,9 @@ describe('the work on a ticket', { timeout: 60_000 }, () => {
 
     const fourth = await visit();
     expect(fourth.work.closing.value).toMatchObject({
-      ...{ isAsking: false, answer: 'quota', help: { hints: 1, solutions: 0 } },
+      isAsking: false,
+      answer: 'quota',
+      help: { hints: 1, solutions: 0 },
       debrief: { isRestored: true, harms: [] },
     });
     expect(unfinishedCase(fourth.store.record, ticket)).toBeUndefined();

@@ -16,7 +16,7 @@ const FACTS = {
 };
 const resultOf = (found: object, lang: 'de' | 'en' = 'en') => {
   const closing = { help: { hints: 0, solutions: 0 }, debrief: { ...FACTS, isRestored: true, ...found } };
-  return render(<TicketResult {...{ lang, closing }} />);
+  return render(<TicketResult lang={lang} closing={closing} />);
 };
 
 it('says beside the goals that redundancy is checked too', () => {

@@ -198,15 +198,19 @@ describe('the settings', () => {
   test('that are simulated survive being written and read', () => {
     const config: CorosyncConfig = {
       ...clusterConfig(2),
-      ...{ secauth: 'off', transport: 'knet', linkPriorities: { 0: 5 }, expectedVotes: 3 },
-      ...{ tokenMs: 5000, consensusMs: 7000, tokenWarningPercent: 50, lastManStandingWindowMs: 900 },
-      ...{
-        twoNode: false,
-        waitForAll: true,
-        lastManStanding: true,
-        autoTieBreaker: true,
-        autoTieBreakerNode: '2',
-      },
+      secauth: 'off',
+      transport: 'knet',
+      linkPriorities: { 0: 5 },
+      expectedVotes: 3,
+      tokenMs: 5000,
+      consensusMs: 7000,
+      tokenWarningPercent: 50,
+      lastManStandingWindowMs: 900,
+      twoNode: false,
+      waitForAll: true,
+      lastManStanding: true,
+      autoTieBreaker: true,
+      autoTieBreakerNode: '2',
       device: {
         host: 'w',
         algorithm: 'lms',

@@ -13,7 +13,12 @@ const idsOf = (digits: string) => [...digits].map(Number);
 function clientOf(nodeId: number, ring: string, nodes: number, counter = 1): QnetdClient {
   const members = idsOf(ring);
   return {
-    ...{ host: '', address: '', port: 0, configVersion: 1, isVotePushed: false, answeredAtMs: 0 },
+    host: '',
+    address: '',
+    port: 0,
+    configVersion: 1,
+    isVotePushed: false,
+    answeredAtMs: 0,
     nodeId,
     configuredNodeIds: idsOf('123456'.slice(0, nodes)),
     ring: { counter, lowestNodeId: Math.min(...members), members },

@@ -166,7 +166,14 @@ function visibleState({ pool, tree }: Fixture): unknown {
     return [name, own, files, snapshots.map(({ name: short, createTxg }) => [short, createTxg])];
   });
   return structuredClone({
-    ...{ tree, properties, features, spares, caches, scan, removal, expansion },
+    tree,
+    properties,
+    features,
+    spares,
+    caches,
+    scan,
+    removal,
+    expansion,
     hasCheckpoint: checkpoint !== undefined,
     datasets,
   });

@@ -28,10 +28,16 @@ function simulated(afterFailover, setup = []) {
     start: 'pair-qdevice',
     stage: 'replication',
     lines: [
-      ...['PMX1# ha-manager add vm:100', ...setup, '@ advance 1m'],
+      'PMX1# ha-manager add vm:100',
+      ...setup,
+      '@ advance 1m',
       'PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated',
-      ...['@ fault power-off PMX1', '@ advance 5m', ...afterFailover],
-      ...['PMX2# ls /etc/pve/nodes/*/qemu-server/100.conf', list('PMX1'), list('PMX2')],
+      '@ fault power-off PMX1',
+      '@ advance 5m',
+      ...afterFailover,
+      'PMX2# ls /etc/pve/nodes/*/qemu-server/100.conf',
+      list('PMX1'),
+      list('PMX2'),
     ],
   });
   const [config, first, second] = steps.slice(-3).map(({ output }) => output);

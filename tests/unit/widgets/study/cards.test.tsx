@@ -13,7 +13,12 @@ import { QuestionCard } from '../../../../src/widgets/study/cards/QuestionCard.t
 
 describe('new cards', () => {
   const card = (id: string, module: string, lesson: string): CardFace => ({
-    ...{ id, module, term: id, full: '', meaning: '', isTwoWay: false },
+    id,
+    module,
+    term: id,
+    full: '',
+    meaning: '',
+    isTwoWay: false,
     lesson: { id: lesson, name: '', href: '' },
   });
   const cards = [card('rto', 'basics', 'L0.1'), card('node', 'clustering', 'L1.1')];
@@ -40,7 +45,7 @@ it.each(['single', 'multiple', 'numeric', 'order', 'match'])(
     const question = [...byKey(retiredBank('en')).values()].find((one) => one.type === type);
     const nextDueTexts = dueTextsByGrade(undefined, 0, 'en');
     const html = render(
-      <QuestionCard lang="en" seed={0} {...{ question, nextDueTexts }} onGrade={() => {}} />,
+      <QuestionCard lang="en" seed={0} question={question} nextDueTexts={nextDueTexts} onGrade={() => {}} />,
     );
     expect(html).toMatch(/<form.*<(input|select|button).*type="submit"/s);
     expect([ratingOf(question, rightAnswer(question, 'en')), ratingOf(question, undefined)]).toEqual([3, 1]);

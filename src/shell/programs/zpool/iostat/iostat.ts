@@ -185,7 +185,12 @@ function* showStatistics(call: Invocation): ProgramRun {
   }
   const memory = call.process.ensureState('zpool.iostat', () => ({
     kind: 'zpool.iostat',
-    ...{ shown: 0, rounds: 0, pools: 0, isPausing: false, atMs: 0, transfers: {} },
+    shown: 0,
+    rounds: 0,
+    pools: 0,
+    isPausing: false,
+    atMs: 0,
+    transfers: {},
   }));
   const count = repetition.count === 0 ? 0 : repetition.count + (given.has('y') ? 1 : 0);
   for (;;) {

@@ -164,7 +164,7 @@ function Composer({ lang, syllabus, presets }: Props) {
               onInput={(event) => change({ ...current(), note: event.currentTarget.value })}
             />
           </label>
-          <TaskPicker {...{ lang, syllabus }} onTasks={add}>
+          <TaskPicker lang={lang} syllabus={syllabus} onTasks={add}>
             <FileDrop
               lang={lang}
               label={text('openFiles')}
@@ -176,7 +176,7 @@ function Composer({ lang, syllabus, presets }: Props) {
           </TaskPicker>
         </div>
         <div class="assignment-stack">
-          <DraftTasks {...{ lang, draft }} onChange={change} />
+          <DraftTasks lang={lang} draft={draft} onChange={change} />
           <div class="button-row">
             <Button isPrimary onClick={share}>
               {text('share')}
@@ -190,7 +190,8 @@ function Composer({ lang, syllabus, presets }: Props) {
         </div>
       </fieldset>
       <SharedList
-        {...{ lang, shared }}
+        lang={lang}
+        shared={shared}
         onShow={setAssignmentInDialog}
         onReuse={requestReplacement}
         onDelete={(id) => {

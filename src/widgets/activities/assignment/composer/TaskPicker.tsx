@@ -42,11 +42,12 @@ export function TaskPicker({ lang, syllabus, onTasks, children }: Props) {
       />
       {Picker ? (
         <Picker
-          {...{ lang, syllabus }}
+          lang={lang}
+          syllabus={syllabus}
           onChoose={async (choice) => onTasks([await taskFromChoice(lang, syllabus, choice)])}
         />
       ) : (
-        <ExercisePicker {...{ lang, onTasks }} />
+        <ExercisePicker lang={lang} onTasks={onTasks} />
       )}
       {children}
     </div>

@@ -87,7 +87,14 @@ function Assignments({ lang, syllabus }: Props) {
     <div class="assignment assignment-stack learner not-content" ref={root}>
       <Notices notices={isMissing ? [{ text: text('missing'), isProblem: true }] : view.notices} />
       {!context ? (
-        <SavedAssignmentList {...{ lang, syllabus, record, isLoaded }} onOpen={show} onRemove={remove}>
+        <SavedAssignmentList
+          lang={lang}
+          syllabus={syllabus}
+          record={record}
+          isLoaded={isLoaded}
+          onOpen={show}
+          onRemove={remove}
+        >
           <FileDrop lang={lang} label={text('openFile')} accept=".json,.txt" isMultiple onFiles={openFiles} />
         </SavedAssignmentList>
       ) : row && 'questions' in row.task ? (

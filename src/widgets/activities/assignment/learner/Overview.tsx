@@ -62,7 +62,7 @@ function Row({ lang, row }: { readonly lang: Lang; readonly row: TaskRow }) {
         </p>
         {status === 'unknown' && <p class="assignment-facts">{text('unknownTask')}</p>}
       </div>
-      <Status {...{ lang, row }} />
+      <Status lang={lang} row={row} />
     </li>
   );
 }
@@ -99,20 +99,20 @@ export function Overview({ context, onList, onRemove }: Props) {
           )}
           <ol class="plain-list assignment-rows is-numbered" aria-label={text('tasks')}>
             {rows.map((row) => (
-              <Row key={row.task.id} {...{ lang, row }} />
+              <Row key={row.task.id} lang={lang} row={row} />
             ))}
           </ol>
           {tasks.some((task) => task.kind !== 'lesson' && !('questions' in task)) ? (
             <p class="assignment-facts">{text('harmRule')}</p>
           ) : null}
         </div>
-        <HandInForm {...{ context, rows }} />
+        <HandInForm context={context} rows={rows} />
       </div>
       <div class="learner-foot">
         <button type="button" class="button-link" onClick={onList}>
           {text('all')}
         </button>
-        <RemoveButton {...{ lang, title }} onRemove={() => onRemove(id)} />
+        <RemoveButton lang={lang} title={title} onRemove={() => onRemove(id)} />
       </div>
     </>
   );

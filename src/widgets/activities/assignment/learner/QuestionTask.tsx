@@ -20,7 +20,7 @@ export function QuestionTask({ context, title, task }: Props) {
         <h2 tabIndex={-1}>{title}</h2>
         <a href={savedAssignmentFragment(context.id)}>{text('back')}</a>
       </div>
-      {module ? <module.Questions {...{ context, task }} /> : <p role="status">{text('loading')}</p>}
+      {module ? <module.Questions context={context} task={task} /> : <p role="status">{text('loading')}</p>}
     </>
   );
 }

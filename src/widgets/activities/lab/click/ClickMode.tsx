@@ -22,7 +22,8 @@ interface Props extends GuideProps {
 function Path({ lang, guide, scene, clicks, detail }: Props & { readonly detail: 'commands' | 'all' }) {
   return scene.world ? (
     <ClickPath
-      {...{ lang, detail }}
+      lang={lang}
+      detail={detail}
       steps={describePath(clicks.moves, scene.world, lang, guide.step?.buttons)}
     />
   ) : null;

@@ -108,7 +108,15 @@ function RaidLane({ view }: { readonly view: View }) {
           const isRead = result?.kind === 'scrub' || result?.disk === disk;
           const status = isRead ? 'readOk' : 'copy.unread';
           return (
-            <Disk key={disk} {...{ view, disk, content, isRead }} found={content} note="online">
+            <Disk
+              key={disk}
+              view={view}
+              disk={disk}
+              content={content}
+              isRead={isRead}
+              found={content}
+              note="online"
+            >
               <Status tone={isRead ? 'healthy' : 'unknown'}>
                 {text(result?.wasCopied && disk === 1 ? 'overwritten' : status)}
               </Status>
@@ -132,7 +140,10 @@ function ZfsLane({ view }: { readonly view: View }) {
         {state.zfs.map(({ content, found, status }, disk) => (
           <Disk
             key={disk}
-            {...{ view, disk, content, found }}
+            view={view}
+            disk={disk}
+            content={content}
+            found={found}
             isRead={status !== 'unread'}
             note={text('mismatches', { count: state.cksum[disk] ?? 0 })}
           >
@@ -151,7 +162,9 @@ function MirrorFlip({ lang }: { readonly lang: Lang }) {
   const view = { text, run, state: actions.reduce(applyToMirrors, INTACT_MIRRORS) };
   return (
     <BlockFrame
-      {...{ lang, linked, isFull }}
+      lang={lang}
+      linked={linked}
+      isFull={isFull}
       title={text('mirror.title')}
       question={text('mirror.question')}
       presets={MIRROR_PRESETS}

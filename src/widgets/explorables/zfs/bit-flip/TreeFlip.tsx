@@ -194,7 +194,9 @@ function TreeFlip({ lang }: { readonly lang: Lang }) {
   const isDamaged = tree.blocks.get(focus)?.[0]?.content !== contentOf(focus);
   return (
     <BlockFrame
-      {...{ lang, linked, isFull }}
+      lang={lang}
+      linked={linked}
+      isFull={isFull}
       title={text('tree.title')}
       question={text('tree.question')}
       presets={TREE_PRESETS}

@@ -10,7 +10,10 @@ export function summaryText(lang: Lang, view: FillView): string {
   const { capacity, fragmentation, bySize, metaslabs, availableBytes, snapshotBytes } = view;
   const available = binaryText(availableBytes, lang);
   const state = text(view.isFull ? 'happenedFull' : 'happened', {
-    ...{ capacity, fragmentation, bySize, available },
+    capacity,
+    fragmentation,
+    bySize,
+    available,
     all: metaslabs.length,
   });
   if (snapshotBytes === 0) return state;

@@ -203,7 +203,8 @@ function StripeCut({ lang }: { readonly lang: Lang }) {
   const view: View = { text, failure, change: linked.update };
   return (
     <BlockFrame
-      {...{ lang, linked }}
+      lang={lang}
+      linked={linked}
       title={text('stripe.title')}
       question={text('stripe.question', { from: OLD_STRIPE[0] ?? 0, to: NEW_STRIPE[0] ?? 0 })}
       presets={STRIPE_PRESETS}

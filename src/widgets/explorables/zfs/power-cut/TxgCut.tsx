@@ -24,7 +24,8 @@ function TxgCut({ lang }: { readonly lang: Lang }) {
   const name = TXG_STEPS[step] ?? 'open';
   return (
     <BlockFrame
-      {...{ lang, linked }}
+      lang={lang}
+      linked={linked}
       title={text('txg.title')}
       question={text('txg.question', { order: ORDER })}
       presets={TXG_PRESETS}

@@ -159,7 +159,8 @@ function RebuildRisk({ lang }: { readonly lang: Lang }) {
   );
   return (
     <BlockFrame
-      {...{ lang, linked }}
+      lang={lang}
+      linked={linked}
       title={text('title')}
       question={text('question')}
       presets={PRESETS}

@@ -140,7 +140,7 @@ export function BlockTable(props: Props) {
               )}
             </th>
             {POSITIONS.map((position, at) => (
-              <Cell key={position} {...props} {...{ rows, index, at }} />
+              <Cell key={position} {...props} rows={rows} index={index} at={at} />
             ))}
             <td class="share-number">{used}G</td>
             <td class="share-number">{countBlocks(births)}G</td>

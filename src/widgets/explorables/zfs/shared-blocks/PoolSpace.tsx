@@ -95,7 +95,8 @@ function PoolSpace({ lang }: { readonly lang: Lang }) {
   );
   return (
     <BlockFrame
-      {...{ lang, linked }}
+      lang={lang}
+      linked={linked}
       title={text('pool.title')}
       question={text('pool.question')}
       presets={POOL_PRESETS}
@@ -122,13 +123,15 @@ function PoolSpace({ lang }: { readonly lang: Lang }) {
       </div>
       <div class="drawing blk-lanes">
         <Side
-          {...{ text, demand }}
+          text={text}
+          demand={demand}
           name={text('partitions', { size: PARTITION_BLOCKS })}
           stored={partitions}
           areas={FILE_SYSTEMS.map((name) => padded(repeat(name, partitions[name]), PARTITION_BLOCKS))}
         />
         <Side
-          {...{ text, demand }}
+          text={text}
+          demand={demand}
           name={text('onePool', { size: TOTAL_BLOCKS })}
           stored={pool}
           areas={[padded(poolOwners, TOTAL_BLOCKS)]}

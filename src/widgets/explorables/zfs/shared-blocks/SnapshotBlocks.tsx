@@ -47,7 +47,9 @@ function SnapshotBlocks({ lang }: { readonly lang: Lang }) {
   };
   return (
     <BlockFrame
-      {...{ lang, linked, isFull }}
+      lang={lang}
+      linked={linked}
+      isFull={isFull}
       title={text('snapshots.title')}
       question={text('snapshots.question', { size: POSITIONS.length })}
       presets={SNAPSHOT_PRESETS}

@@ -175,7 +175,9 @@ export function DialogView(props: Props) {
       title={form.title}
       size={sizeOf(form)}
       header={form.tabs && <Tabs {...props} />}
-      footer={<DialogFooter {...{ form, dialog, request, isSending }} formId={id} />}
+      footer={
+        <DialogFooter form={form} dialog={dialog} request={request} isSending={isSending} formId={id} />
+      }
     >
       <form
         id={id}

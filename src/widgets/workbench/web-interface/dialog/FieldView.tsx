@@ -138,7 +138,14 @@ export function FieldView({ field, value, problem }: Props) {
         {label}
       </Caption>
       <div class="pve-field-control">
-        <Control {...{ field, value, onChange, attributes, notSimulated }} labelId={`${id}-label`} />
+        <Control
+          field={field}
+          value={value}
+          onChange={onChange}
+          attributes={attributes}
+          notSimulated={notSimulated}
+          labelId={`${id}-label`}
+        />
         {whenAdded === undefined ? null : (
           <button
             type="button"

@@ -8,7 +8,11 @@ describe('LVM sizes', () => {
   it('are prefixed with < when rounded up', () => {
     const sizes = [8 * GIB, 238_210 * 2 ** 22, 1953 * 2 ** 22, 4097 * 2 ** 22, 0];
     expect(sizes.map((bytes) => lvmSize(bytes, { unit: 'r' }))).toEqual([
-      ...['8.00g', '<930.51g', '<7.63g', '16.00g', '0 '],
+      '8.00g',
+      '<930.51g',
+      '<7.63g',
+      '16.00g',
+      '0 ',
     ]);
     expect(lvmSize(15_871 * 2 ** 22, { unit: 'r', isLong: true })).toBe('<62.00 GiB');
   });
@@ -16,7 +20,11 @@ describe('LVM sizes', () => {
   it('use the requested unit', () => {
     const shown = (unit: string, hasSuffix = true) => lvmSize(8 * GIB, { unit, hasSuffix });
     expect(['g', 'm', 'b', 's', 'G'].map((unit) => shown(unit))).toEqual([
-      ...['8.00g', '8192.00m', '8589934592B', '16777216S', '8.59G'],
+      '8.00g',
+      '8192.00m',
+      '8589934592B',
+      '16777216S',
+      '8.59G',
     ]);
     expect(shown('b', false)).toBe('8589934592');
   });

@@ -108,11 +108,27 @@ cephfs: cephfs
         .map((cell) => cell.trim()),
     );
     expect(cells[1]).toEqual([
-      ...['Name', 'Size', 'Min Size', 'PG Num', 'min. PG Num', 'Optimal PG Num', 'PG Autoscale Mode'],
-      ...['PG Autoscale Target Size', 'PG Autoscale Target Ratio', 'Crush Rule Name', '%-Used', 'Used'],
+      'Name',
+      'Size',
+      'Min Size',
+      'PG Num',
+      'min. PG Num',
+      'Optimal PG Num',
+      'PG Autoscale Mode',
+      'PG Autoscale Target Size',
+      'PG Autoscale Target Ratio',
+      'Crush Rule Name',
+      '%-Used',
+      'Used',
     ]);
     expect(cells.find(([name]) => name === 'vm-pool')?.filter((cell) => cell !== '')).toEqual([
-      ...['vm-pool', '3', '2', '64', '32', 'warn', 'replicated_rule'],
+      'vm-pool',
+      '3',
+      '2',
+      '64',
+      '32',
+      'warn',
+      'replicated_rule',
       expect.stringMatching(/^0\.00\d+$/),
       '11.70 GiB',
     ]);

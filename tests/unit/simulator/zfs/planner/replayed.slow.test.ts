@@ -128,7 +128,9 @@ it('random plans give the promised layout, and the promised capacity to the byte
     expect.arrayContaining([
       ...steps('add remove', 'data special log cache spare'),
       ...steps('attach detach replace grow', 'data special log'),
-      ...['expand data', 'forced', 'rebuild'],
+      'expand data',
+      'forced',
+      'rebuild',
     ]),
   );
 }, 120_000);

@@ -118,7 +118,12 @@ class Bench {
     const tree = snapshotOf(this.pool, name)?.tree;
     return Object.entries(tree?.objects ?? {})
       .map(([path, { content, kind, mode, modifiedAtMs, id, runs }]) => ({
-        ...{ path, content, kind, mode, modifiedAtMs, id },
+        path,
+        content,
+        kind,
+        mode,
+        modifiedAtMs,
+        id,
         blocks: runs.reduce((sum, { count }) => sum + count, 0),
       }))
       .sort((a, b) => a.id - b.id);

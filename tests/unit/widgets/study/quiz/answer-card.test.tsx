@@ -21,7 +21,7 @@ describe.each(['single', 'multiple', 'numeric', 'order', 'match'])('a question o
   const answer = rightAnswer(question, 'en');
 
   it('gives the verdict before the cards', () => {
-    const html = render(<QuestionReview {...common} {...{ question, answer }} />);
+    const html = render(<QuestionReview {...common} question={question} answer={answer} />);
     expect(html).toMatch(/<strong>Correct\.<\/strong>.*answer-card/s);
     expect(new Set(statesIn(html))).toEqual(new Set(['right']));
   });
@@ -33,7 +33,7 @@ describe.each(['single', 'multiple', 'numeric', 'order', 'match'])('a question o
   });
 
   it('reveals nothing before it is graded', () => {
-    const html = render(<QuestionFields {...common} {...{ question, answer }} />);
+    const html = render(<QuestionFields {...common} question={question} answer={answer} />);
     expect(html).not.toMatch(/data-state|answer-why|answer-solution/);
   });
 
@@ -49,14 +49,16 @@ describe('a wrong choice', () => {
   const answer: Answer = { kind: 'choice', chosen: [question.options.findIndex(({ right }) => !right)] };
 
   it('explains itself and the right answer, and no other option', () => {
-    const html = render(<QuestionReview {...common} {...{ question, answer }} />);
+    const html = render(<QuestionReview {...common} question={question} answer={answer} />);
     expect(html).toMatch(/Not quite\..*Your choice, incorrect:/s);
     expect(statesIn(html)).toEqual(['missed', 'wrong']);
     expect(shownReasonsIn(html)).toBe(2);
   });
 
   it('does not give the right answer away while it may be retried', () => {
-    const html = render(<Entry {...common} {...{ question, answer }} graded={undefined} isRejected />);
+    const html = render(
+      <Entry {...common} question={question} answer={answer} graded={undefined} isRejected />,
+    );
     expect(statesIn(html)).toEqual(['wrong']);
     expect(html).not.toContain('answer-why');
   });

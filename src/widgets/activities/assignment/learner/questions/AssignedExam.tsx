@@ -12,7 +12,8 @@ export function AssignedExam(sheet: QuestionSheet) {
     <div class="exam assignment-stack">
       <p class="assignment-facts">{assignmentTexts(lang)('examRule')}</p>
       <Written
-        {...{ lang, questions }}
+        lang={lang}
+        questions={questions}
         attempt={attemptOf(sheet, work)}
         onChange={(edit) =>
           change((latest) => {

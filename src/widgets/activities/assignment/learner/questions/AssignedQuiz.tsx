@@ -25,7 +25,9 @@ export function AssignedQuiz(sheet: QuestionSheet) {
       <progress value={at} max={keys.length} aria-hidden="true" />
       <QuestionForm
         key={question.id}
-        {...{ lang, question, seed }}
+        lang={lang}
+        question={question}
+        seed={seed}
         id={`quiz-${at}`}
         label={text('progress', { at: at + 1, count: keys.length })}
         settled={savedAnswer && matchesQuestionType(question, savedAnswer) ? savedAnswer : undefined}

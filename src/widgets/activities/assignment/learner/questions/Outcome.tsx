@@ -35,7 +35,7 @@ export function Outcome(sheet: QuestionSheet & { readonly isExam: boolean }) {
           {text('goOn')}
         </LinkButton>
       </p>
-      <AnswerReview {...{ lang, keys, missed }} answers={work.answers} seed={sheet.seed} />
+      <AnswerReview lang={lang} keys={keys} missed={missed} answers={work.answers} seed={sheet.seed} />
     </div>
   );
 }

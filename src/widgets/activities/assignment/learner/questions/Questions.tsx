@@ -41,7 +41,11 @@ export function Questions({ context: { lang, syllabus, record, id }, task }: Pro
               </p>
             )}
             <View
-              {...{ lang, keys, questions, work, change }}
+              lang={lang}
+              keys={keys}
+              questions={questions}
+              work={work}
+              change={change}
               modules={syllabus.modules}
               seed={task.seed}
               backHref={savedAssignmentFragment(id)}
