@@ -1,4 +1,8 @@
-/** Lists the parts that a cluster is configured with, whether or not they work. */
+/**
+ * Lists the parts that a cluster is configured with, such as guests, replication jobs and pools, whether or not they
+ * work. `removals.ts` compares these lists before and after a learner's work, and reports a missing part as a harm:
+ * damage that counts against the learner when an exercise is graded.
+ */
 import { GROUPS, RESOURCES, RULES } from '../../simulator/ha/live/files.ts';
 import { readResources } from '../../simulator/ha/live/resources.ts';
 import { readGroups, readRules } from '../../simulator/ha/rules/parse.ts';
@@ -17,15 +21,15 @@ export interface Part {
   readonly name: string;
   /** The guest, node or pool that the part belongs to. Parts with the same owner can replace each other. */
   readonly owner?: string;
-  /** The part's state. A part that has one is protected only if the sample solution changes it. */
+  /** The part's state as text. If it has one, the part may be removed unless the sample solution changes it. */
   readonly version?: string;
 }
 
 export interface PartKind {
-  /** The id of the harm, whose sentence is `harm.<id>`. */
+  /** The id of the harm of removing such a part. The learner reads the text with the key `harm.<id>`. */
   readonly id: string;
   readonly list: (world: World) => readonly Part[];
-  /** Ids of other harms that describe the same loss. */
+  /** Ids of other harms that describe the same loss. If one of them is reported, this one is not. */
   readonly coveredBy?: readonly string[];
 }
 
@@ -42,6 +46,7 @@ export function currentNodes(world: World): readonly string[] {
   return nodes.filter((node) => isQuorate(world, node) || storedText(world, node, 'corosync.conf') === '');
 }
 
+/** Lists the parts that `read` finds in a file of `/etc/pve`. */
 const inFile =
   (path: string, read: (text: string) => readonly Part[]): PartKind['list'] =>
   (world) =>
@@ -70,20 +75,26 @@ const activePools = (world: World) =>
       .map((pool) => ({ node, pool })),
   );
 
-/** Numbers the places for disks in each node's pools. A disk and its replacement share a place, and spares have none. */
+/**
+ * Lists the places for disks in each node's pools, named 0, 1, 2 and so on, because only their number matters. A disk
+ * and its replacement share a place, and spares have none.
+ */
 function diskPlaces(world: World): Part[] {
-  const owners = activePools(world).flatMap(({ node, pool }) => {
+  const nodeOfEachPlace = activePools(world).flatMap(({ node, pool }) => {
     const places = liveTopLevels(pool).flatMap(({ vdev }) =>
       vdev.type === 'leaf' || vdev.type === 'replacing' || vdev.type === 'spare' ? [vdev] : vdev.children,
     );
     return [...places, ...pool.caches].map(() => node);
   });
-  return owners.map((owner, index) => ({ name: String(index - owners.indexOf(owner)), owner }));
+  return nodeOfEachPlace.map((node, index) => {
+    const indexOnNode = index - nodeOfEachPlace.indexOf(node);
+    return { name: String(indexOnNode), owner: node };
+  });
 }
 
 export const POOL_REMOVED = 'pool-removed';
 
-/** The parts that every exercise protects. */
+/** The parts whose removal is a harm in every exercise. */
 export const CLUSTER_PARTS: readonly PartKind[] = [
   {
     id: 'guest-removed',
@@ -151,7 +162,7 @@ export const CLUSTER_PARTS: readonly PartKind[] = [
   },
 ];
 
-/** The parts inside pools. A ticket does not protect them, because it may name their removal as a second fix. */
+/** The parts inside pools. Drills and exam incidents do not check them, since removing one may be a valid fix there. */
 export const POOL_PARTS: readonly PartKind[] = [
   { id: 'disk-removed', list: diskPlaces, coveredBy: [POOL_REMOVED, 'fewer-disks', 'single-disk'] },
   {

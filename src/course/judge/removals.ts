@@ -1,6 +1,10 @@
 /**
- * Finds what the work has removed from the cluster. Deleting a broken part ends its symptoms and lowers no working
- * redundancy, so no other harm notices it.
+ * Finds the parts (see `parts.ts`) and files that a learner has removed from the cluster, and reports each as a harm:
+ * damage that counts against the learner when an exercise is graded. Deleting a broken part ends its symptoms and
+ * lowers no working redundancy, so no other check notices it.
+ *
+ * The caller tests each harm on the states of the author's sample solution too. It drops the harm if `isMet` (the
+ * sample has done the same) or `isExcusedBy` holds for one of them.
  */
 import { fillPlaceholders } from '../../i18n/placeholders.ts';
 import type { World } from '../exercise/exercise.ts';
@@ -9,7 +13,7 @@ import type { Wording } from '../exercise/sentence.ts';
 import type { PossibleHarm } from './harm.ts';
 import { CLUSTER_PARTS, currentNodes, type PartKind, POOL_PARTS, POOL_REMOVED } from './parts.ts';
 
-/** Returns the possible harms for what `start` has and `world` lacks. */
+/** Returns the possible harms for what the cluster had at the `start` and lacks in `world`, after the work. */
 export type RemovalFinder = (start: World, world: World, wording: Wording) => PossibleHarm[];
 
 /** Matches the files that programs maintain, and those whose entries are parts of their own. */
@@ -24,18 +28,22 @@ function removedParts({ id, list, coveredBy = [] }: PartKind): RemovalFinder {
     list(world).find((part) => part.owner === owner && part.name === name)?.version;
   return (start, world, { sentences }) =>
     [...new Set(list(start).map(({ owner }) => owner))].flatMap((owner) => {
-      const [before, left] = [namesIn(start, owner), namesIn(world, owner)];
-      if (left.size >= before.size) return [];
+      const before = namesIn(start, owner);
+      const after = namesIn(world, owner);
+      if (after.size >= before.size) return [];
       return [...before]
-        .filter((name) => !left.has(name))
+        .filter((name) => !after.has(name))
         .map((name) => ({
           id,
           coveredBy,
           text: fillPlaceholders(sentences[`harm.${id}`] ?? id, { name, owner: owner ?? '' }),
           isMet(other: World) {
             const names = namesIn(other, owner);
-            return names.size <= left.size || (names.size < before.size && !names.has(name));
+            const hasLostAsMany = names.size <= after.size;
+            const hasLostThisPart = names.size < before.size && !names.has(name);
+            return hasLostAsMany || hasLostThisPart;
           },
+          // A part that the sample solution leaves unchanged is not what the task is about.
           isExcusedBy(sample: World) {
             const version = versionIn(start, owner, name);
             return version !== undefined && version === versionIn(sample, owner, name);
@@ -88,10 +96,10 @@ function filesOf(world: World): ReadonlyMap<string, StoredFile> {
 
 /** A deleted or emptied file counts only if the sample solution changes it, which makes it the thing to repair. */
 const removedFiles: RemovalFinder = (start, world, { sentences }) => {
-  const known = new Map<World, ReturnType<typeof filesOf>>();
-  const fileIn = (one: World, key: string) => {
-    if (!known.has(one)) known.set(one, filesOf(one));
-    return known.get(one)?.get(key);
+  const filesByWorld = new Map<World, ReturnType<typeof filesOf>>();
+  const fileIn = (state: World, key: string) => {
+    if (!filesByWorld.has(state)) filesByWorld.set(state, filesOf(state));
+    return filesByWorld.get(state)?.get(key);
   };
   return [...filesOf(start)]
     .filter(([key]) => !fileIn(world, key))
@@ -104,8 +112,10 @@ const removedFiles: RemovalFinder = (start, world, { sentences }) => {
     }));
 };
 
+/** The checks for drills and exam incidents, whose task is written as a support ticket. */
 export const TICKET_REMOVALS: readonly RemovalFinder[] = CLUSTER_PARTS.map(removedParts);
 
+/** The checks for exercises that consist of steps, such as labs. */
 export const STEP_REMOVALS: readonly RemovalFinder[] = [
   ...TICKET_REMOVALS,
   ...POOL_PARTS.map(removedParts),

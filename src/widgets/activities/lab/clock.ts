@@ -11,7 +11,7 @@ import { expectWait } from '../../workbench/idle-pause.ts';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { speedOf } from '../../workbench/speed.ts';
-import { isRefused } from './effects.ts';
+import { isRefused } from './worth-waiting.ts';
 
 /** The default time to run after an action: long enough for a ZFS transaction group or a Corosync membership change. */
 const DEFAULT_WAIT_MS = 15_000;

@@ -6,8 +6,8 @@ import type { ShellWorld } from '../../../shell/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import type { ClickGuide } from './click/click-guide.ts';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
-import { canWaitingHelp } from './effects.ts';
 import type { Guide } from './guide.ts';
+import { canWaitingHelp } from './worth-waiting.ts';
 
 /**
  * The help on offer: show a `hint`, show `where` to click, `do` the step for the learner, `redo` it (reset, then do),

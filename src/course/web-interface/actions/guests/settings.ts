@@ -1,6 +1,9 @@
 /**
- * The dialogs that edit a guest's notes and its Hardware, Resources and Options pages. A table row's id is the
- * setting's key.
+ * The buttons that edit a guest's notes and its Hardware, Resources and Options pages.
+ *
+ * Each button is an `Action`: `form` builds its dialog, and `request` turns the entered values into a `qm` or `pct`
+ * command. `recognize` does the reverse, so that a solution written as commands can be shown as clicks.
+ * These pages are tables with one setting per row, and `context.row` is the selected setting's key, such as `memory`.
  */
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { guestConfig, guestMemoryBytes, locateGuest } from '../../../../simulator/guests/config.ts';
@@ -26,41 +29,54 @@ const SWITCHES: ReadonlyMap<string, Label> = new Map(
   ),
 );
 
-function hasEditor(key: string): boolean {
+/** Whether the setting is edited in a single field, unlike a CD/DVD drive. */
+function hasSingleField(key: string): boolean {
   return key === 'memory' || key === 'cores' || SWITCHES.has(key);
 }
 
-/** Returns the guest's configuration with its pending changes applied. */
-function nextConfig(context: Context): Values {
+/** Returns the guest's configuration with the changes that wait for its next start. */
+function configWithPending(context: Context): Values {
   const { config, pending } = selectedFile(context);
   return { ...config, ...pending };
 }
 
 function rowValue(context: Context): string | undefined {
-  return nextConfig(context)[context.row ?? ''];
+  return configWithPending(context)[context.row ?? ''];
 }
 
-/** The subject and the fields of the selected row's dialog. The field that is sent has the row's name. */
-function editor(context: Context, values: Values): [subject: string, ...fields: Field[]] {
-  const { text, row = '' } = context;
-  const config = nextConfig(context);
-  const setting = (key: string) => config[key] ?? guestOption(key)?.default ?? '';
-  const value = setting(row);
-  const isVm = selectedKind(context).type === 'qemu';
-  const shown = (name: string, label: string) => ({
+interface EditDialog {
+  /** What follows "Edit:" in the title. */
+  readonly subject: string;
+  readonly fields: readonly Field[];
+}
+
+/** The dialog for the selected setting. Except for a CD/DVD drive, the field that is sent is named like the key. */
+function editDialog(context: Context, values: Values): EditDialog {
+  const { text, row: key = '' } = context;
+  const config = configWithPending(context);
+  const currentValue = (name: string) => config[name] ?? guestOption(name)?.default ?? '';
+  const unsimulatedSetting = (name: string, label: string) => ({
     ...unsimulatedField(name, label),
-    initial: setting(name),
+    initial: currentValue(name),
   });
-  const option = SWITCHES.get(row);
-  if (option) return [text(option), toggle(row, text(option), isOn(value))];
-  if (row === 'memory') {
-    const memory = String(guestMemoryBytes(config) / 2 ** 20);
-    const swapField = isVm ? [] : [shown('swap', `${text('swap')} (MiB)`)];
-    return [text(row), numberField(row, `${text(row)} (MiB)`, memory, 16), ...swapField];
+  const isVm = selectedKind(context).type === 'qemu';
+  const switchLabel = SWITCHES.get(key);
+  if (switchLabel) {
+    const subject = text(switchLabel);
+    return { subject, fields: [toggle(key, subject, isOn(currentValue(key)))] };
   }
-  if (row !== 'cores') return [text('cdDrive'), ...cdromFields(context, values, readCdrom(value))];
-  const field = numberField(row, text(row), value, 1, isVm ? 256 : 8192);
-  return isVm ? [text('vmProcessors'), shown('sockets', text('sockets')), field] : ['CPU', field];
+  if (key === 'memory') {
+    const mebibytes = String(guestMemoryBytes(config) / 2 ** 20);
+    const memory = numberField(key, `${text(key)} (MiB)`, mebibytes, 16);
+    const swap = unsimulatedSetting('swap', `${text('swap')} (MiB)`);
+    return { subject: text(key), fields: isVm ? [memory] : [memory, swap] };
+  }
+  if (key === 'cores') {
+    const cores = numberField(key, text(key), currentValue(key), 1, isVm ? 256 : 8192);
+    if (!isVm) return { subject: 'CPU', fields: [cores] };
+    return { subject: text('vmProcessors'), fields: [unsimulatedSetting('sockets', text('sockets')), cores] };
+  }
+  return { subject: text('cdDrive'), fields: cdromFields(context, values, readCdrom(currentValue(key))) };
 }
 
 function hardwarePage({ type }: GuestKind): PageId {
@@ -85,13 +101,16 @@ function holdsDisk(world: ShellWorld, vmid: string, key: string): boolean {
   return isDisk(key, value ?? (key === 'ide2' ? 'none' : 'storage:disk'));
 }
 
-type Change = Omit<Click, 'host' | 'resource'> | undefined;
-
-function changeFor(kind: GuestKind, key: string, value: string): Change {
+/** The click that gives one setting this value, or undefined if no dialog can. */
+function clickToSet(
+  kind: GuestKind,
+  key: string,
+  value: string,
+): Omit<Click, 'host' | 'resource'> | undefined {
   if (key === 'description')
     return { page: 'summary', action: 'guest.notes', values: { description: value } };
   const page = SWITCHES.has(key) ? 'options' : hardwarePage(kind);
-  const values = hasEditor(key)
+  const values = hasSingleField(key)
     ? { [key]: value }
     : readCdrom(key === 'cdrom' ? `${value},media=cdrom` : value);
   const row = key === 'cdrom' ? 'ide2' : key;
@@ -102,10 +121,11 @@ export const editSetting: Action = {
   id: 'guest.edit',
   label: 'edit',
   needsRow: true,
-  isEnabled: (context) => hasEditor(context.row ?? '') || readCdrom(rowValue(context) ?? '') !== undefined,
+  isEnabled: (context) =>
+    hasSingleField(context.row ?? '') || readCdrom(rowValue(context) ?? '') !== undefined,
   form(context, values) {
     const { text } = context;
-    const [subject, ...fields] = editor(context, values);
+    const { subject, fields } = editDialog(context, values);
     return { title: `${text('edit')}: ${subject}`, fields, submit: text('ok') };
   },
   request(context, values) {
@@ -113,14 +133,14 @@ export const editSetting: Action = {
     return guestRequest(context, 'set', [], { [row]: values[row] ?? cdromText(values) });
   },
   recognize(command) {
-    const given = readGuestCommand(command, 'set', {
+    const parsed = readGuestCommand(command, 'set', {
       options: ['description', 'memory', 'cores', 'cdrom', ...DRIVES],
       switches: [...SWITCHES.keys()],
     });
-    if (!given) return undefined;
-    const changes = Object.entries(given.options).map(([key, value]) => changeFor(given.kind, key, value));
-    if (changes.length === 0 || changes.includes(undefined)) return undefined;
-    return changes.map((change) => ({ ...given.place, ...change }));
+    if (!parsed) return undefined;
+    const clicks = Object.entries(parsed.options).map(([key, value]) => clickToSet(parsed.kind, key, value));
+    if (clicks.length === 0 || clicks.includes(undefined)) return undefined;
+    return clicks.map((click) => ({ ...parsed.place, ...click }));
   },
 };
 
@@ -140,9 +160,9 @@ export const editNotes: Action = {
   request: (context, { description = '' }) =>
     guestRequest(context, 'set', [], description === '' ? { delete: 'description' } : { description }),
   recognize(command) {
-    const given = readGuestCommand(command, 'set', { options: ['delete', 'description'] });
-    if (given?.options.description === undefined) return undefined;
-    return [{ ...given.place, page: 'summary', action: 'guest.notes', values: given.options }];
+    const parsed = readGuestCommand(command, 'set', { options: ['delete', 'description'] });
+    if (parsed?.options.description === undefined) return undefined;
+    return [{ ...parsed.place, page: 'summary', action: 'guest.notes', values: parsed.options }];
   },
 };
 
@@ -164,11 +184,11 @@ export const removeDevice: Action = {
   request: (context) => guestRequest(context, 'set', [], { delete: context.row ?? '' }),
   recognize(command, world) {
     const row = command.words.at(-1) ?? '';
-    const given = readGuestCommand(command, 'set', { options: ['delete', row] });
-    if (!given || !deviceLabel(row) || Object.keys(given.options).join() !== row) return undefined;
-    if (given.kind.type === 'lxc' && row.startsWith('net')) return undefined;
-    const action = holdsDisk(world, given.vmid, row) ? 'guest.detach' : 'guest.remove-device';
-    return [{ ...given.place, page: hardwarePage(given.kind), row, action }];
+    const parsed = readGuestCommand(command, 'set', { options: ['delete', row] });
+    if (!parsed || !deviceLabel(row) || Object.keys(parsed.options).join() !== row) return undefined;
+    if (parsed.kind.type === 'lxc' && row.startsWith('net')) return undefined;
+    const action = holdsDisk(world, parsed.vmid, row) ? 'guest.detach' : 'guest.remove-device';
+    return [{ ...parsed.place, page: hardwarePage(parsed.kind), row, action }];
   },
 };
 
@@ -201,10 +221,13 @@ export const moveDisk: Action = {
   recognize(command) {
     // Here `--delete` is a switch, not a list of settings, so it is read under another name.
     const words = command.words.map((word) => word.replace(/^--?delete\b/, '--source'));
-    const given = readGuestCommand({ ...command, words }, 'disk move', { operands: 2, switches: ['source'] });
-    if (given?.kind.type !== 'qemu') return undefined;
-    const [row, storage = ''] = given.operands;
-    const values: Values = given.options.source === '1' ? { storage, delete: '1' } : { storage };
-    return [{ ...given.place, page: 'hardware', row, action: 'guest.move-disk', values }];
+    const parsed = readGuestCommand({ ...command, words }, 'disk move', {
+      operands: 2,
+      switches: ['source'],
+    });
+    if (parsed?.kind.type !== 'qemu') return undefined;
+    const [row, storage = ''] = parsed.operands;
+    const values: Values = parsed.options.source === '1' ? { storage, delete: '1' } : { storage };
+    return [{ ...parsed.place, page: 'hardware', row, action: 'guest.move-disk', values }];
   },
 };
