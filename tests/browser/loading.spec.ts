@@ -9,7 +9,7 @@ import { chooseInMenu } from './support/workbench.ts';
 
 test.use({ sharesContext: false });
 
-/** Gzipped kilobytes: the sizes in docs/code/performance.md, plus about 10 %. */
+/** Gzipped kilobytes: the sizes in docs/code/performance.md, plus room for small changes. */
 const BUDGET_KB = {
   landing: 298,
   firstCommand: 437,
@@ -20,6 +20,7 @@ const BUDGET_KB = {
   firstHour: 609,
   demo: 523,
   'availability-calculator': 66,
+  'vdev-builder': 113,
   'vdev-expansion': 101,
 };
 const WEB_INTERFACE_KB = [
@@ -166,7 +167,7 @@ test('the demo opens and seeks without its programs, and replays if a download f
   await expect(page.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'on');
 });
 
-for (const tool of ['availability-calculator', 'vdev-expansion'] as const) {
+for (const tool of ['availability-calculator', 'vdev-builder', 'vdev-expansion'] as const) {
   test(`/tools/${tool}/ does not load the simulator or the shell`, async ({ page }) => {
     const requested: string[] = [];
     page.on('request', (request) => requested.push(request.url()));
