@@ -47,6 +47,19 @@ it('a changelog entry begins with its upgrade steps', () => {
   for (const entry of upgrades) expect(entry).toMatch(/^.+\n\n### Upgrading\n/);
 });
 
+it("the changelog's first entry is the package's version", () => {
+  const [newest] = matches(read('CHANGELOG.md'), /^## (\S+)/gm);
+  expect(newest).toBe(JSON.parse(read('package.json')).version);
+});
+
+it('the README shows every picture of the manual, and only pictures that exist', () => {
+  const shown = matches(read('README.md'), /[("]((?:docs|public)\/[\w/-]+\.png)/g);
+  expect(shown.filter((file) => !existsSync(file))).toEqual([]);
+  expect(shown).toEqual(
+    expect.arrayContaining(globSync('docs/images/*').map((file) => file.replaceAll('\\', '/'))),
+  );
+});
+
 it('the README lists every page of the manual', () => {
   expect(pages.filter((page) => !read('README.md').includes(`](${page})`))).toEqual([]);
 });
