@@ -15,6 +15,7 @@ const entry = [
   'content.config.ts',
   'src/authoring.ts',
   'src/widgets/authoring.ts',
+  'src/widgets/figures/authoring.ts',
   'content/**/*.mdx',
   ...layoutComponents,
   'src/site/presenter/{Slide,Notes,Cue}.astro',

@@ -60,7 +60,7 @@ export { Figures } from './ui/readouts/Figures.tsx';
 export { Legend } from './ui/readouts/Legend.tsx';
 export { Table } from './ui/readouts/Table.tsx';
 
-// Live figures, and the cast that they are drawn with.
+// @deprecated for figures: `figures/authoring.ts` has these names and the rest of the cast.
 
 export { Cable, Heartbeats } from './ui/drawings/cast/Cable.tsx';
 export { Customers } from './ui/drawings/cast/Customer.tsx';

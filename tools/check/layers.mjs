@@ -75,6 +75,9 @@ const aliasesIn = (layer) =>
 /** Labs and tickets in the released TypeScript format keep their imports. */
 const typeScriptExercises = ['^labs/.+/lab\\.ts$', '^labs/drills/[^/]+$'];
 
+/** The game is a player of its own, built from inner parts of the figures' player. */
+const shopGamePlayer = `${widgets}figures/shop-game/ShopGame\\.tsx$`;
+
 const belowCourse = [shell, simulator, availability];
 const belowWidgets = [myCluster, course, ...belowCourse, texts];
 
@@ -155,6 +158,13 @@ export default {
         pathNot: [...typeScriptExercises, ...aliasesIn(labs)],
       },
       to: { pathNot: [authoring, '^$1'] },
+    },
+    {
+      name: 'figures-import-authoring',
+      comment: 'A figure takes the cast and the player from src/widgets/figures/authoring.ts.',
+      severity: 'error',
+      from: { path: `${widgets}figures/[^/]+/`, pathNot: shopGamePlayer },
+      to: { path: `${widgets}ui/(drawings|live-figure)/` },
     },
     {
       name: 'deprecated-alias',

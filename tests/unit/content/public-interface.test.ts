@@ -1,11 +1,12 @@
-/** What the manual tells authors to use can never move again, so it offers only the two entry modules. */
+/** What the manual tells authors to use can never move again, so it offers only the entry modules. */
 import { globSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, it } from 'vitest';
 import { exportedNames } from '../support/exported-names.ts';
 
 const WIDGET_ENTRY = 'src/widgets/authoring.ts';
-const ENTRIES = ['src/authoring.ts', WIDGET_ENTRY];
+const FIGURE_ENTRY = 'src/widgets/figures/authoring.ts';
+const ENTRIES = ['src/authoring.ts', WIDGET_ENTRY, FIGURE_ENTRY];
 const WIDGET_PAGES = ['docs/code/widgets.md', 'docs/authoring/tools.md'];
 
 /** The places that authors' pages name because authors read them or add to them. Do not extend this list. */
@@ -54,4 +55,14 @@ it("the entry module has every shared part that the widgets' pages name", () => 
   );
   expect(named).not.toEqual([]);
   expect(exportedNames(WIDGET_ENTRY)).toEqual(expect.arrayContaining(named));
+});
+
+it('the entry module for figures has the whole cast, and the manual lists it', () => {
+  const cast = globSync('src/widgets/ui/drawings/cast/*.tsx')
+    .flatMap((file) => captures(read(file), /^export (?:function|const) ([A-Z]\w*[a-z]\w*)/gm))
+    // The player draws the SVG around a figure.
+    .filter((name) => name !== 'Picture');
+  expect(cast).toContain('Disk');
+  expect(exportedNames(FIGURE_ENTRY)).toEqual(expect.arrayContaining(cast));
+  expect(captures(proseOf('docs/code/figures.md'), /`(\w+)`/g)).toEqual(expect.arrayContaining(cast));
 });

@@ -128,6 +128,14 @@ testImports(
   ['src/widgets/authoring.ts', 'src/widgets/workbench/b.ts', ['upward-import-from-widget-authoring']],
 );
 
+testImports(
+  'a figure takes the cast and the player from the public interface for figures',
+  ['src/widgets/figures/power/a.ts', 'src/widgets/figures/authoring.ts', []],
+  ['src/widgets/figures/authoring.ts', 'src/widgets/ui/drawings/cast/b.ts', []],
+  ['src/widgets/figures/power/a.ts', 'src/widgets/ui/drawings/cast/b.ts', ['figures-import-authoring']],
+  ['src/widgets/figures/power/a.ts', 'src/widgets/ui/live-figure/b.ts', ['figures-import-authoring']],
+);
+
 for (const [from, ...broken] of [
   ['labs/a/checks.ts', 'exercises-import-only-authoring'],
   ['src/cli/a.ts', 'upward-import-from-cli'],

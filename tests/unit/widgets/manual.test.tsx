@@ -1,4 +1,5 @@
 /** The manual's example widget and figure run, and its list of explorables is complete. */
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { render } from 'preact-render-to-string';
@@ -6,10 +7,12 @@ import { expect, onTestFinished, test } from 'vitest';
 import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
 import { releasedFiles } from '../../released/samples.ts';
 import { docExample } from '../support/doc-examples.ts';
-import { frameOf, restAfter } from './figures/frames.ts';
+import { frameOf, restAfter, withAction } from './figures/frames.ts';
 
 const MANUAL = 'docs/code/widgets.md';
 const WRAPPER = 'src/site/components/Redundancy.astro';
+const FIGURE_MANUAL = 'docs/code/figures.md';
+const FIGURE_FILE = 'src/widgets/figures/backup/BackupFigures.tsx';
 const IMPORT = /from '(\.[^']+)'/g;
 
 /** The file of the widget that the example's wrapper names. */
@@ -45,7 +48,22 @@ test.each([MANUAL, ...releasedFiles('widget-example')])(
   },
 );
 
-test.each(['docs/code/figures.md', ...releasedFiles('figure-example')])(
+test('the figure in the manual has a slider, and loses as many hours as it is set to', async () => {
+  const { default: Player, FIGURES } = await loadExample(FIGURE_MANUAL, FIGURE_FILE);
+  const html = render(<Player view="loss" lang="de" />);
+  expect(html).toMatch(/<input type="range"[^>]*aria-label="Alter des Backups"/);
+  expect(html).toMatch(/<ellipse.*<button[^>]*aria-label="sda zerstören"/);
+  const { result, handles } = frameOf(FIGURES.loss, withAction(FIGURES.loss.stills[0], 'break'));
+  expect([result, handles]).toEqual(['6 hours are lost.', []]);
+});
+
+test('the figure in the manual passes the formatter', () => {
+  const input = docExample(FIGURE_MANUAL, FIGURE_FILE);
+  const biome = ['node_modules/@biomejs/biome/bin/biome', 'check', '--write', '--stdin-file-path', FIGURE_FILE];
+  expect(execFileSync(process.execPath, biome, { input, encoding: 'utf8' })).toBe(input);
+});
+
+test.each(releasedFiles('figure-example'))(
   'the figure in %s offers its handle, and ends with the shop closed',
   async (page) => {
     const { default: Player, FIGURES } = await loadExample(

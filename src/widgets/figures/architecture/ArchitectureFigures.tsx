@@ -1,7 +1,5 @@
 /** The figure that compares the three architectures, and the island that plays it. */
-import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Figures } from '../../ui/live-figure/figure.ts';
-import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { type Figures, playerOf, withErrorBoundary } from '../authoring.ts';
 import { aloneFigure } from './alone.tsx';
 import { COMPARISON } from './comparison.tsx';
 import { OUTCOMES } from './outcomes.ts';

@@ -1,13 +1,17 @@
 /** One architecture during the failure of PMX1: its servers and customers, its downtime and its lost orders. */
 import { REPLICATION_MINUTES } from '../../../course/models/architecture/mean-times.ts';
-import { durationText, minuteClockText } from '../../../i18n/duration.ts';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import type { OrderState } from '../../ui/drawings/cast/Disk.tsx';
-import { between, type Point } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import type { FrameInput } from '../../ui/live-figure/figure.ts';
-import { eased } from '../../ui/live-figure/time.ts';
-import { failoverCase } from '../failover-case.ts';
+import {
+  between,
+  Customers,
+  durationText,
+  eased,
+  type FrameInput,
+  failoverCase,
+  Label,
+  minuteClockText,
+  type OrderState,
+  type Point,
+} from '../authoring.ts';
 import { type Outcome, REPAIR_S } from './outcomes.ts';
 import { DiskCable, DualNodeLinks, type Row, RowNode, restartedShop, serverOf } from './Row.tsx';
 import { architectureTexts } from './texts.ts';

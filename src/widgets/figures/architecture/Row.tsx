@@ -1,11 +1,21 @@
-import { Cable, LanPath } from '../../ui/drawings/cast/Cable.tsx';
-import { Disk, Order, type OrderState } from '../../ui/drawings/cast/Disk.tsx';
-import type { Box, Point } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { QDevice, Server, type ServerState } from '../../ui/drawings/cast/Server.tsx';
-import { EmptyLot, GUEST_SIZE, Shop } from '../../ui/drawings/cast/Shop.tsx';
-import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
-import { linear } from '../../ui/live-figure/time.ts';
+import {
+  type Box,
+  Cable,
+  Disk,
+  EmptyLot,
+  GUEST_SIZE,
+  Label,
+  LanPath,
+  linear,
+  Order,
+  type OrderState,
+  type Point,
+  QDevice,
+  Server,
+  type ServerState,
+  Shop,
+  type Tone,
+} from '../authoring.ts';
 
 /** A server's size, and its parts relative to its upper left corner. */
 export interface Shape {

@@ -1,8 +1,6 @@
 /** One architecture by itself, before and after PMX1 fails, with the downtime to plan for. */
 import { PLANNED_FAILOVER_MINUTES } from '../../../course/models/cluster/failover-seconds.ts';
-import { durationText } from '../../../i18n/duration.ts';
-import type { Figure, Frame, FrameInput } from '../../ui/live-figure/figure.ts';
-import { momentAt } from '../../ui/live-figure/time.ts';
+import { durationText, type Figure, type Frame, type FrameInput, momentAt } from '../authoring.ts';
 import { ArchitectureRow, ColumnHeadings, REOPENING } from './ArchitectureRow.tsx';
 import { heightOf, rowOf } from './comparison.tsx';
 import { type Outcome, REPAIR_S } from './outcomes.ts';

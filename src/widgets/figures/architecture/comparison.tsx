@@ -1,18 +1,23 @@
 /** The three architectures, one below the other. The reader lets PMX1 fail in all of them at once. */
 import { Zap } from 'lucide-preact';
-import { durationText } from '../../../i18n/duration.ts';
-import { Customer } from '../../ui/drawings/cast/Customer.tsx';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { Ring } from '../../ui/drawings/cast/Timer.tsx';
 import {
+  Customer,
+  durationText,
+  eased,
   type Figure,
   type Frame,
   type FrameInput,
+  failoverCase,
+  Label,
   type Layout,
+  momentAt,
+  nextOf,
+  phaseAt,
+  Ring,
+  timeLapse,
+  timeOf,
   WIDTHS,
-} from '../../ui/live-figure/figure.ts';
-import { eased, momentAt, nextOf, phaseAt, timeLapse, timeOf } from '../../ui/live-figure/time.ts';
-import { failoverCase } from '../failover-case.ts';
+} from '../authoring.ts';
 import { ArchitectureRow, ColumnHeadings, REOPENING, SHUTTER_S } from './ArchitectureRow.tsx';
 import { OUTCOMES, REPAIR_S } from './outcomes.ts';
 import { COMPACT, type Row, type Shape, serverOf } from './Row.tsx';

@@ -1,7 +1,5 @@
 /** The figures on outages and availability classes, and the island that plays them. */
-import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Figures } from '../../ui/live-figure/figure.ts';
-import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { type Figures, playerOf, withErrorBoundary } from '../authoring.ts';
 import { BUDGET } from './budget.tsx';
 import { NINES } from './classes.tsx';
 import { OFFERS, OUTAGE } from './outages.tsx';

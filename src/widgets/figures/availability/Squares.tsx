@@ -1,5 +1,5 @@
 /** Time as rows of squares, of which the downtime is red. */
-import { rounded } from '../../ui/drawings/cast/geometry.ts';
+import { rounded } from '../authoring.ts';
 
 export const SQUARES_WIDTH = 286;
 

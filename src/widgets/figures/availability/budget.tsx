@@ -2,18 +2,28 @@
 import { RefreshCw, Wrench } from 'lucide-preact';
 import { slideClasses, slideClassOf } from '../../../availability/classes.ts';
 import { unavailabilityFromDowntime } from '../../../availability/downtime.ts';
-import { formatHours } from '../../../availability/notation/duration.ts';
-import { formatPercentExactly } from '../../../availability/notation/percent.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { mix } from '../../ui/drawings/cast/geometry.ts';
-import { Label, ToneSign } from '../../ui/drawings/cast/Label.tsx';
-import { Server } from '../../ui/drawings/cast/Server.tsx';
-import { Shop } from '../../ui/drawings/cast/Shop.tsx';
-import type { Action, Figure, Frame, FrameInput, Handle, Moment } from '../../ui/live-figure/figure.ts';
-import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { eased, momentAt, nextOf } from '../../ui/live-figure/time.ts';
+import {
+  type Action,
+  At,
+  Customers,
+  eased,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  formatHours,
+  formatPercentExactly,
+  type Handle,
+  Label,
+  type Lang,
+  type Moment,
+  mix,
+  momentAt,
+  nextOf,
+  Server,
+  Shop,
+  ToneSign,
+  textsOfFigure,
+} from '../authoring.ts';
 import { FAILOVER_HOURS, REPAIR_HOURS } from './example.ts';
 import { SQUARES_WIDTH, Squares } from './Squares.tsx';
 import { availabilityTexts } from './texts.ts';

@@ -1,14 +1,19 @@
 /** The talk's availability classes, and the downtime that each allows. */
 import { slideClasses } from '../../../availability/classes.ts';
-import { formatHours } from '../../../availability/notation/duration.ts';
-import { formatPercentExactly } from '../../../availability/notation/percent.ts';
 import { sharedTexts } from '../../ui/controls/texts.ts';
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import type { Figure, Frame, FrameInput } from '../../ui/live-figure/figure.ts';
-import { SliderTrack } from '../../ui/live-figure/SliderTrack.tsx';
-import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { momentWith, sliderValue } from '../../ui/live-figure/time.ts';
+import {
+  At,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  formatHours,
+  formatPercentExactly,
+  Label,
+  momentWith,
+  SliderTrack,
+  sliderValue,
+  textsOfFigure,
+} from '../authoring.ts';
 import { SQUARES_WIDTH, Squares } from './Squares.tsx';
 import { availabilityTexts } from './texts.ts';
 

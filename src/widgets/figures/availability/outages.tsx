@@ -1,25 +1,29 @@
 /** The shop's outages on a time line: a single one, which names the two mean times, and those of twelve years. */
 import { downtimeIn } from '../../../availability/downtime.ts';
-import { formatHours, spellDuration } from '../../../availability/notation/duration.ts';
-import { formatAvailability } from '../../../availability/notation/percent.ts';
+import { spellDuration } from '../../../availability/notation/duration.ts';
 import { hoursOf } from '../../../availability/notation/time-unit.ts';
 import { availabilityFromRepair } from '../../../availability/repair.ts';
-import { durationText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { Label, ToneSign } from '../../ui/drawings/cast/Label.tsx';
-import { Shop } from '../../ui/drawings/cast/Shop.tsx';
 import {
+  At,
+  Customers,
+  durationText,
   type Figure,
   type Frame,
   type FrameInput,
+  formatAvailability,
+  formatHours,
+  Label,
+  type Lang,
+  momentAt,
+  momentWith,
+  Shop,
   type Slider,
+  SliderTrack,
+  sliderValue,
+  ToneSign,
+  textsOfFigure,
   WIDTHS,
-} from '../../ui/live-figure/figure.ts';
-import { SliderTrack } from '../../ui/live-figure/SliderTrack.tsx';
-import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { momentAt, momentWith, sliderValue } from '../../ui/live-figure/time.ts';
+} from '../authoring.ts';
 import { FAILOVER_HOURS, MTBF_YEARS, REPAIR_HOURS } from './example.ts';
 import { availabilityTexts } from './texts.ts';
 

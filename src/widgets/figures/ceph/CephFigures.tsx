@@ -1,7 +1,5 @@
 /** The figures that introduce Ceph, and the island that plays them. */
-import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Figures } from '../../ui/live-figure/figure.ts';
-import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { type Figures, playerOf, withErrorBoundary } from '../authoring.ts';
 import { FAILURE } from './failure.tsx';
 import { WRITE } from './write.tsx';
 

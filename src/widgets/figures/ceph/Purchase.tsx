@@ -1,14 +1,23 @@
 /** One purchase in slow motion: the order travels to the disks, and the receipt back to the customer. */
-import { At, type Placement } from '../../ui/drawings/cast/At.tsx';
-import { Cable } from '../../ui/drawings/cast/Cable.tsx';
-import { Customer } from '../../ui/drawings/cast/Customer.tsx';
-import { Order } from '../../ui/drawings/cast/Disk.tsx';
-import { along, between, type Point, type Route } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
-import { type Layout, WIDTHS } from '../../ui/live-figure/figure.ts';
-import { eased, linear } from '../../ui/live-figure/time.ts';
+
 import { COMPACT, orderOf, type Row, type Shape, serverOf, shopOf } from '../architecture/Row.tsx';
+import {
+  At,
+  along,
+  between,
+  Cable,
+  Customer,
+  eased,
+  Label,
+  type Layout,
+  linear,
+  Order,
+  type Placement,
+  type Point,
+  type Route,
+  type Tone,
+  WIDTHS,
+} from '../authoring.ts';
 
 const LARGE: Shape = {
   width: 124,

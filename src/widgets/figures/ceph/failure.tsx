@@ -1,12 +1,19 @@
 /** Ceph with three nodes. The reader switches off one and then another, and after each a customer orders. */
 import { Power } from 'lucide-preact';
 import { hostsOf, POOL_SIZE } from '../../../course/models/architecture/ceph-model.ts';
-import { Badge } from '../../ui/drawings/cast/Label.tsx';
-import type { Figure, Frame, FrameInput, Layout } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts, textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { momentAt, nextOf } from '../../ui/live-figure/time.ts';
 import { CEPH_LAYOUT, type CephCopies, cephWithout } from '../architecture/copies.ts';
 import { COMPACT, RowNode, type Shape, shopOf } from '../architecture/Row.tsx';
+import {
+  Badge,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  type Layout,
+  liveFigureTexts,
+  momentAt,
+  nextOf,
+  textsOfFigure,
+} from '../authoring.ts';
 import { confirmationTime, networkY, Purchase, rowAt, STEPS, StorageNetwork } from './Purchase.tsx';
 import { cephTexts } from './texts.ts';
 

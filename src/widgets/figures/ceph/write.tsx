@@ -2,16 +2,26 @@
 import { ShoppingCart, Unplug } from 'lucide-preact';
 import { hostsOf } from '../../../course/models/architecture/ceph-model.ts';
 import { REPLICATION_MINUTES } from '../../../course/models/architecture/mean-times.ts';
-import { durationText } from '../../../i18n/duration.ts';
-import type { OrderState } from '../../ui/drawings/cast/Disk.tsx';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
-import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
-import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { eased, linear, momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
 import { CEPH_LAYOUT, cephWithout, isReplicated } from '../architecture/copies.ts';
 import { DualNodeLinks, type Row, RowNode, restartedShop } from '../architecture/Row.tsx';
-import { failoverCase } from '../failover-case.ts';
+import {
+  durationText,
+  eased,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  failoverCase,
+  type Handle,
+  Label,
+  linear,
+  momentAt,
+  nextOf,
+  type OrderState,
+  phaseAt,
+  Stopwatch,
+  textsOfFigure,
+  timeOf,
+} from '../authoring.ts';
 import { confirmationTime, Purchase, rowAt, STEPS, StorageNetwork } from './Purchase.tsx';
 import { cephTexts } from './texts.ts';
 

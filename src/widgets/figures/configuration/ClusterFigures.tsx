@@ -1,7 +1,5 @@
 /** The figures that introduce a cluster, and the island that plays them. */
-import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Figures } from '../../ui/live-figure/figure.ts';
-import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { type Figures, playerOf, withErrorBoundary } from '../authoring.ts';
 import { CONFIGURATION } from './configuration.tsx';
 import { JOIN } from './join.tsx';
 import { ONE_SERVER } from './one-server.tsx';

@@ -1,9 +1,5 @@
 /** A node's copy of /etc/pve, and the sheets that lie in it. */
-import { At, type Placement } from '../../ui/drawings/cast/At.tsx';
-import type { Box, Point } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
-import type { Layout } from '../../ui/live-figure/figure.ts';
+import { At, type Box, Label, type Layout, type Placement, type Point, type Tone } from '../authoring.ts';
 
 export const FOLDER_HEIGHT = 110;
 const TAB = { width: 74, height: 19 } as const;

@@ -1,13 +1,21 @@
 /** The scene of both figures: the shop on PMX1, an empty PMX2, and the Corosync cable on which entries travel. */
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { along, type Point, type Route } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { Server } from '../../ui/drawings/cast/Server.tsx';
-import { EmptyLot } from '../../ui/drawings/cast/Shop.tsx';
-import type { FrameInput, Layout } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { eased } from '../../ui/live-figure/time.ts';
-import { LabelledShop, shopFrontOf, type TwoServers, twoServers } from '../two-servers.tsx';
+import {
+  along,
+  Customers,
+  EmptyLot,
+  eased,
+  type FrameInput,
+  Label,
+  LabelledShop,
+  type Layout,
+  liveFigureTexts,
+  type Point,
+  type Route,
+  Server,
+  shopFrontOf,
+  type TwoServers,
+  twoServers,
+} from '../authoring.ts';
 import { configurationTexts } from './texts.ts';
 
 const TOP = 52;

@@ -2,15 +2,30 @@
 import { Power, UserPlus } from 'lucide-preact';
 import { withFileWritten } from '../../explorables/cluster/quorum/model.ts';
 import { clusterSettings } from '../../explorables/cluster/quorum/settings.ts';
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { Cable } from '../../ui/drawings/cast/Cable.tsx';
-import { Disk, Order, orderSlotOf } from '../../ui/drawings/cast/Disk.tsx';
-import type { Box } from '../../ui/drawings/cast/geometry.ts';
-import { Badge, Label, ToneSign } from '../../ui/drawings/cast/Label.tsx';
-import type { Figure, Frame, FrameInput, Handle, Layout } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { eased, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
-import { diskOf, heightWithDisk, powerSwitchOf } from '../two-servers.tsx';
+import {
+  At,
+  Badge,
+  type Box,
+  Cable,
+  Disk,
+  diskOf,
+  eased,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  type Handle,
+  heightWithDisk,
+  Label,
+  type Layout,
+  liveFigureTexts,
+  momentAt,
+  nextOf,
+  Order,
+  orderSlotOf,
+  powerSwitchOf,
+  ToneSign,
+  timeOf,
+} from '../authoring.ts';
 import { FOLDER_HEIGHT, Folder, Sheet, sheetSlotOf } from './Folder.tsx';
 import { overCable, Pair, pairLayout } from './Pair.tsx';
 import { configurationTexts } from './texts.ts';

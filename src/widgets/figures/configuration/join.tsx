@@ -1,13 +1,27 @@
 /** The reader joins two servers, and each web interface then lists both. PMX2 is empty, as a joining node must be. */
 import { Plug } from 'lucide-preact';
-import { At, type Placement } from '../../ui/drawings/cast/At.tsx';
-import { Cable, cutPoint } from '../../ui/drawings/cast/Cable.tsx';
-import { type Box, between, type Point, pathThrough } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { Shop } from '../../ui/drawings/cast/Shop.tsx';
-import type { Figure, Frame, FrameInput, Handle, Layout } from '../../ui/live-figure/figure.ts';
-import { eased, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
-import { BELOW_SHOP } from '../two-servers.tsx';
+import {
+  At,
+  BELOW_SHOP,
+  type Box,
+  between,
+  Cable,
+  cutPoint,
+  eased,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  type Handle,
+  Label,
+  type Layout,
+  momentAt,
+  nextOf,
+  type Placement,
+  type Point,
+  pathThrough,
+  Shop,
+  timeOf,
+} from '../authoring.ts';
 import { overCable, Pair, pairLayout } from './Pair.tsx';
 import { configurationTexts } from './texts.ts';
 

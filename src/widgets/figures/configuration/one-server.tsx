@@ -1,18 +1,22 @@
 /** The shop before there is a cluster. The reader switches off its only server. */
 import { Power } from 'lucide-preact';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { Server } from '../../ui/drawings/cast/Server.tsx';
-import { Shop } from '../../ui/drawings/cast/Shop.tsx';
 import {
+  Customers,
+  eased,
   type Figure,
   type Frame,
   type FrameInput,
   type Handle,
+  liveFigureTexts,
+  momentAt,
+  nextOf,
+  powerSwitchOf,
+  Server,
+  Shop,
+  textsOfFigure,
+  timeOf,
   WIDTHS,
-} from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts, textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { eased, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
-import { powerSwitchOf } from '../two-servers.tsx';
+} from '../authoring.ts';
 import { configurationTexts } from './texts.ts';
 
 const SHUTTER_S = 0.5;

@@ -1,7 +1,5 @@
 /** The figures on the parts of a dual-node cluster, and the island that plays them. */
-import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Figures } from '../../ui/live-figure/figure.ts';
-import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { type Figures, playerOf, withErrorBoundary } from '../authoring.ts';
 import { BOND } from './bond.tsx';
 import { NETWORKS } from './networks.tsx';
 import { NODES } from './nodes.tsx';

@@ -1,7 +1,5 @@
 /** What travels on the LAN: the backup's blocks, and the heartbeats that end up behind them. */
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { Heart } from '../../ui/drawings/cast/Cable.tsx';
-import { along, lengthOf, type Route } from '../../ui/drawings/cast/geometry.ts';
+import { At, along, Heart, lengthOf, type Route } from '../authoring.ts';
 
 /** Units per second, on a free cable and in the jam. */
 const SPEED = { free: 130, jammed: 7 } as const;

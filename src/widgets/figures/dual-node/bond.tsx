@@ -1,8 +1,5 @@
 /** Two stills of a node's LAN side: as the installer leaves it, and with a bond between the bridge and the ports. */
-import { Cable } from '../../ui/drawings/cast/Cable.tsx';
-import { NetworkSwitch, Server } from '../../ui/drawings/cast/Server.tsx';
-import { type Figure, WIDTHS } from '../../ui/live-figure/figure.ts';
-import { momentAt } from '../../ui/live-figure/time.ts';
+import { Cable, type Figure, momentAt, NetworkSwitch, Server, WIDTHS } from '../authoring.ts';
 import { dualNodeTexts } from './texts.ts';
 import { Plate, Port } from './wiring-parts.tsx';
 

@@ -1,6 +1,5 @@
 /** Where the parts of the figure on the backup stand. PMX2's cable is long, so that a queue fits on it. */
-import type { Box, Point, Route } from '../../ui/drawings/cast/geometry.ts';
-import type { Layout } from '../../ui/live-figure/figure.ts';
+import type { Box, Layout, Point, Route } from '../authoring.ts';
 
 export const SWITCH = { x: 200, y: 100, width: 110 } as const;
 export const QDEVICE = { x: 96, y: 48 } as const;

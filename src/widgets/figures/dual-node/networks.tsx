@@ -4,20 +4,36 @@
  */
 import { Play, Plug } from 'lucide-preact';
 import { outcomeOf } from '../../../course/models/architecture/failure-points.ts';
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { Cable, Heartbeats } from '../../ui/drawings/cast/Cable.tsx';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { Disk } from '../../ui/drawings/cast/Disk.tsx';
-import { between } from '../../ui/drawings/cast/geometry.ts';
-import { HaMark } from '../../ui/drawings/cast/HaMark.tsx';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { FACEPLATE_HEIGHT, NetworkSwitch, QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
-import { Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
-import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts, textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { eased, momentAt, nextOf, phaseAt, timeLapse, timeOf } from '../../ui/live-figure/time.ts';
-import { failoverCase } from '../failover-case.ts';
-import { haMarkOf, LabelledShop } from '../two-servers.tsx';
+import {
+  At,
+  between,
+  Cable,
+  Customers,
+  Disk,
+  eased,
+  FACEPLATE_HEIGHT,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  failoverCase,
+  HaMark,
+  type Handle,
+  Heartbeats,
+  haMarkOf,
+  Label,
+  LabelledShop,
+  liveFigureTexts,
+  momentAt,
+  NetworkSwitch,
+  nextOf,
+  phaseAt,
+  QDevice,
+  Server,
+  Stopwatch,
+  textsOfFigure,
+  timeLapse,
+  timeOf,
+} from '../authoring.ts';
 import { DUAL_NODE } from './dual-node.ts';
 import { BACKUP_SERVER, LAYOUTS, QDEVICE, STOPWATCH, SWITCH } from './network-layout.ts';
 import { BackupBlocks, JAMMED_AFTER, SharedHeartbeats } from './Traffic.tsx';

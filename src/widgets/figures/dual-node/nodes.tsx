@@ -1,30 +1,44 @@
 /** The reader switches off PMX1, and finds out how full the nodes may be for the shop to fit into PMX2. */
 import { Power } from 'lucide-preact';
-import { formatPercent } from '../../../availability/notation/percent.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { Cable, LanPath } from '../../ui/drawings/cast/Cable.tsx';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { type Box, mix, rounded } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
-import { EmptyLot, GUEST_SIZE, Guest, Shop } from '../../ui/drawings/cast/Shop.tsx';
-import { Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
-import type { Figure, Frame, FrameInput, Layout, Moment, Slider } from '../../ui/live-figure/figure.ts';
-import { SliderTrack } from '../../ui/live-figure/SliderTrack.tsx';
-import { liveFigureTexts, textsOfFigure } from '../../ui/live-figure/texts.ts';
 import {
+  At,
+  type Box,
+  Cable,
+  Customers,
+  EmptyLot,
   eased,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  failoverCase,
+  formatPercent,
+  GUEST_SIZE,
+  Guest,
+  Label,
+  type Lang,
+  LanPath,
+  type Layout,
   linear,
+  liveFigureTexts,
+  type Moment,
+  mix,
   momentAt,
   nextOf,
   phaseAt,
+  powerSwitchOf,
+  QDevice,
+  rounded,
+  Server,
+  Shop,
+  type Slider,
+  SliderTrack,
+  Stopwatch,
   sliderValue,
+  textsOfFigure,
   timeLapse,
   timeOf,
-} from '../../ui/live-figure/time.ts';
-import { failoverCase } from '../failover-case.ts';
-import { powerSwitchOf, twoServers } from '../two-servers.tsx';
+  twoServers,
+} from '../authoring.ts';
 import { dualNodeTexts } from './texts.ts';
 
 const TOP = 108;

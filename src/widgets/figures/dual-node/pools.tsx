@@ -1,14 +1,24 @@
 /** Two stills: each node's own pool carries the same name tag, and only replication fills the second one. */
-import type { Lang } from '../../../i18n/language.ts';
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { Disk, Order, orderSlotOf } from '../../ui/drawings/cast/Disk.tsx';
-import type { Box } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { Server } from '../../ui/drawings/cast/Server.tsx';
-import type { Figure, Frame, FrameInput, Layout } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { momentAt, timeOf } from '../../ui/live-figure/time.ts';
-import { BELOW_SHOP, LabelledShop, twoServers } from '../two-servers.tsx';
+import {
+  At,
+  BELOW_SHOP,
+  type Box,
+  Disk,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  Label,
+  LabelledShop,
+  type Lang,
+  type Layout,
+  liveFigureTexts,
+  momentAt,
+  Order,
+  orderSlotOf,
+  Server,
+  timeOf,
+  twoServers,
+} from '../authoring.ts';
 import { dualNodeTexts } from './texts.ts';
 
 const TOP = 32;

@@ -1,9 +1,5 @@
 /** The parts that both layouts of the wiring plan are drawn with. */
-import type { Lang } from '../../../i18n/language.ts';
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { Cable } from '../../ui/drawings/cast/Cable.tsx';
-import type { Point } from '../../ui/drawings/cast/geometry.ts';
-import { Label, LINE_HEIGHT, textWidth } from '../../ui/drawings/cast/Label.tsx';
+import { At, Cable, Label, type Lang, LINE_HEIGHT, type Point, textWidth } from '../authoring.ts';
 
 /** The names and addresses that a lesson's commands use. */
 export interface Addresses {

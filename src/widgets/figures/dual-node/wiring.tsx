@@ -1,12 +1,17 @@
 /** The wiring plan of the finished dual node. Each port has a lane of its own: a row, or on a phone a column. */
-import type { Lang } from '../../../i18n/language.ts';
-import { Cable, Heart } from '../../ui/drawings/cast/Cable.tsx';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { NetworkSwitch, QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
-import type { Figure } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { momentAt } from '../../ui/live-figure/time.ts';
+import {
+  Cable,
+  Customers,
+  type Figure,
+  Heart,
+  Label,
+  type Lang,
+  liveFigureTexts,
+  momentAt,
+  NetworkSwitch,
+  QDevice,
+  Server,
+} from '../authoring.ts';
 import { dualNodeTexts } from './texts.ts';
 import {
   type Addresses,

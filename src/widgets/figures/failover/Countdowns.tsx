@@ -1,12 +1,18 @@
 /** The watchdog on PMX1, its lock as PMX2 sees it, and the renewals that travel to both. */
-import { At, type Placement } from '../../ui/drawings/cast/At.tsx';
-import { along, type Point, rounded } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { Ring } from '../../ui/drawings/cast/Timer.tsx';
-import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
-import type { FrameInput } from '../../ui/live-figure/figure.ts';
-import { eased, linear } from '../../ui/live-figure/time.ts';
-import { shopFrontOf } from '../two-servers.tsx';
+import {
+  At,
+  along,
+  eased,
+  type FrameInput,
+  Label,
+  linear,
+  type Placement,
+  type Point,
+  Ring,
+  rounded,
+  shopFrontOf,
+  type Tone,
+} from '../authoring.ts';
 import { layoutOf, TOP } from './layout.ts';
 import { MOVE_S, type Story } from './story.ts';
 import { failoverTexts } from './texts.ts';

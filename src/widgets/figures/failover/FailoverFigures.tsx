@@ -1,7 +1,5 @@
 /** The figures on a failover, and the island that plays them. */
-import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Figures } from '../../ui/live-figure/figure.ts';
-import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { type Figures, playerOf, withErrorBoundary } from '../authoring.ts';
 import { RETURN } from '../replication/return.tsx';
 import { MASTER } from './master.tsx';
 import { PHASES } from './phases.tsx';

@@ -1,14 +1,21 @@
 /** The dual node during a failover: its cables, both servers with the shop, the customers and what PMX2 knows. */
 import { type ComponentChildren, Fragment } from 'preact';
-import { Cable } from '../../ui/drawings/cast/Cable.tsx';
-import { Customer, Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { Bubble, Label } from '../../ui/drawings/cast/Label.tsx';
-import { QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
-import { Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
-import type { FrameInput } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { eased, linear } from '../../ui/live-figure/time.ts';
-import { LabelledShop, shopFrontOf } from '../two-servers.tsx';
+import {
+  Bubble,
+  Cable,
+  Customer,
+  Customers,
+  eased,
+  type FrameInput,
+  Label,
+  LabelledShop,
+  linear,
+  liveFigureTexts,
+  QDevice,
+  Server,
+  Stopwatch,
+  shopFrontOf,
+} from '../authoring.ts';
 import { Countdowns } from './Countdowns.tsx';
 import { layoutOf, TOP } from './layout.ts';
 import { MOVE_S, type Story } from './story.ts';

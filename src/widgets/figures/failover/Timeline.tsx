@@ -1,7 +1,5 @@
 /** The watchdog above the lock on one time axis, each followed by what happens when it runs out. */
-import { secondsText } from '../../../i18n/duration.ts';
-import type { FrameInput } from '../../ui/live-figure/figure.ts';
-import { eased } from '../../ui/live-figure/time.ts';
+import { eased, type FrameInput, secondsText } from '../authoring.ts';
 import { layoutOf } from './layout.ts';
 import { MOVE_S, type Story } from './story.ts';
 import { failoverTexts } from './texts.ts';

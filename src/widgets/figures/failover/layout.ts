@@ -1,6 +1,5 @@
 /** Where the parts of the failover's scene stand. */
-import { type Layout, WIDTHS } from '../../ui/live-figure/figure.ts';
-import { BELOW_SHOP, twoServers } from '../two-servers.tsx';
+import { BELOW_SHOP, type Layout, twoServers, WIDTHS } from '../authoring.ts';
 import { type Axis, BAR_HEIGHT } from './time-axis.tsx';
 
 export const TOP = 70;

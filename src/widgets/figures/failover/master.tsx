@@ -1,11 +1,18 @@
 /** Two stills on one time scale: a failover in which the HA master survives, and one in which it fails. */
 import { BOOT_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
 import { failoverTimes } from '../../../course/models/cluster/failover-timeline.ts';
-import { minuteClockText, secondsText } from '../../../i18n/duration.ts';
-import { Label, textWidth } from '../../ui/drawings/cast/Label.tsx';
-import { type Figure, type Frame, type FrameInput, WIDTHS } from '../../ui/live-figure/figure.ts';
-import { momentAt } from '../../ui/live-figure/time.ts';
-import { failoverCase } from '../failover-case.ts';
+import {
+  type Figure,
+  type Frame,
+  type FrameInput,
+  failoverCase,
+  Label,
+  minuteClockText,
+  momentAt,
+  secondsText,
+  textWidth,
+  WIDTHS,
+} from '../authoring.ts';
 import { failoverTexts } from './texts.ts';
 import { type Axis, Bar, Track, xOf } from './time-axis.tsx';
 

@@ -1,10 +1,21 @@
 /** The reader cuts PMX1 off and watches its two countdowns run out. */
 import { Scissors } from 'lucide-preact';
 import { BOOT_SECONDS, PLANNED_FAILOVER_MINUTES } from '../../../course/models/cluster/failover-seconds.ts';
-import { durationText, minuteClockText, secondsText } from '../../../i18n/duration.ts';
-import type { Figure, Frame, FrameInput, Handle, Scrubber } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { momentAt, momentWith, nextOf, phaseAt } from '../../ui/live-figure/time.ts';
+import {
+  durationText,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  type Handle,
+  liveFigureTexts,
+  minuteClockText,
+  momentAt,
+  momentWith,
+  nextOf,
+  phaseAt,
+  type Scrubber,
+  secondsText,
+} from '../authoring.ts';
 import { FailoverScene } from './FailoverScene.tsx';
 import { layoutOf } from './layout.ts';
 import { afterCut, MOVE_S, SPEED, type Story, storyOf } from './story.ts';

@@ -1,10 +1,18 @@
 /** Where a failover stands at a moment of playback. Names that end in `S` are real seconds, counted from the outage. */
 import { BOOT_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
 import type { HaTimeouts } from '../../../course/models/cluster/failover-timeline.ts';
-import { mix } from '../../ui/drawings/cast/geometry.ts';
-import type { FrameInput, Moment } from '../../ui/live-figure/figure.ts';
-import { eased, linear, momentAt, sliderValue, timeOf } from '../../ui/live-figure/time.ts';
-import { type FailoverCase, failoverCase } from '../failover-case.ts';
+import {
+  eased,
+  type FailoverCase,
+  type FrameInput,
+  failoverCase,
+  linear,
+  type Moment,
+  mix,
+  momentAt,
+  sliderValue,
+  timeOf,
+} from '../authoring.ts';
 
 /** Real seconds per second of playback. It is even, so that the slider's thumb follows the time axis. */
 export const SPEED = 10;

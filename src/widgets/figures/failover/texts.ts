@@ -1,9 +1,7 @@
 /** The texts of the figures on a failover. */
 import de from '../../../../content/i18n/figure-failover.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/figure-failover.en.json' with { type: 'json' };
-import type { Lang } from '../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../i18n/texts.ts';
-import type { FigureTexts } from '../../ui/live-figure/figure.ts';
+import { type FigureTexts, type Lang, type Texts, textsFor } from '../authoring.ts';
 
 export function failoverTexts(lang: Lang): Texts<keyof typeof de> {
   return textsFor(lang, { de, en });

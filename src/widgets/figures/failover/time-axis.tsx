@@ -1,8 +1,5 @@
 /** The parts of a timeline: an axis with its minutes, and bars that fill as time passes. */
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { mix, rounded } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
+import { At, Label, mix, rounded, type Tone } from '../authoring.ts';
 
 export const BAR_HEIGHT = 24;
 

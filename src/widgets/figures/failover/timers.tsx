@@ -1,8 +1,15 @@
 /** A thought experiment: PMX1 is cut off, and the reader drags its lock shorter until the shop runs twice. */
-import { minuteClockText, secondsText } from '../../../i18n/duration.ts';
-import { Label, textWidth } from '../../ui/drawings/cast/Label.tsx';
-import type { Figure, Frame, FrameInput } from '../../ui/live-figure/figure.ts';
-import { momentWith, sliderValue } from '../../ui/live-figure/time.ts';
+import {
+  type Figure,
+  type Frame,
+  type FrameInput,
+  Label,
+  minuteClockText,
+  momentWith,
+  secondsText,
+  sliderValue,
+  textWidth,
+} from '../authoring.ts';
 import { FailoverScene } from './FailoverScene.tsx';
 import { layoutOf } from './layout.ts';
 import { afterCut, MOVE_S, type Story, storyOf } from './story.ts';

@@ -1,20 +1,31 @@
 /** The dual node with its QDevice, the shop and its customers, above the list of HA resources. */
 import { Power } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
-import type { Lang } from '../../../i18n/language.ts';
-import { Cable } from '../../ui/drawings/cast/Cable.tsx';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { between, mix } from '../../ui/drawings/cast/geometry.ts';
-import { HaMark } from '../../ui/drawings/cast/HaMark.tsx';
-import { Badge, Label } from '../../ui/drawings/cast/Label.tsx';
-import { Server } from '../../ui/drawings/cast/Server.tsx';
-import { EmptyLot } from '../../ui/drawings/cast/Shop.tsx';
-import { Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
-import type { Figure, FrameInput, Handle, Layout } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { linear } from '../../ui/live-figure/time.ts';
+import {
+  Badge,
+  BELOW_SHOP,
+  between,
+  Cable,
+  Customers,
+  EmptyLot,
+  type Figure,
+  type FrameInput,
+  HaMark,
+  type Handle,
+  haMarkOf,
+  Label,
+  LabelledShop,
+  type Lang,
+  type Layout,
+  linear,
+  liveFigureTexts,
+  mix,
+  Server,
+  Stopwatch,
+  shopFrontOf,
+  twoServers,
+} from '../authoring.ts';
 import { ThirdVote } from '../pulled-plug.tsx';
-import { BELOW_SHOP, haMarkOf, LabelledShop, shopFrontOf, twoServers } from '../two-servers.tsx';
 import type { Cluster } from './cluster.ts';
 import { LIST_HEIGHT, ResourceList, rowStartOf } from './ResourceList.tsx';
 import { haTexts } from './texts.ts';

@@ -1,8 +1,5 @@
 /** The list of HA resources. */
-import type { Lang } from '../../../i18n/language.ts';
-import type { Box, Point } from '../../ui/drawings/cast/geometry.ts';
-import { HaMark } from '../../ui/drawings/cast/HaMark.tsx';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
+import { type Box, HaMark, Label, type Lang, type Point } from '../authoring.ts';
 import { haTexts } from './texts.ts';
 
 export const LIST_HEIGHT = 70;

@@ -1,6 +1,5 @@
 /** The state of the dual node in the figures on HA, and the ways in which the shop changes its node. */
-import type { Setting } from '../../ui/live-figure/figure.ts';
-import { eased, linear } from '../../ui/live-figure/time.ts';
+import { eased, linear, type Setting } from '../authoring.ts';
 import { failoverAt, LAPSE } from '../pulled-plug.tsx';
 
 export interface Cluster {

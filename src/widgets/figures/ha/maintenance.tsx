@@ -1,10 +1,18 @@
 /** The reader starts and ends maintenance mode on PMX1. The shop is an HA resource, and the test VM is not. */
 import { Check, Wrench } from 'lucide-preact';
-import { Label, LINE_HEIGHT } from '../../ui/drawings/cast/Label.tsx';
-import { GUEST_SIZE, Guest } from '../../ui/drawings/cast/Shop.tsx';
-import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
-import { momentAt, nextOf } from '../../ui/live-figure/time.ts';
-import { shopFrontOf } from '../two-servers.tsx';
+import {
+  type Figure,
+  type Frame,
+  type FrameInput,
+  GUEST_SIZE,
+  Guest,
+  type Handle,
+  Label,
+  LINE_HEIGHT,
+  momentAt,
+  nextOf,
+  shopFrontOf,
+} from '../authoring.ts';
 import { MIGRATION, migration, RUNNING } from './cluster.ts';
 import { HaScene, haFigure, haLayout } from './HaScene.tsx';
 import { haTexts } from './texts.ts';

@@ -1,8 +1,17 @@
 /** The reader pulls the plug twice: before the shop is an HA resource, and after. */
 import { Plus } from 'lucide-preact';
-import { Disk } from '../../ui/drawings/cast/Disk.tsx';
-import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
-import { eased, linear, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
+import {
+  Disk,
+  eased,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  type Handle,
+  linear,
+  momentAt,
+  nextOf,
+  timeOf,
+} from '../authoring.ts';
 import { LAPSE } from '../pulled-plug.tsx';
 import { type Cluster, failover, powerCut, RUNNING } from './cluster.ts';
 import { HaScene, haFigure, haLayout, powerHandle } from './HaScene.tsx';

@@ -1,11 +1,20 @@
 /** A rule prefers PMX1. The reader pulls its plug and switches it on again, and the shop comes back without its last orders. */
-import { Disk, orderSlotOf } from '../../ui/drawings/cast/Disk.tsx';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import type { Figure, Frame, FrameInput } from '../../ui/live-figure/figure.ts';
-import { linear, momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
+import {
+  Disk,
+  diskOf,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  Label,
+  linear,
+  momentAt,
+  nextOf,
+  orderSlotOf,
+  phaseAt,
+  timeOf,
+} from '../authoring.ts';
 import { LAPSE } from '../pulled-plug.tsx';
 import { LAST_CONFIRMED, LAST_COPIED, LastOrders, STRANDED } from '../replication/LastOrders.tsx';
-import { diskOf } from '../two-servers.tsx';
 import { failover, MIGRATION, migration, RUNNING } from './cluster.ts';
 import { HaScene, haFigure, haLayout, powerHandle } from './HaScene.tsx';
 import { haTexts } from './texts.ts';

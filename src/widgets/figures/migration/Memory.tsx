@@ -1,11 +1,20 @@
 /** The shop's memory as a grid of squares in each server, and the squares that are on their way. */
-import type { Lang } from '../../../i18n/language.ts';
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { type Box, between, coordinates, type Point, type Route } from '../../ui/drawings/cast/geometry.ts';
-import { Label, textWidth } from '../../ui/drawings/cast/Label.tsx';
-import type { Layout } from '../../ui/live-figure/figure.ts';
-import { eased, linear } from '../../ui/live-figure/time.ts';
-import { BELOW_SHOP, shopFrontOf } from '../two-servers.tsx';
+import {
+  At,
+  BELOW_SHOP,
+  type Box,
+  between,
+  coordinates,
+  eased,
+  Label,
+  type Lang,
+  type Layout,
+  linear,
+  type Point,
+  type Route,
+  shopFrontOf,
+  textWidth,
+} from '../authoring.ts';
 import { FLIGHT_S, SQUARES, type Story, WRITE_S } from './story.ts';
 import { migrationTexts } from './texts.ts';
 

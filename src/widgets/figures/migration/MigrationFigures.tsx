@@ -1,7 +1,5 @@
 /** The figures on live migration, and the island that plays them. */
-import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Figures } from '../../ui/live-figure/figure.ts';
-import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { type Figures, playerOf, withErrorBoundary } from '../authoring.ts';
 import { FAST_MIGRATION, ROUND_STATES } from './migration.tsx';
 import { MOVE } from './move.tsx';
 import { NETWORK } from './network.tsx';

@@ -1,11 +1,6 @@
 /** One bar for each round that has begun, as long as the round really takes. */
-import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
-import { minuteClockText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { rounded } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { linear } from '../../ui/live-figure/time.ts';
+import { significant } from '../../../availability/notation/format-number.ts';
+import { At, formatNumber, Label, type Lang, linear, minuteClockText, rounded } from '../authoring.ts';
 import { SHOWN_ROUNDS, type Story } from './story.ts';
 import { migrationTexts } from './texts.ts';
 

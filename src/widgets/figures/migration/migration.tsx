@@ -1,24 +1,31 @@
 /** The reader starts a live migration. Its rounds shrink until a short pause is enough. */
 import { ArrowRight } from 'lucide-preact';
-import type { Lang } from '../../../i18n/language.ts';
-import { Cable, cutPoint } from '../../ui/drawings/cast/Cable.tsx';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { mix } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { Server } from '../../ui/drawings/cast/Server.tsx';
-import { EmptyLot } from '../../ui/drawings/cast/Shop.tsx';
-import { Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
 import {
+  Cable,
+  Customers,
+  cutPoint,
+  EmptyLot,
+  eased,
   type Figure,
   type Frame,
   type FrameInput,
   type Handle,
+  Label,
+  LabelledShop,
+  type Lang,
   type Layout,
+  linear,
+  liveFigureTexts,
+  mix,
+  momentAt,
+  nextOf,
+  Server,
+  Stopwatch,
+  shopFrontOf,
+  timeOf,
+  twoServers,
   WIDTHS,
-} from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { eased, linear, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
-import { LabelledShop, shopFrontOf, twoServers } from '../two-servers.tsx';
+} from '../authoring.ts';
 import { gridSpanOf, Memory } from './Memory.tsx';
 import { amountText, BARS_HEIGHT, RoundBars, timeText } from './RoundBars.tsx';
 import { LULL_S, type Story, SWITCH_S, storyOf } from './story.ts';

@@ -1,13 +1,20 @@
 /** What a live migration is good for, without its mechanics: the open shop moves, and its server is free for service. */
-import { Cable } from '../../ui/drawings/cast/Cable.tsx';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { mix } from '../../ui/drawings/cast/geometry.ts';
-import { Server } from '../../ui/drawings/cast/Server.tsx';
-import { EmptyLot } from '../../ui/drawings/cast/Shop.tsx';
-import type { Figure, Frame, FrameInput } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { eased, momentAt } from '../../ui/live-figure/time.ts';
-import { LabelledShop, shopFrontOf, twoServers } from '../two-servers.tsx';
+import {
+  Cable,
+  Customers,
+  EmptyLot,
+  eased,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  LabelledShop,
+  liveFigureTexts,
+  mix,
+  momentAt,
+  Server,
+  shopFrontOf,
+  twoServers,
+} from '../authoring.ts';
 import { migrationTexts } from './texts.ts';
 
 const TOP = 46;

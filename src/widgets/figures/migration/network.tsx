@@ -1,7 +1,12 @@
 /** The reader sets the network's speed, and finds the one below which the rounds no longer shrink. */
-import type { Figure, Frame, FrameInput } from '../../ui/live-figure/figure.ts';
-import { SliderTrack } from '../../ui/live-figure/SliderTrack.tsx';
-import { momentWith, sliderValue } from '../../ui/live-figure/time.ts';
+import {
+  type Figure,
+  type Frame,
+  type FrameInput,
+  momentWith,
+  SliderTrack,
+  sliderValue,
+} from '../authoring.ts';
 import { FAST_GIGABITS, layoutOf, MigrationScene } from './migration.tsx';
 import { amountText, timeText } from './RoundBars.tsx';
 import { storyOf } from './story.ts';

@@ -1,7 +1,5 @@
 /** The figures on checksums, self-healing and the scrub, and the island that plays them. */
-import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Figures } from '../../ui/live-figure/figure.ts';
-import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { type Figures, playerOf, withErrorBoundary } from '../authoring.ts';
 import { DETECT, REPAIR } from './checksum.tsx';
 import { SCRUB } from './scrub.tsx';
 

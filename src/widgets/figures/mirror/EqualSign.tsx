@@ -1,4 +1,4 @@
-import { At, type Placement } from '../../ui/drawings/cast/At.tsx';
+import { At, type Placement } from '../authoring.ts';
 
 /** "=" or "≠" as a shape, 14 units wide and centred on the point. Some fonts set the stroke of "≠" beside it. */
 export function EqualSign({ isEqual, ...place }: Placement & { readonly isEqual: boolean }) {

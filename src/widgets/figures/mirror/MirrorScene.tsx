@@ -1,16 +1,25 @@
 /** The shop above a mirror of two disks, with a RAID controller or ZFS between them. A price travels up the cables. */
 import type { ComponentChildren } from 'preact';
 import { bitOf } from '../../../course/models/storage/block-checksum.ts';
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { Block, type BlockState } from '../../ui/drawings/cast/Block.tsx';
-import { Customer } from '../../ui/drawings/cast/Customer.tsx';
-import { Disk } from '../../ui/drawings/cast/Disk.tsx';
-import { along, type Point, pathThrough, type Route } from '../../ui/drawings/cast/geometry.ts';
-import { Badge, Label } from '../../ui/drawings/cast/Label.tsx';
-import { Shop } from '../../ui/drawings/cast/Shop.tsx';
-import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
-import type { FrameInput, Handle, Layout } from '../../ui/live-figure/figure.ts';
-import { eased } from '../../ui/live-figure/time.ts';
+import {
+  At,
+  along,
+  Badge,
+  Block,
+  type BlockState,
+  Customer,
+  Disk,
+  eased,
+  type FrameInput,
+  type Handle,
+  Label,
+  type Layout,
+  type Point,
+  pathThrough,
+  type Route,
+  Shop,
+  type Tone,
+} from '../authoring.ts';
 import { flipAction, isFlipped, priceText, SHOWN_BITS, WRITTEN } from './price.ts';
 import { mirrorTexts } from './texts.ts';
 

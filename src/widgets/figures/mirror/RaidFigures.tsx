@@ -1,7 +1,5 @@
 /** The figures on the errors that RAID does and does not notice, and the island that plays them. */
-import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Figures } from '../../ui/live-figure/figure.ts';
-import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { type Figures, playerOf, withErrorBoundary } from '../authoring.ts';
 import { FLIPPED_BIT, READ_ERROR } from './raid.tsx';
 import { WRITE_HOLE } from './write-hole.tsx';
 

@@ -1,11 +1,17 @@
 /** ZFS notices a flipped bit by the block's checksum, and repairs it from the other disk. */
 import { blockChecksum, shortChecksum } from '../../../course/models/storage/block-checksum.ts';
 import { verifiedRead } from '../../../course/models/storage/self-healing.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import type { Figure, Frame, FrameInput } from '../../ui/live-figure/figure.ts';
-import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { momentAt, nextOf, phaseAt } from '../../ui/live-figure/time.ts';
+import {
+  type Figure,
+  type Frame,
+  type FrameInput,
+  Label,
+  type Lang,
+  momentAt,
+  nextOf,
+  phaseAt,
+  textsOfFigure,
+} from '../authoring.ts';
 import { EqualSign } from './EqualSign.tsx';
 import {
   bitHandles,

@@ -1,7 +1,5 @@
 import { Hammer } from 'lucide-preact';
-import type { Lang } from '../../../i18n/language.ts';
-import type { Point } from '../../ui/drawings/cast/geometry.ts';
-import type { Handle } from '../../ui/live-figure/figure.ts';
+import type { Handle, Lang, Point } from '../authoring.ts';
 import { mirrorTexts } from './texts.ts';
 
 /** The hammer that breaks the disk with this number. */

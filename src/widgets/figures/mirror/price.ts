@@ -1,7 +1,6 @@
 /** The block of the RAID and checksum figures: one byte that holds the price of an item. */
 import { bitOf, flipBit } from '../../../course/models/storage/block-checksum.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import type { Moment } from '../../ui/live-figure/figure.ts';
+import type { Lang, Moment } from '../authoring.ts';
 import { mirrorTexts } from './texts.ts';
 
 export const WRITTEN = String.fromCharCode(49);

@@ -1,10 +1,17 @@
 /** RAID-1 corrects an error that a disk reports, and passes on a flipped bit. */
 import { Scale } from 'lucide-preact';
 import { verifiedRead } from '../../../course/models/storage/self-healing.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import type { Figure, Frame, FrameInput } from '../../ui/live-figure/figure.ts';
-import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
+import {
+  type Figure,
+  type Frame,
+  type FrameInput,
+  Label,
+  momentAt,
+  nextOf,
+  phaseAt,
+  textsOfFigure,
+  timeOf,
+} from '../authoring.ts';
 import { failHandle } from './fail-handle.ts';
 import { bitHandles, MIRROR_HEIGHTS, MirrorScene, PLACES, stateOf, TRIP_S, Trip } from './MirrorScene.tsx';
 import { EXAMPLE_FLIP, flipsIn, NO_FLIP, priceText, WRITTEN } from './price.ts';

@@ -2,19 +2,28 @@
 import { SearchCheck } from 'lucide-preact';
 import { flipBit } from '../../../course/models/storage/block-checksum.ts';
 import { verifiedRead } from '../../../course/models/storage/self-healing.ts';
-import { Block, type BlockState } from '../../ui/drawings/cast/Block.tsx';
-import { Disk } from '../../ui/drawings/cast/Disk.tsx';
-import { between, mix, type Point } from '../../ui/drawings/cast/geometry.ts';
-import { Badge, Label } from '../../ui/drawings/cast/Label.tsx';
 import {
+  Badge,
+  Block,
+  type BlockState,
+  between,
+  Disk,
+  eased,
   type Figure,
   type Frame,
   type FrameInput,
   type Handle,
+  Label,
+  linear,
+  mix,
+  momentAt,
+  nextOf,
+  type Point,
+  phaseAt,
+  textsOfFigure,
+  timeOf,
   WIDTHS,
-} from '../../ui/live-figure/figure.ts';
-import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { eased, linear, momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
+} from '../authoring.ts';
 import { hasChecksumOf } from './checksum.tsx';
 import { failHandle } from './fail-handle.ts';
 import { mirrorTexts } from './texts.ts';

@@ -1,19 +1,25 @@
 /** One stripe of a RAID-5, drawn as a sum. A power cut between its two writes leaves a parity that no longer matches. */
 import { ZapOff } from 'lucide-preact';
 import { rebuildBlock, withParity } from '../../../course/models/storage/interrupted-write.ts';
-import { Block, type BlockState } from '../../ui/drawings/cast/Block.tsx';
-import { Disk } from '../../ui/drawings/cast/Disk.tsx';
-import { mix } from '../../ui/drawings/cast/geometry.ts';
-import { Badge, Label } from '../../ui/drawings/cast/Label.tsx';
 import {
+  Badge,
+  Block,
+  type BlockState,
+  Disk,
+  eased,
   type Figure,
   type Frame,
   type FrameInput,
   type Handle,
+  Label,
+  mix,
+  momentAt,
+  nextOf,
+  phaseAt,
+  textsOfFigure,
+  timeOf,
   WIDTHS,
-} from '../../ui/live-figure/figure.ts';
-import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { eased, momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
+} from '../authoring.ts';
 import { EqualSign } from './EqualSign.tsx';
 import { failHandle } from './fail-handle.ts';
 import { mirrorTexts } from './texts.ts';

@@ -3,16 +3,22 @@ import { fatalLoss, isVdevLost } from '../../../course/models/expansion/failure.
 import { POOL } from '../../../course/models/expansion/levels.ts';
 import type { PoolVdev } from '../../../course/models/expansion/pool.ts';
 import { type FilledDisk, fillDisks, lostBlocks } from '../../../course/models/pool-design/blocks.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { Block } from '../../ui/drawings/cast/Block.tsx';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { Disk } from '../../ui/drawings/cast/Disk.tsx';
-import type { Box, Point } from '../../ui/drawings/cast/geometry.ts';
-import { Badge, Label, textWidth } from '../../ui/drawings/cast/Label.tsx';
-import { Shop } from '../../ui/drawings/cast/Shop.tsx';
-import { type Layout, WIDTHS } from '../../ui/live-figure/figure.ts';
+import {
+  At,
+  Badge,
+  Block,
+  type Box,
+  Customers,
+  Disk,
+  Label,
+  type Lang,
+  type Layout,
+  type Point,
+  Shop,
+  textWidth,
+  WIDTHS,
+} from '../authoring.ts';
 import { poolTexts } from './texts.ts';
 
 export const POOL_HEIGHT = 192;

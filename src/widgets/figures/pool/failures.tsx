@@ -1,12 +1,19 @@
 /** The reader breaks disks: first of one mirror, and then of a pool of two. */
 import { Hammer } from 'lucide-preact';
 import type { Pool } from '../../../course/models/expansion/pool.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { Block } from '../../ui/drawings/cast/Block.tsx';
-import { between } from '../../ui/drawings/cast/geometry.ts';
-import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
-import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { eased, momentAt, nextOf } from '../../ui/live-figure/time.ts';
+import {
+  Block,
+  between,
+  eased,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  type Handle,
+  type Lang,
+  momentAt,
+  nextOf,
+  textsOfFigure,
+} from '../authoring.ts';
 import { MIRROR, poolOf, TANK } from './example-pool.ts';
 import {
   BELOW_SHOP,

@@ -3,12 +3,19 @@ import { allocateBlocks } from '../../../course/models/fill-level/metaslab-store
 import { FillRun } from '../../../course/models/fill-level/workload.ts';
 import { bestFit } from '../../../simulator/zfs/space/metaslab-search.ts';
 import type { Ranges } from '../../../simulator/zfs/space/ranges.ts';
-import { rounded } from '../../ui/drawings/cast/geometry.ts';
-import { Badge, Label } from '../../ui/drawings/cast/Label.tsx';
-import { type Figure, type Frame, type FrameInput, WIDTHS } from '../../ui/live-figure/figure.ts';
-import { SliderTrack } from '../../ui/live-figure/SliderTrack.tsx';
-import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { momentWith, sliderValue } from '../../ui/live-figure/time.ts';
+import {
+  Badge,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  Label,
+  momentWith,
+  rounded,
+  SliderTrack,
+  sliderValue,
+  textsOfFigure,
+  WIDTHS,
+} from '../authoring.ts';
 import { poolTexts } from './texts.ts';
 
 const BLOCK_BYTES = 128 * 1024;

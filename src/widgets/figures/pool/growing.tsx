@@ -4,19 +4,23 @@ import { formatMove, type Move } from '../../../course/models/expansion/move.ts'
 import type { Pool } from '../../../course/models/expansion/pool.ts';
 import { blockName, dataSectorsOf } from '../../../course/models/pool-design/blocks.ts';
 import { vdevBytes } from '../../../simulator/zfs/planner/space.ts';
-import { Block } from '../../ui/drawings/cast/Block.tsx';
-import { Disk } from '../../ui/drawings/cast/Disk.tsx';
-import { between } from '../../ui/drawings/cast/geometry.ts';
-import { Badge, Label } from '../../ui/drawings/cast/Label.tsx';
 import {
+  Badge,
+  Block,
+  between,
+  Disk,
+  eased,
   type Figure,
   type Frame,
   type FrameInput,
   type Handle,
+  Label,
+  momentAt,
+  nextOf,
+  textsOfFigure,
+  timeOf,
   WIDTHS,
-} from '../../ui/live-figure/figure.ts';
-import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { eased, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
+} from '../authoring.ts';
 import { disksOf, TANK, TB, tryMove } from './example-pool.ts';
 import { breakHandle, listText } from './failures.tsx';
 import {

@@ -1,9 +1,7 @@
 /** Two stills: the same mirror is removed from a pool of mirrors, and from a pool with a RAIDZ. */
 import { LAYOUTS } from '../../../course/models/expansion/move.ts';
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
-import { Badge, ToneSign } from '../../ui/drawings/cast/Label.tsx';
-import { type Figure, type Frame, type FrameInput, WIDTHS } from '../../ui/live-figure/figure.ts';
-import { momentAt } from '../../ui/live-figure/time.ts';
+import { Badge, type Figure, type Frame, type FrameInput, momentAt, ToneSign, WIDTHS } from '../authoring.ts';
 import { MIRROR, poolOf, TANK, tryMove } from './example-pool.ts';
 import { POOL_HEIGHT, PoolFrames, planPool } from './PoolScene.tsx';
 import { poolTexts } from './texts.ts';

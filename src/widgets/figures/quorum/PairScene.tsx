@@ -1,15 +1,24 @@
 /** Two nodes with their votes, the cable between them and, if the cluster has one, the QDevice above. */
 
 import { Fragment } from 'preact';
-import type { Lang } from '../../../i18n/language.ts';
-import { Cable, LanPath } from '../../ui/drawings/cast/Cable.tsx';
-import { type Box, mix, type Point } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
-import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
-import type { FrameInput, Layout } from '../../ui/live-figure/figure.ts';
-import { eased } from '../../ui/live-figure/time.ts';
-import { BELOW_SHOP, LabelledShop, twoServers } from '../two-servers.tsx';
+import {
+  BELOW_SHOP,
+  type Box,
+  Cable,
+  eased,
+  type FrameInput,
+  Label,
+  LabelledShop,
+  type Lang,
+  LanPath,
+  type Layout,
+  mix,
+  type Point,
+  QDevice,
+  Server,
+  type Tone,
+  twoServers,
+} from '../authoring.ts';
 import { type Count, nodeName } from './count.ts';
 import { type Change, currentCount, nodeLook, Recount } from './Recount.tsx';
 import { quorumTexts } from './texts.ts';

@@ -1,7 +1,5 @@
 /** The figures on silence, votes and fencing, and the island that plays them. */
-import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import type { Figures } from '../../ui/live-figure/figure.ts';
-import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { type Figures, playerOf, withErrorBoundary } from '../authoring.ts';
 import { FENCING } from './fencing.tsx';
 import { SHORTCUTS } from './shortcuts.tsx';
 import { SILENCE } from './silence.tsx';

@@ -1,11 +1,16 @@
 /** Each node's tray of votes. After a change, the votes that a node loses drop out, and those it gains arrive. */
-import type { Lang } from '../../../i18n/language.ts';
-import { between, type Point } from '../../ui/drawings/cast/geometry.ts';
-import type { ServerState } from '../../ui/drawings/cast/Server.tsx';
-import { slotOf, Vote, VoteTray } from '../../ui/drawings/cast/Vote.tsx';
-import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { eased } from '../../ui/live-figure/time.ts';
+import {
+  between,
+  eased,
+  type Lang,
+  liveFigureTexts,
+  type Point,
+  type ServerState,
+  slotOf,
+  type Tone,
+  Vote,
+  VoteTray,
+} from '../authoring.ts';
 import type { Count } from './count.ts';
 import { quorumTexts } from './texts.ts';
 

@@ -1,23 +1,35 @@
 /** Three nodes with HA. The reader cuts PMX1 off, which resets itself before the majority starts the shop. */
 import { Scissors } from 'lucide-preact';
-import { Cable, cutPoint } from '../../ui/drawings/cast/Cable.tsx';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { mix, type Route } from '../../ui/drawings/cast/geometry.ts';
-import { HaMark } from '../../ui/drawings/cast/HaMark.tsx';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { Server } from '../../ui/drawings/cast/Server.tsx';
-import { Ring, Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
 import {
+  Cable,
+  Customers,
+  cutPoint,
+  eased,
   type Figure,
   type Frame,
   type FrameInput,
+  failoverCase,
+  HaMark,
+  haMarkOf,
+  Label,
+  LabelledShop,
   type Layout,
+  linear,
+  liveFigureTexts,
+  mix,
+  momentAt,
+  nextOf,
+  phaseAt,
+  Ring,
+  type Route,
+  Server,
+  Stopwatch,
+  shopFrontOf,
+  textsOfFigure,
+  timeOf,
+  twoServers,
   WIDTHS,
-} from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts, textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { eased, linear, momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
-import { failoverCase } from '../failover-case.ts';
-import { haMarkOf, LabelledShop, shopFrontOf, twoServers } from '../two-servers.tsx';
+} from '../authoring.ts';
 import { countOf } from './count.ts';
 import { trayOf, voterHeight } from './PairScene.tsx';
 import { type Change, nodeLook, Recount, recountDuration, settled } from './Recount.tsx';

@@ -1,8 +1,5 @@
 /** Two stills on what forums suggest instead of a QDevice, each in the failure that defeats it. HA is on. */
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import type { Figure, Frame, FrameInput } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { momentAt } from '../../ui/live-figure/time.ts';
+import { type Figure, type Frame, type FrameInput, Label, liveFigureTexts, momentAt } from '../authoring.ts';
 import { countOf, type Situation } from './count.ts';
 import { PairScene, pairLayout, type ShopLook } from './PairScene.tsx';
 import { settled } from './Recount.tsx';

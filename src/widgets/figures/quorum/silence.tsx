@@ -1,16 +1,39 @@
 /** The reader cuts the cable and then starts the shop on PMX2, which causes a split-brain. */
 import { Play, Scissors } from 'lucide-preact';
-import { At, type Placement } from '../../ui/drawings/cast/At.tsx';
-import { Cable, cutPoint, Heartbeats } from '../../ui/drawings/cast/Cable.tsx';
-import { Customer, Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { Disk, Order, orderSlotOf } from '../../ui/drawings/cast/Disk.tsx';
-import { type Box, between, mix } from '../../ui/drawings/cast/geometry.ts';
-import { Bubble, Label } from '../../ui/drawings/cast/Label.tsx';
-import { Server } from '../../ui/drawings/cast/Server.tsx';
-import type { Figure, Frame, FrameInput, Handle, Layout } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts, textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { eased, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
-import { diskOf, heightWithDisk, LabelledShop, shopFrontOf, twoServers } from '../two-servers.tsx';
+import {
+  At,
+  type Box,
+  Bubble,
+  between,
+  Cable,
+  Customer,
+  Customers,
+  cutPoint,
+  Disk,
+  diskOf,
+  eased,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  type Handle,
+  Heartbeats,
+  heightWithDisk,
+  Label,
+  LabelledShop,
+  type Layout,
+  liveFigureTexts,
+  mix,
+  momentAt,
+  nextOf,
+  Order,
+  orderSlotOf,
+  type Placement,
+  Server,
+  shopFrontOf,
+  textsOfFigure,
+  timeOf,
+  twoServers,
+} from '../authoring.ts';
 import { quorumTexts } from './texts.ts';
 
 const TOP = 76;

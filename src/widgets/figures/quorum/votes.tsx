@@ -1,12 +1,21 @@
 /** The figures in which the reader takes votes away from two nodes, with and without a QDevice. HA is not yet on. */
 import { Plug, Power, Scissors } from 'lucide-preact';
-import type { Lang } from '../../../i18n/language.ts';
-import { cutPoint } from '../../ui/drawings/cast/Cable.tsx';
-import { mix } from '../../ui/drawings/cast/geometry.ts';
-import type { Figure, Frame, FrameInput, Handle, Moment } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts, textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { eased, momentAt, nextOf } from '../../ui/live-figure/time.ts';
-import { powerSwitchOf } from '../two-servers.tsx';
+import {
+  cutPoint,
+  eased,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  type Handle,
+  type Lang,
+  liveFigureTexts,
+  type Moment,
+  mix,
+  momentAt,
+  nextOf,
+  powerSwitchOf,
+  textsOfFigure,
+} from '../authoring.ts';
 import { type Count, countOf, nodeName, type Situation } from './count.ts';
 import { PairScene, pairLayout } from './PairScene.tsx';
 import { type Change, currentCount, recountDuration } from './Recount.tsx';

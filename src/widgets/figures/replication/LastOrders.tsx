@@ -1,7 +1,5 @@
 /** The orders with which the figure on a crash opens, for the figures that show what becomes of them. */
-import { Order } from '../../ui/drawings/cast/Disk.tsx';
-import type { Point } from '../../ui/drawings/cast/geometry.ts';
-import { linear } from '../../ui/live-figure/time.ts';
+import { linear, Order, type Point } from '../authoring.ts';
 import { jobAt, numbersFrom, OPENING_S } from './job.ts';
 
 export const { copied: LAST_COPIED, confirmed: LAST_CONFIRMED } = jobAt(OPENING_S, 0);

@@ -1,12 +1,19 @@
 /** The orders on both disks, the one that a customer is placing, and those that a run carries across. */
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { cutPoint } from '../../ui/drawings/cast/Cable.tsx';
-import { Order, type OrderState, orderSlotOf } from '../../ui/drawings/cast/Disk.tsx';
-import { type Box, between, type Point } from '../../ui/drawings/cast/geometry.ts';
-import type { Layout } from '../../ui/live-figure/figure.ts';
-import { eased, linear } from '../../ui/live-figure/time.ts';
+import {
+  At,
+  type Box,
+  between,
+  cutPoint,
+  eased,
+  type Layout,
+  linear,
+  Order,
+  type OrderState,
+  orderSlotOf,
+  type Point,
+  shopFrontOf,
+} from '../authoring.ts';
 import { LAPSE } from '../pulled-plug.tsx';
-import { shopFrontOf } from '../two-servers.tsx';
 import { confirmedS, numbersFrom, ordersUntil, type Situation } from './job.ts';
 import { PLACES, SLOTS } from './layout.ts';
 

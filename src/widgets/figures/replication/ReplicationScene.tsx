@@ -1,16 +1,20 @@
 /** The dual node while it replicates the shop, and the failover after PMX1 has lost power. */
-import { Cable } from '../../ui/drawings/cast/Cable.tsx';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { Disk } from '../../ui/drawings/cast/Disk.tsx';
-import { between } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { Server } from '../../ui/drawings/cast/Server.tsx';
-import { Ring, Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
-import type { FrameInput } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { eased, linear } from '../../ui/live-figure/time.ts';
+import {
+  between,
+  Cable,
+  Customers,
+  Disk,
+  eased,
+  type FrameInput,
+  Label,
+  LabelledShop,
+  linear,
+  liveFigureTexts,
+  Ring,
+  Server,
+  Stopwatch,
+} from '../authoring.ts';
 import { failoverAt, LAPSE, ThirdVote } from '../pulled-plug.tsx';
-import { LabelledShop } from '../two-servers.tsx';
 import type { Situation } from './job.ts';
 import { PLACES } from './layout.ts';
 import { Orders } from './Orders.tsx';

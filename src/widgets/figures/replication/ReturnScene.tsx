@@ -1,16 +1,25 @@
 /** The dual node after the failover: the shop runs on PMX2, and replication points at the old disk on PMX1. */
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { Cable, cutPoint } from '../../ui/drawings/cast/Cable.tsx';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { Disk, Order, orderSlotOf } from '../../ui/drawings/cast/Disk.tsx';
-import { along, type Box, between, mix } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { Server } from '../../ui/drawings/cast/Server.tsx';
-import type { FrameInput } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { eased, linear } from '../../ui/live-figure/time.ts';
+import {
+  At,
+  along,
+  type Box,
+  between,
+  Cable,
+  Customers,
+  cutPoint,
+  Disk,
+  eased,
+  type FrameInput,
+  Label,
+  LabelledShop,
+  linear,
+  liveFigureTexts,
+  mix,
+  Order,
+  orderSlotOf,
+  Server,
+} from '../authoring.ts';
 import { ThirdVote } from '../pulled-plug.tsx';
-import { LabelledShop } from '../two-servers.tsx';
 import { numbersFrom } from './job.ts';
 import { LAST_CONFIRMED, LAST_COPIED, LastOrders, STRANDED } from './LastOrders.tsx';
 import { PLACES, SLOTS } from './layout.ts';

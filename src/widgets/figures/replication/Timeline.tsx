@@ -1,11 +1,18 @@
 /** The time line below the servers: each order as a tick, the runs, and the stretch that the replica lacks. */
 import type { Run } from '../../../course/models/cluster/replication-timeline.ts';
-import { minuteClockText } from '../../../i18n/duration.ts';
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { mix, rounded } from '../../ui/drawings/cast/geometry.ts';
-import { Label, ToneSign, textWidth } from '../../ui/drawings/cast/Label.tsx';
-import { type FrameInput, WIDTHS } from '../../ui/live-figure/figure.ts';
-import { eased, linear } from '../../ui/live-figure/time.ts';
+import {
+  At,
+  eased,
+  type FrameInput,
+  Label,
+  linear,
+  minuteClockText,
+  mix,
+  rounded,
+  ToneSign,
+  textWidth,
+  WIDTHS,
+} from '../authoring.ts';
 import { LAPSE } from '../pulled-plug.tsx';
 import { confirmedS, INTERVAL_S, ordersUntil, type Situation, timeOfDay } from './job.ts';
 import { PLACES } from './layout.ts';

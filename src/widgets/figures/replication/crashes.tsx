@@ -1,11 +1,19 @@
 /** The reader pulls the plug on PMX1: at a moment of their choice, or after runs have failed. */
 import { Power, Scissors } from 'lucide-preact';
-import { durationText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { cutPoint } from '../../ui/drawings/cast/Cable.tsx';
-import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { eased, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
+import {
+  cutPoint,
+  durationText,
+  eased,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  type Handle,
+  type Lang,
+  liveFigureTexts,
+  momentAt,
+  nextOf,
+  timeOf,
+} from '../authoring.ts';
 import { LAPSE } from '../pulled-plug.tsx';
 import { INTERVAL_S, type Job, jobAt, MINUTE_S, OPENING_S, type Situation, timeOfDay } from './job.ts';
 import { PLACES } from './layout.ts';

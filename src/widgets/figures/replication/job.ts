@@ -5,7 +5,7 @@ import {
   type Run,
   replicationRuns,
 } from '../../../course/models/cluster/replication-timeline.ts';
-import { clockText } from '../../../i18n/duration.ts';
+import { clockText } from '../authoring.ts';
 
 export const MINUTE_S = 60;
 export const INTERVAL_S = 5 * MINUTE_S;

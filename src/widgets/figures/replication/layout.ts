@@ -1,7 +1,15 @@
 /** Where the parts stand. On a phone, PMX2 is below PMX1, so that each disk still holds a whole interval's orders. */
-import type { Box, Point, Route } from '../../ui/drawings/cast/geometry.ts';
-import { type Layout, WIDTHS } from '../../ui/live-figure/figure.ts';
-import { diskOf, heightWithDisk, shopFrontOf, twoServers } from '../two-servers.tsx';
+import {
+  type Box,
+  diskOf,
+  heightWithDisk,
+  type Layout,
+  type Point,
+  type Route,
+  shopFrontOf,
+  twoServers,
+  WIDTHS,
+} from '../authoring.ts';
 
 const TOP = 50;
 const CUSTOMERS_Y = 26;

@@ -1,8 +1,18 @@
 /** The failed PMX1 returns. The reader just switches it on, or first rescues the orders that only it has. */
 import { LifeBuoy, Power } from 'lucide-preact';
-import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { eased, linear, momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
+import {
+  eased,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  type Handle,
+  linear,
+  liveFigureTexts,
+  momentAt,
+  nextOf,
+  phaseAt,
+  timeOf,
+} from '../authoring.ts';
 import { LAST_CONFIRMED, LAST_COPIED } from './LastOrders.tsx';
 import { PLACES } from './layout.ts';
 import { ReturnScene } from './ReturnScene.tsx';

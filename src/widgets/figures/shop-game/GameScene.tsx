@@ -9,18 +9,27 @@ import {
   partsIn,
 } from '../../../course/models/shop-game/game.ts';
 import { openNodeOf, otherNode, type Snapshot } from '../../../course/models/shop-game/rounds.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { Cable, Heartbeats } from '../../ui/drawings/cast/Cable.tsx';
-import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { Disk, Order } from '../../ui/drawings/cast/Disk.tsx';
-import { along } from '../../ui/drawings/cast/geometry.ts';
-import { HaMark } from '../../ui/drawings/cast/HaMark.tsx';
-import { Badge, Label, ToneSign } from '../../ui/drawings/cast/Label.tsx';
-import { memoized } from '../../ui/drawings/cast/memoized.ts';
-import { QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
-import { EmptyLot, Shop } from '../../ui/drawings/cast/Shop.tsx';
-import { type Layout, WIDTHS } from '../../ui/live-figure/figure.ts';
-import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
+import {
+  along,
+  Badge,
+  Cable,
+  Customers,
+  Disk,
+  EmptyLot,
+  HaMark,
+  Heartbeats,
+  Label,
+  type Lang,
+  type Layout,
+  liveFigureTexts,
+  memoized,
+  Order,
+  QDevice,
+  Server,
+  Shop,
+  ToneSign,
+  WIDTHS,
+} from '../authoring.ts';
 import { customersAt, diskOf, insideOf, lanY, qdeviceAt, routeOf, serverOf } from './layout.ts';
 
 const ORDERS_SHOWN = 4;

@@ -7,8 +7,7 @@ import {
   SAFEGUARDS,
   withSafeguard,
 } from '../../../course/models/shop-game/game.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { memoized } from '../../ui/drawings/cast/memoized.ts';
+import { type Lang, memoized } from '../authoring.ts';
 import { gameTexts } from './texts.ts';
 
 export const Challenges = memoized(

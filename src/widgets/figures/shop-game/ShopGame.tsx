@@ -8,18 +8,15 @@ import {
   partsIn,
 } from '../../../course/models/shop-game/game.ts';
 import { REASONS, ROUND_S, type Round } from '../../../course/models/shop-game/rounds.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { writeAnchor } from '../../ui/frame/address.ts';
-import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useLinkedSettings } from '../../ui/frame/useLinkedSettings.ts';
 import { Controls } from '../../ui/live-figure/Controls.tsx';
-import type { Layout, Moment } from '../../ui/live-figure/figure.ts';
 import { LAYOUTS, useShownLayout } from '../../ui/live-figure/LiveFigure.tsx';
 import { Stage } from '../../ui/live-figure/Stage.tsx';
-import { timeOf } from '../../ui/live-figure/time.ts';
 import { usePlayback } from '../../ui/live-figure/usePlayback.ts';
+import { type Lang, type Layout, type Moment, timeOf, withErrorBoundary } from '../authoring.ts';
 import { gameFrame, moveText } from './frame.tsx';
 import { HEIGHTS } from './layout.ts';
 import { GAME_ANCHOR, GAME_CODEC } from './link.ts';

@@ -15,10 +15,7 @@ import {
   type Round,
   type Snapshot,
 } from '../../../course/models/shop-game/rounds.ts';
-import { durationText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import type { Frame, Handle, Layout } from '../../ui/live-figure/figure.ts';
-import { linear } from '../../ui/live-figure/time.ts';
+import { durationText, type Frame, type Handle, type Lang, type Layout, linear } from '../authoring.ts';
 import { GameScene } from './GameScene.tsx';
 import { handlePlaceOf } from './layout.ts';
 import { gameTexts } from './texts.ts';

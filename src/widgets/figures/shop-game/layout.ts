@@ -1,7 +1,6 @@
 /** Where the game's parts and their handles stand. */
 import { type NodeName, type PartId, partOf } from '../../../course/models/shop-game/game.ts';
-import type { Box, Point, Route } from '../../ui/drawings/cast/geometry.ts';
-import { type Handle, type Layout, WIDTHS } from '../../ui/live-figure/figure.ts';
+import { type Box, type Handle, type Layout, type Point, type Route, WIDTHS } from '../authoring.ts';
 
 const SIZES = {
   wide: { top: 116, width: 204, height: 186, cables: [34, 100, 166], disks: 122, shop: { x: 50, y: 42 } },

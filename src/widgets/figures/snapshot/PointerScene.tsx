@@ -1,13 +1,19 @@
 /** The shop, the list of its disk's blocks, the pool, and a snapshot's list below it. Arrows lead from the lists to blocks. */
 import { spaceOf } from '../../../course/models/storage/shared-blocks.ts';
-import { Block, type BlockState } from '../../ui/drawings/cast/Block.tsx';
-import { Customer } from '../../ui/drawings/cast/Customer.tsx';
-import { Order } from '../../ui/drawings/cast/Disk.tsx';
-import { between, mix } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { Shop } from '../../ui/drawings/cast/Shop.tsx';
-import { type FrameInput, type Layout, WIDTHS } from '../../ui/live-figure/figure.ts';
-import { eased } from '../../ui/live-figure/time.ts';
+import {
+  Block,
+  type BlockState,
+  between,
+  Customer,
+  eased,
+  type FrameInput,
+  Label,
+  type Layout,
+  mix,
+  Order,
+  Shop,
+  WIDTHS,
+} from '../authoring.ts';
 import { ENTRIES, isIn, NEW_ORDER, ORDERS, SLOTS, type Slot, type Story, SWITCHING_S } from './story.ts';
 import { snapshotTexts } from './texts.ts';
 

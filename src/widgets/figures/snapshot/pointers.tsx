@@ -1,9 +1,16 @@
 /** Copy-on-write: a change goes to free space, and then the disk's list points to it. A snapshot keeps the old block. */
 import { Camera, Check, ShoppingCart, Skull, Undo2, ZapOff } from 'lucide-preact';
-import { Badge } from '../../ui/drawings/cast/Label.tsx';
-import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
-import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { momentAt, nextOf, phaseAt } from '../../ui/live-figure/time.ts';
+import {
+  Badge,
+  type Figure,
+  type Frame,
+  type FrameInput,
+  type Handle,
+  momentAt,
+  nextOf,
+  phaseAt,
+  textsOfFigure,
+} from '../authoring.ts';
 import { entryX, PointerScene } from './PointerScene.tsx';
 import { NEW_ORDER, SWITCHING_S, storyAt, WRITING_S } from './story.ts';
 import { snapshotTexts } from './texts.ts';

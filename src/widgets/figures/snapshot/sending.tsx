@@ -1,20 +1,25 @@
 /** The shop's disk on two nodes. The first transfer carries all of it, and each later one only what has changed. */
 import { Hourglass, Send } from 'lucide-preact';
-import { secondsText } from '../../../i18n/duration.ts';
 import { separators } from '../../../i18n/language.ts';
-import { between, coordinates, type Point } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
-import { Server } from '../../ui/drawings/cast/Server.tsx';
-import { Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
 import {
+  between,
+  coordinates,
+  eased,
   type Figure,
   type Frame,
   type FrameInput,
   type Handle,
+  Label,
+  linear,
+  momentAt,
+  nextOf,
+  type Point,
+  Server,
+  Stopwatch,
+  secondsText,
+  textsOfFigure,
   WIDTHS,
-} from '../../ui/live-figure/figure.ts';
-import { textsOfFigure } from '../../ui/live-figure/texts.ts';
-import { eased, linear, momentAt, nextOf } from '../../ui/live-figure/time.ts';
+} from '../authoring.ts';
 import { snapshotTexts } from './texts.ts';
 import { GIGABITS_PER_S, SQUARE_GB, SQUARES, secondsFor, type Transfer, transfersIn } from './transfers.ts';
 

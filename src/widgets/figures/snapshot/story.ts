@@ -5,8 +5,7 @@ import {
   type BlockPool,
   NEW_POOL,
 } from '../../../course/models/storage/shared-blocks.ts';
-import type { Moment } from '../../ui/live-figure/figure.ts';
-import { eased, timeOf } from '../../ui/live-figure/time.ts';
+import { eased, type Moment, timeOf } from '../authoring.ts';
 
 export const ENTRIES = ['prices', 'orders', 'invoices'] as const;
 export const ORDERS = ENTRIES.indexOf('orders');

@@ -1,5 +1,5 @@
 /** The shop's disk as 200 squares: which of them each transfer carries, and how long that takes. */
-import type { Moment } from '../../ui/live-figure/figure.ts';
+import type { Moment } from '../authoring.ts';
 
 export const SQUARES = 200;
 export const SQUARE_GB = 2.5;

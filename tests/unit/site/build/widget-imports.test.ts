@@ -34,6 +34,11 @@ it('a widget gets the same modules and code through the entry module as by direc
   ).toEqual(direct);
 });
 
+it('a figure gets only the parts of the cast that it names', () => {
+  const code = withDirectImports("import { Disk, type Slider } from '../figures/authoring.ts';", FILE);
+  expect(code).toMatch(/^import \{ Disk \} from "[^"]+\/drawings\/cast\/Disk\.tsx";$/);
+});
+
 it('leaves the interface for exercises alone, and an unknown name to the bundler', () => {
   const other = "import { votes } from '../../authoring.ts';";
   expect(withDirectImports(other, FILE)).toBe(other);
