@@ -7,6 +7,7 @@ import { chunksPlugin } from './src/site/build/chunks.ts';
 import { conclusionPlugin } from './src/site/build/conclusions.ts';
 import { clientDirectives } from './src/site/build/directives.ts';
 import { exercisesPlugin } from './src/site/build/exercises.ts';
+import { figureComponentsPlugin } from './src/site/build/figure-components.ts';
 import { finishSite } from './src/site/build/finish-site.ts';
 import { glossaryPlugin } from './src/site/build/glossary.ts';
 import { importedStylesPlugin } from './src/site/build/imported-styles.ts';
@@ -56,6 +57,7 @@ export default defineConfig({
     plugins: [
       slidesPlugin(),
       lessonImports(),
+      figureComponentsPlugin(),
       widgetImports(),
       nativeLayersPlugin(),
       chunksPlugin(),

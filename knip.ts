@@ -2,12 +2,13 @@
  * The unused-code check. Patterns that end in `!` also apply to the second run (`--production`), which leaves
  * out the tests, so that it finds files that only a test imports.
  */
+import { existsSync } from 'node:fs';
 import type { KnipConfig } from 'knip';
 import { lessonComponents, withImports } from './src/site/build/lesson-imports.ts';
 import { starlightOptions } from './src/site/build/starlight-options.ts';
 import { ALIAS_FILES } from './tools/check/aliases.mjs';
 
-const components = lessonComponents();
+const components = new Map([...lessonComponents()].filter(([, file]) => existsSync(file)));
 const layoutComponents = Object.values(starlightOptions().components ?? {});
 
 const entry = [
@@ -34,6 +35,8 @@ const entry = [
   'src/site/figures/parts/*.astro',
   ...ALIAS_FILES,
   // Found by their folder.
+  'src/widgets/figures/*/*Figures.tsx',
+  'src/site/figures/QuorumFigure.astro',
   'labs/drills/*.ts',
   'labs/**/checks.ts',
   'tools/*/run.ts',

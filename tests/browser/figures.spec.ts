@@ -1,7 +1,6 @@
 /** The live figures in their lessons. What each frame shows is tested in `tests/unit/widgets/figures/`. */
-import { globSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { figureComponents } from '../../src/site/build/figure-components.ts';
 import { lessonSlugs, readPage } from '../../tools/content/lesson-page.ts';
 import { recordAnnouncements } from './support/announcements.ts';
 import { test } from './support/test.ts';
@@ -168,9 +167,7 @@ function illegibleWords(stage: Element): string[] {
   ]);
 }
 
-const LIVE_COMPONENTS = globSync('src/site/figures/*Figure.astro')
-  .filter((file) => readFileSync(file, 'utf8').includes('<FigureView'))
-  .map((file) => basename(file, '.astro'));
+const LIVE_COMPONENTS = [...figureComponents().keys()];
 const LESSONS = lessonSlugs().filter((slug) =>
   LIVE_COMPONENTS.some((name) => readPage('en', slug).source.includes(`\n<${name} `)),
 );

@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { withCurrentPaths } from '../../compat/lesson-paths.ts';
 import { splitLanguage } from '../../i18n/language.ts';
+import { figureComponents } from './figure-components.ts';
 import { withGuideParts } from './guide-source.ts';
 
 const FOLDERS = ['../components/', '../figures/', '../../compat/components/'].map(
@@ -12,13 +13,12 @@ const FRONT_MATTER = /^---\r?\n[\s\S]*?\r?\n---\r?\n/;
 
 /** Component name → its file, for every component a lesson may use. */
 export function lessonComponents(): ReadonlyMap<string, string> {
-  return new Map(
-    FOLDERS.flatMap((folder) =>
-      readdirSync(folder)
-        .filter((file) => file.endsWith('.astro'))
-        .map((file) => [file.slice(0, -'.astro'.length), fileURLToPath(new URL(file, folder))] as const),
-    ),
+  const files = FOLDERS.flatMap((folder) =>
+    readdirSync(folder)
+      .filter((file) => file.endsWith('.astro'))
+      .map((file) => [file.slice(0, -'.astro'.length), fileURLToPath(new URL(file, folder))] as const),
   );
+  return new Map([...figureComponents(), ...files]);
 }
 
 /** The lesson's text with an import for every component that it uses and does not import itself. */

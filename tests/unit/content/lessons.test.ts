@@ -23,6 +23,7 @@ import {
   wordCount,
 } from '../../../tools/content/lesson-page.ts';
 import { lengthProblems, lessonLengths } from '../../../tools/content/lesson-words.ts';
+import { componentSource } from '../support/component-source.ts';
 import { docExample } from '../support/doc-examples.ts';
 
 /** Components that count as a picture: framed figures, diagrams and widget wrappers. */
@@ -30,7 +31,7 @@ const PICTURES = new Set([
   'Diagram',
   ...[...lessonComponents()]
     .filter(([name]) => !['Check', 'Command', 'Lab', 'PaperLab', 'Session'].includes(name))
-    .filter(([, file]) => /<FigureFrame|viewOf\(|client:/.test(readFileSync(file, 'utf8')))
+    .filter(([, file]) => /<FigureFrame|viewOf\(|client:/.test(componentSource(file)))
     .map(([name]) => name),
 ]);
 

@@ -1,10 +1,10 @@
 /** The `Props` of each component still accept the arguments and listed values that released lessons pass. */
-import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
 import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
 import { SLIDE_COMPONENTS } from '../../../src/site/build/slides.ts';
 import { releasedNames } from '../../released/samples.ts';
+import { componentSource } from '../support/component-source.ts';
 
 /** A component may ignore `lang`, because it can read the language from its page. */
 const ARGUMENTS = releasedNames('argument').filter(([, argument]) => argument !== 'lang');
@@ -17,7 +17,7 @@ function compileScripts(paths: readonly string[]) {
   const host = ts.createCompilerHost(options);
   const { readFile } = host;
   host.readFile = (path) =>
-    paths.includes(path) ? readFileSync(path.slice(0, -3), 'utf8').split(/^---\r?$/m)[1] : readFile(path);
+    paths.includes(path) ? componentSource(path.slice(0, -3)).split(/^---\r?$/m)[1] : readFile(path);
   return ts.createProgram(paths, options, host);
 }
 

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
 import { SlideStill } from '../../../src/site/figures/live/Stills.tsx';
 import { GAME_STILLS } from '../../../src/site/figures/stills/shop-game.tsx';
 import { HA_TIMEOUTS } from '../../../src/site/figures/worked/failover-plan.ts';
 import { figureNamed } from '../../../src/widgets/ui/live-figure/figure.ts';
 import { frameOf, reachableMoments } from '../widgets/figures/frames.ts';
+import { componentSource } from './component-source.ts';
 
 const FIGURE_MODULES = import.meta.glob('../../../src/widgets/figures/*/*Figures.tsx', { eager: true });
 
@@ -27,7 +27,7 @@ function AllFrames({ figure, lang }) {
 
 /** The figure behind `<NAME view>`. */
 export function figureOf(name: string, view: string) {
-  const source = readFileSync(lessonComponents().get(name), 'utf8');
+  const source = componentSource(lessonComponents().get(name));
   if (source.includes(`view === '${view}' ? (\n    <ShopGame`)) return GAME_STILLS;
   const live = /\{ FIGURES \} from '\.\.\/\.\.\/(.+)'/.exec(source)[1];
   return figureNamed(FIGURE_MODULES[`../../../src/${live}`].FIGURES, view);

@@ -6,6 +6,7 @@ import { render } from 'preact-render-to-string';
 import { expect, onTestFinished, test } from 'vitest';
 import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
 import { releasedFiles } from '../../released/samples.ts';
+import { componentSource } from '../support/component-source.ts';
 import { docExample } from '../support/doc-examples.ts';
 import { frameOf, restAfter, withAction } from './figures/frames.ts';
 
@@ -59,7 +60,13 @@ test('the figure in the manual has a slider, and loses as many hours as it is se
 
 test('the figure in the manual passes the formatter', () => {
   const input = docExample(FIGURE_MANUAL, FIGURE_FILE);
-  const biome = ['node_modules/@biomejs/biome/bin/biome', 'check', '--write', '--stdin-file-path', FIGURE_FILE];
+  const biome = [
+    'node_modules/@biomejs/biome/bin/biome',
+    'check',
+    '--write',
+    '--stdin-file-path',
+    FIGURE_FILE,
+  ];
   expect(execFileSync(process.execPath, biome, { input, encoding: 'utf8' })).toBe(input);
 });
 
@@ -80,7 +87,7 @@ test('the manual describes every explorable, and its example names two of them',
   const manual = 'docs/authoring/explorables.md';
   const described = [...readFileSync(manual, 'utf8').matchAll(/^### `(\w+)`/gm)].map(([, name]) => name);
   const wrappers = [...lessonComponents()]
-    .filter(([, file]) => /widgets\/(explorables|study\/bet)\/\S+\.tsx/.test(readFileSync(file, 'utf8')))
+    .filter(([, file]) => /widgets\/(explorables|study\/bet)\/\S+\.tsx/.test(componentSource(file)))
     .map(([name]) => name);
   expect(described.toSorted()).toEqual(wrappers.toSorted());
   const used = [...docExample(manual, 'explorables.mdx').matchAll(/<(\w+)/g)].map(([, name]) => name);

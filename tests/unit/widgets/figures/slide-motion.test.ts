@@ -1,16 +1,16 @@
 /** How a slide plays a figure from one stage to the next. */
-import { readFileSync } from 'node:fs';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { lessonComponents } from '../../../../src/site/build/lesson-imports.ts';
 import { stateOf } from '../../../../src/site/figures/live/Stills.tsx';
 import { motionTo } from '../../../../src/widgets/ui/live-figure/motion.ts';
 import { momentAt, sliderValue } from '../../../../src/widgets/ui/live-figure/time.ts';
+import { componentSource } from '../../support/component-source.ts';
 import { figureOf } from '../../support/figure-views.tsx';
 import { frameOf } from './frames.ts';
 
 const COMPONENTS = [...lessonComponents()].flatMap(([name, file]) => {
-  const [, module, topic] = /\/(\w+)Figures\.tsx.*topic="([^"]+)"/s.exec(readFileSync(file, 'utf8')) ?? [];
+  const [, module, topic] = /\/(\w+)Figures\.tsx.*topic="([^"]+)"/s.exec(componentSource(file)) ?? [];
   return topic ? { name, module, topic } : [];
 });
 const MODULES = import.meta.glob('../../../../src/widgets/figures/*/*Figures.tsx', { eager: true });
