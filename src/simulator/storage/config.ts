@@ -57,7 +57,7 @@ export function storageSections(text: string): readonly Section[] {
 }
 
 /** Parses `storage.cfg` into storages, sorted by name. */
-const readStorages = memoize((text): readonly Storage[] =>
+export const readStorages = memoize((text): readonly Storage[] =>
   storageSections(text)
     .map(storageOf)
     .sort((a, b) => (a.id < b.id ? -1 : 1)),

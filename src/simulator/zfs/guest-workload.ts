@@ -26,6 +26,7 @@ import { bytesLeft } from './dataset/free-space.ts';
 import { overwrite } from './dataset/object-change.ts';
 import { newObject, withObject } from './dataset/tree-change.ts';
 import { writeVolume } from './dataset/volume-device.ts';
+import type { Dataset } from './dataset-types.ts';
 import { applyPowerLoss } from './intent-log.ts';
 import { hasFailingDevice } from './io-errors.ts';
 import { poolByName, poolNameOf, type ZfsContext, zfsOf } from './pool-state.ts';
@@ -186,6 +187,10 @@ export function crashWorkloads(ctx: ZfsContext, host: string): void {
 /** Virtual time of the dataset's last heartbeat, in milliseconds; undefined if no guest has written to it. */
 export function lastHeartbeatMs(world: ZfsWorld, host: string, dataset: string): number | undefined {
   const found = poolOf(world, host, dataset)?.content.datasets[dataset];
-  const last = found && heartbeatsOf(found.head, found.type === 'volume').at(-1);
+  return found && lastHeartbeatMsOf(world, found);
+}
+
+export function lastHeartbeatMsOf(world: ZfsWorld, { head, type }: Dataset): number | undefined {
+  const last = heartbeatsOf(head, type === 'volume').at(-1);
   return last === undefined ? undefined : heartbeatMs(world, last);
 }

@@ -1,18 +1,17 @@
 /** The replicas of guests' disks on other nodes, and their age. Loaded together with the simulator. */
 
 import type { World } from '../../../simulator/cluster.ts';
-import { findGuest, guestConfig } from '../../../simulator/guests/config.ts';
-import { systemVolume } from '../../../simulator/guests/disks.ts';
 import { missingWrites } from '../../../simulator/guests/written-data.ts';
 import type { GuestFile } from '../../../simulator/pmxcfs/guests.ts';
-import { jobsOf } from '../../../simulator/replication/jobs.ts';
+import { storedJobsOf } from '../../../simulator/replication/jobs.ts';
 import { stateOf } from '../../../simulator/replication/state.ts';
 import type { JobState, ReplicationJob } from '../../../simulator/replication/types.ts';
-import { replicatedVolumes, snapshotName, staleSnapshots } from '../../../simulator/replication/volumes.ts';
-import { lastWriteMs } from '../../../simulator/storage/guest-writes.ts';
+import { snapshotName } from '../../../simulator/replication/volumes.ts';
 import { guestLabel } from '../../../simulator/story/outages.ts';
+import { lastHeartbeatMsOf } from '../../../simulator/zfs/guest-workload.ts';
 import type { DrawnCopy } from './parts.ts';
 import { replicationState, secondsUntilRetry } from './replication-state.ts';
+import { storedDisks } from './stored-disks.ts';
 
 /**
  * Whether another node has replicated this guest before, so that both nodes have its disks. The current node has no
@@ -25,19 +24,16 @@ function hasEarlierRuns(
   { last_try: lastTryS }: JobState,
 ): boolean {
   const present = snapshotName(job, lastTryS);
-  return [guest.node, job.target].some((host) => {
-    const volumes = replicatedVolumes(world, host, guest);
-    if ('problem' in volumes) return false;
-    return volumes.some((volume) => staleSnapshots(world, host, volume, job, present).length > 0);
-  });
+  return [guest.node, job.target]
+    .flatMap((host) => storedDisks(world, host, guest.vmid))
+    .flatMap(({ snapshots }) => snapshots)
+    .some(({ name }) => name.startsWith(`__replicate_${job.id}_`) && name !== present);
 }
 
-/** The time of the newest data on a host's copy of the guest's disk. */
+/** The time of the newest data on a host's copy of the guest's disks. */
 export function newestDataMs(world: World, host: string, vmid: string): number | undefined {
-  const file = findGuest(world, host, vmid);
-  const config = file && guestConfig(world, host, file.type, vmid, file.node);
-  const volume = config && systemVolume(world, host, config);
-  return volume && lastWriteMs(world, host, volume.id);
+  const times = storedDisks(world, host, vmid).flatMap((disk) => lastHeartbeatMsOf(world, disk) ?? []);
+  return times.length > 0 ? Math.max(...times) : undefined;
 }
 
 /**
@@ -53,9 +49,9 @@ function replicaAgeMs(world: World, host: string, vmid: string, lastSyncS: numbe
   return Math.round((nowMs - Math.min(lacksSinceMs, newestAtMs + 1000)) / 1000) * 1000;
 }
 
-/** Lists every replication job in the `/etc/pve` of the node `viewer`. `guests` gives each guest's owning node. */
+/** Lists every replication job that the node `viewer` has stored. `guests` gives each guest's owning node. */
 export function copiesOf(world: World, viewer: string, guests: readonly GuestFile[]): readonly DrawnCopy[] {
-  return jobsOf(world, viewer).flatMap((listed): DrawnCopy[] => {
+  return storedJobsOf(world, viewer).flatMap((listed): DrawnCopy[] => {
     const guest = guests.find(({ vmid }) => vmid === listed.guest);
     if (!guest) return [];
     const from = guest.node;
@@ -65,6 +61,7 @@ export function copiesOf(world: World, viewer: string, guests: readonly GuestFil
     if (job.target === from) return [];
     const jobState = stateOf(world, from, job);
     const { last_sync: lastSyncS } = jobState;
+    const hasDisks = storedDisks(world, job.target, job.guest).length > 0;
     return [
       {
         guest: guestLabel(world, job.guest),
@@ -72,8 +69,10 @@ export function copiesOf(world: World, viewer: string, guests: readonly GuestFil
         to: job.target,
         state: replicationState(world, from, job),
         retryInS: secondsUntilRetry(world, from, job),
-        isLeft: lastSyncS === 0 && (isReversed || hasEarlierRuns(world, guest, job, jobState)),
-        ...(lastSyncS > 0 ? { ageMs: replicaAgeMs(world, job.target, job.guest, lastSyncS) } : {}),
+        isLeft: hasDisks && lastSyncS === 0 && (isReversed || hasEarlierRuns(world, guest, job, jobState)),
+        ...(hasDisks && lastSyncS > 0
+          ? { ageMs: replicaAgeMs(world, job.target, job.guest, lastSyncS) }
+          : {}),
       },
     ];
   });

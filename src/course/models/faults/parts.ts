@@ -63,7 +63,7 @@ export interface DrawnCopy {
   readonly guest: string;
   readonly from: string;
   readonly to: string;
-  /** The age of the replica's data. Absent before the first replication from the guest's current node. */
+  /** The age of the replica's data. Absent without disks, or before the first run from the guest's current node. */
   readonly ageMs?: number;
   readonly state: ReplicationState;
   /** The seconds until the next attempt after a failed run, if one is planned. */

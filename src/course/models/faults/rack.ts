@@ -38,12 +38,15 @@ function isStandalone(world: World, host: string): boolean {
   return world.os[host]?.files[CONFIG_PATH] === undefined;
 }
 
-/** The node whose `/etc/pve` is treated as authoritative: one on which it is writable, or else any. */
+/** The node whose `/etc/pve` is treated as authoritative: one on which it is writable, or else the newest. */
 export function referenceNodeOf(world: World): string | undefined {
   const all = Object.keys(world.pmxcfs.hosts);
   const members = all.filter((host) => !isStandalone(world, host));
   const nodes = members.length > 0 ? members : all;
-  return nodes.find((host) => isWritable(world, host)) ?? nodes[0];
+  const versionOf = (host: string): number => world.pmxcfs.hosts[host]?.database.version ?? 0;
+  return (
+    nodes.find((host) => isWritable(world, host)) ?? nodes.sort((a, b) => versionOf(b) - versionOf(a))[0]
+  );
 }
 
 function drawnGuest(

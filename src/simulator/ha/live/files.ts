@@ -76,8 +76,14 @@ export function readManagerStatus(world: HaWorld, host: string): ManagerStatus {
 
 /** Like `readManagerStatus`, but returns an empty status instead of throwing. Meant for display. */
 export function managerStatusOrEmpty(world: HaWorld, host: string): ManagerStatus {
-  const file = fileAt(world, host, MANAGER_STATUS);
-  return (file && managerStatuses(file).status) ?? { node_status: {}, service_status: {} };
+  const status = isMounted(world, host) ? storedManagerStatus(world, host) : undefined;
+  return status ?? { node_status: {}, service_status: {} };
+}
+
+/** The manager status in the host's stored database, which outlasts pmxcfs. Undefined if it is missing or damaged. */
+export function storedManagerStatus(world: HaWorld, host: string): ManagerStatus | undefined {
+  const file = entryAt(world.pmxcfs.hosts[host]?.database, MANAGER_STATUS);
+  return file?.kind === 'file' ? managerStatuses(file).status : undefined;
 }
 
 /** Reads a node's last LRM status; undefined if it was never written or the file is damaged. */

@@ -10,8 +10,7 @@ import { isBroken, REPLICATION_STATES } from '../../../../course/models/faults/r
 import { minuteClockText } from '../../../../i18n/duration.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import type { World } from '../../../../simulator/cluster.ts';
-import { ClusterFileError } from '../../../../simulator/ha/cluster-error.ts';
-import { readManagerStatus } from '../../../../simulator/ha/live/files.ts';
+import { storedManagerStatus } from '../../../../simulator/ha/live/files.ts';
 import { canReach } from '../../../../simulator/hardware/reachability.ts';
 import { corosyncConfig, quorumView } from '../../../../simulator/quorum/views.ts';
 import type { ClusterView, Conceal, NodeItem, Tone, VoteToken, WitnessItem } from '../view.ts';
@@ -162,17 +161,6 @@ function replicationArrow(
   return { replication: { toFirst, toSecond, label, tone } };
 }
 
-/** Reads the HA manager's status. Returns undefined while `/etc/pve` is not mounted or the status file is damaged. */
-function haStatus(world: World): GuestContext['ha'] {
-  const referenceNode = referenceNodeOf(world);
-  try {
-    return referenceNode === undefined ? undefined : readManagerStatus(world, referenceNode);
-  } catch (error) {
-    if (error instanceof ClusterFileError) return undefined;
-    throw error;
-  }
-}
-
 /**
  * Builds the view of the cluster's nodes, witnesses and networks. `conceal` omits what would answer a lab's question:
  * counters, status sentence, quorum, HA states, disk health and replica ages.
@@ -183,7 +171,8 @@ export function clusterView(world: World, lang: Lang, conceal: Conceal = false):
   const hosts = rack.filter(isHostUnit);
   const units = hosts.filter(({ kind }) => kind === 'host');
   const outages = latestOutages(world, units);
-  const context = { ...createContext(world, lang, Boolean(conceal)), ha: haStatus(world), outages };
+  const ha = storedManagerStatus(world, referenceNodeOf(world) ?? '');
+  const context = { ...createContext(world, lang, Boolean(conceal)), ha, outages };
   const nodes = units.map((unit) => nodeItem(context, facts, unit));
   const witnesses = hosts
     .filter(({ kind }) => kind === 'witness')

@@ -29,6 +29,6 @@ export function isPowered({ world }: Context, host = ''): boolean {
 }
 
 /** Formats a remaining time, rounded up to whole seconds. */
-export function countdown({ lang }: Context, ms: number): string {
+export function countdown({ lang }: Pick<Context, 'lang'>, ms: number): string {
   return spanText(Math.max(0, Math.ceil(ms / 1000)) * 1000, lang);
 }

@@ -61,18 +61,11 @@ function unreplicatedMs(
   { name: vmid, host = '' }: DrawnGuest,
   copies: readonly DrawnCopy[],
 ): number | undefined {
-  const { nowMs } = world.kernel;
   const last = world.guests.answering[vmid]?.at(-1);
   if (!last || copies.length === 0) return undefined;
   // During recovery the guest is already on the node whose replica it will start from.
-  const times =
-    last.host === host
-      ? copies.map(
-          ({ to, ageMs }) =>
-            newestDataMs(world, to, vmid) ?? (ageMs === undefined ? undefined : nowMs - ageMs),
-        )
-      : [newestDataMs(world, host, vmid)];
-  const known = times.filter((time) => time !== undefined);
+  const holders = last.host === host ? copies.map(({ to }) => to) : [host];
+  const known = holders.flatMap((holder) => newestDataMs(world, holder, vmid) ?? []);
   if (known.length === 0) return undefined;
   const missing = missingWrites(world, vmid, Math.max(...known));
   return missing ? missing.untilMs - missing.fromMs : 0;

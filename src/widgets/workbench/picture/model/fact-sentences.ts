@@ -9,6 +9,7 @@ import type { World } from '../../../../simulator/cluster.ts';
 import type { Obstacle } from '../../../../simulator/story/outages.ts';
 import { isPlanned } from '../../../../simulator/story/planned-outage.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
+import { countdown } from './context.ts';
 import { factTexts } from './fact-texts.ts';
 
 export interface FactSentence {
@@ -53,11 +54,6 @@ const TONES = {
   cephDegraded: 'degraded',
 } as const satisfies Record<Fact['code'], Tone>;
 
-/** Formats a remaining time, rounded up to whole seconds. */
-function countdown(ms: number, lang: Lang): string {
-  return spanText(Math.ceil(ms / 1000) * 1000, lang);
-}
-
 function replicaPlaceholders(fact: Extract<Fact, { copy: unknown }>, lang: Lang): TextValues {
   const { guest, from, to, ageMs } = fact.copy;
   const text = factTexts(lang);
@@ -78,7 +74,7 @@ function valuesOf(fact: Fact, nowMs: number, lang: Lang): TextValues {
     ...('guest' in fact ? { guest: fact.guest } : {}),
     ...('count' in fact ? fact.count : {}),
     ...('names' in fact ? { names: formatList(fact.names, lang) } : {}),
-    ...('inMs' in fact ? { span: countdown(fact.inMs, lang) } : {}),
+    ...('inMs' in fact ? { span: countdown({ lang }, fact.inMs) } : {}),
     ...('network' in fact ? { network: fact.network } : {}),
     ...('byMs' in fact ? { span: spanText(fact.byMs, lang) } : {}),
     ...('pool' in fact ? { pool: fact.pool } : {}),

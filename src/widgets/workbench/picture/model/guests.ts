@@ -67,7 +67,8 @@ function ageText(ms: number): string {
 
 function replicaStatus({ text, conceal }: Context, { state, ageMs, isLeft }: DrawnCopy): string {
   if (isLeft) return text('replica.stale');
-  const isMissing = isBroken(state) || (conceal && state === 'disabled');
+  const isMissing =
+    isBroken(state) || state === 'fresh' || state === 'due' || (conceal && state === 'disabled');
   if (ageMs === undefined) return text(isMissing ? 'replica.none' : `replica.${state}`);
   const status = text(`replica.${conceal ? 'fresh' : state}`);
   // Beside a transfer, an age would read as its duration.

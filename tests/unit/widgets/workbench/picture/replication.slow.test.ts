@@ -208,7 +208,7 @@ describe('broken replication', { timeout: TIMEOUT_MS }, () => {
     const { nodes, summary } = clusterView(broken.simulation.world, 'en');
     expect(nodes[1]?.guests[0]).toMatchObject({ status: 'no replica', tone: 'degraded' });
     expect(summary?.text).toMatch(sentence);
-    expect(summary?.text).toContain('There is no replica yet.');
+    expect(summary?.text).toContain('There is no replica.');
   });
 
   it('waits for a node that is off, and then counts down to the attempt that succeeds', () => {
