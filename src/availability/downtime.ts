@@ -10,7 +10,6 @@ export const yearHours = { common: 8_760, mean: 8_766, leap: 8_784 } as const;
 export type YearLength = keyof typeof yearHours;
 
 export type Period = 'year' | 'quarter' | 'month' | 'week' | 'day';
-const periods = ['year', 'quarter', 'month', 'week', 'day'] as const satisfies readonly Period[];
 
 /** The part of the week for which an availability is promised. */
 export interface ServiceHours {
@@ -42,13 +41,8 @@ export interface Downtime {
 }
 
 /** Downtime in one period, in hours. */
-export function downtimeIn(
-  period: Period,
-  unavailability: number,
-  year: YearLength = 'common',
-  service?: ServiceHours,
-): Downtime {
-  const hours = periodHours(period, year, service);
+export function downtimeIn(period: Period, unavailability: number, year: YearLength = 'common'): Downtime {
+  const hours = periodHours(period, year);
   const downtimeHours = unavailability * hours;
   const step: CalculationStep = {
     formula: 'downtime',
@@ -60,21 +54,11 @@ export function downtimeIn(
   return { period, periodHours: hours, downtimeHours, step };
 }
 
-/** Downtime in every period, longest first. */
-export function downtimes(
-  unavailability: number,
-  year: YearLength = 'common',
-  service?: ServiceHours,
-): readonly Downtime[] {
-  return periods.map((period) => downtimeIn(period, unavailability, year, service));
-}
-
 /** The unavailability that a downtime in a period amounts to; 1 at most. */
 export function unavailabilityFromDowntime(
   downtimeHours: number,
   period: Period,
   year: YearLength = 'common',
-  service?: ServiceHours,
 ): number {
-  return Math.min(1, downtimeHours / periodHours(period, year, service));
+  return Math.min(1, downtimeHours / periodHours(period, year));
 }

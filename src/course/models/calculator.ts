@@ -1,12 +1,6 @@
 /** The model of the availability calculator. */
 import { type SlideClass, slideClassOf } from '../../availability/classes.ts';
-import {
-  type Downtime,
-  downtimeIn,
-  downtimes,
-  type ServiceHours,
-  type YearLength,
-} from '../../availability/downtime.ts';
+import { type Period, periodHours, type ServiceHours, type YearLength } from '../../availability/downtime.ts';
 import type { FieldIssue, Range } from '../../availability/issue.ts';
 import { type Duration, hoursOf } from '../../availability/notation/time-unit.ts';
 import { availabilityFromRepair, type MtbfConvention, validateRepair } from '../../availability/repair.ts';
@@ -18,6 +12,7 @@ export type Sought = 'availability' | 'mttr' | 'mtbf';
 export const soughtKinds = ['availability', 'mttr', 'mtbf'] as const satisfies readonly Sought[];
 export const conventions = ['uptime', 'cycle'] as const satisfies readonly MtbfConvention[];
 export const yearLengths = ['common', 'mean', 'leap'] as const satisfies readonly YearLength[];
+export const monthLengths = [28, 29, 30, 31] as const;
 
 export interface CalculatorSettings {
   readonly sought: Sought;
@@ -27,6 +22,8 @@ export interface CalculatorSettings {
   /** The target availability, used when MTBF or MTTR is computed. */
   readonly goal: number;
   readonly year: YearLength;
+  /** The days of a calendar month. Without them, a month is a twelfth of the year. */
+  readonly month?: (typeof monthLengths)[number] | undefined;
   /**
    * Only downtime within these hours counts. MTBF and MTTR stay clock time: failures are spread evenly over the week,
    * so the availability is the same in any part of it.
@@ -44,7 +41,6 @@ export interface CalculatorResult {
   readonly slideClass: SlideClass | undefined;
   /** The downtime per year. */
   readonly annualHours: number;
-  readonly downtimes: readonly Downtime[];
   /**
    * The availability that the same MTBF and MTTR give under the other MTBF convention. Undefined if they are invalid
    * there, or if a time is being computed.
@@ -55,6 +51,12 @@ export interface CalculatorResult {
 /** The allowed range of MTBF and MTTR, in hours. */
 export const timeRange: Range = { minimumExclusive: 0, maximum: 1e9 };
 export const goalRange: Range = { minimumExclusive: 0, maximumExclusive: 1 };
+
+/** The hours of a period that count. The weekdays of a calendar month are unknown, so each has a seventh of a week's. */
+export function countedHours(period: Period, { year, month, service }: CalculatorSettings): number {
+  if (period === 'month' && month) return (periodHours('week', year, service) * month) / 7;
+  return periodHours(period, year, service);
+}
 
 /** Computes availability and downtime. Each setting must be within its range, but two may still contradict each other. */
 export function calculate(settings: CalculatorSettings): CalculatorView {
@@ -71,15 +73,14 @@ export function calculate(settings: CalculatorSettings): CalculatorView {
 }
 
 function result(
-  { year, service }: CalculatorSettings,
+  settings: CalculatorSettings,
   { availability, unavailability }: AvailabilityValue,
 ): CalculatorResult {
   return {
     kind: 'result',
     value: { availability, unavailability },
     slideClass: slideClassOf(unavailability),
-    annualHours: downtimeIn('year', unavailability, year, service).downtimeHours,
-    downtimes: downtimes(unavailability, year, service),
+    annualHours: unavailability * countedHours('year', settings),
     otherConvention: undefined,
   };
 }

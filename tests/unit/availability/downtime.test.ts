@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { downtimeIn, downtimes, unavailabilityFromDowntime } from '../../../src/availability/downtime.ts';
+import { downtimeIn, unavailabilityFromDowntime } from '../../../src/availability/downtime.ts';
 import { fromAvailability } from '../../../src/availability/step.ts';
 
 const unavailabilityOf = (availability: number) => fromAvailability(availability).unavailability;
@@ -45,7 +45,8 @@ describe('downtime per period', () => {
   });
 
   it('weeks and days do not depend on the year', () => {
-    expect(downtimes(0.5, 'leap').map(({ downtimeHours }) => downtimeHours)).toEqual([
+    const periods = ['year', 'quarter', 'month', 'week', 'day'] as const;
+    expect(periods.map((period) => downtimeIn(period, 0.5, 'leap').downtimeHours)).toEqual([
       4_392, 1_098, 366, 84, 12,
     ]);
   });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { failureWithin, interruptionsInBudget, withInterruptions } from '../../../src/availability/budget.ts';
 import { mttfConfidence, ruleOfThree } from '../../../src/availability/confidence.ts';
-import { downtimes } from '../../../src/availability/downtime.ts';
+import { downtimeIn } from '../../../src/availability/downtime.ts';
 import { evaluateExpression } from '../../../src/availability/expression.ts';
 import { observedAvailability } from '../../../src/availability/observed.ts';
 import { availabilityFromRepair } from '../../../src/availability/repair.ts';
@@ -23,7 +23,7 @@ it('every step shows the arithmetic that gives its value', () => {
         ...requiredMtbf('cycle', goal, b).steps,
         ...requiredMttr('uptime', goal, b).steps,
         ...requiredMttr('cycle', goal, b).steps,
-        ...downtimes(goal).map(({ step }) => step),
+        downtimeIn('year', goal).step,
         interruptionsInBudget(goal, b).step,
         ...withInterruptions(goal, [{ symbol: 'x', perYear: n, lengthHours: b / 1e4 }]).steps,
         failureWithin(a, b).step,

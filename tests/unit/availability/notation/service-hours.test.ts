@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { assert, expect, it } from 'vitest';
-import { downtimes } from '../../../../src/availability/downtime.ts';
+import { periodHours } from '../../../../src/availability/downtime.ts';
 import { readServiceHours } from '../../../../src/availability/notation/service-hours.ts';
 
 it.each([
@@ -125,9 +125,9 @@ it('accepts only hours that fit into a week', () => {
 it('allows 2.6 hours a year at 99.9 % from Monday to Friday, 8 to 18', () => {
   const read = readServiceHours('Mo-Fr 8-18');
   assert(read.ok);
-  const minutes = downtimes(0.001, 'common', read.value).map(({ period, downtimeHours }) => [
+  const minutes = (['year', 'quarter', 'month', 'week', 'day'] as const).map((period) => [
     period,
-    Number((downtimeHours * 60).toFixed(1)),
+    Number((0.001 * periodHours(period, 'common', read.value) * 60).toFixed(1)),
   ]);
   expect(Object.fromEntries(minutes)).toEqual({ year: 156.4, quarter: 39.1, month: 13, week: 3, day: 0.6 });
 });

@@ -2,6 +2,7 @@
 import { act, render, within } from '@testing-library/preact/pure';
 import { userEvent } from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
+import BlockBuilder from '../../../../src/widgets/explorables/availability/block-builder/BlockBuilder.tsx';
 import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
 import TimelineScale from '../../../../src/widgets/explorables/availability/timeline-scale/TimelineScale.tsx';
 import VdevBuilder from '../../../../src/widgets/explorables/zfs/vdev-builder/VdevBuilder.tsx';
@@ -27,12 +28,23 @@ async function type(input, text) {
 
 beforeEach(() => adoptParts(''));
 
+it('gives the value typed after inserting a block to that block', async () => {
+  adoptParts('#?block-builder=blocks:s(bServer*0.99)');
+  render(<BlockBuilder lang="en" />);
+  for (const typed of ['98', '97']) {
+    act(() => page().getByText('+ Switch').click());
+    await type(field('a'), typed);
+  }
+  expect(decodeURIComponent(location.hash)).toMatch(/bServer\*0\.99~bSwitch\*0\.98~bSwitch\*0\.97\)/);
+});
+
 describe('the calculator', () => {
   beforeEach(() => void render(<Calculator lang="en" isTool />));
 
   it('takes each value, and marks the one that follows', async () => {
     for (const [name, typed, expected, follows] of [
       ['per-year', '8.76 h', ['99.9', '8.76 h', '43.8 min', '3', '26.3'], /MTTR/],
+      ['per-quarter', '1 h 5 min 42 s', ['99.95', '4.38 h', '21.9 min', '3', '13.1'], /MTTR/],
       ['per-month', '4.38 min', ['99.99', '52.6 min', '4.38 min', '3', '2.62'], /MTTR/],
       ['mttr', '1 h', ['99.99', '52.6 min', '4.38 min', '1.15', '1'], /MTBF/],
       ['mtbf', '999 h', ['99.9', '8.76 h', '43.8 min', '999', '1'], /Availability/],
@@ -45,6 +57,13 @@ describe('the calculator', () => {
     act(() => page().getByRole('radio', { name: /MTBF/ }).click());
     await type(field('mttr'), '2');
     expect(values()).toEqual(['99.9', '8.76 h', '43.8 min', '83.3', '2']);
+  });
+
+  it('keeps a month’s downtime when the month gets its real length', async () => {
+    await type(field('per-month'), '21 h');
+    act(() => page().getByLabelText('31 days').click());
+    expect(field('goal').value).toBe('97.18');
+    expect(page().getByLabelText('Downtime in 31 days').value).toMatch(/^21.h$/);
   });
 
   it('counts a retyped value as an entry, but not a field that was passed through', async () => {

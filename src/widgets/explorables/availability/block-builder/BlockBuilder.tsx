@@ -90,7 +90,7 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
       more={
         <>
           {!isFromLink && examples}
-          <Editor lang={lang} id={id} root={root} selectedId={selectedId} change={change} />
+          <Editor lang={lang} id={id} root={root} selectedId={selectedId} change={change} select={select} />
           {isFromLink && examples}
           <Disclosure title={text('details')}>
             <Findings lang={lang} root={root} view={view} />

@@ -13,6 +13,7 @@ import {
 import {
   blockCount,
   findNode,
+  freshId,
   type Group,
   nameOf,
   positionOf,
@@ -31,9 +32,10 @@ interface Props {
   readonly root: Group;
   readonly selectedId: string;
   readonly change: (root: Group) => void;
+  readonly select: (id: string) => void;
 }
 
-export function Editor({ lang, id, root, selectedId, change }: Props) {
+export function Editor({ lang, id, root, selectedId, change, select }: Props) {
   const text = builderTexts(lang);
   const node = findNode(root, selectedId);
   const place = positionOf(root, selectedId);
@@ -85,7 +87,10 @@ export function Editor({ lang, id, root, selectedId, change }: Props) {
             <Button
               key={item}
               disabled={isFull}
-              onClick={() => change(addInSeries(root, node.id, paletteBlock(item, text)))}
+              onClick={() => {
+                change(addInSeries(root, node.id, paletteBlock(item, text)));
+                select(freshId(root));
+              }}
             >
               + {text(`block.${item}`)}
             </Button>

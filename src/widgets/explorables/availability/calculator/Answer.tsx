@@ -1,11 +1,12 @@
 /** The calculator's upper part: the availability and its downtime as fields, and the scale of classes. */
 import type { JSX } from 'preact';
-import { type Period, periodHours } from '../../../../availability/downtime.ts';
+import type { Period } from '../../../../availability/downtime.ts';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { fromAvailability } from '../../../../availability/step.ts';
-import { goalRange } from '../../../../course/models/calculator.ts';
+import { type CalculatorSettings, countedHours, goalRange } from '../../../../course/models/calculator.ts';
 import { shownAvailability } from '../../../../course/models/calculator-values.ts';
 import { durationText } from '../../../../i18n/duration.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
 import { fieldNote } from '../../../ui/controls/reading-note.ts';
 import { TextField } from '../../../ui/controls/TextField.tsx';
@@ -13,21 +14,16 @@ import { sharedTexts } from '../../../ui/controls/texts.ts';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
 import { Ruler } from '../nines-ruler/Ruler.tsx';
 import { Cell } from './Cell.tsx';
-import { DOWNTIME_UNITS, type DowntimePeriod, downtimeRange, readDowntime } from './downtime-entry.ts';
+import { DOWNTIME_UNITS, downtimeRange, readDowntime } from './downtime-entry.ts';
 import type { ResultProps } from './props.ts';
 import { ServiceField } from './ServiceField.tsx';
-import { downtimeText, summarize, summarizeBefore } from './sentences.ts';
+import { summarize, summarizeBefore } from './sentences.ts';
 import { calculatorTexts } from './texts.ts';
 import { useEdit } from './useEdit.ts';
 
 const OTHER_PERIODS: readonly Period[] = ['quarter', 'week', 'day'];
 
 export function Answer(props: ResultProps): JSX.Element {
-  const { lang, linked, view } = props;
-  const labelOf = (period: Period): string =>
-    period === 'day' && linked.settings.service
-      ? calculatorTexts(lang)('service.day')
-      : sharedTexts(lang)(`period.${period}`);
   return (
     <>
       <div class="calc-answer">
@@ -35,16 +31,12 @@ export function Answer(props: ResultProps): JSX.Element {
         <Downtime {...props} period="year" />
         <Downtime {...props} period="month" />
         {props.isTool && <ServiceField {...props} />}
-        <dl class="calc-periods">
-          {view.downtimes
-            .filter(({ period }) => OTHER_PERIODS.includes(period))
-            .map(({ period, downtimeHours }) => (
-              <div key={period}>
-                <dt>{labelOf(period)}</dt>
-                <dd>{downtimeText(lang, downtimeHours)}</dd>
-              </div>
-            ))}
-        </dl>
+        <fieldset class="calc-periods">
+          <legend class="sr-only">{calculatorTexts(props.lang)('card.downtime')}</legend>
+          {OTHER_PERIODS.map((period) => (
+            <Downtime key={period} {...props} period={period} />
+          ))}
+        </fieldset>
       </div>
       <Scale {...props} />
     </>
@@ -79,18 +71,18 @@ function Availability({ lang, linked, compared, view }: ResultProps): JSX.Elemen
   );
 }
 
-function Downtime({
-  lang,
-  linked,
-  compared,
-  view,
-  period,
-}: ResultProps & { readonly period: DowntimePeriod }) {
+function downtimeLabel(lang: Lang, period: Period, { month, service }: CalculatorSettings): string {
+  const text = calculatorTexts(lang);
+  if (period === 'month' && month) return text('downtime.days', { days: month });
+  if (period === 'year' || period === 'month') return text(`downtime.${period}`);
+  return period === 'day' && service ? text('service.day') : sharedTexts(lang)(`period.${period}`);
+}
+
+function Downtime({ lang, linked, compared, view, period }: ResultProps & { readonly period: Period }) {
   const { settings } = linked;
-  const { year, service } = settings;
   const { availability, unavailability } = view.value;
   const { enter, restore, listeners } = useEdit(linked);
-  const total = periodHours(period, year, service);
+  const total = countedHours(period, settings);
   const hours = unavailability * total;
   const format = (value: number): string => formatHours(fromAvailability(value).unavailability * total, lang);
   const draft = useDraft<number>({
@@ -100,7 +92,7 @@ function Downtime({
     read: (typed) => readDowntime(typed, lang, period, settings),
     explain: (typed) => fieldNote(typed, lang, DOWNTIME_UNITS[period], downtimeRange(period, settings)),
     onChange: (value) =>
-      enter({ of: 'availability', value, downtime: (1 - value) * periodHours('year', year, service) }),
+      enter({ of: 'availability', value, downtime: { hours: (1 - value) * total, period } }),
     restore,
     isCalculated: true,
   });
@@ -116,7 +108,7 @@ function Downtime({
       <TextField
         lang={lang}
         id={`${linked.id}-per-${period}`}
-        label={calculatorTexts(lang)(`downtime.${period}`)}
+        label={downtimeLabel(lang, period, settings)}
         draft={draft}
         notation={{
           limit: (limit) => formatHours(limit, lang),
@@ -139,7 +131,7 @@ function Scale({ lang, linked, compared, view }: ResultProps): JSX.Element {
         unavailability={view.value.unavailability}
         comparison={{
           before: summarizeBefore(lang, compared)?.unavailability,
-          yearHours: periodHours('year', settings.year, settings.service),
+          yearHours: countedHours('year', settings),
         }}
         valueText={calculatorTexts(lang)('scaleValue', { ...summarize(lang, settings, view) })}
         onChange={(value) => enter({ of: 'availability', value })}

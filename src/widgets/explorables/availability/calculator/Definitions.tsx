@@ -1,10 +1,16 @@
-/** The calculator's collapsible definitions of the MTBF and the year. In a lesson, the service hours are here too. */
+/** The calculator's collapsible definitions of the MTBF, the year and the month, and a lesson's service hours. */
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
-import { periodHours } from '../../../../availability/downtime.ts';
 import { formatHours } from '../../../../availability/notation/duration.ts';
+import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
-import { type CalculatorView, conventions, yearLengths } from '../../../../course/models/calculator.ts';
+import {
+  type CalculatorView,
+  conventions,
+  countedHours,
+  monthLengths,
+  yearLengths,
+} from '../../../../course/models/calculator.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { applyDefinitions } from './entry.ts';
@@ -16,10 +22,12 @@ export function Definitions(props: PartProps & { readonly view: CalculatorView }
   const { lang, linked, isTool, view } = props;
   const text = calculatorTexts(lang);
   const { settings, field } = linked;
-  const yearHours = periodHours('year', settings.year, settings.service);
+  const yearHours = countedHours('year', settings);
+  const monthHours = formatNumber(countedHours('month', settings), lang, upToDecimals(1));
   const nonDefaultLabels = [
     settings.convention !== 'uptime' && text('convention.cycle'),
     settings.year !== 'common' && text(`year.${settings.year}`),
+    settings.month && text('month.days', { days: settings.month }),
     !isTool && settings.service?.text,
   ].filter(Boolean);
   // Once a link has expanded the section, returning to the defaults must not collapse it.
@@ -50,8 +58,21 @@ export function Definitions(props: PartProps & { readonly view: CalculatorView }
         legend={text('year')}
         options={yearLengths.map((value) => ({ value, label: text(`year.${value}`) }))}
       />
+      <Choice<0 | (typeof monthLengths)[number]>
+        id={`${linked.id}-month`}
+        value={settings.month ?? 0}
+        onChange={(days) => linked.change(applyDefinitions(settings, { month: days || undefined }))}
+        legend={text('month')}
+        options={[
+          { value: 0, label: text('month.mean') },
+          ...monthLengths.map((days) => ({ value: days, label: text('month.days', { days }) })),
+        ]}
+      />
       {!isTool && <ServiceField {...props} />}
-      <p class="widget-note">{text('periodsAndClasses')}</p>
+      <p class="widget-note">
+        {text(settings.service ? 'month.service' : 'month.always', { hours: monthHours })}{' '}
+        {text('periodsAndClasses')}
+      </p>
     </Disclosure>
   );
 }

@@ -1,8 +1,8 @@
 /** The field for the service hours, with a button that switches between office hours and around the clock. */
 import type { JSX } from 'preact';
-import { periodHours } from '../../../../availability/downtime.ts';
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import { readServiceHours } from '../../../../availability/notation/service-hours.ts';
+import { countedHours } from '../../../../course/models/calculator.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { TextField } from '../../../ui/controls/TextField.tsx';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
@@ -23,7 +23,7 @@ export function ServiceField({ lang, linked }: PartProps): JSX.Element {
     restore: () => linked.change(settings),
   });
   const other = settings.service ? always : text('service.office');
-  const hours = formatNumber(periodHours('week', settings.year, settings.service), lang, upToDecimals(2));
+  const hours = formatNumber(countedHours('week', settings), lang, upToDecimals(2));
   const choose = (): void => {
     draft.type(other);
     draft.settle();

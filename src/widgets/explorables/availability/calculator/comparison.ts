@@ -6,6 +6,7 @@ import { hoursOf } from '../../../../availability/notation/time-unit.ts';
 import { roundFloatNoise } from '../../../../availability/notation/units.ts';
 import { type CalculatorSettings, type Sought, scaleDuration } from '../../../../course/models/calculator.ts';
 import { shownTime } from '../../../../course/models/calculator-values.ts';
+import type { EnteredDowntime } from './downtime-entry.ts';
 
 export const OFFERS = ['mtbf', 'mttr'] as const;
 export type Offer = (typeof OFFERS)[number];
@@ -25,17 +26,17 @@ export interface CalculatorState extends CalculatorSettings {
   readonly example?: ArchitectureExample | undefined;
   /** The quantity that was entered last. It is not in the URL. */
   readonly entered?: Sought | undefined;
-  /** The hours per year, if the availability was last entered as a downtime. They are not in the URL. */
-  readonly downtime?: number | undefined;
+  /** Set if the availability was last entered as a downtime. It is not in the URL. */
+  readonly downtime?: EnteredDowntime | undefined;
 }
 
 export function settingsOf(state: CalculatorState): CalculatorSettings {
-  const { sought, convention, mtbf, mttr, goal, year, service } = state;
-  return { sought, convention, mtbf, mttr, goal, year, service };
+  const { sought, convention, mtbf, mttr, goal, year, month, service } = state;
+  return { sought, convention, mtbf, mttr, goal, year, month, service };
 }
 
 /**
- * Returns a key that is equal for settings that differ only in their units, the hours that count in a year or an
+ * Returns a key that is equal for settings that differ only in their units, the hours that count in a period or an
  * unused field.
  */
 export function inputKey({ sought, convention, mtbf, mttr, goal }: CalculatorSettings): string {

@@ -15,10 +15,10 @@ import {
 } from '../../../../course/models/calculator.ts';
 import { shownAvailability, shownTime } from '../../../../course/models/calculator-values.ts';
 import { type CalculatorState, type Offer, settingsOf, withBaseline } from './comparison.ts';
-import { availabilityWith } from './downtime-entry.ts';
+import { availabilityWith, type EnteredDowntime } from './downtime-entry.ts';
 
 export type Entry =
-  | { readonly of: 'availability'; readonly value: number; readonly downtime?: number }
+  | { readonly of: 'availability'; readonly value: number; readonly downtime?: EnteredDowntime }
   | { readonly of: Offer; readonly value: Duration };
 
 export function applyEntry(state: CalculatorState, entry: Entry): CalculatorState {
@@ -33,11 +33,11 @@ export function applyEntry(state: CalculatorState, entry: Entry): CalculatorStat
 /** Changes what the entries refer to. An entered downtime stays if it still fits, and the percentage follows. */
 export function applyDefinitions(
   state: CalculatorState,
-  changes: Partial<Pick<CalculatorSettings, 'convention' | 'year' | 'service'>>,
+  changes: Partial<Pick<CalculatorSettings, 'convention' | 'year' | 'month' | 'service'>>,
 ): CalculatorState {
   const { entered, downtime } = state;
   const changed = { ...state, ...changes };
-  const goal = (downtime && availabilityWith(downtime, 'year', changed)) || state.goal;
+  const goal = (downtime && availabilityWith(downtime, changed)) || state.goal;
   return { ...withBaseline(state, changed), goal, entered, downtime };
 }
 

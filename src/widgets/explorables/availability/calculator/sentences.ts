@@ -1,6 +1,5 @@
 /** Builds the sentences that describe the availability calculator's task, result and assumptions. */
 import { slideClasses } from '../../../../availability/classes.ts';
-import { periodHours } from '../../../../availability/downtime.ts';
 import { formatDuration, formatHours, spellDuration } from '../../../../availability/notation/duration.ts';
 import { significant } from '../../../../availability/notation/format-number.ts';
 import { formatPercentExactly } from '../../../../availability/notation/percent.ts';
@@ -10,10 +9,10 @@ import {
   type CalculatorSettings,
   type CalculatorView,
   calculate,
+  countedHours,
 } from '../../../../course/models/calculator.ts';
 import { advise } from '../../../../course/models/calculator-advice.ts';
 import { shownAvailability, shownTime } from '../../../../course/models/calculator-values.ts';
-import { durationText } from '../../../../i18n/duration.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
 import type { CalculatorState, Offer } from './comparison.ts';
@@ -33,15 +32,9 @@ export function summarize(lang: Lang, settings: CalculatorSettings, view: Calcul
   return {
     availability: formatPercentExactly(shownAvailability(settings, unavailability), lang),
     year: formatHours(view.annualHours, lang),
-    month: formatHours(unavailability * periodHours('month', settings.year, settings.service), lang),
+    month: formatHours(unavailability * countedHours('month', settings), lang),
     unavailability,
   };
-}
-
-/** A downtime in at most two units: `2 h 11 min`, `1 min 26 s` or `8.64 s`. */
-export function downtimeText(lang: Lang, hours: number): string {
-  if (hours < 1 / 60) return formatHours(hours, lang);
-  return durationText(hours < 1 ? hours * 3_600 : Math.round(hours * 60) * 60);
 }
 
 /** The MTBF or MTTR before the last input, if that has changed it. */

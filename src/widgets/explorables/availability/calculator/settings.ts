@@ -7,6 +7,7 @@ import {
   type CalculatorSettings,
   conventions,
   goalRange,
+  monthLengths,
   soughtKinds,
   timeRange,
   yearLengths,
@@ -23,7 +24,7 @@ import {
   share,
 } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
-import { ARCHITECTURE_EXAMPLES, type CalculatorState, inputKey, OFFERS } from './comparison.ts';
+import { ARCHITECTURE_EXAMPLES, type CalculatorState, inputKey, OFFERS, settingsOf } from './comparison.ts';
 
 /**
  * Besides the architectures, an author can start with a slow repair, with solving for the MTBF, or with times for which
@@ -95,14 +96,18 @@ export function calculatorCodec(id: string, initial: CalculatorSettings): Settin
       ...FORMATS,
       sought: ['find', FORMATS.sought],
       convention: ['reading', FORMATS.convention],
+      month: ifDefined(oneOf(monthLengths)),
       service: ['hours', serviceHours],
-      before: ifDefined(row<Omit<CalculatorSettings, 'service'>>('_', FORMATS)),
+      before: ifDefined(row<Omit<CalculatorSettings, 'month' | 'service'>>('_', FORMATS)),
       offer: ifDefined(oneOf(OFFERS)),
       example: ifDefined(oneOf(ARCHITECTURE_EXAMPLES)),
     },
     {
-      defaults: { ...initial, service: undefined, before: undefined, offer: undefined, example: undefined },
-      check: (state) => ({ ...state, before: state.before && { ...state.before, service: state.service } }),
+      defaults: { ...settingsOf(initial), before: undefined, offer: undefined, example: undefined },
+      check: (state) => ({
+        ...state,
+        before: state.before && { ...state.before, month: state.month, service: state.service },
+      }),
     },
   );
   return { ...codec, opening: initial };

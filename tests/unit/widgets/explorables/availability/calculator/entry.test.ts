@@ -23,6 +23,7 @@ import {
   timeBefore,
 } from '../../../../../../src/widgets/explorables/availability/calculator/sentences.ts';
 import { calculatorPresets } from '../../../../../../src/widgets/explorables/availability/calculator/settings.ts';
+import { toolCodec } from '../../../../../../src/widgets/explorables/availability/calculator/tool-link.ts';
 
 const { server, failover, conventions } = calculatorPresets;
 const plain = (text = '') => text.replace(/[\u00a0\u202f]/g, ' ');
@@ -58,6 +59,9 @@ describe.each(LANGUAGES)('one entry in %s', (lang) => {
     ['year', '1', ['99.9886 %', '1 h', '5 min']],
     ['year', '53 min', ['99.9899 %', '53 min', '4.42 min']],
     ['month', '43.8', ['99.9 %', '8.76 h', '43.8 min']],
+    ['quarter', '2.19', ['99.9 %', '8.76 h', '43.8 min']],
+    ['week', '10 min 4.8 s', ['99.9 %', '8.76 h', '43.8 min']],
+    ['day', '1.44', ['99.9 %', '8.76 h', '43.8 min']],
     ['month', '1 h 30 min', ['99.795 %', '18 h', '1.5 h']],
   ] as const)('reads a downtime per %s of %s', (period, typed, figures) => {
     const read = readDowntime(typed, lang, period, server);
@@ -144,7 +148,11 @@ describe('service hours', () => {
   const downtime = (state: CalculatorState, typed: number): CalculatorState => {
     const read = readDowntime(`${typed} h`, 'en', 'year', state);
     assert(read.ok);
-    return applyEntry(state, { of: 'availability', value: read.value, downtime: typed });
+    return applyEntry(state, {
+      of: 'availability',
+      value: read.value,
+      downtime: { hours: typed, period: 'year' },
+    });
   };
 
   it('shorten the downtime of a percentage, whichever is entered first', () => {
@@ -164,6 +172,52 @@ describe('service hours', () => {
 
   it('do not change the availability that follows from MTBF and MTTR', () => {
     expect(figuresOf(office)).toEqual(['99.9696 %', '47.6 min', '3.97 min']);
+  });
+});
+
+describe('a calendar month', () => {
+  const outage = (state: CalculatorState): CalculatorState => {
+    const read = readDowntime('21 h', 'en', 'month', state);
+    assert(read.ok);
+    return applyEntry(state, {
+      of: 'availability',
+      value: read.value,
+      downtime: { hours: 21, period: 'month' },
+    });
+  };
+
+  it.each([
+    [undefined, '97.12 %'],
+    [28, '96.875 %'],
+    [29, '96.98 %'],
+    [30, '97.08 %'],
+    [31, '97.18 %'],
+  ] as const)('of %s days makes 21 h %s, whichever is entered first', (month, percentage) => {
+    for (const state of [
+      outage(applyDefinitions(server, { month })),
+      applyDefinitions(outage(server), { month }),
+    ])
+      expect(figuresOf(state)).toEqual([percentage, expect.any(String), '21 h']);
+  });
+
+  it('has the share of the service hours that its days have of a week', () => {
+    const service = { text: 'Mo-Fr 8-18', weekHours: 50, days: 5 };
+    expect(applyDefinitions(outage(server), { month: 28, service }).goal).toBe(1 - 21 / 200);
+    expect(applyDefinitions(outage(server), { month: 31, service }).goal).toBeCloseTo(0.905_16, 5);
+  });
+
+  it('changes neither a percentage nor the downtime per year', () => {
+    const state = applyDefinitions(applyEntry(server, availability(0.999)), { month: 30 });
+    expect(figuresOf(state)).toEqual(['99.9 %', '8.76 h', '43.2 min']);
+  });
+
+  it('is in the link only if it was chosen', () => {
+    const { encode, decode } = toolCodec('calculator', server);
+    const fields = encode(outage(applyDefinitions(server, { month: 31 })));
+    expect(fields.month).toBe('31');
+    expect(figuresOf(decode(fields) ?? server)).toEqual(['97.18 %', expect.any(String), '21 h']);
+    expect(encode(outage(server))).not.toHaveProperty('month');
+    expect(decode({ ...fields, month: '32' })).toBeNull();
   });
 });
 
