@@ -1,6 +1,7 @@
 /** The availability calculator, used as a newcomer would. `typed-values.dom.test.tsx` has the rules of its fields. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { LANGUAGES } from '../support/accessibility.ts';
+import { recordAnnouncements } from '../support/announcements.ts';
 import { test } from '../support/test.ts';
 import { openWidget, typeOver, waitForWidget } from '../support/widgets.ts';
 
@@ -32,9 +33,14 @@ for (const { lang, root } of LANGUAGES)
   });
 
 test('typing after a click replaces the value, and a rejected entry falls back to it', async ({ page }) => {
+  const spoken = await recordAnnouncements(page);
   const widget = await openWidget(page, `/en/${TOOL}`, 'calculator');
   await field(widget, 'goal').click();
   await page.keyboard.type('99.95');
+  const result = expect.stringMatching(/up 99\.95.% of the time/);
+  await expect.poll(() => spoken).toEqual([result]);
+  await page.keyboard.press('Enter');
+  await expect.poll(() => spoken).toEqual([result, result]);
   await type(page, field(widget, 'goal'), '99,9x');
   await expect(field(widget, 'goal')).toHaveAccessibleDescription(/remains 99\.95.%/);
   await expect(field(widget, 'per-year')).toHaveValue(/^4\.38.h$/);

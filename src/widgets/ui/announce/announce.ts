@@ -32,6 +32,8 @@ export function announceNow(text: string): void {
 
 const queue = new AnnouncementQueue(announceNow);
 
+export const allowForKey = (): void => queue.allowForKey();
+
 /** Speaks the latest message of a source once things have settled, together with those of other sources. */
 export function announce(source: object, message: Message): void {
   prepareLiveRegion();

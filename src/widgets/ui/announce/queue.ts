@@ -4,6 +4,8 @@
 export const SETTLE_MS = 600;
 /** How long a settled message waits for other sources that still change. */
 export const HOLD_MAX_MS = 2000;
+/** The longest wait after typing. */
+export const TYPING_MAX_MS = 3000;
 
 /** Returns what there is to say. It is called only when its turn has come, so it sees the final state. */
 export type Message = () => string;
@@ -11,6 +13,7 @@ export type Message = () => string;
 export class AnnouncementQueue {
   readonly #pending = new Map<object, { readonly message: Message; readonly atMs: number }>();
   readonly #speak: (text: string) => void;
+  #busyUntilMs = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(speak: (text: string) => void) {
@@ -23,12 +26,23 @@ export class AnnouncementQueue {
     this.#schedule();
   }
 
+  /**
+   * Each key that recalculates a widget changes many of its texts. A screen reader works through these changes more
+   * slowly than people type, and Orca discards messages while over 50 events wait. So the keys' settling times add up.
+   */
+  allowForKey(): void {
+    const nowMs = performance.now();
+    this.#busyUntilMs = Math.min(Math.max(this.#busyUntilMs, nowMs) + SETTLE_MS, nowMs + TYPING_MAX_MS);
+    this.#schedule();
+  }
+
   #schedule(): void {
     clearTimeout(this.#timer);
     const times = [...this.#pending.values()].map(({ atMs }) => atMs);
     if (times.length === 0) return;
     const untilMs = Math.min(Math.max(...times), Math.min(...times) + HOLD_MAX_MS);
-    this.#timer = setTimeout(() => this.#flush(untilMs), untilMs + SETTLE_MS - performance.now());
+    const atMs = Math.max(untilMs + SETTLE_MS, this.#busyUntilMs);
+    this.#timer = setTimeout(() => this.#flush(untilMs), atMs - performance.now());
   }
 
   #flush(untilMs: number): void {

@@ -10,6 +10,7 @@ import './frame.css';
 import './compact.css';
 import './staging.css';
 import type { Lang } from '../../../i18n/language.ts';
+import { allowForKey, announce } from '../announce/announce.ts';
 import { announceChanges } from '../announce/announced.ts';
 import { MoreControls } from './MoreControls.tsx';
 import { type TerminalLink, TryInTerminal } from './TryInTerminal.tsx';
@@ -75,6 +76,8 @@ export function WidgetFrame(props: WidgetFrameProps & SummaryProps) {
       data-embed={props.link ? props.id : undefined}
       data-phase={props.phase}
       data-pagefind-ignore
+      onInput={({ target }) => isTextField(target) && allowForKey()}
+      onKeyDown={({ key, target }) => key === 'Enter' && isTextField(target) && announceResult(target)}
     >
       <header class="widget-head">
         <p class="widget-title" id={heading}>
@@ -105,6 +108,16 @@ export function WidgetFrame(props: WidgetFrameProps & SummaryProps) {
       </footer>
     </section>
   );
+}
+
+const isTextField = (target: EventTarget | null): target is HTMLInputElement =>
+  target instanceof HTMLInputElement && target.type === 'text';
+
+/** After Enter in a field, says why its entry is refused, or else the result, even if that has not changed. */
+function announceResult(field: HTMLInputElement): void {
+  const summary = field.closest('.widget')?.querySelector('.widget-happened > [aria-live]');
+  const source = document.getElementById(`${field.id}-issue`) ?? summary;
+  if (source) announce(source, () => source.textContent?.replace('✕', '') ?? '');
 }
 
 function Summary({ text }: { readonly text: string }) {

@@ -4,6 +4,7 @@ import {
   asSentences,
   HOLD_MAX_MS,
   SETTLE_MS,
+  TYPING_MAX_MS,
 } from '../../../../../src/widgets/ui/announce/queue.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -16,7 +17,7 @@ function listen() {
     queue.add(source, () => text);
     vi.advanceTimersByTime(pauseMs);
   };
-  return { spoken, say };
+  return { spoken, say, queue };
 }
 
 it('speaks a burst as one text, with the last message of each source', () => {
@@ -29,6 +30,22 @@ it('speaks a burst as one text, with the last message of each source', () => {
   expect(spoken).toEqual([]);
   vi.runAllTimers();
   expect(spoken).toEqual(['Quorate: Yes. Done.']);
+});
+
+it.each([
+  [1, SETTLE_MS],
+  [4, 4 * SETTLE_MS - 3 * 70],
+  [30, TYPING_MAX_MS],
+])('after %i fast keys, leaves a screen reader %i ms to catch up', (keys, waitMs) => {
+  const { spoken, say, queue } = listen();
+  for (let key = 1; key <= keys; key++) {
+    queue.allowForKey();
+    say(queue, String(key), 70);
+  }
+  vi.advanceTimersByTime(waitMs - 71);
+  expect(spoken).toEqual([]);
+  vi.advanceTimersByTime(1);
+  expect(spoken).toEqual([`${keys}.`]);
 });
 
 it('neither speaks a source that keeps changing nor lets it hold back the others', () => {
