@@ -16,6 +16,10 @@ const parserWithoutTables = new MarkdownIt({ html: false, breaks: true }).disabl
 // used.
 parser.validateLink = () => true;
 parserWithoutTables.validateLink = parser.validateLink;
+// An address that is shown with a space would end there when it is pasted as text.
+parser.normalizeLinkText = (url) =>
+  MarkdownIt.prototype.normalizeLinkText.call(parser, url).replace(/\s/g, encodeURIComponent);
+parserWithoutTables.normalizeLinkText = parser.normalizeLinkText;
 
 // The parser has no hook inside a table, but every cell passes through its state.
 parser.block.State = class extends parser.block.State {

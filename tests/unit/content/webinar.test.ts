@@ -146,7 +146,7 @@ it('the bet and the failover’s parts have the figures that the webinar’s dem
   const downtimeS = Math.round(downtimeMs / 1000);
   const figure = measuredFailover(Math.round((await demoPowerCut()).downtimeMs / 1000), HA_TIMEOUTS.lockS);
   const texts = textsIn(frameOf(figure, stateOf(figure, 3)));
-  const [lock, master, boot] = ['Lock:', 'New master:', 'Boot:'].map((part) =>
+  const [lock, master, boot] = ['Lock expires:', 'Grace period:', 'Boot:'].map((part) =>
     Number(/(\d+)\ss$/.exec(texts.find((text) => text.startsWith(part)))[1]),
   );
   expect(lock + master + boot).toBe(downtimeS);

@@ -17,6 +17,7 @@ describe('Markdown on a slide', () => {
     ['a | b\n--|--:\n1 | 2', '<tr><td>1</td><td data-align="right">2</td></tr>'],
     ['```sh\n![](büro)\n<b>\n```', '<code>![](büro)\n&lt;b></code>'],
     ['[a](HTTPS://example.org)', '<a href="HTTPS://example.org" target="_blank" rel="noreferrer">a</a>'],
+    ['<https://example.org/a%20b>', '>https://example.org/a%20b</a>'],
     ['<img src=x onerror=a>', '<p>&lt;img src=x onerror=a></p>'],
     [
       'a\n![](Büro.png)',
