@@ -24,6 +24,8 @@ interface Deck {
 const LOCALES: Readonly<Record<Lang, string>> = { de: 'de-DE', en: 'en-GB' };
 const WIDTH = 1280;
 const TITLE = 'title';
+const CONTENT_TYPES = '[Content_Types].xml';
+const DECLARED_PART = /<Override PartName="\/([^"]+)"[^>]*\/>/g;
 const inches = (pixels: number) => pixels / 96;
 const points = (pixels: number) => Math.round(pixels * 7.5) / 10;
 
@@ -111,5 +113,11 @@ export async function writePowerPoint(slides: readonly ExportedSlide[], deck: De
   const archive = await JSZip.loadAsync(await file.write({ outputType: 'uint8array' }));
   for (const part of archive.file(/\.xml$/))
     archive.file(part.name, corrected(part.name, await part.async('string'), LOCALES[deck.lang]));
+  // The library declares a master for each slide, but writes only the first.
+  const types = (await archive.file(CONTENT_TYPES)?.async('string')) ?? '';
+  archive.file(
+    CONTENT_TYPES,
+    types.replace(DECLARED_PART, (entry, name: string) => (archive.file(name) ? entry : '')),
+  );
   return archive.generateAsync({ type: 'blob', compression: 'DEFLATE' });
 }

@@ -16,14 +16,18 @@ const BLANK = {
   picture: 'data:image/png;base64,AAAA',
 };
 
-/** Returns a function that lists the elements with a name in one part of the file. */
-async function write(slides, deck = {}) {
+async function partsOf(slides, deck = {}) {
   vi.useRealTimers();
   const file = await writePowerPoint(
     slides.map((slide) => ({ ...BLANK, ...slide })),
     { lang: 'en', author: '', height: 720, ...deck },
   );
-  const parts = unzipSync(new Uint8Array(await file.arrayBuffer()));
+  return unzipSync(new Uint8Array(await file.arrayBuffer()));
+}
+
+/** Returns a function that lists the elements with a name in one part of the file. */
+async function write(slides, deck = {}) {
+  const parts = await partsOf(slides, deck);
   return (part, name) => {
     const xml = new DOMParser().parseFromString(strFromU8(parts[`ppt/${part}`] ?? parts[part]), 'text/xml');
     expect(xml.querySelector('parsererror')).toBeNull();
@@ -42,6 +46,35 @@ it.each([720, 960])('fills a slide of 1280 × %i px with its picture', async (he
   expect(placeOf(find(SLIDE, 'a:xfrm').at(-1))).toEqual([0, 0, 1280, height]);
   expect(valuesOf(find(SLIDE, 'p:cNvPr'), 'descr')).toContain('Two nodes');
   expect(valuesOf(find('slides/slide2.xml', 'p:cNvPr'), 'descr')).toContain('Quorum');
+});
+
+it('declares only the parts that it has, and every relationship leads to one', async () => {
+  const runs = [{ ...RUN, link: 'https://example.org/' }];
+  const parts = await partsOf(
+    [48, 96, 48].map((y) => ({
+      boxes: [
+        { ...BOX, y, isTitle: true },
+        { ...BOX, runs },
+      ],
+    })),
+  );
+  const elements = (part, name) => [
+    ...new DOMParser().parseFromString(strFromU8(parts[part]), 'text/xml').getElementsByTagName(name),
+  ];
+  const declared = valuesOf(elements('[Content_Types].xml', 'Override'), 'PartName');
+  const related = Object.keys(parts)
+    .filter((part) => part.endsWith('.rels'))
+    .flatMap((part) =>
+      elements(part, 'Relationship')
+        .filter((one) => one.getAttribute('TargetMode') !== 'External')
+        .map((one) => new URL(one.getAttribute('Target'), new URL('..', `file:///${part}`)).pathname),
+    );
+  for (const paths of [declared, related]) {
+    expect(paths).toEqual(
+      expect.arrayContaining(['/ppt/slideMasters/slideMaster1.xml', '/ppt/slides/slide3.xml']),
+    );
+    expect(paths.filter((path) => !(path.slice(1) in parts))).toEqual([]);
+  }
 });
 
 it('puts text where the page has it, and converts its size from pixels to points', async () => {
