@@ -47,6 +47,26 @@ function withScheme(typed: string): string {
   return `${reachOf(`https://${typed}`) === 'anyone' ? 'https' : 'http'}://${typed}`;
 }
 
+/** The course's top-level pages, without and with pages below them. A test compares them with the content. */
+const PAGES = `about cheat-sheet course course/quiz demo errata exercise first-hour flash-cards from-vmware glossary
+  my-cluster nested-lab offline placement progress quiz references sandbox simulation terminal tour`;
+const SECTIONS = `assignment availability ceph clustering drills dual-node embed exam getting-started how-to labs
+  live-demo presenter raid sources stages tools trainer zfs zfs-limits`;
+const anyOf = (names: string): string => names.split(/\s+/).join('|');
+/** In `/tools/quorate/`, the second folder is the course, and not one of its tools. */
+const SUBPAGE = '(?!en/|[^/]*(?:quorate|kurs|course|training))[^/]+/';
+/** A leading `/course/` is more often the folder of the whole course than its page of that name. */
+const PAGE_PATH = new RegExp(
+  `(?!^/course/)/(?:en/)?(?:(?:${anyOf(PAGES)})/|(?:${anyOf(SECTIONS)})/(?:${SUBPAGE})?)?$`,
+);
+
+/** Removes the page from a path, because people paste the URL of whichever page they have open. */
+function rootOf(path: string): string {
+  const folder = path.replace(/\/*(?:\/(?:index|404)\.html)?$/, '/');
+  const ownBase = import.meta.env?.BASE_URL ?? '/';
+  return ownBase !== '/' && folder === ownBase ? folder : folder.replace(PAGE_PATH, '/');
+}
+
 /** Parses a typed URL into the course's root URL with a trailing slash; undefined if it is not a valid web URL. */
 export function parsePublicAddress(text: string): string | undefined {
   const typed = text.trim().replace(/\s*([/:])\s*/g, '$1');
@@ -54,9 +74,7 @@ export function parsePublicAddress(text: string): string | undefined {
   if (/\s/.test(typed) || !URL.canParse(written)) return undefined;
   const url = new URL(written);
   if (!/^https?:$/.test(url.protocol) || url.username || !HOST.test(hostOf(url))) return undefined;
-  // Strip the path of a start page, because people paste the URL of whichever one they have open.
-  const page = /(?:\/en)?(?:\/presenter(?:\/(?:deck|modules|builder))?|\/trainer)?\/*(?:\/index\.html)?$/;
-  return `${url.origin}${url.pathname.replace(page, '')}/`;
+  return `${url.origin}${rootOf(url.pathname)}`;
 }
 
 /** Replaces the prefix `ownRoot` of a URL with `publicRoot`, if that is set. */
