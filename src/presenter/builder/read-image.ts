@@ -2,6 +2,7 @@
 import type { Lang } from '../../i18n/language.ts';
 import { IMAGE_TYPES, LIMITS } from '../custom/deck.ts';
 import { type DeckTexts, deckTexts } from '../custom/texts.ts';
+import { isCutOff } from './cut-off-image.ts';
 
 const SOURCE_BYTES_MAX = 30_000_000;
 /** The longer side in pixels, tried in this order until the image is small enough. */
@@ -54,6 +55,7 @@ export async function readImage(
   } catch {
     return { problem: 'damaged' };
   }
+  if (isCutOff(atob(image.src.slice(image.src.indexOf(',') + 1)))) return { problem: 'damaged' };
   if (file.size <= bytesMax) return { data: image.src, isScaled: false };
   for (const side of SIDES)
     for (const data of encodings(image, side))

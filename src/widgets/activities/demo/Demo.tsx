@@ -29,6 +29,7 @@ import {
 import { OpeningCard } from './OpeningCard.tsx';
 import {
   bringsChanges,
+  isDamagedOpening,
   openingFields,
   openingOf,
   planOfVersion,
@@ -81,13 +82,18 @@ function Demo(props: DemoProps) {
     status.state.kind === 'asleep' ? { ...status, stepIndex: first, ...openingOf(outline, linked) } : status;
   const steps = timelineOf(shown, play.form, props.times);
 
+  // Opening a step clears the scene's notice, so this has to come after it.
+  const reportDamage = (): void => {
+    if (isDamagedOpening(outline, linked)) scene.notice.value = { code: 'damaged', problem: 'settings' };
+  };
   useLayoutEffect(() => {
     if (!linked) return;
     const next = versionOf(outline, linked, part);
     setVersion(next);
     playback?.chooseSteps(planOfVersion(next, part).steps);
-    if (linked.run === undefined) void playback?.open(linked);
+    if (linked.run === undefined) void playback?.open(linked).then(reportDamage);
   }, [linked]);
+  useLayoutEffect(reportDamage, [isOpen]);
   const chooseVersion = (next: Version): void => {
     if (next === version) return;
     setVersion(next);

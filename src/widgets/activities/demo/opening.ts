@@ -29,6 +29,20 @@ export function openingOf(
     : { stepIndex: index, phase: 'ready' };
 }
 
+/** Whether a link without a run names a step, phase, form or version that does not exist. */
+export function isDamagedOpening(steps: readonly OutlineStep[], fields: Fields | undefined): boolean {
+  if (!fields || fields.run !== undefined) return false;
+  const known: Readonly<Record<string, readonly string[]>> = {
+    step: steps.map(({ id }) => id),
+    phase: ['ready', 'running', 'done'],
+    form: ['click', 'type'],
+    version: VERSIONS,
+  };
+  return Object.entries(known).some(
+    ([name, values]) => name in fields && !values.includes(fields[name] ?? ''),
+  );
+}
+
 /**
  * Chooses the demo's version for a link: the short one, unless the link asks for the whole demo or for a step that
  * the short one omits. A run without a step may be anywhere in the whole demo.

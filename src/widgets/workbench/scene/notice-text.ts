@@ -54,6 +54,7 @@ function damagedLinkTextKey(problem: DamagedLink): SceneText {
     case 'other-scene':
       return 'damagedOther';
     case 'bad-start':
+    case 'settings':
     case 'bench-version':
     case 'bench-disks':
     case 'bench-lines':

@@ -1,6 +1,5 @@
 /** Form fields for one row of a pool setup: the vdev type, the number and size of its disks, and the number of such vdevs. */
 import type { ComponentChildren, JSX } from 'preact';
-import { type Checked, rangeIssue, refused } from '../../../../availability/issue.ts';
 import { diskCatalogue, diskSizeRange } from '../../../../course/models/pool-design/design.ts';
 import type { VdevKind } from '../../../../course/models/pool-design/edit.ts';
 import { isAuxiliary, isData } from '../../../../course/models/pool-design/purpose.ts';
@@ -57,16 +56,11 @@ const SEVERAL_NUMBERS = /\d[\s/]+\d|\d\D+\d+\D+\d/;
 function SizeField(props: Props): JSX.Element {
   const { lang, id, row, knownSizes, onChange } = props;
   const text = setupTexts(lang);
-  const read = (typed: string): Checked<readonly number[]> => {
-    const sizes = readSizes(typed, lang, knownSizes);
-    const issue = sizes.ok && rangeIssue(sizes.value.length, { maximum: maxCount(props) });
-    return issue ? refused(issue) : sizes;
-  };
   const draft = useDraft({
     value: row.sizes,
     format: (sizes) => sizesText(lang, { ...row, sizes }),
     identify: String,
-    read,
+    read: (typed) => readSizes(typed, lang, knownSizes, maxCount(props)),
     onChange: (sizes) => onChange({ sizes, count: sizes.length > 1 ? sizes.length : row.count }),
   });
   // The field has limits for the number of disks as well as for their size.

@@ -15,7 +15,7 @@ const CATALOGUE_SIZES: readonly number[] = Object.values(diskCatalogue);
 const SEPARATOR = /[+;]|,\s|(?<=\p{L}),/u;
 /** `4,4,8,8` is a list all the same. Larger numbers could be decimals, as in `1,92,3,84`. */
 const COMMA_LIST = /^\s*(?:[12]?\d,){2,}[12]?\d\s*(?:tb?\s*)?$/i;
-const COUNT = /^\s*([1-9]\d{0,2})\s*[x×*]/i;
+const COUNT = /^\s*([1-9]\d*(?:[.,\s]\d{3})*)\s*[x×*]/i;
 /** The SSD sizes above 100 TB. No disk is sold with about as many gigabytes. */
 const LARGE_SSD_TERABYTES = [102.4, 122.88, 153.6, 184.32, 204.8, 245.76, 307.2, 368.64, 491.52];
 
@@ -62,13 +62,21 @@ function exactSize(bytes: number, known: readonly number[]): number {
   return known.includes(bytes) ? bytes : ([...known, ...CATALOGUE_SIZES].find(isLabelOf) ?? bytes);
 }
 
-export function readSizes(text: string, lang: Lang, known: readonly number[]): Checked<readonly number[]> {
+export function readSizes(
+  text: string,
+  lang: Lang,
+  known: readonly number[],
+  maxCount: number,
+): Checked<readonly number[]> {
   const sizes: number[] = [];
   const terms = text.split(COMMA_LIST.test(text) ? ',' : SEPARATOR);
   for (const term of terms.filter((part) => part.trim() !== '')) {
     const size = readSize(term.replace(COUNT, ''), lang, known);
     if (!size.ok) return size;
-    sizes.push(...Array<number>(Number(COUNT.exec(term)?.[1] ?? 1)).fill(size.value));
+    const count = Number(COUNT.exec(term)?.[1]?.replace(/\D/g, '') ?? 1);
+    if (sizes.length + count > maxCount)
+      return refused({ code: 'too-large', maximum: maxCount, inclusive: true });
+    sizes.push(...Array<number>(count).fill(size.value));
   }
   return sizes.length > 0 ? accepted(sizes) : refused({ code: 'empty' });
 }

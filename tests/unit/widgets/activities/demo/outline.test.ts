@@ -3,6 +3,7 @@ import { chosenIndexes } from '../../../../../src/course/demo/plan.ts';
 import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { NOT_LOADED_STATUS } from '../../../../../src/widgets/activities/demo/model.ts';
 import {
+  isDamagedOpening,
   openingFields,
   openingOf,
   planOfVersion,
@@ -48,6 +49,14 @@ it('opens a link at the step and phase at which it was created', () => {
       const fields = openingFields(outline, { ...NOT_LOADED_STATUS, ...opening }, 'whole');
       expect([openingOf(outline, fields), versionOf(outline, fields)]).toEqual([opening, 'whole']);
     }
+});
+
+it('finds a link damaged if it names a step, phase, form or version that does not exist', () => {
+  const fields = { step: 'plug', phase: 'done', form: 'click', version: 'whole' };
+  for (const sound of [fields, { form: 'type' }, { run: '2-x', step: 'former' }, undefined])
+    expect(isDamagedOpening(outline, sound)).toBe(false);
+  for (const name of Object.keys(fields))
+    expect(isDamagedOpening(outline, { ...fields, [name]: 'x' })).toBe(true);
 });
 
 it('opens the short version unless it lacks the linked step', () => {

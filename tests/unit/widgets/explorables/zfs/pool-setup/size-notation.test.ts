@@ -37,12 +37,14 @@ it.each([
   ['1,92, 3,84', [1.92e12, 3.84e12]],
   ['4TB,8TB', [hdd4, hdd8]],
 ])('reads %s in both languages', (text, value) => {
-  for (const lang of ['de', 'en'] as const) expect(readSizes(text, lang, [])).toEqual({ ok: true, value });
+  for (const lang of ['de', 'en'] as const)
+    expect(readSizes(text, lang, [], 100)).toEqual({ ok: true, value });
 });
 
 it.each([100, 120, 128, 146, 200, 240, 250, 256, 300, 400, 480, 480.1, 500, 512, 931.5, 1920])(
   'reads %d as gigabytes',
-  (size) => expect(readSizes(String(size), 'en', [])).toEqual({ ok: true, value: [Math.round(size * 1e9)] }),
+  (size) =>
+    expect(readSizes(String(size), 'en', [], 100)).toEqual({ ok: true, value: [Math.round(size * 1e9)] }),
 );
 
 it('shows a large SSD with the size on its label', () => {
@@ -52,11 +54,24 @@ it('shows a large SSD with the size on its label', () => {
 it.each(['', '+', '0', '-4', 'big', '4 h', '1 MB', '2 PB', '0 x 4 TB', '4 + x', '1,92,3,84'])(
   'refuses "%s"',
   (text) => {
-    expect(readSizes(text, 'en', []).ok).toBe(false);
+    expect(readSizes(text, 'en', [], 100).ok).toBe(false);
   },
 );
 
 it.each(['de', 'en'] as const)('reads the rounded sizes that it shows as the exact ones in %s', (lang) => {
   const sizes = [1_920_383_410_176, 4e12, 4e12, 2 ** 41, diskSizeRange.minimum, diskSizeRange.maximum];
-  expect(readSizes(sizesText(lang, diskRow(sizes)), lang, sizes)).toEqual({ ok: true, value: sizes });
+  expect(readSizes(sizesText(lang, diskRow(sizes)), lang, sizes, 100)).toEqual({ ok: true, value: sizes });
+});
+
+it.each([
+  '101x4',
+  '2400x4 TB',
+  '2.400 x 4 TB',
+  '2,400 × 4',
+  '2 400*4',
+  '60x4 + 60x8',
+  `${'9'.repeat(400)}x4`,
+])('names the most disks for too many in "%s"', (text) => {
+  const issue = { code: 'too-large', maximum: 100, inclusive: true };
+  expect(readSizes(text, 'en', [], 100)).toEqual({ ok: false, issue });
 });
