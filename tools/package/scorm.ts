@@ -1,6 +1,6 @@
 /**
- * Builds the files of a SCORM 1.2 package for a learning management system (LMS), in one language, for the course or
- * for one module.
+ * Builds the files of a SCORM 1.2 package for a learning management system (LMS), in one language, for the course, the
+ * short course or one module.
  */
 
 import manifest from '../../package.json' with { type: 'json' };
@@ -12,7 +12,7 @@ import { BASE_PLACEHOLDER } from '../../src/site/build/placeholder.ts';
 import { escapeMarkup, rewriteSite, withOperatorLinks } from '../../src/site/build/portable.ts';
 import type { HostingSettings } from '../../src/site/build/settings.ts';
 import { filesOfLanguage, type SiteFiles } from '../../src/site/build/site-files.ts';
-import { COURSE, type CourseModule } from '../../src/site/course/course-map.ts';
+import { CORE_LESSONS, COURSE, type CourseModule, lessonSlug } from '../../src/site/course/course-map.ts';
 import { moduleOutline } from '../../src/site/course/progress-outline.ts';
 import { hostingTexts } from '../../src/site/hosting-texts.ts';
 import { COMPLETION_RULES, type Course } from '../../src/site/lms/result.ts';
@@ -46,7 +46,8 @@ export function scormOptions(given: { readonly id?: string; readonly completion?
       `--id must be a letter followed by up to 63 letters, digits, '.', '-' or '_', not '${id}'.`,
     );
   const completion = COMPLETION_RULES.find((known) => known === rule);
-  if (!completion) throw new Error(`--completion must be ${COMPLETION_RULES.join(' or ')}, not '${rule}'.`);
+  if (!completion)
+    throw new Error(`--completion must be one of ${COMPLETION_RULES.join(', ')}, not '${rule}'.`);
   return { id, completion };
 }
 
@@ -73,24 +74,49 @@ interface Package extends ScormOptions {
   readonly module?: CourseModule | undefined;
 }
 
-function titleOf({ lang, module }: Package): string {
+function titleOf({ lang, module, completion }: Package): string {
   const text = hostingTexts(lang);
   return escapeMarkup(
     module
       ? text('lms.moduleTitle', { number: module.id.slice(1), title: module.title[lang] })
-      : text('lms.title'),
+      : text(completion === 'short-course' ? 'lms.shortCourseTitle' : 'lms.title'),
   );
 }
 
 function courseOf({ completion, module }: Package): Course {
+  if (completion === 'short-course') return { completion, lessons: [CORE_LESSONS.map(({ id }) => ({ id }))] };
   const lessons = (module ? [module] : COURSE).map((one) =>
     one.lessons.map(({ id, added }) => ({ id, added })),
   );
   return { completion, lessons, module: module && moduleOutline(module) };
 }
 
-/** A banner that explains how a module's package is scored, because every package contains the whole site. */
+/**
+ * The short course's rule, and the notice that takes its place when the quiz is passed but lessons are unread. The
+ * launch page's script fills in the count and shows the link to the first of them.
+ */
+function shortCourseBanner(lang: Lang): string {
+  const text = hostingTexts(lang);
+  const total = CORE_LESSONS.length;
+  const links = COURSE.flatMap((module) =>
+    module.lessons
+      .filter(({ core }) => core)
+      .map((lesson) => {
+        const href = `${languageFolder(lang)}${lessonSlug(module, lesson)}/index.html`;
+        return `<a href="${href}" target="quorate-course" data-lesson="${lesson.id}" hidden>${escapeMarkup(lesson.title[lang])}</a>`;
+      }),
+  );
+  const unread = escapeMarkup(text('lms.unread', { done: '[done]', total })).replace(
+    '[done]',
+    '<span></span>',
+  );
+  return `<div class="notice" id="unread" role="alert" hidden><p>${unread} ${links.join('')}</p></div>
+<div class="rule">${escapeMarkup(text('lms.shortCourseRule', { total, percent: PASS_PERCENT }))}</div>`;
+}
+
+/** A banner that explains how the short course's or a module's package is scored, because every package contains the whole site. */
 function scoringBanner({ lang, module, completion }: Package): string {
+  if (completion === 'short-course') return shortCourseBanner(lang);
   if (!module) return '';
   const hasLabs = moduleOutline(module).lessons.some(({ labs }) => labs.length > 0);
   const values = { number: module.id.slice(1), percent: PASS_PERCENT };
@@ -114,7 +140,7 @@ const NOTICES = [
 ] as const;
 
 function launchPage(pages: readonly string[], scorm: Package): string {
-  const { id, lang, module } = scorm;
+  const { id, lang, module, completion } = scorm;
   const text = hostingTexts(lang);
   const notices = NOTICES.map(([notice, names]) => {
     const buttons = names.map(
@@ -123,7 +149,8 @@ function launchPage(pages: readonly string[], scorm: Package): string {
     const message = escapeMarkup(text(`lms.${notice}`));
     return `<div class="notice" id="${notice}" role="alert" hidden><p>${message}</p>${buttons.join('')}</div>`;
   });
-  const home = `${languageFolder(lang)}${module ? `${module.slug}/` : ''}index.html`;
+  const start = completion === 'short-course' ? 'course' : module?.slug;
+  const home = `${languageFolder(lang)}${start ? `${start}/` : ''}index.html`;
   return withPolicy(`<!doctype html>
 <html lang="${lang}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${titleOf(scorm)}</title><link rel="icon" href="favicon.svg">
@@ -132,6 +159,8 @@ body{display:flex;flex-direction:column;height:100dvh;margin:0;font:.9375rem/1.4
 iframe{flex:1;min-height:0;border:0}
 .notice:not([hidden]){display:flex;flex-wrap:wrap;align-items:center;gap:.4rem .75rem;padding:.5rem 1.25rem;border-bottom:1px solid #865000;background:#fbf0dc;color:#141b24}
 .rule{padding:.25rem 1.25rem;background:#e8eef7;color:#141b24;font-size:.875rem}
+#unread:not([hidden])+.rule{display:none}
+a{color:inherit}
 p{flex:1 1 20rem;margin:0}
 button{padding:.3rem .9rem;border:1px solid;border-radius:.4rem;background:none;color:inherit;font:inherit;cursor:pointer}
 @media (prefers-color-scheme:dark){.rule{background:#1b2636;color:#f2f5f9}.notice:not([hidden]){background:#2b210d;color:#f2f5f9}}

@@ -11,7 +11,7 @@ import { DurableStorage } from './durable-storage.ts';
 import { browserStorage, installStorage, learnerScope, scopedStorage } from './learner-storage.ts';
 import { migrateOldKeys } from './old-keys.ts';
 import { sharePresenterKeys } from './presenter-keys.ts';
-import type { Course } from './result.ts';
+import { type Course, shortCourseState } from './result.ts';
 import { findApiWindow, ScormSession } from './scorm.ts';
 import { createServerCheck } from './server-check.ts';
 
@@ -57,6 +57,19 @@ const dismissed = new Set<string>();
 
 const isKept = (start: string) => !storage.hasUnsaved(start) && !durable?.isFailing;
 
+/** Fills in the notice that only unread lessons stand between the learner and a pass. Returns whether it is due. */
+function drawUnreadLessons(): boolean {
+  const count = document.querySelector('#unread span');
+  if (!count || session?.get('cmi.core.lesson_status') === 'passed') return false;
+  const { unread, score } = shortCourseState(record, scored);
+  const done = String(scored.lessons.flat().length - unread.length);
+  // A screen reader would repeat the notice after each write.
+  if (count.textContent !== done) count.textContent = done;
+  for (const link of document.querySelectorAll<HTMLElement>('#unread a'))
+    link.hidden = link.dataset.lesson !== unread[0]?.id;
+  return score !== undefined && unread.length > 0;
+}
+
 function drawNotices(): void {
   const isDue: Readonly<Record<string, boolean>> = {
     unsaved: !session,
@@ -64,6 +77,7 @@ function drawNotices(): void {
     nowhere: hasSaveFailed && !isKept('quorate.record '),
     noCredit: session?.hasCredit === false,
     notKept: session !== undefined && !hasSaveFailed && !isKept(''),
+    unread: drawUnreadLessons(),
   };
   for (const notice of document.querySelectorAll<HTMLElement>('.notice'))
     notice.hidden = !isDue[notice.id] || dismissed.has(notice.id);
@@ -96,6 +110,7 @@ function readRecord(): void {
 }
 
 const frame = Object.assign(document.createElement('iframe'), { title: document.title, src: page });
+frame.name = 'quorate-course';
 frame.allow = 'fullscreen; clipboard-write';
 frame.addEventListener('load', () => {
   const path = frame.contentDocument?.location.pathname.slice(root.length) ?? '';

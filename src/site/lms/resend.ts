@@ -25,3 +25,8 @@ export function interimValue(element: string, value: string): string {
   const score = Number(value);
   return (score < 100 ? score + SCORE_STEP : score - SCORE_STEP).toFixed(3);
 }
+
+/** Whether the LMS holds the interim value of a score, because the connection dropped before the real one. */
+export function isInterimScore(held: number, score: number): boolean {
+  return held === Number(interimValue('cmi.core.score.raw', String(score)));
+}

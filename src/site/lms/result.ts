@@ -1,20 +1,25 @@
 /** The status and the score that a learner record earns in an LMS. */
 import type { ModuleLesson } from '../../course/record/added-lessons.ts';
+import { CORE_QUIZ } from '../../course/record/core-progress.ts';
 import {
   completionOf,
   isQuizPassed,
   type ModuleOutline,
   PASS_PERCENT,
 } from '../../course/record/progress.ts';
-import type { LearnerRecord } from '../../course/record/record.ts';
+import { type LearnerRecord, readEntry } from '../../course/record/record.ts';
 import { bestExam, hasReadAll } from '../../course/record/standing.ts';
+import { isInterimScore } from './resend.ts';
 
-export const COMPLETION_RULES = ['exam', 'reading'] as const;
+export const COMPLETION_RULES = ['exam', 'reading', 'short-course'] as const;
 
 export interface Course {
-  /** With `reading`, a learner who has read every lesson has completed the course. */
+  /**
+   * With `reading`, a learner who has read every lesson has completed the course. With `short-course`, its lessons and
+   * its quiz take the place of the exam.
+   */
   readonly completion: (typeof COMPLETION_RULES)[number];
-  /** The lessons of each module in the package. */
+  /** The lessons of each module that count in the package. */
   readonly lessons: readonly (readonly ModuleLesson[])[];
   /** In the package of one module, its quiz and labs take the place of the exam. */
   readonly module?: ModuleOutline | undefined;
@@ -56,23 +61,47 @@ function moduleResult(record: LearnerRecord, module: ModuleOutline): Result {
   return { status: 'incomplete', ...(score > 0 && { score: Math.min(score, PASS_PERCENT - 1) }) };
 }
 
+/** The short course's lessons that the learner has not read, and the quiz's best percentage once it is passed. */
+export function shortCourseState(record: LearnerRecord, { lessons }: Course) {
+  const quiz = readEntry(record, 'scores', CORE_QUIZ);
+  return {
+    unread: lessons.flat().filter(({ id }) => !readEntry(record, 'lessons', id)),
+    score: quiz && isQuizPassed(quiz) ? (100 * quiz.right) / quiz.total : undefined,
+  };
+}
+
+/**
+ * The short course has no score before it is passed, so a grade shows who has done it. It is never `completed`, which
+ * Moodle would grade as 0, or `failed`, which Moodle would reopen in review mode.
+ */
+function shortCourseResult(record: LearnerRecord, course: Course): Result {
+  const { unread, score } = shortCourseState(record, course);
+  return unread.length === 0 && score !== undefined ? { status: 'passed', score } : { status: 'incomplete' };
+}
+
+function resultOf(record: LearnerRecord, course: Course): Result {
+  if (course.module) return moduleResult(record, course.module);
+  return course.completion === 'short-course' ? shortCourseResult(record, course) : examResult(record);
+}
+
 /**
  * Returns the status and score elements to send: only those that improve on the LMS's current values, which
- * `readLmsValue` provides.
+ * `readLmsValue` provides, or that replace an interim score.
  */
 export function improvedResultValues(
   record: LearnerRecord,
   course: Course,
   readLmsValue: (element: string) => string,
 ): CmiValues {
-  const result = course.module ? moduleResult(record, course.module) : examResult(record);
+  const result = resultOf(record, course);
   const isPassed = result.status === 'passed';
   const isRead = course.completion === 'reading' && hasReadAll(record, course.lessons);
   const status = isRead && !isPassed ? 'completed' : result.status;
   const gain = STATUSES.indexOf(status) - STATUSES.indexOf(readLmsValue('cmi.core.lesson_status'));
   const score = result.score === undefined ? undefined : Math.round(result.score * 100) / 100;
+  const held = Number(readLmsValue('cmi.core.score.raw'));
   const hasScore =
-    score !== undefined && ((isPassed && gain > 0) || score > Number(readLmsValue('cmi.core.score.raw')));
+    score !== undefined && ((isPassed && gain > 0) || score > held || isInterimScore(held, score));
   return {
     ...(hasScore && {
       'cmi.core.score.min': '0',

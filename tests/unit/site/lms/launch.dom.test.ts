@@ -5,13 +5,15 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { formatRecord } from '../../../../src/course/record/format.ts';
 import { withEntry } from '../../../../src/course/record/record.ts';
 import { summarize } from '../../../../src/course/record/summary.ts';
+import { CORE_LESSONS } from '../../../../src/site/course/course-map.ts';
 import { scormOptions, scormPackage } from '../../../../tools/package/scorm.ts';
 import { stubProperty } from '../../support/dom.ts';
 import { graded, lms, read, SCORE, STATUS } from './test-lms.ts';
 
 const LESSON = 'en/zfs/pools/index.html';
 const SITE = new Map(['en/index.html', LESSON].map((path) => [path, Buffer.from('')]));
-const PAGE = String(scormPackage(SITE, { ...scormOptions({}), lang: 'en' }).get('launch.html'));
+const launchPage = (completion: string) =>
+  String(scormPackage(SITE, { ...scormOptions({ completion }), lang: 'en' }).get('launch.html'));
 const RECORD_KEY = 'quorate.record /';
 const PASS = graded(87.5, true);
 const PASSED = { [STATUS]: 'passed', [SCORE]: '87.5' };
@@ -34,12 +36,13 @@ async function wait(ms = 0) {
   }
 }
 
-async function launch(stored = {}, { hasApi = true } = {}) {
+async function launch(stored = {}, { hasApi = true, completion = 'exam' } = {}) {
+  const html = launchPage(completion);
   const { server, runtime } = lms('exam', { 'cmi.core.student_id': 'learner-1', ...stored });
   vi.stubGlobal('API', hasApi ? runtime() : undefined);
-  vi.stubGlobal('fetch', async () => (server.isDown ? refuse() : { ok: true, text: async () => PAGE }));
+  vi.stubGlobal('fetch', async () => (server.isDown ? refuse() : { ok: true, text: async () => html }));
   history.replaceState(null, '', '/launch.html');
-  document.body.replaceWith(new DOMParser().parseFromString(PAGE.replace(/<script.*/, ''), 'text/html').body);
+  document.body.replaceWith(new DOMParser().parseFromString(html.replace(/<script.*/, ''), 'text/html').body);
   vi.resetModules();
   await import('../../../../src/site/lms/launch.ts');
   await wait(10_000);
@@ -117,6 +120,50 @@ describe('a launch', () => {
     await save(PASS);
     expect(notices()).toEqual([]);
     expect(document.activeElement).toBe(frame());
+  });
+});
+
+describe("the short course's package", () => {
+  const ids = CORE_LESSONS.map(({ id }) => id);
+  const options = { completion: 'short-course' };
+  const work = (right, lessons) => withEntry(read(...lessons), 'scores', 'course', { right, total: 8 }, 1);
+
+  it('opens at the short course and states its rule', async () => {
+    await launch({}, options);
+    expect(frame().getAttribute('src')).toBe('en/course/index.html');
+    expect(document.querySelector('.rule').textContent).toContain(
+      `read its ${ids.length} lessons and reach 70`,
+    );
+    expect(notices()).toEqual([]);
+  });
+
+  it('leads from a passed quiz to the first unread lesson, until the course is passed', async () => {
+    const server = await launch({}, options);
+    const allButQuorum = ids.filter((id) => id !== 'L1.3');
+    await save(work(5, allButQuorum));
+    expect(notices()).toEqual([]);
+    await save(work(7, allButQuorum));
+    expect([notices(), server.values[STATUS], server.values[SCORE]]).toEqual([
+      ['unread'],
+      'incomplete',
+      undefined,
+    ]);
+    expect(document.querySelector('#unread').textContent).toContain(
+      `only ${ids.length - 1} of ${ids.length}`,
+    );
+    const links = [...document.querySelectorAll('#unread a:not([hidden])')];
+    expect(links.map((link) => [link.getAttribute('href'), link.target])).toEqual([
+      ['en/clustering/quorum/index.html', frame().name],
+    ]);
+    await save(work(7, ids));
+    expect([notices(), server.values]).toMatchObject([[], PASSED]);
+    await save(work(7, allButQuorum));
+    expect([notices(), server.values]).toMatchObject([[], PASSED]);
+  });
+
+  it('knows the quiz result in another browser', async () => {
+    await launch({ 'cmi.suspend_data': summarize(work(7, ids.slice(1))) }, options);
+    expect(notices()).toEqual(['unread']);
   });
 });
 

@@ -128,6 +128,24 @@ describe.each(['refused', 'lost', 'unanswered'] as const)('after a commit that i
   });
 });
 
+it.each([87.5, 100])('replaces the interim value of the score %d at the next launch', async (percent) => {
+  const { server, session, launch } = await started();
+  const record = graded(percent, true);
+  for (const outcomes of [
+    ['ok', 'lost'],
+    ['ok', 'unanswered'],
+  ] as const) {
+    Object.assign(server, { outcomes: [...outcomes], isDown: false });
+    expect(await session.report(record, 'exam.html')).toBe(false);
+  }
+  expect(Math.abs(Number(server.values[SCORE]) - percent)).toBeCloseTo(0.001, 6);
+  // With this status, the pass itself is no reason to send the score.
+  server.values[STATUS] = 'passed';
+  server.isDown = false;
+  expect(await launch().report(record, 'exam.html')).toBe(true);
+  expect(server.values[SCORE]).toBe(String(percent));
+});
+
 it('sends a pass when the course closes during the check, and nothing afterwards', async () => {
   const { server, session, launch, reportPass } = await started();
   const check = Promise.withResolvers<'reachable'>();

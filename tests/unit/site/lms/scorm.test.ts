@@ -22,7 +22,7 @@ it('checks the packaging options', () => {
     completion: 'reading',
   });
   expect(() => scormOptions({ completion: 'read' })).toThrow(
-    "--completion must be exam or reading, not 'read'.",
+    "--completion must be one of exam, reading, short-course, not 'read'.",
   );
   for (const id of ['', '1a', 'a b', 'a/', 'a"']) expect(() => scormOptions({ id })).toThrow('--id must be');
 });
