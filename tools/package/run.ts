@@ -1,15 +1,13 @@
 /** `npm run package`: a zip of the site and one SCORM 1.2 package per language, and on request per module. */
 
-import { readFileSync, writeFileSync } from 'node:fs';
-import { parseArgs } from 'node:util';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import manifest from '../../package.json' with { type: 'json' };
 import { LANGUAGES } from '../../src/i18n/language.ts';
 import { siteFor, unzipSite, zipSite } from '../../src/site/build/portable.ts';
-import { buildSettings } from '../../src/site/build/settings.ts';
 import type { SiteFiles } from '../../src/site/build/site-files.ts';
-import { COURSE } from '../../src/site/course/course-map.ts';
 import { buildNpmFiles, PORTABLE_ARCHIVE } from './npm-files.ts';
-import { namedModules, scormOptions, scormPackage, scormSite } from './scorm.ts';
+import { GRADING_ADVICE, HELP, type PackageOptions, parseOptions } from './options.ts';
+import { scormPackage, scormSite } from './scorm.ts';
 
 function writeArchive(kind: string, files: SiteFiles): void {
   const path = `build/quorate-${manifest.version}-${kind}.zip`;
@@ -18,29 +16,27 @@ function writeArchive(kind: string, files: SiteFiles): void {
   console.log(`${path}: ${files.size} files, ${(archive.length / 1e6).toFixed(1)} MB`);
 }
 
-try {
-  const { values } = parseArgs({
-    options: {
-      base: { type: 'string' },
-      'no-build': { type: 'boolean' },
-      id: { type: 'string' },
-      completion: { type: 'string' },
-      modules: { type: 'boolean' },
-      module: { type: 'string', multiple: true },
-    },
-  });
-  const options = scormOptions(values);
-  const modules = values.modules ? COURSE : namedModules(values.module ?? []);
-  const settings = buildSettings();
-  if (!values['no-build']) await buildNpmFiles();
+async function writePackages({ scorm, modules, settings, shouldBuild }: PackageOptions): Promise<void> {
+  if (shouldBuild) await buildNpmFiles();
+  else if (!existsSync(PORTABLE_ARCHIVE))
+    throw new Error(
+      '--no-build needs the build of an earlier run, and there is none. Run the command without --no-build.',
+    );
   const portable = unzipSite(readFileSync(PORTABLE_ARCHIVE));
   writeArchive('site', siteFor(portable, settings));
   for (const lang of LANGUAGES) {
     const site = await scormSite(portable, lang, settings);
-    writeArchive(`scorm-${lang}`, scormPackage(site, { ...options, lang }));
+    writeArchive(`scorm-${lang}`, scormPackage(site, { ...scorm, lang }));
     for (const module of modules)
-      writeArchive(`scorm-${lang}-${module.id}`, scormPackage(site, { ...options, lang, module }));
+      writeArchive(`scorm-${lang}-${module.id}`, scormPackage(site, { ...scorm, lang, module }));
   }
+  console.log(GRADING_ADVICE[scorm.completion]);
+}
+
+try {
+  const options = parseOptions(process.argv.slice(2));
+  if (options === 'help') console.log(HELP);
+  else await writePackages(options);
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 1;
