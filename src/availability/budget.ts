@@ -1,5 +1,5 @@
 /** Downtime budgets: how many interruptions fit, and how failovers and maintenance add to unavailability. */
-import { type Period, periodHours, type YearLength, yearHours } from './downtime.ts';
+import { yearHours } from './downtime.ts';
 import { type Expression, number, product, quantity, quotient, sum } from './expression.ts';
 import {
   type AvailabilityResult,
@@ -8,27 +8,10 @@ import {
   fromUnavailability,
 } from './step.ts';
 
-/**
- * Counts the whole interruptions of `lengthHours` that fit into the downtime that the availability `goal` allows in a
- * period.
- */
-export function interruptionsInBudget(
-  goal: number,
-  lengthHours: number,
-  period: Period = 'year',
-  year: YearLength = 'common',
-): { readonly count: number; readonly step: CalculationStep } {
-  const hours = periodHours(period, year);
-  const ratio = (fromAvailability(goal).unavailability * hours) / lengthHours;
-  const u = quantity('U', fromAvailability(goal).unavailability);
-  const step: CalculationStep = {
-    formula: 'failovers-in-budget',
-    symbol: 'n',
-    expression: quotient(product(u, quantity('T', hours, 'hours')), quantity('t', lengthHours, 'hours')),
-    value: ratio,
-    unit: 'count',
-  };
-  return { count: Math.floor(ratio * (1 + 1e-12)), step };
+/** Counts the whole interruptions of `lengthHours` that fit into a year's downtime at the availability `goal`. */
+export function interruptionsInBudget(goal: number, lengthHours: number): { readonly count: number } {
+  const ratio = (fromAvailability(goal).unavailability * yearHours.common) / lengthHours;
+  return { count: Math.floor(ratio * (1 + 1e-12)) };
 }
 
 /** Regular interruptions: how often per year and how long each. */
@@ -68,19 +51,8 @@ export function withInterruptions(
 
 /**
  * Probability that a unit with `mttfHours` fails within `hours`, e.g. the second node during the repair of the
- * first: 1 − e^(−t/MTTF). The step shows the usual approximation t/MTTF.
+ * first: 1 − e^(−t/MTTF).
  */
-export function failureWithin(
-  hours: number,
-  mttfHours: number,
-): { readonly probability: number; readonly step: CalculationStep } {
-  const probability = -Math.expm1(-hours / mttfHours);
-  const step: CalculationStep = {
-    formula: 'failure-during-repair',
-    symbol: 'P',
-    expression: quotient(quantity('t', hours, 'hours'), quantity('MTTF', mttfHours, 'hours')),
-    value: hours / mttfHours,
-    unit: 'ratio',
-  };
-  return { probability, step };
+export function failureWithin(hours: number, mttfHours: number): { readonly probability: number } {
+  return { probability: -Math.expm1(-hours / mttfHours) };
 }

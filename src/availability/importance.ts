@@ -6,10 +6,6 @@ import { evaluateBlock, evaluateDiagram } from './evaluate.ts';
 /** The effect of one block on the service. Hours are service downtime per year of 8,760 h. */
 export interface Importance {
   readonly blockId: string;
-  /** Birnbaum importance: the sensitivity of the service's availability to the block's, 0 … 1. */
-  readonly birnbaum: number;
-  /** Downtime saved if the block never failed. */
-  readonly savedIfPerfectHours: number;
   /** Downtime saved if the block's unavailability were halved, for instance by half the MTTR. */
   readonly savedIfHalvedHours: number;
 }
@@ -22,15 +18,8 @@ export function rankImportance(diagram: Diagram): readonly Importance[] {
   const now = evaluateDiagram(diagram).unavailability;
   const ranked = blocksOf(diagram).map((block) => {
     const { unavailability } = evaluateBlock(block);
-    const systemWith = (u: number) =>
-      evaluateDiagram(withUnavailability(diagram, block.id, u)).unavailability;
-    const perfect = systemWith(0);
-    return {
-      blockId: block.id,
-      birnbaum: systemWith(1) - perfect,
-      savedIfPerfectHours: (now - perfect) * yearHours.common,
-      savedIfHalvedHours: (now - systemWith(unavailability / 2)) * yearHours.common,
-    };
+    const improved = evaluateDiagram(withUnavailability(diagram, block.id, unavailability / 2));
+    return { blockId: block.id, savedIfHalvedHours: (now - improved.unavailability) * yearHours.common };
   });
   return ranked.toSorted((a, b) => b.savedIfHalvedHours - a.savedIfHalvedHours);
 }

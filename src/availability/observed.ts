@@ -1,6 +1,5 @@
 /** Mean times and availability from a recorded time line. */
-import { difference, quantity, quotient } from './expression.ts';
-import { type AvailabilityResult, type CalculationStep, fromUnavailability } from './step.ts';
+import { type AvailabilityValue, fromUnavailability } from './step.ts';
 
 /** One outage, in hours since the start of the record. */
 export interface Outage {
@@ -8,7 +7,7 @@ export interface Outage {
   readonly lengthHours: number;
 }
 
-export interface ObservedResult extends AvailabilityResult {
+export interface ObservedResult extends AvailabilityValue {
   readonly failures: number;
   readonly uptimeHours: number;
   readonly downtimeHours: number;
@@ -50,38 +49,9 @@ export function observedAvailability(outages: readonly Outage[], recordHours: nu
   const downtimeHours = normal.reduce((total, { lengthHours }) => total + lengthHours, 0);
   const uptimeHours = recordHours - downtimeHours;
   const value = fromUnavailability(downtimeHours / recordHours);
-  const record = quantity('T', recordHours, 'hours');
-  const down = quantity('D', downtimeHours, 'hours');
-  const n = quantity('n', failures, 'count');
-  const steps: CalculationStep[] = [
-    {
-      formula: 'availability-observed',
-      symbol: 'A',
-      expression: quotient(difference(record, down), record),
-      value: value.availability,
-      unit: 'ratio',
-    },
-  ];
   const base = { ...value, failures, uptimeHours, downtimeHours };
-  if (failures === 0)
-    return { ...base, mttfHours: undefined, mttrHours: undefined, cycleHours: undefined, steps };
+  if (failures === 0) return { ...base, mttfHours: undefined, mttrHours: undefined, cycleHours: undefined };
   const mttfHours = uptimeHours / failures;
   const mttrHours = downtimeHours / failures;
-  steps.push(
-    {
-      formula: 'mean-uptime',
-      symbol: 'MTTF',
-      expression: quotient(difference(record, down), n),
-      value: mttfHours,
-      unit: 'hours',
-    },
-    {
-      formula: 'mean-downtime',
-      symbol: 'MTTR',
-      expression: quotient(down, n),
-      value: mttrHours,
-      unit: 'hours',
-    },
-  );
-  return { ...base, mttfHours, mttrHours, cycleHours: recordHours / failures, steps };
+  return { ...base, mttfHours, mttrHours, cycleHours: recordHours / failures };
 }

@@ -1,20 +1,11 @@
 /** Computes the MTBF or MTTR that an availability goal requires. */
 import { complement, product, quantity, quotient } from './expression.ts';
-import { type FieldIssue, fieldIssues, type Range } from './issue.ts';
 import type { MtbfConvention } from './repair.ts';
 import { type CalculationStep, fromAvailability } from './step.ts';
 
 export interface RequiredMeanTime {
   readonly hours: number;
   readonly steps: readonly CalculationStep[];
-}
-
-const goalRange: Range = { minimumExclusive: 0, maximumExclusive: 1 };
-const timeRange: Range = { minimumExclusive: 0, maximum: 1e9 };
-
-/** Validates the goal (0 < A < 1) and the mean time that is held constant. */
-export function validateGoal(goal: number, keptHours: number): FieldIssue[] {
-  return fieldIssues({ goal, keptHours }, { goal: goalRange, keptHours: timeRange });
 }
 
 /**

@@ -5,9 +5,6 @@ type FormulaId =
   | 'availability-uptime'
   | 'availability-cycle'
   | 'mttf-from-cycle'
-  | 'availability-observed'
-  | 'mean-uptime'
-  | 'mean-downtime'
   | 'required-mttf'
   | 'required-mtbf-cycle'
   | 'required-mttr-uptime'
@@ -19,13 +16,7 @@ type FormulaId =
   | 'k-of-n-mixed'
   | 'common-cause'
   | 'common-cause-k-of-n'
-  | 'unavailability-sum'
-  | 'failovers-in-budget'
-  | 'failure-during-repair'
-  | 'mttf-estimate'
-  | 'mttf-confidence-lower'
-  | 'mttf-confidence-upper'
-  | 'rule-of-three';
+  | 'unavailability-sum';
 
 /** One line of a calculation: the formula, its values and the result. */
 export interface CalculationStep {

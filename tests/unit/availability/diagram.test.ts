@@ -54,20 +54,13 @@ describe('the chain from socket to application', () => {
   it('the guest dominates', () => {
     const [first, second] = rankImportance(chain(block('switch', 0.9995)));
     expect([first?.blockId, second?.blockId]).toEqual(['guest', 'switch']);
-    expect(first?.savedIfPerfectHours).toBeCloseTo(8.75, 2);
     expect(first?.savedIfHalvedHours).toBeCloseTo(4.375, 3);
   });
 
-  it('in a redundant pair the importance of one member is the downtime of the other', () => {
-    const [first] = rankImportance(redundant('pair', [block('a', 0.99), block('b', 0.9)]));
-    const byId = Object.fromEntries(
-      rankImportance(redundant('pair', [block('a', 0.99), block('b', 0.9)])).map((i) => [
-        i.blockId,
-        i.birnbaum,
-      ]),
-    );
-    expect(byId.a).toBeCloseTo(0.1, 12);
-    expect(byId.b).toBeCloseTo(0.01, 12);
+  it('in a redundant pair, improving either member halves the downtime, and the order stays', () => {
+    const [first, second] = rankImportance(redundant('pair', [block('a', 0.99), block('b', 0.9)]));
+    expect(first?.savedIfHalvedHours).toBeCloseTo(4.38, 9);
+    expect(second?.savedIfHalvedHours).toBeCloseTo(4.38, 9);
     expect(first?.blockId).toBe('a');
   });
 });
@@ -121,11 +114,11 @@ describe('every diagram', () => {
     );
   });
 
-  it('never loses availability by making a block perfect, if failures are independent', () => {
+  it('never loses availability by improving a block, if failures are independent', () => {
     fc.assert(
       fc.property(trees([0]), (diagram) => {
-        for (const { savedIfPerfectHours } of rankImportance(diagram))
-          expect(savedIfPerfectHours).toBeGreaterThan(-1e-6);
+        for (const { savedIfHalvedHours } of rankImportance(diagram))
+          expect(savedIfHalvedHours).toBeGreaterThan(-1e-6);
       }),
     );
   });

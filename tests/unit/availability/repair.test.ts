@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { downtimeIn } from '../../../src/availability/downtime.ts';
 import { availabilityFromRepair, validateRepair } from '../../../src/availability/repair.ts';
-import { requiredMtbf, requiredMttr, validateGoal } from '../../../src/availability/required.ts';
+import { requiredMtbf, requiredMttr } from '../../../src/availability/required.ts';
 
 const server = { convention: 'uptime', mtbfHours: 26_280, mttrHours: 8 } as const;
 
@@ -77,14 +77,5 @@ describe('required times for a goal', () => {
       availabilityFromRepair({ convention, mtbfHours: 1_000, mttrHours: mttr.hours }),
     ];
     for (const { availability } of back) expect(availability).toBeCloseTo(goal, 13);
-  });
-
-  it('rejects goals of 0 and 1, and a fixed time of 0', () => {
-    expect(validateGoal(1, 8)).toEqual([
-      { field: 'goal', issue: { code: 'too-large', maximum: 1, inclusive: false } },
-    ]);
-    expect(validateGoal(0, 8).map(({ field }) => field)).toEqual(['goal']);
-    expect(validateGoal(0.9999, 0).map(({ field }) => field)).toEqual(['keptHours']);
-    expect(validateGoal(0.9999, 8)).toEqual([]);
   });
 });

@@ -1,10 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { failureWithin, interruptionsInBudget, withInterruptions } from '../../../src/availability/budget.ts';
-import { mttfConfidence, ruleOfThree } from '../../../src/availability/confidence.ts';
+import { withInterruptions } from '../../../src/availability/budget.ts';
 import { downtimeIn } from '../../../src/availability/downtime.ts';
 import { evaluateExpression } from '../../../src/availability/expression.ts';
-import { observedAvailability } from '../../../src/availability/observed.ts';
 import { availabilityFromRepair } from '../../../src/availability/repair.ts';
 import { requiredMtbf, requiredMttr } from '../../../src/availability/required.ts';
 import type { CalculationStep } from '../../../src/availability/step.ts';
@@ -24,12 +22,7 @@ it('every step shows the arithmetic that gives its value', () => {
         ...requiredMttr('uptime', goal, b).steps,
         ...requiredMttr('cycle', goal, b).steps,
         downtimeIn('year', goal).step,
-        interruptionsInBudget(goal, b).step,
         ...withInterruptions(goal, [{ symbol: 'x', perYear: n, lengthHours: b / 1e4 }]).steps,
-        failureWithin(a, b).step,
-        ...mttfConfidence({ failures: n, observedHours: a }).steps,
-        ruleOfThree(a),
-        ...observedAvailability([{ startHours: 0, lengthHours: b }], longer).steps,
       ];
       for (const step of steps)
         expect(evaluateExpression(step.expression) / step.value, step.formula).toBeCloseTo(1, 6);

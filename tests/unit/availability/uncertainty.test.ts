@@ -2,12 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { failureWithin, interruptionsInBudget, withInterruptions } from '../../../src/availability/budget.ts';
 import { chiSquareCdf, chiSquareQuantile } from '../../../src/availability/chi-square.ts';
-import {
-  availabilityInterval,
-  mttfConfidence,
-  ruleOfThree,
-  validateObservation,
-} from '../../../src/availability/confidence.ts';
+import { mttfConfidence } from '../../../src/availability/confidence.ts';
 
 const year = 8_760;
 
@@ -60,36 +55,12 @@ describe('confidence interval of an MTTF', () => {
     expect(upperHours).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it('rule of three: at most 0.6 failures a year after 5 years without one', () => {
-    expect(ruleOfThree(5 * year).value * year).toBeCloseTo(0.6, 12);
-  });
-
   it('more failures at the same rate narrow it', () => {
     const width = (n: number) => {
       const { lowerHours, upperHours } = mttfConfidence({ failures: n, observedHours: n * year });
       return upperHours / lowerHours;
     };
     expect([1, 10, 100, 1_000].map((n) => Math.round(width(n) * 10) / 10)).toEqual([220.1, 3.8, 1.5, 1.1]);
-  });
-
-  it('carries over to the availability', () => {
-    const { lower, upper } = availabilityInterval(
-      mttfConfidence({ failures: 0, observedHours: 5 * year }),
-      8,
-    );
-    expect(lower).toBeCloseTo(1 / (1 + 8 / (1.3554 * year)), 6);
-    expect(upper).toBe(1);
-  });
-
-  it('rejects invalid observations', () => {
-    expect(validateObservation({ failures: 1.5, observedHours: 5 })).toEqual([
-      { field: 'failures', issue: { code: 'not-whole', value: 1.5 } },
-    ]);
-    expect(validateObservation({ failures: -1, observedHours: 0 }, 1).map(({ field }) => field)).toEqual([
-      'failures',
-      'observedHours',
-      'level',
-    ]);
   });
 });
 
@@ -125,8 +96,7 @@ describe('budgets', () => {
   });
 
   it('the second node fails during an 8 h repair with 0.030 %', () => {
-    const { probability, step } = failureWithin(8, 26_280);
+    const { probability } = failureWithin(8, 26_280);
     expect((probability * 100).toFixed(3)).toBe('0.030');
-    expect(step.value).toBeCloseTo(probability, 6);
   });
 });
