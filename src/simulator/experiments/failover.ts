@@ -8,6 +8,7 @@ import { createEngine } from '../kernel/engine.ts';
 import { drawInts } from '../kernel/random.ts';
 import type { SimEvent } from '../kernel/types.ts';
 import { type ClusterSpec, createWorld } from '../scenario.ts';
+import { isEventOfType } from '../story/event-steps.ts';
 
 const VMID = '100';
 const SID = `vm:${VMID}`;
@@ -25,8 +26,6 @@ export interface FailoverRun {
   readonly seed: number;
   /** The virtual time of the fault itself. */
   readonly faultAtMs: number;
-  /** The manager notices that the node is gone. */
-  readonly unknownMs: number;
   /** The manager decides to fence the node. */
   readonly fenceMs: number;
   /** The manager holds the node's lock and assigns the guest to another node. */
@@ -79,19 +78,9 @@ function reportedAt(events: readonly SimEvent[], matches: (event: SimEvent) => b
 }
 
 function isChange(event: SimEvent, to: string): boolean {
-  if (!isReport(event)) return false;
+  if (!isEventOfType(event, 'ha.report')) return false;
   const { type, facts } = event.data.report;
   return type === 'service-state' && facts.sid === SID && facts.to === to;
-}
-
-function isReport(event: SimEvent): event is SimEvent<'ha.report'> {
-  return event.type === 'ha.report';
-}
-
-function isUnknown(event: SimEvent, node: string): boolean {
-  if (!isReport(event)) return false;
-  const { type, facts } = event.data.report;
-  return type === 'node-state' && facts.node === node && facts.to === 'unknown';
 }
 
 /**
@@ -118,7 +107,6 @@ export function measureFailover(spec: ClusterSpec, seed: number, victim: Victim)
   return {
     seed,
     faultAtMs,
-    unknownMs: since((event) => isUnknown(event, node)),
     fenceMs: since((event) => isChange(event, 'fence')),
     recoveryMs: since((event) => isChange(event, 'recovery')),
     startedMs,

@@ -61,9 +61,3 @@ export function splitSandboxName(scenario: string): {
   if (at < 0) return { lab: scenario, bench: undefined };
   return { lab: scenario.slice(0, at), bench: scenario.slice(at + SEPARATOR.length) };
 }
-
-/** Whether the scenario is this lab with a valid sandbox. */
-export function isZfsSandboxOf(lab: string, scenario: string): boolean {
-  const { lab: other, bench } = splitSandboxName(scenario);
-  return other === lab && bench !== undefined && readZfsSandbox(bench).ok;
-}

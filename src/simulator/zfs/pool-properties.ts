@@ -12,8 +12,6 @@ export interface PoolProperty {
   readonly values: string;
   readonly default?: string;
   readonly words?: readonly string[];
-  /** Whether only `zpool create` and `zpool import` can set the property. */
-  readonly isOneTime?: boolean;
   /** Whether the column widens to fit its content, although the property is numeric (`pd_always_flex`). */
   readonly isFlexible?: boolean;
   /** Whether the property is omitted from property lists. */
@@ -42,7 +40,7 @@ export const poolProperties: readonly PoolProperty[] = [
   { name: 'name', header: 'NAME', type: 'text', isReadOnly: true, values: '', isHidden: true },
   computed('size', 'SIZE', 'bytes', '<size>'),
   computed('capacity', 'CAP', 'percent', '<percent>'),
-  { ...text('altroot', 'ALTROOT', '<path>'), isOneTime: true },
+  text('altroot', 'ALTROOT', '<path>'),
   computed('health', 'HEALTH', undefined, '<state>'),
   { ...computed('guid', 'GUID', 'plain', '<guid>'), isFlexible: true },
   { ...text('version', 'VERSION', '<version>'), type: 'number', unit: 'plain' },
@@ -56,7 +54,7 @@ export const poolProperties: readonly PoolProperty[] = [
   computed('dedupratio', 'DEDUP', 'ratio', '<1.00x or higher if deduped>'),
   computed('free', 'FREE', 'bytes', '<size>'),
   computed('allocated', 'ALLOC', 'bytes', '<size>'),
-  { ...indexed('readonly', 'RDONLY', 'off'), isOneTime: true },
+  indexed('readonly', 'RDONLY', 'off'),
   {
     ...text('ashift', 'ASHIFT', '<ashift, 9-16, or 0=default>', '0'),
     type: 'number',

@@ -60,7 +60,6 @@ export function openDatasetOrExit(
   call: Invocation,
   name: string,
   types: readonly NamedType[],
-  exitCode = 1,
 ): DatasetHandle {
-  return findDatasetOrReport(call, name, types) ?? call.end(exitCode);
+  return findDatasetOrReport(call, name, types) ?? call.end(1);
 }

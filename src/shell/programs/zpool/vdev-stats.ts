@@ -9,7 +9,6 @@ import type { Label } from './vdev-label.ts';
 export interface VdevStats {
   readonly name: string;
   readonly depth: number;
-  readonly isLeaf: boolean;
   readonly state: string;
   /** The device size of a leaf that can be opened, otherwise 0. */
   readonly deviceBytes: number;
@@ -26,12 +25,10 @@ export interface StatsSection {
 /** The row of one vdev, without its children. */
 export function statsOf(pool: Pool, view: VdevView, depth: number, label: Label): VdevStats {
   const { vdev, place, top, health } = view;
-  const isLeaf = vdev.type === 'leaf';
-  const isOpen = isLeaf && health.state !== 'unavail';
+  const isOpen = vdev.type === 'leaf' && health.state !== 'unavail';
   return {
     name: label(vdev, place),
     depth,
-    isLeaf,
     state: stateName(health),
     deviceBytes: isOpen ? vdev.deviceBytes : 0,
     ...(top ? { space: topLevelSpace(pool, top) } : {}),
@@ -60,7 +57,7 @@ function cacheRow(pool: Pool, view: VdevView, label: Label): VdevStats {
 function dataRows(pool: Pool, tree: PoolTree, label: Label): readonly VdevStats[] {
   const gone = tree.former.flatMap(({ former, id, allocationClass }) =>
     former === 'indirect' && allocationClass === undefined
-      ? [{ id, rows: [{ name: `indirect-${id}`, depth: 2, isLeaf: false, state: 'ONLINE', deviceBytes: 0 }] }]
+      ? [{ id, rows: [{ name: `indirect-${id}`, depth: 2, state: 'ONLINE', deviceBytes: 0 }] }]
       : [],
   );
   const live = tree.vdevs.normal.map((view) => ({ id: view.place, rows: rows(pool, view, 2, label) }));
@@ -76,7 +73,6 @@ export function statsSections(pool: Pool, tree: PoolTree, label: Label): readonl
   const spares = tree.spares.map(({ leaf, health, isInUse }) => ({
     name: label(leaf, 0),
     depth: 2,
-    isLeaf: true,
     state: isInUse ? 'INUSE' : leaf.state === 'online' ? 'AVAIL' : stateName(health),
     deviceBytes: health.state === 'unavail' ? 0 : leaf.deviceBytes,
   }));

@@ -24,8 +24,7 @@ export type ValueProblem =
   | { readonly rule: 'property.use-none'; readonly name: string }
   | { readonly rule: 'property.auto-for-volumes'; readonly name: string }
   | { readonly rule: 'property.not-auto'; readonly name: string }
-  | { readonly rule: 'property.owner-unknown'; readonly name: string }
-  | { readonly rule: 'property.not-none'; readonly name: string };
+  | { readonly rule: 'property.owner-unknown'; readonly name: string };
 
 export type StoredValue =
   | { readonly ok: true; readonly name: string; readonly value: string }

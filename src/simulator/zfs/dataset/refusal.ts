@@ -4,7 +4,6 @@ export type DatasetRefusal =
   | { readonly rule: 'pool.read-only' }
   | { readonly rule: 'pool.suspended' }
   | { readonly rule: 'dataset.exists' }
-  | { readonly rule: 'dataset.no-pool'; readonly pool: string }
   | { readonly rule: 'dataset.parent-missing' }
   | { readonly rule: 'dataset.parent-not-filesystem' }
   | { readonly rule: 'dataset.no-space' }

@@ -60,8 +60,6 @@ export interface ReadStream {
     | 'truncated'
     /** The remaining data is not a valid record. */
     | 'damaged';
-  /** Bytes left undecoded. */
-  readonly restBytes: number;
 }
 
 /** The first blocks of a write that was cut off. */
@@ -81,9 +79,8 @@ export function readStream(content: string): ReadStream {
   const records: ReadRecord[] = [];
   const pieces = piecesOf(content);
   for (const [at, piece] of pieces.entries()) {
-    const rest = pieces.slice(at).reduce((sum, { bytes }) => sum + bytes, 0);
     const record = piece.kind === 'record' && piece.from === 0 ? decodeOne(piece.json) : undefined;
-    if (piece.kind !== 'record' || !record) return { records, end: 'damaged', restBytes: rest };
+    if (piece.kind !== 'record' || !record) return { records, end: 'damaged' };
     if (piece.bytes === piece.total) {
       records.push({ record, bytes: piece.bytes });
       continue;
@@ -91,7 +88,7 @@ export function readStream(content: string): ReadStream {
     const cut = record.kind === 'write' ? cutWrite(record, piece.bytes) : undefined;
     if (cut) records.push(cut);
     const isLast = at === pieces.length - 1;
-    return { records, end: isLast ? 'truncated' : 'damaged', restBytes: rest - (cut?.bytes ?? 0) };
+    return { records, end: isLast ? 'truncated' : 'damaged' };
   }
-  return { records, end: 'complete', restBytes: 0 };
+  return { records, end: 'complete' };
 }

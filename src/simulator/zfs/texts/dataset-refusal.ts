@@ -30,8 +30,6 @@ export function valueProblemText(problem: ValueProblem): string {
       return `'auto' is invalid value for '${problem.name}'`;
     case 'property.owner-unknown':
       return `'${problem.name}' has an invalid user/group name`;
-    case 'property.not-none':
-      return `'${problem.name}' cannot be none`;
   }
 }
 
@@ -51,8 +49,6 @@ export function refusalText(refusal: DatasetRefusal | SetRefusal): string {
       return 'pool I/O is currently suspended';
     case 'dataset.exists':
       return 'dataset already exists';
-    case 'dataset.no-pool':
-      return `no such pool '${refusal.pool}'`;
     case 'dataset.parent-missing':
       return 'parent does not exist';
     case 'dataset.parent-not-filesystem':

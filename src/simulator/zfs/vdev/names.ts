@@ -23,12 +23,9 @@ export function diskPath(partition: string): string {
     .replace(/^(\/dev\/[a-z]+)\d+$/, '$1');
 }
 
-/**
- * A leaf's device name without the directory and, for a whole disk, without the partition. `isFull` returns the full
- * path.
- */
-export function pathName(leaf: LeafVdev, isFull = false): string {
-  if (isFull || !isDevicePath(leaf.path)) return leaf.path;
+/** A leaf's device name without the directory and, for a whole disk, without the partition. */
+export function pathName(leaf: LeafVdev): string {
+  if (!isDevicePath(leaf.path)) return leaf.path;
   const path = leaf.isWholeDisk ? diskPath(leaf.path) : leaf.path;
   return path.slice(path.lastIndexOf('/') + 1);
 }

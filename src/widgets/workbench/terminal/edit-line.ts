@@ -39,8 +39,3 @@ export function redraw(
       : `\r${up(rowOf(end) - rowOf(after.cursor))}${right(position(after.cursor) % columns)}`;
   return toStart + coloured + wrap + toCursor;
 }
-
-/** Moves the cursor to the end of the line, before Enter or Ctrl-C. */
-export function moveToLineEnd(startColumn: number, columns: number, line: ShownLine): string {
-  return redraw(startColumn, columns, line, { text: line.text, cursor: line.text.length });
-}

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  isZfsSandboxOf,
   readZfsSandbox,
   splitSandboxName,
   writeZfsSandbox,
@@ -29,8 +28,6 @@ describe('the encoded name of a ZFS sandbox', () => {
           lab: 'pair',
           bench: writeZfsSandbox(bench),
         });
-        expect(isZfsSandboxOf('pair', zfsSandboxName('pair', bench))).toBe(true);
-        expect(isZfsSandboxOf('trio', zfsSandboxName('pair', bench))).toBe(false);
       }),
     );
   });

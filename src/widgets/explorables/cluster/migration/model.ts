@@ -54,12 +54,12 @@ export function positionAt(plan: MigrationPlan, seconds: number): number {
 const ALL_PAGES = Array.from({ length: PAGES }, (_, page) => page);
 
 /** The pages that the guest writes to in a round, in an order that looks random. */
-function pagesDirtiedIn(round: number, count: number, pages = ALL_PAGES): readonly number[] {
+function pagesDirtiedIn(round: number, count: number): readonly number[] {
   const rank = (page: number) => {
     const mixed = Math.imul(page + 1 + round * PAGES, 0x9e3779b1);
     return Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b);
   };
-  return pages.toSorted((a, b) => rank(a) - rank(b)).slice(0, count);
+  return ALL_PAGES.toSorted((a, b) => rank(a) - rank(b)).slice(0, count);
 }
 
 export function migrationStateAt(plan: MigrationPlan, ramGiB: number, position: number): MigrationState {

@@ -1,10 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  moveToLineEnd,
-  redraw,
-  type ShownLine,
-} from '../../../../../src/widgets/workbench/terminal/edit-line.ts';
+import { redraw, type ShownLine } from '../../../../../src/widgets/workbench/terminal/edit-line.ts';
 
 const ESC = String.fromCharCode(27);
 const TOKEN = new RegExp(`${ESC}\\[(\\d*)([ACJ])|[\\s\\S]`, 'g');
@@ -79,13 +75,5 @@ describe('redraw', () => {
         },
       ),
     );
-  });
-
-  it('puts the cursor after the last character when the line is left', () => {
-    const grid = new Grid(20);
-    grid.write('> ');
-    grid.write(redraw(2, 20, { text: '', cursor: 0 }, { text: 'pvecm status', cursor: 3 }));
-    grid.write(moveToLineEnd(2, 20, { text: 'pvecm status', cursor: 3 }));
-    expect([grid.row, grid.column]).toEqual([0, 14]);
   });
 });
