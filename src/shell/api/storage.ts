@@ -2,10 +2,10 @@ import type { World } from '../../simulator/cluster.ts';
 import { storagesOf, usableStorage } from '../../simulator/storage/config.ts';
 import { isShared } from '../../simulator/storage/plugins.ts';
 import { type StorageStatus, storageStatuses } from '../../simulator/storage/status.ts';
-import { storageRefusalText } from '../../simulator/storage/texts.ts';
 import type { Storage } from '../../simulator/storage/types.ts';
 import { listVolumes } from '../../simulator/storage/volumes.ts';
 import { fail } from '../pve-cli/errors.ts';
+import { valueOrFail } from '../pve-cli/storage-result.ts';
 import type { ApiObject } from './schema.ts';
 
 /** A storage's content types, such as `images,rootdir`. */
@@ -94,12 +94,10 @@ export function storageContentRows(
   node: string,
   { storage: id = '', content, vmid }: { readonly [name: string]: string },
 ): readonly ApiObject[] {
-  const usable = usableStorage(world, node, id);
-  if (!usable.ok) return fail(storageRefusalText(usable.refusal));
-  const listed = listVolumes(world, node, usable.value);
-  if (!listed.ok) return fail(storageRefusalText(listed.refusal));
-  return listed.value
-    .filter((volume) => usable.value.content.includes(volume.content))
+  const usable = valueOrFail(usableStorage(world, node, id));
+  const listed = valueOrFail(listVolumes(world, node, usable));
+  return listed
+    .filter((volume) => usable.content.includes(volume.content))
     .filter((volume) => content === undefined || volume.content === content)
     .filter((volume) => vmid === undefined || volume.vmid === vmid)
     .map((volume) => ({

@@ -87,6 +87,11 @@ export function withAliases(
   return [...commands, ...others];
 }
 
+/** Declares a string option without validation. */
+export function stringOption(name: string, description: string): OptionDeclaration {
+  return { name, type: 'string', description };
+}
+
 /** Creates a validator for an enumeration, with the upstream schema's error message. */
 export function enumValidator(words: readonly string[]): (value: string) => string | undefined {
   return (value) => valueError({ type: 'string', choices: words }, value);

@@ -1,9 +1,6 @@
 /** The vote algorithms of corosync-qnetd 3.0, ffsplit and lms, as pure functions. */
+import { isSameRing } from './rings.ts';
 import type { Ballot, QnetdClient, QnetdCluster, Ring } from './state.ts';
-
-function isSameRing(a: Ring, b: Ring): boolean {
-  return a.counter === b.counter && a.lowestNodeId === b.lowestNodeId;
-}
 
 function clientsOf(cluster: QnetdCluster): QnetdClient[] {
   return Object.values(cluster.clients);

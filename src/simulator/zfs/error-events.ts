@@ -8,7 +8,7 @@ import { objectSetId } from './object-set.ts';
 import type { ZfsContext } from './pool-state.ts';
 import type { Pool } from './types.ts';
 import { BLOCKS_FROM } from './vdev/device.ts';
-import { leavesOf, liveTopLevels } from './vdev/tree.ts';
+import { findTopLevel, leavesOf, liveTopLevels } from './vdev/tree.ts';
 
 /** One copy (`dva`) of a block; `block` is its index within the run. */
 export interface BadBlock {
@@ -53,7 +53,7 @@ export function failedReadRequest(
   { run, dva, block }: BadBlock,
   isScrub: boolean,
 ): EventRequest {
-  const top = liveTopLevels(pool).find(({ id }) => id === dva.vdev);
+  const top = findTopLevel(pool, dva.vdev);
   const range = leafRange(top ? stripeWidthOf(top.vdev) : 1, dva, { from: block, to: block + 1 });
   const first = names.get(run) ?? TABLES;
   return {

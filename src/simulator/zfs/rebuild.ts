@@ -12,12 +12,8 @@ import { lengthOf } from './space/ranges.ts';
 import { usedSpace } from './space/used-space.ts';
 import type { Pool, Progress, Rebuild } from './types.ts';
 import { leafSpeed } from './vdev/leaf-speed.ts';
-import { leavesOf, liveTopLevels } from './vdev/tree.ts';
+import { findTopLevel, leavesOf } from './vdev/tree.ts';
 import type { TopLevel } from './vdev/types.ts';
-
-function topOf(pool: Pool, id: number): TopLevel | undefined {
-  return liveTopLevels(pool).find((top) => top.id === id);
-}
 
 function setRebuild(pool: Pool, rebuild: Rebuild): void {
   const others = (pool.rebuilds ?? []).filter(({ topLevel }) => topLevel !== rebuild.topLevel);
@@ -47,7 +43,7 @@ function speedNow(ctx: ZfsContext, host: string, pool: Pool, top: TopLevel): num
 
 /** Starts rebuilding the members of this vdev that are missing data. */
 export function beginRebuild(ctx: ZfsContext, host: string, pool: Pool, topLevel: number): void {
-  const top = topOf(pool, topLevel);
+  const top = findTopLevel(pool, topLevel);
   if (!top) return;
   ctx.cancel(pool.rebuilds?.find((rebuild) => rebuild.topLevel === topLevel)?.timer);
   const progress = {
@@ -73,7 +69,7 @@ function lacksData(top: TopLevel): boolean {
 /** Updates running rebuilds to the current device speed, and cancels those where no online leaf is missing data. */
 export function adjustRebuilds(ctx: ZfsContext, host: string, pool: Pool): void {
   for (const rebuild of pool.rebuilds ?? []) {
-    const top = topOf(pool, rebuild.topLevel);
+    const top = findTopLevel(pool, rebuild.topLevel);
     if (rebuild.state !== 'running' || !top) continue;
     if (lacksData(top)) {
       const progress = withSpeed(rebuild.progress, ctx.nowMs, speedNow(ctx, host, pool, top));
@@ -95,7 +91,7 @@ export function pauseRebuilds(ctx: ZfsContext, pool: Pool): void {
 /** Handles a rebuild's completion timer, then starts a scrub to verify checksums unless a scan is running. */
 export function endRebuild(ctx: ZfsContext, host: string, pool: Pool, topLevel: number): void {
   const rebuild = pool.rebuilds?.find((one) => one.topLevel === topLevel);
-  const top = topOf(pool, topLevel);
+  const top = findTopLevel(pool, topLevel);
   if (rebuild?.state !== 'running' || !top) return;
   const rebuiltBytes = missingBytes(pool, topLevel);
   markLeavesResilvered(pool, rebuild.upToTxg, new Set(leavesOf(top.vdev).map(({ guid }) => guid)));

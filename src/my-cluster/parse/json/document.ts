@@ -1,4 +1,5 @@
 /** Finds and parses one JSON or YAML document in pasted lines. API responses are a flat object or a list of them. */
+import { isObject } from '../../../course/base/json.ts';
 import type { Line } from '../line.ts';
 
 /**
@@ -21,10 +22,6 @@ export interface Document {
 const JSON_START = /^(?:\[ ?(?:[{\]]|$)|\{ ?(?:"|$))/;
 const JSON_LINE = /^(?:[\][{}",:\d-]|true|false|null)/;
 const YAML_ENTRY = /^(- )?([a-z][\w.-]*):(?: (.*))?$/i;
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
 
 function textOf(value: unknown): string | undefined {
   if (typeof value === 'boolean') return value ? '1' : '0';

@@ -14,7 +14,6 @@ import { asctimeText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { formatSize } from '../../../simulator/settings/values.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
 import { deleteVolumeSnapshot } from '../../../simulator/storage/snapshots.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { findGuestDisk } from '../../../simulator/storage/volumes.ts';
@@ -22,6 +21,7 @@ import { statFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import { holdLock } from '../../pve-cli/file-lock.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { copyLimit } from '../guest/bandwidth.ts';
 import { percentThatFits } from '../guest/fill-volume.ts';
@@ -62,11 +62,10 @@ function makeVolume(worker: Process, vmid: string, disk: SavedVolume, storage: s
   const { ctx, host, out } = worker;
   const on = storage ?? storageOf(disk.volume);
   const wanted = { storage: on, vmid, format: 'raw', sizeBytes: disk.sizeBytes } as const;
-  const made = allocateVolume(ctx, host, wanted);
-  if (!made.ok) return fail(storageRefusalText(made.refusal));
-  printVolumeCreated(worker, made.value);
-  out(`new volume ID is '${made.value}'\n`);
-  return made.value;
+  const made = valueOrFail(allocateVolume(ctx, host, wanted));
+  printVolumeCreated(worker, made);
+  out(`new volume ID is '${made}'\n`);
+  return made;
 }
 
 /**

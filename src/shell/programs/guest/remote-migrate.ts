@@ -10,7 +10,12 @@ import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { entryAt } from '../../../simulator/pmxcfs/database.ts';
 import { readProperties } from '../../../simulator/settings/property-string.ts';
 import { INTEGER, propertyString, REQUIRED_TEXT, TEXT } from '../../../simulator/settings/schemas.ts';
-import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
+import {
+  type CommandDeclaration,
+  type OptionDeclaration,
+  type Parameters,
+  stringOption,
+} from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -66,12 +71,6 @@ function* migrate(process: Process, kind: GuestKind, { text }: Parameters): Prog
     fail(`${kind.tool} remote-migrate into its own cluster: not simulated yet`),
   );
 }
-
-const stringOption = (name: string, description: string): OptionDeclaration => ({
-  name,
-  type: 'string',
-  description,
-});
 
 export function remoteMigrateCommand(kind: GuestKind): CommandDeclaration {
   const restart: readonly OptionDeclaration[] = [

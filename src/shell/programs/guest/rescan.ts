@@ -6,13 +6,12 @@ import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { configLock } from '../../../simulator/guests/locks.ts';
 import { withUnused } from '../../../simulator/guests/vm-changes.ts';
 import { isForNode, storagesOf } from '../../../simulator/storage/config.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { Volume } from '../../../simulator/storage/types.ts';
 import { listVolumes } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
-import { fail } from '../../pve-cli/errors.ts';
 import { awaitLock } from '../../pve-cli/file-lock.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { localVmids, requireUnlocked, writeGuest } from './guest-helpers.ts';
 
@@ -56,8 +55,7 @@ export function* rescanGuests(process: Process, { text }: Parameters, rescan: Re
   out('rescan volumes...\n');
   const volumes = storagesOf(ctx.world, host)
     .filter((storage) => !storage.isDisabled && isForNode(storage, host))
-    .map((storage) => listVolumes(ctx.world, host, storage))
-    .flatMap((listed) => (listed.ok ? listed.value : fail(storageRefusalText(listed.refusal))))
+    .flatMap((storage) => valueOrFail(listVolumes(ctx.world, host, storage)))
     .filter((volume) => volume.content === content);
   for (const vmid of text.vmid === undefined ? localVmids(process, kind) : [text.vmid]) {
     yield* awaitLock(process, configLock(kind, vmid));

@@ -5,11 +5,11 @@ import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { configLock } from '../../../simulator/guests/locks.ts';
 import { isOn } from '../../../simulator/settings/values.ts';
 import { makeBase } from '../../../simulator/storage/base-volume.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { holdLock } from '../../pve-cli/file-lock.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -24,10 +24,7 @@ function* convert(worker: Process, kind: GuestKind, vmid: string): ProgramRun {
   if (kind.type === 'qemu') writeGuest(worker, kind, vmid, { ...config, template: '1' });
   const disks = attachedDisks(config).map(({ key, volume, options }) => {
     const base = makeBase(worker.ctx, worker.host, volume);
-    return [
-      key,
-      base.ok ? formatDiskEntry({ volume: base.value, options }) : fail(storageRefusalText(base.refusal)),
-    ];
+    return [key, formatDiskEntry({ volume: valueOrFail(base), options })];
   });
   writeGuest(worker, kind, vmid, { ...config, ...Object.fromEntries(disks), template: '1' });
   return 0;

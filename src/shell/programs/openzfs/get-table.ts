@@ -1,10 +1,20 @@
 /** The table printed by `zfs get` and `zpool get`: one line per object and property. */
 import type { Column } from './columns.ts';
+import type { Invocation } from './invocation.ts';
 
 export type Field = 'name' | 'property' | 'value' | 'received' | 'source';
 
 /** The source of a property's value, as the `-s` option names it. */
 export type SourceKind = 'local' | 'default' | 'inherited' | 'received' | 'temporary' | 'none';
+
+export const SOURCES: readonly SourceKind[] = [
+  'local',
+  'default',
+  'inherited',
+  'received',
+  'temporary',
+  'none',
+];
 
 export interface GetRow {
   readonly name: string;
@@ -69,4 +79,18 @@ export function formatGetTable(
   return (
     line((field) => field.toUpperCase()) + shown.map((row) => line((field) => fieldText(row, field))).join('')
   );
+}
+
+/** Parses the columns of `-o`, which must be among the `known` ones. An invalid one ends the command. */
+export function readFields(call: Invocation, list: string, known: readonly Field[]): readonly Field[] {
+  const fields: Field[] = [];
+  for (const word of list.split(',')) {
+    if (fields.length === known.length) call.usage('too many fields given to -o option');
+    const field = known.find((candidate) => candidate === word);
+    if (field) fields.push(field);
+    else if (word !== 'all') call.usage(`invalid column name '${word}'`);
+    else if (fields.length > 0) call.usage('"all" conflicts with specific fields given to -o option');
+    else fields.push(...known);
+  }
+  return fields;
 }

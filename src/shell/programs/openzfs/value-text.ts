@@ -1,6 +1,6 @@
 /** Formats property values as zfs and zpool do: human-readable or exact (`-p`). */
 
-import { epochMsOf, type WallTime, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { epochMsOf, twoDigits, type WallTime, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { nicebytes, nicenum } from '../../../simulator/zfs/texts/nicenum.ts';
 import type { PlainValue } from '../../../simulator/zfs/views/plain-value.ts';
 import type { Process } from '../../types.ts';
@@ -15,8 +15,7 @@ function momentText(
   { weekday, month, day, hour, minute, second, year }: WallTime,
   hasSeconds: boolean,
 ): string {
-  const two = (value: number) => String(value).padStart(2, '0');
-  const clock = `${String(hour).padStart(2)}:${two(minute)}${hasSeconds ? `:${two(second)}` : ''}`;
+  const clock = `${String(hour).padStart(2)}:${twoDigits(minute)}${hasSeconds ? `:${twoDigits(second)}` : ''}`;
   return `${weekday} ${MONTHS[month - 1]} ${String(day).padStart(2)} ${clock} ${year}`;
 }
 

@@ -9,12 +9,12 @@ import { withUnused } from '../../../simulator/guests/vm-changes.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
-import type { StorageResult } from '../../../simulator/storage/types.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { awaitLock, holdLock } from '../../pve-cli/file-lock.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -41,14 +41,6 @@ import { containerOptions, normaliseSettings } from './settings.ts';
 const REQUIRED = ['memory', 'ostype', 'rootfs'];
 
 /**
- * Returns the value of a storage operation's result.
- * @throws PveError if the operation failed
- */
-function unwrap<T>(result: StorageResult<T>): T {
-  return result.ok ? result.value : fail(storageRefusalText(result.refusal));
-}
-
-/**
  * Deletes a setting. A mount point's volume becomes an unused disk; an unused disk is destroyed unless a snapshot
  * needs it.
  */
@@ -56,7 +48,7 @@ function deleteSetting(process: Process, { config, snapshots }: GuestConfigFile,
   const { [gone]: text = '', ...kept } = config;
   const { volume } = parseDiskEntry(gone, text);
   const isRemoved = /^unused\d+$/.test(gone) && text !== '' && !isInSnapshot({ snapshots }, volume);
-  if (isRemoved) unwrap(freeVolume(process.ctx, process.host, volume));
+  if (isRemoved) valueOrFail(freeVolume(process.ctx, process.host, volume));
   return /^mp\d+$/.test(gone) && volume.includes(':') ? withUnused(kept, volume).config : kept;
 }
 

@@ -11,14 +11,14 @@ import { DNS_NAME } from '../../../simulator/settings/schemas.ts';
 import { isOn } from '../../../simulator/settings/values.ts';
 import { cloneBase } from '../../../simulator/storage/base-volume.ts';
 import { openDisk } from '../../../simulator/storage/open-disk.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { writeFile } from '../../files.ts';
-import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
+import { type CommandDeclaration, type Parameters, stringOption } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { awaitLock } from '../../pve-cli/file-lock.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { copyLimit, fractionalBwlimitOption } from '../guest/bandwidth.ts';
@@ -63,8 +63,7 @@ interface CloneOptions {
 }
 
 function linkedCopy({ ctx, host }: Process, volume: VolumeId, vmid: string): VolumeId {
-  const made = cloneBase(ctx, host, volume, vmid);
-  return made.ok ? made.value : fail(storageRefusalText(made.refusal));
+  return valueOrFail(cloneBase(ctx, host, volume, vmid));
 }
 
 /**
@@ -74,9 +73,8 @@ function linkedCopy({ ctx, host }: Process, volume: VolumeId, vmid: string): Vol
 function copyDisk(worker: Process, disk: GuestDisk, copy: CloneOptions, created: VolumeId[]): string {
   const { ctx, host } = worker;
   const { volume, options, key } = disk;
-  const found = openDisk(ctx.world, host, volume, copy.snapshot);
-  if (!found.ok) return fail(storageRefusalText(found.refusal));
-  const { sizeBytes, storage } = found.value.volume;
+  const found = valueOrFail(openDisk(ctx.world, host, volume, copy.snapshot));
+  const { sizeBytes, storage } = found.volume;
   const wanted = { storage: copy.storage ?? storage, vmid: copy.vmid, sizeBytes };
   const made = copy.isLinked
     ? linkedCopy(worker, volume, copy.vmid)
@@ -143,8 +141,6 @@ function* clone(process: Process, { text }: Parameters): ProgramRun {
     copyGuest(worker, source, copy, description, created),
   );
 }
-
-const stringOption = (name: string, description: string) => ({ name, type: 'string', description }) as const;
 
 export const cloneCommand: CommandDeclaration = {
   words: ['clone'],

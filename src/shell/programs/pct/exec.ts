@@ -5,7 +5,12 @@ import { configLock } from '../../../simulator/guests/locks.ts';
 import { bytesText } from '../../../simulator/os/format.ts';
 import { changeMode, type PathContext, readFile, writeFile } from '../../files.ts';
 import { mountedImage } from '../../loop-devices.ts';
-import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
+import {
+  type CommandDeclaration,
+  type OptionDeclaration,
+  type Parameters,
+  stringOption,
+} from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { holdLock } from '../../pve-cli/file-lock.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
@@ -114,7 +119,6 @@ function* trim(process: Process, { text }: Parameters): ProgramRun {
   return 0;
 }
 
-const stringOption = (name: string, description: string) => ({ name, type: 'string', description }) as const;
 const vmid = vmidArgument(CT);
 const perms: OptionDeclaration = stringOption('perms', 'Permissions of the new file in octal, such as 0644.');
 const keepEnv: OptionDeclaration = {

@@ -13,13 +13,12 @@ import { formatSize } from '../../../simulator/settings/values.ts';
 import { activateVolume } from '../../../simulator/storage/activate.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { usableStorage } from '../../../simulator/storage/config.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { makeDirectory } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
-import { fail } from '../../pve-cli/errors.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import type { ContainerView, Process } from '../../types.ts';
 import { newContainerDisk } from './new-disk.ts';
 
@@ -43,8 +42,7 @@ function sourceOf({ ctx, host }: Process, { volume }: GuestDisk): string | undef
  */
 export function requireVolumes({ ctx, host }: Process, disks: readonly GuestDisk[]): void {
   for (const { volume } of rootFirst(disks)) {
-    const found = activateVolume(ctx.world, host, volume);
-    if (!found.ok) fail(storageRefusalText(found.refusal));
+    valueOrFail(activateVolume(ctx.world, host, volume));
   }
 }
 

@@ -1,11 +1,10 @@
 /** Allocates container volumes and prints the corresponding output of `pct`. */
 import { imageTreeOn, makeContainerDisk, type NewDisk } from '../../../simulator/guests/container-disk.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import type { FilesToUnpack } from '../../../simulator/zfs/dataset/unpack.ts';
 import { mountedImage } from '../../loop-devices.ts';
-import { fail } from '../../pve-cli/errors.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import type { Process } from '../../types.ts';
 import { newFileSystemText } from '../block/ext4-text.ts';
 import { printVolumeCreated } from '../pvesm/arguments.ts';
@@ -16,16 +15,15 @@ import { printVolumeCreated } from '../pvesm/arguments.ts';
  */
 export function newContainerDisk(process: Process, wanted: NewDisk, files: FilesToUnpack): VolumeId {
   const { ctx, host, out } = process;
-  const made = makeContainerDisk(ctx, host, wanted, files);
-  if (!made.ok) return fail(storageRefusalText(made.refusal));
-  const image = imageTreeOn(ctx.world, host, made.value);
+  const made = valueOrFail(makeContainerDisk(ctx, host, wanted, files));
+  const image = imageTreeOn(ctx.world, host, made);
   if (image) {
-    printVolumeCreated(process, made.value);
-    const volume = findVolume(ctx.world, host, made.value);
+    printVolumeCreated(process, made);
+    const volume = findVolume(ctx.world, host, made);
     const device = volume.ok ? volume.value.device : undefined;
     // The output of `rbd map`.
     if (device) out(`${mountedImage(ctx.world, host, device)?.device}\n`);
     out(newFileSystemText(wanted.sizeBytes, image.uuid));
   }
-  return made.value;
+  return made;
 }

@@ -8,13 +8,13 @@ import { deviceKeys } from '../../../simulator/settings/guest-options.ts';
 import { formatSize, parseSize } from '../../../simulator/settings/values.ts';
 import { activateVolume } from '../../../simulator/storage/activate.ts';
 import { resizeVolume } from '../../../simulator/storage/allocate.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
-import type { StorageResult, Volume } from '../../../simulator/storage/types.ts';
+import type { Volume } from '../../../simulator/storage/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { mountedImage } from '../../loop-devices.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { holdLock } from '../../pve-cli/file-lock.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { fsckForcedText, grownFileSystemText } from '../block/ext4-text.ts';
@@ -27,14 +27,6 @@ import {
 } from '../guest/guest-helpers.ts';
 import { isRunning } from '../guest/start-stop.ts';
 import { printVolumeResized } from '../pvesm/arguments.ts';
-
-/**
- * Returns the value of a storage operation's result.
- * @throws PveError if the operation failed
- */
-function unwrap<T>(result: StorageResult<T>): T {
-  return result.ok ? result.value : fail(storageRefusalText(result.refusal));
-}
 
 /**
  * Prints the output of an online or offline file system resize. The simulated file system already fills the grown
@@ -78,13 +70,13 @@ function resize(process: Process, { text }: Parameters): ProgramRun {
   requireUnchanged(process, CT, vmid, digest);
   const disk = guestDisks(config).find((one) => one.key === key);
   const { volume, options } = disk ?? fail(`unable to parse volume '${key}'`);
-  const found = unwrap(activateVolume(ctx.world, host, volume));
+  const found = valueOrFail(activateVolume(ctx.world, host, volume));
   const bytes = newSize(size, found.sizeBytes);
   return runAsTask(process, { tool: CT.tool, type: 'resize', id: vmid }, function* (worker) {
     yield* holdLock(worker, configLock(CT, vmid));
     yield* waitForDelivery(ctx, host);
     const now = requireUnlocked(worker, CT, vmid);
-    const grown = { ...options, size: formatSize(unwrap(resizeVolume(ctx, host, found, bytes))) };
+    const grown = { ...options, size: formatSize(valueOrFail(resizeVolume(ctx, host, found, bytes))) };
     growFileSystem(worker, vmid, found, bytes);
     writeGuest(worker, CT, vmid, { ...now, [key]: formatDiskEntry({ volume, options: grown }) });
     return 0;

@@ -10,14 +10,14 @@ import { withUnused } from '../../../simulator/guests/vm-changes.ts';
 import { deviceKeys } from '../../../simulator/settings/guest-options.ts';
 import { activateVolume } from '../../../simulator/storage/activate.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/transfer.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
+import { type CommandDeclaration, type Parameters, stringOption } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import { awaitLock } from '../../pve-cli/file-lock.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import { syncProgram } from '../../sync-program.ts';
@@ -57,9 +57,7 @@ function diskNamed(config: GuestConfig, key: string): GuestDisk {
  */
 function copyOf(worker: Process, vmid: string, volume: VolumeId, storage: string): VolumeId {
   const { ctx, host } = worker;
-  const source = activateVolume(ctx.world, host, volume);
-  if (!source.ok) return fail(storageRefusalText(source.refusal));
-  const { sizeBytes } = source.value;
+  const { sizeBytes } = valueOrFail(activateVolume(ctx.world, host, volume));
   return newContainerDisk(worker, { storage, vmid, sizeBytes }, filesOfDisk(ctx.world, host, volume));
 }
 
@@ -123,18 +121,15 @@ function check(process: Process, { text: { vmid = '', device = 'rootfs', force }
   if (isRunning(process, vmid)) fail('cannot run fsck when container is running');
   const { volume } = diskNamed(config, device);
   if (volume.startsWith('/')) fail(`path '${volume}' does not point to a block device`);
-  const found = activateVolume(ctx.world, host, volume);
-  if (!found.ok) return fail(storageRefusalText(found.refusal));
-  const { device: mapped, sizeBytes, format } = found.value;
-  const path = mapped ?? found.value.path;
+  const found = valueOrFail(activateVolume(ctx.world, host, volume));
+  const { device: mapped, sizeBytes, format } = found;
+  const path = mapped ?? found.path;
   const image = imageTreeOn(ctx.world, host, volume);
   if (!image) return fail(`unable to run fsck for '${volume}' (format == ${format})`);
   const files = Object.values(image.files);
   out(force === '1' ? fsckForcedText(path, sizeBytes, files) : fsckCleanText(path, sizeBytes, files));
   return 0;
 }
-
-const stringOption = (name: string, description: string) => ({ name, type: 'string', description }) as const;
 
 const DISKS = deviceKeys('lxc', 'disk');
 const VOLUMES = [...DISKS, ...deviceKeys('lxc', 'unused')];

@@ -5,8 +5,8 @@
 import type { World } from '../../../simulator/cluster.ts';
 import { guestConfig } from '../../../simulator/guests/config.ts';
 import { guestUsage } from '../../../simulator/guests/usage.ts';
-import { usableMemoryBytes } from '../../../simulator/hardware/memory.ts';
 import { type ArcView, arcView } from '../../../simulator/zfs/arc.ts';
+import { hostMemory } from '../../../simulator/zfs/arc-limits.ts';
 import { zfsOf } from '../../../simulator/zfs/pool-state.ts';
 import { swapOf } from '../../block-devices/swap.ts';
 import { unitUsage } from '../systemd/unit-usage.ts';
@@ -24,12 +24,6 @@ export interface MemoryView {
   readonly shared: number;
   readonly cache: number;
   readonly available: number;
-}
-
-/** The host's usable RAM. */
-export function hostMemoryBytes(world: World, host: string): number {
-  const machine = world.hardware.hosts[host];
-  return machine ? usableMemoryBytes(machine) : 0;
 }
 
 /** Memory used by the kernel, services and guests, in bytes. */
@@ -50,7 +44,7 @@ export function arcOf(world: World, host: string): ArcView | undefined {
 
 /** A host's memory in bytes, in the categories of `free`. The kernel counts the ARC as used. */
 export function memoryOf(world: World, host: string): MemoryView {
-  const total = hostMemoryBytes(world, host);
+  const total = hostMemory(world, host);
   const held = heldBytes(world, host);
   const wanted = held + (zfsOf(world, host) ? arcView(world, host, held).sizeBytes : 0);
   const used = Math.min(total, wanted);
@@ -61,6 +55,6 @@ export function memoryOf(world: World, host: string): MemoryView {
 /** Swap space of a host in bytes: it holds what does not fit into RAM. */
 export function swapUsage(world: World, host: string): Pick<MemoryView, 'total' | 'used' | 'free'> {
   const total = swapOf(world, host)?.bytes ?? 0;
-  const used = Math.min(total, Math.max(0, heldBytes(world, host) - hostMemoryBytes(world, host)));
+  const used = Math.min(total, Math.max(0, heldBytes(world, host) - hostMemory(world, host)));
   return { total, used, free: total - used };
 }

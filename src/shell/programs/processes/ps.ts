@@ -1,11 +1,12 @@
 /** `ps`: lists a host's processes in the common formats (default, `-ef`, `aux`). */
 import { allocatePid } from '../../../simulator/os/units.ts';
+import { twoDigits } from '../../../simulator/os/wall-clock.ts';
+import { hostMemory } from '../../../simulator/zfs/arc-limits.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { formatDate } from '../core/dates.ts';
 import { UNSIMULATED } from '../system/unsimulated-options.ts';
-import { hostMemoryBytes } from './memory.ts';
 import { type ProcessView, processTable } from './process-table.ts';
 
 const KIB = 1024;
@@ -23,8 +24,7 @@ interface Column {
 /** Formats a duration as `00:01:05`. */
 function longTime(ms: number): string {
   const seconds = Math.floor(ms / 1000);
-  const two = (value: number) => String(value).padStart(2, '0');
-  return `${two(Math.floor(seconds / 3600))}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`;
+  return `${twoDigits(Math.floor(seconds / 3600))}:${twoDigits(Math.floor(seconds / 60) % 60)}:${twoDigits(seconds % 60)}`;
 }
 
 function shortTime(ms: number): string {
@@ -82,7 +82,7 @@ const BSD: readonly Column[] = [
     head: '%MEM',
     width: 4,
     text: (view, process) =>
-      ((100 * view.residentBytes) / hostMemoryBytes(process.ctx.world, process.host)).toFixed(1),
+      ((100 * view.residentBytes) / hostMemory(process.ctx.world, process.host)).toFixed(1),
   },
   number('VSZ', 6, (view) => residentKib(view) + MAPPED_KIB),
   number('RSS', 5, residentKib),

@@ -1,5 +1,6 @@
 /** `top`: a periodically refreshed list of the busiest processes, until `q` is pressed (procps-ng 4.0). */
 
+import { hostMemory } from '../../../simulator/zfs/arc-limits.ts';
 import { processorLoad } from '../../api/nodes.ts';
 import { Interrupted } from '../../interrupted.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
@@ -7,7 +8,7 @@ import { uptimeLine } from '../core/identity.ts';
 import { controlByte, keysWithin } from '../guest/raw-keys.ts';
 import { declareOptions, parseOptions } from '../options.ts';
 import { UNSIMULATED } from '../system/unsimulated-options.ts';
-import { hostMemoryBytes, memoryOf, swapUsage } from './memory.ts';
+import { memoryOf, swapUsage } from './memory.ts';
 import { type ProcessView, processTable } from './process-table.ts';
 import { cpuShare, MAPPED_KIB, residentKib } from './ps.ts';
 
@@ -67,7 +68,7 @@ function timeText(ms: number): string {
 }
 
 function rowOf(view: ProcessView, process: Process): string {
-  const memoryShare = (100 * view.residentBytes) / hostMemoryBytes(process.ctx.world, process.host);
+  const memoryShare = (100 * view.residentBytes) / hostMemory(process.ctx.world, process.host);
   return [
     String(view.pid).padStart(7),
     view.user.slice(0, 8).padEnd(8),

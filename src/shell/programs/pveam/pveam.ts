@@ -2,11 +2,11 @@
 
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { findVolume, volumesOf } from '../../../simulator/storage/volumes.ts';
 import { NotSimulated, partialNote } from '../../not-simulated.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { toolProgram } from '../../pve-cli/tool.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
@@ -88,11 +88,10 @@ const downloadCommand: CommandDeclaration = {
  * @throws PveError if the volume does not exist or is not a template
  */
 function remove({ ctx, host }: Process, id: string): number {
-  const found = findVolume(ctx.world, host, id);
-  if (!found.ok) return fail(storageRefusalText(found.refusal));
-  if (found.value.content !== 'vztmpl') fail(`volume '${id}' is not a template`);
-  const gone = freeVolume(ctx, host, id);
-  return gone.ok ? 0 : fail(storageRefusalText(gone.refusal));
+  const found = valueOrFail(findVolume(ctx.world, host, id));
+  if (found.content !== 'vztmpl') fail(`volume '${id}' is not a template`);
+  valueOrFail(freeVolume(ctx, host, id));
+  return 0;
 }
 
 const removeCommand: CommandDeclaration = {

@@ -1,8 +1,9 @@
 /** The cluster's side of a join: adds the new node to corosync.conf. */
 
+import type { ConfiguredNode } from '../../../simulator/quorum/config-types.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, ShellContext, Wait } from '../../types.ts';
-import { type KnownNode, type Links, nodesOf, withNode } from './cluster-config.ts';
+import { type Links, nodesOf, withNode } from './cluster-config.ts';
 import { logClusterNotice, requireClusterConf, requireQuorum, writeClusterConf } from './cluster-files.ts';
 
 export interface JoinRequest {
@@ -15,7 +16,7 @@ export interface JoinRequest {
   readonly isForced: boolean;
 }
 
-function linksOfCluster(nodes: readonly KnownNode[]): number[] {
+function linksOfCluster(nodes: readonly ConfiguredNode[]): number[] {
   return [...new Set(nodes.flatMap((node) => Object.keys(node.addresses).map(Number)))].sort((a, b) => a - b);
 }
 
@@ -32,7 +33,7 @@ function requireSameLinks(links: Links, expected: readonly number[]): void {
   }
 }
 
-function requireFreeAddresses(links: Links, nodes: readonly KnownNode[], name: string): void {
+function requireFreeAddresses(links: Links, nodes: readonly ConfiguredNode[], name: string): void {
   for (const [number, { address }] of Object.entries(links)) {
     const holder = nodes.find((node) => node.name !== name && node.addresses[Number(number)] === address);
     if (holder === undefined) continue;
@@ -41,7 +42,7 @@ function requireFreeAddresses(links: Links, nodes: readonly KnownNode[], name: s
 }
 
 /** `--force` overwrites a node's entry, but never changes its id or its votes. */
-function requireOverwritable(known: KnownNode, request: JoinRequest): void {
+function requireOverwritable(known: ConfiguredNode, request: JoinRequest): void {
   const { nodeId = known.nodeId, votes = known.votes, isForced } = request;
   if (!isForced || nodeId !== known.nodeId || votes !== known.votes)
     fail(`can't add existing node '${known.name}'`);

@@ -1,4 +1,5 @@
 /** Edits that pvecm makes to corosync.conf. Each increments config_version. */
+import type { ConfiguredNode } from '../../../simulator/quorum/config-types.ts';
 import {
   type ConfSection,
   emptySection,
@@ -18,14 +19,6 @@ export interface NewNode {
   readonly links: Links;
 }
 
-/** A node listed in corosync.conf. `addresses` is keyed by link number. */
-export interface KnownNode {
-  readonly name: string;
-  readonly nodeId: number;
-  readonly votes: number;
-  readonly addresses: Readonly<Record<number, string>>;
-}
-
 function nodeSections(root: ConfSection): ConfSection[] {
   const list = findSection(root, 'nodelist');
   return list?.sections.filter(({ name }) => name === 'node').map(({ section }) => section) ?? [];
@@ -40,7 +33,7 @@ function addressesOf(section: ConfSection): Record<number, string> {
 }
 
 /** The nodes a corosync.conf names, in its order. */
-export function nodesOf(text: string): KnownNode[] {
+export function nodesOf(text: string): ConfiguredNode[] {
   return nodeSections(parseConf(text)).map((section) => ({
     name: section.values.name ?? section.values.ring0_addr ?? '',
     nodeId: Number(section.values.nodeid ?? 0),

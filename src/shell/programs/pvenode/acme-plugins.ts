@@ -10,6 +10,7 @@ import {
   enumValidator,
   type OptionDeclaration,
   type Parameters,
+  stringOption,
 } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
@@ -91,11 +92,6 @@ function show(process: Process, parameters: Parameters): number {
   return printResult(process, parameters, { kind: 'object', properties: PROPERTIES }, rowOf(plugin));
 }
 
-const stringOption = (name: string, description: string): OptionDeclaration => ({
-  name,
-  type: 'string',
-  description,
-});
 const idArgument = stringOption('id', 'Name of the ACME plugin.');
 const typeOption = {
   ...stringOption(

@@ -1,10 +1,10 @@
 /** Argument declarations, output and precondition checks for commands that take a storage or volume. */
 import { activateStorage } from '../../../simulator/storage/activate.ts';
 import { isForNode, storagesOf, usableStorage } from '../../../simulator/storage/config.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { Storage, VolumeId } from '../../../simulator/storage/types.ts';
 import { findGuestDisk, volumesOf } from '../../../simulator/storage/volumes.ts';
 import { fail } from '../../pve-cli/errors.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import type { Process } from '../../types.ts';
 
 type HostContext = Pick<Process, 'ctx' | 'host'>;
@@ -62,10 +62,9 @@ export function printVolumeResized(
  */
 export function requireStorage(process: Pick<Process, 'ctx' | 'host' | 'err'>, id: string): Storage {
   const { ctx, host } = process;
-  const found = usableStorage(ctx.world, host, id);
-  if (!found.ok) return fail(storageRefusalText(found.refusal));
-  const obstacle = activateStorage(ctx, host, found.value);
-  if (!obstacle) return found.value;
+  const found = valueOrFail(usableStorage(ctx.world, host, id));
+  const obstacle = activateStorage(ctx, host, found);
+  if (!obstacle) return found;
   for (const warning of obstacle.warnings) process.err(`${warning}\n`);
   return fail(obstacle.problem);
 }

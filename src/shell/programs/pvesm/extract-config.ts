@@ -1,11 +1,11 @@
 /** `pvesm extractconfig`: prints the guest configuration stored in a backup. */
 import { readBackup } from '../../../simulator/guests/backup.ts';
 import { formatGuestConfigFile } from '../../../simulator/guests/config-text.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { readFile } from '../../files.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 import { volumeArgument } from './arguments.ts';
@@ -18,9 +18,8 @@ function mapLines(volumes: readonly { readonly key: string; readonly volume: str
 }
 
 function show(process: Process, id: string): number {
-  const found = findVolume(process.ctx.world, process.host, id);
-  if (!found.ok) return fail(storageRefusalText(found.refusal));
-  const file = readFile(process, found.value.path);
+  const found = valueOrFail(findVolume(process.ctx.world, process.host, id));
+  const file = readFile(process, found.path);
   const backup = file.ok ? readBackup(file.value) : undefined;
   if (!backup) return fail(`ERROR: couldn't determine archive info from '${id}'`);
   const { type, config, volumes } = backup;

@@ -1,9 +1,9 @@
 /** `pvesm list`: the volumes on a storage. */
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { Volume } from '../../../simulator/storage/types.ts';
 import { listVolumes } from '../../../simulator/storage/volumes.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { catchPveError } from '../../pve-cli/errors.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { VOLUME_FILTERS } from '../../pve-cli/volume-filters.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
@@ -34,9 +34,7 @@ interface VolumeFilter {
 
 function printVolumes(process: Process, { storage: id = '', vmid, content }: VolumeFilter): number {
   const storage = requireStorage(process, id);
-  const listed = listVolumes(process.ctx.world, process.host, storage);
-  if (!listed.ok) return fail(storageRefusalText(listed.refusal));
-  const volumes = listed.value
+  const volumes = valueOrFail(listVolumes(process.ctx.world, process.host, storage))
     .filter((volume) => storage.content.includes(volume.content))
     .filter((volume) => content === undefined || volume.content === content)
     .filter((volume) => vmid === undefined || volume.vmid === vmid);

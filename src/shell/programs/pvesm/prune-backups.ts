@@ -1,7 +1,6 @@
 /** `pvesm prune-backups`: removes old backups according to a retention policy. */
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { usableStorage } from '../../../simulator/storage/config.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import {
   type CommandDeclaration,
   enumValidator,
@@ -9,6 +8,7 @@ import {
   type Parameters,
 } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -44,9 +44,7 @@ function prune(process: Process, { text }: Parameters): ProgramRun {
   const problem = typed.length > 0 ? validateRetention(typed.join(',')) : undefined;
   if (problem !== undefined) failParameter('prune-backups', problem);
   const mark = (worker: Process) => {
-    const found = usableStorage(ctx.world, host, id);
-    if (!found.ok) return fail(storageRefusalText(found.refusal));
-    const { content, properties } = found.value;
+    const { content, properties } = valueOrFail(usableStorage(ctx.world, host, id));
     if (!content.includes('backup')) fail(`storage '${id}' does not support backups`);
     const retention = typed.length > 0 ? typed.join(',') : properties['prune-backups'];
     if (retention === undefined) return fail(`no prune-backups options configured for storage '${id}'`);

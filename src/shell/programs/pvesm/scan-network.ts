@@ -5,7 +5,12 @@
 
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import { exportsAt } from '../../../simulator/storage/nfs/server.ts';
-import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
+import {
+  type CommandDeclaration,
+  type OptionDeclaration,
+  type Parameters,
+  stringOption,
+} from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { type ConnectFailure, connectTo, webFailure } from '../network/connecting.ts';
@@ -62,10 +67,6 @@ function* scanIscsi(process: Process, { text: { portal = '' } }: Parameters): Pr
 
 function* scanPbs(process: Process, { text: { server = '', port = '8007' } }: Parameters): ProgramRun {
   return fail(`error fetching datastores - ${yield* webFailure(process, server, port)}`);
-}
-
-function stringOption(name: string, description: string): OptionDeclaration {
-  return { name, type: 'string', description };
 }
 
 const NAME = /^[\w.:[\]-]+$/;

@@ -8,6 +8,7 @@ import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { Storage } from '../../../simulator/storage/types.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -38,10 +39,9 @@ function allocate(process: Process, { text }: Parameters): number {
     sizeBytes: sizeBytes(size),
     ...(name === '' ? {} : { name }),
   } as const;
-  const made = allocateVolume(process.ctx, process.host, wanted);
-  if (!made.ok) return fail(storageRefusalText(made.refusal));
-  printVolumeCreated(process, made.value);
-  process.out(`successfully created '${made.value}'\n`);
+  const made = valueOrFail(allocateVolume(process.ctx, process.host, wanted));
+  printVolumeCreated(process, made);
+  process.out(`successfully created '${made}'\n`);
   return 0;
 }
 

@@ -7,7 +7,12 @@ import { formatUserConfig, USER_CFG, type UserConfig } from '../../access/user-c
 import type { ApiObject, ResponseSchema } from '../../api/schema.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
-import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
+import {
+  type CommandDeclaration,
+  type OptionDeclaration,
+  type Parameters,
+  stringOption,
+} from '../../pve-cli/declaration.ts';
 import { catchPveError } from '../../pve-cli/errors.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import { syncProgram } from '../../sync-program.ts';
@@ -88,11 +93,6 @@ export const groupsOption: OptionDeclaration = {
   candidates: (where) => Object.keys(userConfig(where).groups).sort(),
   description: 'Groups that the user belongs to, separated by commas.',
 };
-
-/** Declares a string option without validation. */
-export function stringOption(name: string, description: string): OptionDeclaration {
-  return { name, type: 'string', description };
-}
 
 export const commentOption = stringOption('comment', 'Free-text comment.');
 

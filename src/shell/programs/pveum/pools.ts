@@ -4,7 +4,12 @@ import { splitList } from '../../../simulator/settings/values.ts';
 import type { UserConfig } from '../../access/user-config.ts';
 import { poolListOptions, poolRows } from '../../api/resources.ts';
 import { pools as poolsSchema } from '../../api/schemas.ts';
-import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
+import {
+  type CommandDeclaration,
+  type OptionDeclaration,
+  type Parameters,
+  stringOption,
+} from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import {
@@ -12,7 +17,6 @@ import {
   commentOption,
   declareListCommand,
   nameValidator,
-  stringOption,
   userConfig,
   without,
 } from './common.ts';

@@ -23,12 +23,12 @@ import {
   enumValidator,
   type OptionDeclaration,
   type Parameters,
+  stringOption,
 } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { connectTo } from '../network/connecting.ts';
-import { stringOption } from './common.ts';
 
 type Text = Parameters['text'];
 

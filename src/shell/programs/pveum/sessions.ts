@@ -2,12 +2,12 @@
 
 import { charactersFrom } from '../../../simulator/os/stable-ids.ts';
 import { verifyPassword } from '../../access/passwords.ts';
-import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
+import { type CommandDeclaration, type OptionDeclaration, stringOption } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { ignoredOption } from '../../pve-cli/unsimulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { stringOption, userArgument, userConfig } from './common.ts';
+import { userArgument, userConfig } from './common.ts';
 
 const SIGNATURE = { characters: 342, ending: '==' } as const;
 const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';

@@ -7,7 +7,12 @@ import { userRows } from '../../access/rows.ts';
 import * as schemas from '../../access/schemas.ts';
 import { NEW_USER, type User, type UserConfig } from '../../access/user-config.ts';
 import { type Properties, text, titled } from '../../api/schema.ts';
-import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
+import {
+  type CommandDeclaration,
+  type OptionDeclaration,
+  type Parameters,
+  stringOption,
+} from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { askNewPassword } from '../../pve-cli/new-password.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
@@ -19,7 +24,6 @@ import {
   commentOption,
   declareListCommand,
   groupsOption,
-  stringOption,
   userArgument,
   userConfig,
   without,

@@ -13,12 +13,12 @@ import { isOn } from '../../../simulator/settings/values.ts';
 import { cloneBase } from '../../../simulator/storage/base-volume.ts';
 import { mirrorLagBytes, mirrorVolume } from '../../../simulator/storage/mirror-volume.ts';
 import { openDisk } from '../../../simulator/storage/open-disk.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
+import { type CommandDeclaration, type Parameters, stringOption } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
@@ -49,8 +49,7 @@ function copiedSettings({ ctx, host }: Process, source: GuestConfig): GuestConfi
 }
 
 function linkedClone({ ctx, host }: Process, { volume }: GuestDisk, { vmid }: CloneOptions): VolumeId {
-  const made = cloneBase(ctx, host, volume, vmid);
-  return made.ok ? made.value : fail(storageRefusalText(made.refusal));
+  return valueOrFail(cloneBase(ctx, host, volume, vmid));
 }
 
 function* fullClone(
@@ -59,9 +58,7 @@ function* fullClone(
   { from, vmid, storage, bwlimit }: CloneOptions,
 ): Generator<Wait, VolumeId, Resume> {
   const { ctx, host } = worker;
-  const found = openDisk(ctx.world, host, volume);
-  if (!found.ok) return fail(storageRefusalText(found.refusal));
-  const source = found.value.volume;
+  const source = valueOrFail(openDisk(ctx.world, host, volume)).volume;
   const mirrored = (copy: VolumeId) => ({ host, volume, target: host, copy });
   return yield* copyToNewVolume(worker, {
     vmid,
@@ -94,7 +91,7 @@ function* copyGuest(
     worker.out(`create full clone of drive ${drive.key} (${drive.volume})\n`);
     const text = `${copy.storage ?? storageOf(drive.volume)}:cloudinit`;
     const made = makeVmDisk(worker.ctx, worker.host, copy.vmid, { key: drive.key, text });
-    disks[drive.key] = made.ok ? made.value.text : fail(storageRefusalText(made.refusal));
+    disks[drive.key] = valueOrFail(made).text;
   }
   const name = `Copy-of-VM-${source.name ?? copy.from}`;
   writeVm(worker.ctx, worker.host, copy.vmid, {
@@ -135,8 +132,6 @@ function* clone(process: Process, { text }: Parameters): ProgramRun {
     copyGuest(worker, source, copy, notes, created),
   );
 }
-
-const stringOption = (name: string, description: string) => ({ name, type: 'string', description }) as const;
 
 export const cloneCommand: CommandDeclaration = {
   words: ['clone'],

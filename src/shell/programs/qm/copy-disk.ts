@@ -5,9 +5,9 @@ import { bytesPerSecond } from '../../../simulator/os/disks/block-devices.ts';
 import { bytesText } from '../../../simulator/os/format.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
 import { hasSpaceForMirror } from '../../../simulator/storage/mirror-volume.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { fail } from '../../pve-cli/errors.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import { percentThatFits } from '../guest/fill-volume.ts';
 import { withOpenVolumes } from '../guest/open-volumes.ts';
@@ -85,25 +85,24 @@ function* mirror(
 export function* copyToNewVolume(process: Process, copy: Copy): Generator<Wait, VolumeId, Resume> {
   const { ctx, host } = process;
   const { vmid, storage, sizeBytes, source, mirrored, limit = Number.POSITIVE_INFINITY } = copy;
-  const made = allocateVolume(ctx, host, { storage, vmid, format: 'raw', sizeBytes });
-  if (!made.ok) return fail(storageRefusalText(made.refusal));
-  printVolumeCreated(process, made.value);
+  const made = valueOrFail(allocateVolume(ctx, host, { storage, vmid, format: 'raw', sizeBytes }));
+  printVolumeCreated(process, made);
   const fill = (): void => {
-    if (!copy.fill(made.value)) fail('copy failed: No space left on device');
+    if (!copy.fill(made)) fail('copy failed: No space left on device');
   };
   const steps =
     mirrored === undefined
-      ? convert(process, copy, copy.bytesFor(made.value), limit, fill)
+      ? convert(process, copy, copy.bytesFor(made), limit, fill)
       : mirror(process, mirrored.key, sizeBytes, limit, (sent) =>
-          hasSpaceForMirror(ctx, { host, target: host, volume: mirrored.volume, copy: made.value }, sent),
+          hasSpaceForMirror(ctx, { host, target: host, volume: mirrored.volume, copy: made }, sent),
         );
   let isDone = false;
   try {
-    yield* withOpenVolumes(process, source === undefined ? [made.value] : [source, made.value], steps);
+    yield* withOpenVolumes(process, source === undefined ? [made] : [source, made], steps);
     if (mirrored !== undefined) fill();
     isDone = true;
   } finally {
-    if (!isDone) freeVolume(ctx, host, made.value);
+    if (!isDone) freeVolume(ctx, host, made);
   }
-  return made.value;
+  return made;
 }

@@ -8,9 +8,9 @@ import { isNetworkCard } from '../../../simulator/settings/guest-options.ts';
 import { readProperties } from '../../../simulator/settings/property-string.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { fail, failParameter } from '../../pve-cli/errors.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import type { Process } from '../../types.ts';
 import { printVolumeCreated, requireStorage } from '../pvesm/arguments.ts';
 
@@ -80,18 +80,19 @@ function makeDisk(
     ? (parseVolumeRequest(volume)?.storage ?? storage ?? '')
     : cloudInitStorage(volume, storage);
   if (on !== undefined) requireStorage(process, on);
-  const disk = makeVmDisk(process.ctx, process.host, vmid, {
-    key,
-    text,
-    ...(storage === undefined ? {} : { storage }),
-  });
-  if (!disk.ok) return fail(storageRefusalText(disk.refusal));
-  const { made } = disk.value;
+  const disk = valueOrFail(
+    makeVmDisk(process.ctx, process.host, vmid, {
+      key,
+      text,
+      ...(storage === undefined ? {} : { storage }),
+    }),
+  );
+  const { made } = disk;
   if (made !== undefined) {
     printVolumeCreated(process, made);
-    process.out(`${key}: successfully created disk '${disk.value.text}'\n`);
+    process.out(`${key}: successfully created disk '${disk.text}'\n`);
   }
-  return [disk.value.text, made === undefined ? [] : [made]];
+  return [disk.text, made === undefined ? [] : [made]];
 }
 
 /**

@@ -5,11 +5,11 @@
 
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { usableStorage } from '../../../simulator/storage/config.ts';
-import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { statFile } from '../../files.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 import { requireFreeVmid } from '../guest/guest-helpers.ts';
@@ -25,16 +25,14 @@ const FORMATS = ['qcow2', 'raw', 'vmdk'];
  */
 function importFrom(process: Process, vmid: string, source: string): number {
   requireFreeVmid(process, VM, vmid);
-  const found = findVolume(process.ctx.world, process.host, source);
-  if (!found.ok) return fail(storageRefusalText(found.refusal));
+  valueOrFail(findVolume(process.ctx.world, process.host, source));
   return fail(`volume '${source}' is not an importable guest`);
 }
 
 function importManifest(process: Process, manifest: string, storage: string): number {
   const file = statFile(process, manifest);
   if (!file.ok || file.value.kind !== 'file') fail(`${manifest}: non-existent or non-regular file`);
-  const usable = usableStorage(process.ctx.world, process.host, storage);
-  if (!usable.ok) fail(storageRefusalText(usable.refusal));
+  valueOrFail(usableStorage(process.ctx.world, process.host, storage));
   return fail('qm importovf: not simulated yet');
 }
 

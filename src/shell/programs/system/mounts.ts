@@ -4,9 +4,9 @@ import type { World } from '../../../simulator/cluster.ts';
 import { diskMounts } from '../../../simulator/os/disks/disk-file-systems.ts';
 import type { BindMount } from '../../../simulator/os/types.ts';
 import { isMounted } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { hostMemory } from '../../../simulator/zfs/arc-limits.ts';
 import { mountsOf as dataSetMounts } from '../../../simulator/zfs/dataset/mounts.ts';
 import { mountedImage } from '../../loop-devices.ts';
-import { hostMemoryBytes } from '../processes/memory.ts';
 
 export interface Mount {
   readonly source: string;
@@ -21,7 +21,7 @@ const RUN_SHARE = 0.1;
 
 /** A host's mounts in the order of mounting. Includes `/etc/pve` while pmxcfs runs. */
 export function mountsOf(world: World, host: string): readonly Mount[] {
-  const runKib = Math.floor((hostMemoryBytes(world, host) * RUN_SHARE) / KIB);
+  const runKib = Math.floor((hostMemory(world, host) * RUN_SHARE) / KIB);
   const safe = 'rw,nosuid,nodev,noexec,relatime';
   const own: Mount[] = [
     { source: 'sysfs', target: '/sys', type: 'sysfs', options: safe },

@@ -84,13 +84,18 @@ export function resolveBoot(world: World, host: string, text: string): number | 
   return boot >= 1 && boot <= count ? boot : undefined;
 }
 
-/** A deterministic boot id of 32 hexadecimal digits. */
-export function bootId(host: string, boot: number): string {
+/** A systemd id of 32 hexadecimal digits, which is always the same for one `seed`. */
+export function stableId(seed: string): string {
   let hash = 0x811c9dc5;
   let digits = '';
   for (let block = 0; block < 4; block++) {
-    for (const char of `${block}${host}#${boot}`) hash = Math.imul(hash ^ char.charCodeAt(0), 0x01000193);
+    for (const char of `${block}${seed}`) hash = Math.imul(hash ^ char.charCodeAt(0), 0x01000193);
     digits += (hash >>> 0).toString(16).padStart(8, '0');
   }
   return digits;
+}
+
+/** A deterministic boot id. */
+export function bootId(host: string, boot: number): string {
+  return stableId(`${host}#${boot}`);
 }

@@ -5,6 +5,7 @@ import { isVersionAtLeast } from '../../../simulator/os/version-order.ts';
 import { systemdTimestamp, wallTime } from '../../../simulator/os/wall-clock.ts';
 import type { Process } from '../../types.ts';
 import { workerPids } from '../processes/process-table.ts';
+import { stableId } from './journal-select.ts';
 import { agoText, spanText } from './span.ts';
 import { processName, type UnitFacts, unitFacts } from './unit-facts.ts';
 import { PRESET, unitPath } from './unit-files.ts';
@@ -60,14 +61,7 @@ function hasHistory(process: Process, view: UnitView): boolean {
 
 /** 32 hexadecimal digits that stay the same for one run of a unit. */
 function invocationId(process: Process, view: UnitView): string {
-  const seed = `${process.host} ${view.unit} ${view.state.sinceMs} ${process.ctx.world.kernel.seed}`;
-  let hash = 0x811c9dc5;
-  let digits = '';
-  for (let block = 0; block < 4; block++) {
-    for (const char of `${block}${seed}`) hash = Math.imul(hash ^ char.charCodeAt(0), 0x01000193);
-    digits += (hash >>> 0).toString(16).padStart(8, '0');
-  }
-  return digits;
+  return stableId(`${process.host} ${view.unit} ${view.state.sinceMs} ${process.ctx.world.kernel.seed}`);
 }
 
 function invocationLine(process: Process, view: UnitView): string {

@@ -6,7 +6,14 @@ import { userPropertiesOf } from '../../../simulator/zfs/views/dataset-values.ts
 import { syncProgram } from '../../sync-program.ts';
 import { type Column, customColumn, fitColumns } from '../openzfs/columns.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
-import { type Field, formatGetTable, type GetRow, type SourceKind } from '../openzfs/get-table.ts';
+import {
+  type Field,
+  formatGetTable,
+  type GetRow,
+  readFields,
+  SOURCES,
+  type SourceKind,
+} from '../openzfs/get-table.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { jsonText, outputVersion } from '../openzfs/json.ts';
 import { jsonProperty } from '../openzfs/property-json.ts';
@@ -18,21 +25,6 @@ import { checkDepth, JSON_OPTIONS, readTypes, readWalk } from './walk-options.ts
 
 const FIELDS: readonly Field[] = ['name', 'property', 'value', 'received', 'source'];
 const DEFAULT_FIELDS: readonly Field[] = ['name', 'property', 'value', 'source'];
-const SOURCES: readonly SourceKind[] = ['local', 'default', 'inherited', 'received', 'temporary', 'none'];
-
-/** Parses the columns of `-o`. An invalid one ends the command. */
-function readFields(call: Invocation, list: string): readonly Field[] {
-  const fields: Field[] = [];
-  for (const word of list.split(',')) {
-    if (fields.length === FIELDS.length) call.usage('too many fields given to -o option');
-    const field = FIELDS.find((candidate) => candidate === word);
-    if (field) fields.push(field);
-    else if (word !== 'all') call.usage(`invalid column name '${word}'`);
-    else if (fields.length > 0) call.usage('"all" conflicts with specific fields given to -o option');
-    else fields.push(...FIELDS);
-  }
-  return fields;
-}
 
 function readSources(call: Invocation, list: string): readonly SourceKind[] {
   return list
@@ -99,7 +91,7 @@ function printTable(
   const list = given.value('o');
   const sources = given.value('s');
   const style = {
-    fields: list === undefined ? DEFAULT_FIELDS : readFields(call, list),
+    fields: list === undefined ? DEFAULT_FIELDS : readFields(call, list, FIELDS),
     sources: sources === undefined ? SOURCES : readSources(call, sources),
     isScripted: given.has('H'),
   };
@@ -111,7 +103,7 @@ function get(call: Invocation): number {
   const given = call.options({
     d: (value) => checkDepth(call, value),
     o: (value) => {
-      readFields(call, value);
+      readFields(call, value, FIELDS);
     },
     s: (value) => {
       readSources(call, value);

@@ -9,7 +9,7 @@ import { vdevValue } from '../../../simulator/zfs/views/vdev-values.ts';
 import { syncProgram } from '../../sync-program.ts';
 import { type Column, fitColumns, nativeColumn } from '../openzfs/columns.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
-import { type Field, formatGetTable, type GetRow, type SourceKind } from '../openzfs/get-table.ts';
+import { type Field, formatGetTable, type GetRow, readFields, SOURCES } from '../openzfs/get-table.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { jsonText, outputVersion } from '../openzfs/json.ts';
 import { jsonProperty } from '../openzfs/property-json.ts';
@@ -18,26 +18,11 @@ import { allPoolColumns, poolColumnValue, readPoolColumns } from './pool-columns
 import { jsonPool, jsonVdev } from './pool-json.ts';
 
 const FIELDS: readonly Field[] = ['name', 'property', 'value', 'source'];
-const SOURCES: readonly SourceKind[] = ['local', 'default', 'inherited', 'received', 'temporary', 'none'];
 const JSON_OPTIONS = [
   { name: 'json', key: 'j' },
   { name: 'json-int', key: 'json-int' },
   { name: 'json-pool-key-guid', key: 'json-pool-key-guid' },
 ];
-
-/** Parses the columns of `-o`. An invalid one ends the command. */
-function readFields(call: Invocation, text: string): readonly Field[] {
-  const fields: Field[] = [];
-  for (const word of text.split(',')) {
-    if (fields.length === FIELDS.length) call.usage('too many fields given to -o option');
-    const field = FIELDS.find((candidate) => candidate === word);
-    if (field) fields.push(field);
-    else if (word !== 'all') call.usage(`invalid column name '${word}'`);
-    else if (fields.length > 0) call.usage('"all" conflicts with specific fields given to -o option');
-    else fields.push(...FIELDS);
-  }
-  return fields;
-}
 
 function printRows(
   call: Invocation,
@@ -54,7 +39,7 @@ function printRows(
   );
   const list = given.value('o');
   const style = {
-    fields: list === undefined ? FIELDS : readFields(call, list),
+    fields: list === undefined ? FIELDS : readFields(call, list, FIELDS),
     sources: SOURCES,
     isScripted: given.has('H'),
   };
@@ -176,7 +161,7 @@ function getProperties(call: Invocation): number {
   call.properties = 'pool';
   const given = call.options({
     o: (text) => {
-      readFields(call, text);
+      readFields(call, text, FIELDS);
     },
   });
   if (given.has('json-int') && !given.has('j')) call.usage("'--json-int' only works with '-j' option");

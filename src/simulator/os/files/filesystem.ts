@@ -1,5 +1,6 @@
 /** The local file system of a host, stored in `world.os[host].files`, with Linux's semantics and error codes. */
 
+import { textSeed } from '../../kernel/random.ts';
 import type { Context } from '../../kernel/types.ts';
 import { watchImageSpace } from '../space-check.ts';
 import type { Errno, FileNode, FileResult, FileStat, FileSystem, OsHost, OsWorld } from '../types.ts';
@@ -58,9 +59,7 @@ function resolve(files: Files, path: string, followLast: boolean, linksLeft = LI
 
 /** A stable inode number, derived from the FNV-1a hash of the path. */
 function inodeOf(path: string): number {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < path.length; i++) hash = Math.imul(hash ^ path.charCodeAt(i), 0x01000193);
-  return (hash >>> 8) + 2;
+  return (textSeed(path) >>> 8) + 2;
 }
 
 function linkCount(files: Files, path: string, node: FileNode): number {

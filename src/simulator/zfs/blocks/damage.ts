@@ -3,7 +3,7 @@
 import { normaliseRanges, type Ranges, subtractRanges, uniteRanges } from '../space/ranges.ts';
 import type { Pool } from '../types.ts';
 import { BLOCKS_FROM } from '../vdev/device.ts';
-import { isTopLevel, leavesOf, liveTopLevels, mapLeaves } from '../vdev/tree.ts';
+import { findTopLevel, isTopLevel, leavesOf, mapLeaves } from '../vdev/tree.ts';
 import type { LeafVdev, Range } from '../vdev/types.ts';
 import { isReadable, leafRange, stripeWidthOf } from './readable.ts';
 import type { BlockRun, Dva } from './types.ts';
@@ -24,7 +24,7 @@ export function repairLeaf(leaf: LeafVdev, ranges: Ranges): LeafVdev {
 
 /** Maps blocks [from, to) of a run to a byte range on each leaf of the vdev that holds this copy. */
 function rangesOnLeaves(pool: Pool, dva: Dva, blocks: Range): ReadonlyMap<string, Range> {
-  const top = liveTopLevels(pool).find(({ id }) => id === dva.vdev);
+  const top = findTopLevel(pool, dva.vdev);
   if (!top) return new Map();
   const range = leafRange(stripeWidthOf(top.vdev), dva, blocks);
   return new Map(leavesOf(top.vdev).map(({ guid }) => [guid, range]));

@@ -2,8 +2,8 @@
 
 import { contains, intersectRanges, normaliseRanges, type Ranges } from '../space/ranges.ts';
 import type { Pool } from '../types.ts';
-import { liveTopLevels } from '../vdev/tree.ts';
-import type { LeafVdev, Range, TopLevel, Vdev } from '../vdev/types.ts';
+import { findTopLevel } from '../vdev/tree.ts';
+import type { LeafVdev, Range, Vdev } from '../vdev/types.ts';
 import { type BlockRun, type Dva, physicalBirthTxg } from './types.ts';
 
 /** Whether the leaf accepts I/O. */
@@ -77,16 +77,12 @@ function unreadableBlocks(vdev: Vdev, stripeWidth: number, run: BlockRun, dva: D
   return inMoreThan(below, tolerated);
 }
 
-function topOf(pool: Pool, id: number): TopLevel | undefined {
-  return liveTopLevels(pool).find((top) => top.id === id);
-}
-
 /** The blocks of a run that cannot be recovered from any copy, mirror or parity. */
 export function lostBlocks(pool: Pool, run: BlockRun): Ranges {
   if (run.dvas.length === 0) return [];
   return run.dvas.reduce<Ranges>((lost, dva) => {
     if (lost.length === 0) return lost;
-    const top = topOf(pool, dva.vdev);
+    const top = findTopLevel(pool, dva.vdev);
     return top ? intersectRanges(lost, unreadableBlocks(top.vdev, stripeWidthOf(top.vdev), run, dva)) : lost;
   }, whole(run));
 }

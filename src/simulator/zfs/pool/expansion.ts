@@ -13,18 +13,14 @@ import { changeTopLevel } from '../vdev/edit.ts';
 import { leafSpeed } from '../vdev/leaf-speed.ts';
 import { expandVdev } from '../vdev/size.ts';
 import { isUsable } from '../vdev/state.ts';
-import { leavesOf, liveTopLevels } from '../vdev/tree.ts';
+import { findTopLevel, leavesOf } from '../vdev/tree.ts';
 import type { LeafVdev, TopLevel } from '../vdev/types.ts';
 import { appendRaidzMember } from './attach-change.ts';
 import type { MemberDevice } from './member-device.ts';
 
-function topOf(pool: Pool, id: number): TopLevel | undefined {
-  return liveTopLevels(pool).find((top) => top.id === id);
-}
-
 /** Reflow speed in bytes per second, with each byte read and written once; 0 while a member is missing. */
 function speedNow(ctx: ZfsContext, host: string, pool: Pool, topLevel: number): number {
-  const top = topOf(pool, topLevel);
+  const top = findTopLevel(pool, topLevel);
   if (!top) return 0;
   const leaves = leavesOf(top.vdev);
   if (!leaves.every(isUsable)) return 0;
@@ -77,7 +73,7 @@ export function reflowedBytes(ctx: ZfsReadContext, host: string, pool: Pool): nu
   const { expansion } = pool;
   if (!expansion) return 0;
   const done = doneBytesAt(expansion.progress, ctx.nowMs);
-  const sector = 2 ** (topOf(pool, expansion.topLevel)?.ashift ?? 0);
+  const sector = 2 ** (findTopLevel(pool, expansion.topLevel)?.ashift ?? 0);
   const isHeld = expansion.state === 'running' && isHeldBack(ctx, host, expansion.progress);
   return isHeld ? Math.min(done, expansion.progress.totalBytes - sector) : done;
 }

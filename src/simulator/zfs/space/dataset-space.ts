@@ -1,5 +1,6 @@
 /** Space accounting for datasets as in `zfs list` (`dsl_dir`, `dsl_dataset`). All sizes are in bytes. */
 
+import { parentName } from '../dataset/names.ts';
 import type { Dataset } from '../dataset-types.ts';
 import type { Pool } from '../types.ts';
 import { dedupSavedBytes } from '../views/dedup-stats.ts';
@@ -32,11 +33,6 @@ function childrenOf(pool: Pool, name: string): readonly string[] {
   return Object.keys(pool.content.datasets).filter(
     (other) => other.startsWith(prefix) && !other.includes('/', prefix.length),
   );
-}
-
-function parentOf(name: string): string | undefined {
-  const at = name.lastIndexOf('/');
-  return at < 0 ? undefined : name.slice(0, at);
 }
 
 /** Reads a size property that is not inherited (quota, reservation …); 0 means none. */
@@ -83,7 +79,7 @@ function partsOf(pool: Pool, name: string, known: Map<string, Parts>): Parts {
     all = addSpace(all, below.all);
   }
   children += partialReceiveBytes(dataset);
-  if (parentOf(name) === undefined) children += tablesBytes(pool);
+  if (parentName(name) === undefined) children += tablesBytes(pool);
   const refreservation = Math.max(0, ownSize(dataset, 'refreservation') - uniqueBytes(dataset, own));
   const used = own.chargedBytes + snapshots.chargedBytes + children + refreservation;
   const parts = { dataset: own, snapshots, refreservation, children, used, all };
@@ -117,7 +113,7 @@ function availableIn(pool: Pool, name: string, known: Map<string, Parts>): numbe
   const dataset = pool.content.datasets[name];
   if (!dataset) return 0;
   const { used } = partsOf(pool, name, known);
-  const parent = parentOf(name);
+  const parent = parentName(name);
   const quota = ownSize(dataset, 'quota') || Number.POSITIVE_INFINITY;
   const limit =
     parent === undefined ? Math.min(quota, livePoolSpace(pool).usableBytes + savedBytes(pool)) : quota;

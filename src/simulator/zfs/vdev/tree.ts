@@ -19,6 +19,10 @@ export function liveTopLevels(
   );
 }
 
+export function findTopLevel(pool: Pool, id: number): TopLevel | undefined {
+  return liveTopLevels(pool).find((top) => top.id === id);
+}
+
 /** The leaves below a vdev, in the order of the tree. */
 export function leavesOf(vdev: Vdev): readonly LeafVdev[] {
   return vdev.type === 'leaf' ? [vdev] : vdev.children.flatMap(leavesOf);

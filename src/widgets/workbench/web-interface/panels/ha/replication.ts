@@ -14,7 +14,7 @@ import {
   replicationJobRows,
   replicationStatusRows,
 } from '../../../../../shell/api/replication.ts';
-import { clockText, dateText, timezoneOf, toWallTime } from '../../../../../simulator/os/wall-clock.ts';
+import { timestampText } from '../../../../../shell/pve-cli/renderers.ts';
 import { DEFAULT_SCHEDULE } from '../../../../../simulator/replication/jobs.ts';
 import { jobLogPath } from '../../../../../simulator/replication/state.ts';
 import type { Cell, Part, Row, Table, WindowContent } from '../../panel.ts';
@@ -64,9 +64,7 @@ function stateCell({ text }: Context, { error, remove_job, pid }: ReplicationSta
 }
 
 function timeText({ world, host }: Context, seconds: number): string {
-  if (seconds === 0) return NO_VALUE;
-  const time = toWallTime(seconds * 1000, timezoneOf(world, host));
-  return `${dateText(time)} ${clockText(time)}`;
+  return seconds === 0 ? NO_VALUE : timestampText(world, host, seconds);
 }
 
 function nextSyncText(context: Context, { next_sync, disable }: ReplicationStatusRow): string {
