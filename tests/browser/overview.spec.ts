@@ -15,7 +15,7 @@ const AFTER_FIRST_HOUR = withEntry(
   1,
 );
 const AFTER_FIRST_MODULE = FIRST_MODULE.reduce(
-  (record, { id }, index) => withEntry(record, 'lessons', id, true, 2 + index),
+  (record, { id }, index) => withEntry(withEntry(record, 'visits', id, 1, 1), 'lessons', id, true, 2 + index),
   AFTER_FIRST_HOUR,
 );
 

@@ -37,10 +37,10 @@ test('one button leads from the finished first hour through the core to its thre
   const stored = parseRecord(await page.evaluate(() => localStorage.getItem('quorate.record /'))).record;
   expect([...readSection(stored, 'required').keys()]).toEqual(['L5.5', 'L7.6', 'L7.5']);
 
-  // The progress page measures the modules by the route that the learner has taken.
+  // The progress page ticks the short course in each module.
   await page.goto('/en/progress/');
-  await expect(page.locator('.progress-modules > li').first()).toContainText(/Short course 3\/3\s+100/);
-  await expect(page.locator('.progress')).not.toContainText(/Quiz to do|Already experienced/);
+  await expect(page.locator('.progress-modules > li').first()).toContainText(/Short course 3\/3\s✓/);
+  await expect(page.locator('.progress')).not.toContainText('Already experienced');
   expect(complaints).toEqual([]);
 });
 

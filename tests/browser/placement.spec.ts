@@ -1,5 +1,4 @@
 import { expect, type Page } from '@playwright/test';
-import { questionCount } from '../../src/course/advice/placement.ts';
 import { byKey } from '../../src/course/quiz/local-bank.ts';
 import { shownOrder } from '../../src/course/quiz/shuffle.ts';
 import { parseRecord } from '../../src/course/record/format.ts';
@@ -74,9 +73,8 @@ test('the placement test works by keyboard, survives a reload and moves the star
   await expectAccessible(page);
 
   await page.goto('/en/progress/');
-  const asked = questionCount(KNOWN[1]);
-  await expect(page.locator('.progress')).toContainText(`Placement test: ${asked} of ${asked} correct`);
-  await expect(page.locator('.progress-modules > li:not([data-review=none])')).toHaveCount(0);
+  await expect(page.getByRole('link', { name: /placement test/ })).toBeVisible();
+  await expect(page.locator('.progress-level')).toHaveCount(0);
   await expect(page.locator('[data-control=next-step]')).toHaveText(next);
   await expect(page.locator('[data-total=lessons]')).toHaveCount(0);
   await expectAccessible(page);

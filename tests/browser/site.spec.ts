@@ -63,7 +63,7 @@ test.describe('reading progress', () => {
     await page.getByRole('button', { name: 'Alles löschen' }).click();
     await page.getByRole('button', { name: 'Endgültig löschen' }).click();
     await page.goto('/');
-    await expect(page.locator('.site-progress .num')).toHaveText(/^0 von/);
+    await expect(page.locator('.site-progress .num')).toBeEmpty();
   });
 
   test('marks a lesson as read once its end has been in view for a while, but not immediately', async ({

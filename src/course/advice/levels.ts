@@ -68,21 +68,15 @@ export function moduleLevel({ lessons }: ModuleOutline, all: readonly Evidence[]
   return { level, evidence, gaps: [...new Set(mistakes.map(({ lesson }) => lesson))] };
 }
 
-/** What the progress page says about a module: lessons to read again, the quiz to take again, or that all is well. */
+/** What the progress page says about a module: lessons to read again, the quiz to take again, or nothing. */
 export type Review =
   | { readonly kind: 'lessons'; readonly lessons: readonly string[] }
-  | { readonly kind: 'quiz' | 'good' | 'none' };
+  | { readonly kind: 'quiz' | 'none' };
 
-/** Only a lesson that was read can be repeated, and only the module's quiz is enough for a verdict. */
-export function reviewOf(
-  record: LearnerRecord,
-  { slug }: ModuleOutline,
-  { level, gaps }: ModuleLevel,
-): Review {
+/** Only a lesson that is done can be repeated. The level itself is not shown, because it can fall. */
+export function reviewOf(record: LearnerRecord, { slug }: ModuleOutline, { gaps }: ModuleLevel): Review {
   const lessons = gaps.filter((id) => readEntry(record, 'lessons', id));
   if (lessons.length > 0) return { kind: 'lessons', lessons };
   const score = readEntry(record, 'scores', slug);
-  if (!score) return { kind: 'none' };
-  if (!isQuizPassed(score)) return { kind: 'quiz' };
-  return { kind: level === 'good' ? 'good' : 'none' };
+  return { kind: score && !isQuizPassed(score) ? 'quiz' : 'none' };
 }

@@ -1,5 +1,5 @@
 /** A learner's progress through the core, the short route through the talk. */
-import { type Count, coursePercent, isQuizPassed, type ModuleOutline, skippableLessons } from './progress.ts';
+import { type Count, countIn, isQuizPassed, skippableLessons } from './progress.ts';
 import { type LearnerRecord, readEntry } from './record.ts';
 
 /** The id of the core's closing quiz in the learner record. */
@@ -31,23 +31,8 @@ export function coreProgress(record: LearnerRecord, { lessons, quizMinutes }: Co
   };
 }
 
-/**
- * The learner's count of core lessons while the core is their route, and otherwise undefined. They leave it by reading a
- * deeper lesson, either instead of the core or after it.
- */
-export function coreCountOnRoute(
-  record: LearnerRecord,
-  coreIds: readonly string[],
-  modules: readonly ModuleOutline[],
-): Count | undefined {
-  const isRead = (id: string): boolean => readEntry(record, 'lessons', id) !== undefined;
-  const count = { done: coreIds.filter(isRead).length, total: coreIds.length };
-  const hasGoneDeeper = modules.some(({ lessons }) =>
-    lessons.some(({ id }) => isRead(id) && !coreIds.includes(id)),
-  );
-  if (!hasGoneDeeper) return count.total > 0 ? count : undefined;
-  const skipped = skippableLessons(record);
-  const isOpen = coreIds.some((id) => !isRead(id) && !skipped.includes(id));
-  // A learner who finished an earlier release has not read the lessons that were added since.
-  return count.done > 0 && isOpen && coursePercent(record, modules) < 100 ? count : undefined;
+/** Whether every core lesson is done and the quiz is passed. Skipped lessons do not count, because a new test can undo a skip. */
+export function isCoreFinished(record: LearnerRecord, lessonIds: readonly string[]): boolean {
+  const { done, total } = countIn(record, 'lessons', lessonIds);
+  return done === total && isQuizPassed(readEntry(record, 'scores', CORE_QUIZ));
 }

@@ -62,14 +62,15 @@ export function drillResult(record: LearnerRecord, drillId: string): DrillResult
 
 /**
  * Counts the solved drills, and among them those solved unaided, with help, and with the cause correctly `named`. Old
- * results that did not record help count as neither unaided nor helped.
+ * results that did not record help count as neither unaided nor helped. `unaided` and `named` leave out results with
+ * harm, which any harmless repeat replaces.
  */
 export function drillTally(record: LearnerRecord, drillIds: readonly string[]) {
   const solved = drillIds.map((id) => drillResult(record, id)).filter((result) => result?.isSolved);
   return {
     solved: solved.length,
-    unaided: solved.filter((result) => result?.isUnaided === true).length,
+    unaided: solved.filter((result) => result?.isHarmless && result.isUnaided).length,
     helped: solved.filter((result) => result?.isUnaided === false).length,
-    named: solved.filter((result) => result?.isCauseRight === true).length,
+    named: solved.filter((result) => result?.isHarmless && result.isCauseRight).length,
   };
 }

@@ -125,16 +125,16 @@ function isSkipped(record: LearnerRecord, { steps }: LearningPath, lesson: Learn
 
 /**
  * Whether a step should be suggested. A quiz is, from when one of its lessons is read until it is taken or the learner
- * reads on in a later module. The core's quiz is until it is passed or the learner reads any lesson outside the core.
+ * reads on in a later module. The core's quiz is until it is passed.
  */
 function isOpen(record: LearnerRecord, path: LearningPath, step: LearningStep): boolean {
   if (step.kind === 'lesson') return !readEntry(record, 'lessons', step.id) && !isSkipped(record, path, step);
   const { steps } = path;
   const own = steps.filter((one) => (step.kind === 'quiz' ? moduleOf(one) === step.id : one.core));
-  const later = steps.slice(steps.indexOf(step) + 1).filter(({ core }) => !core);
   const score = readEntry(record, 'scores', step.id);
-  const isDone = step.id === path.coreQuiz.id ? isQuizPassed(score) : score !== undefined;
-  return !isDone && lastRead(record, own) > lastRead(record, later);
+  if (step.id === path.coreQuiz.id) return !isQuizPassed(score) && lastRead(record, own) > NEVER;
+  const later = steps.slice(steps.indexOf(step) + 1).filter(({ core }) => !core);
+  return !score && lastRead(record, own) > lastRead(record, later);
 }
 
 function finalStep(record: LearnerRecord, path: LearningPath): LearningStep {

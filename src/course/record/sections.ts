@@ -79,7 +79,7 @@ export interface PastedResult {
 
 /** The value type of each section. Extra fields are preserved, and validated by the code that reads them. */
 export interface Values {
-  /** Marks the lessons that were read, by lesson id. */
+  /** Marks the lessons that are done, by lesson id: read, or credited for their lab. Only `visits` proves an opening. */
   readonly lessons: true;
   /** Marks the added lessons that this learner needs, by lesson id. See `added-lessons.ts`. */
   readonly required: true;

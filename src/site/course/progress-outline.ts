@@ -3,9 +3,10 @@
 import type { ModuleOutline } from '../../course/record/progress.ts';
 import type { Lang } from '../../i18n/language.ts';
 import type { TitledCourse, TitledModule } from '../../widgets/study/progress/outline.ts';
+import { DUAL_NODE_ID } from '../exercises/catalog.ts';
 import { CATALOG, loadExercise } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';
-import { LESSON_LABS } from '../labs/catalog.ts';
+import { GUIDE_LABS, LESSON_LABS } from '../labs/catalog.ts';
 import { groupParts } from '../navigation/module-groups.ts';
 import { navigationTexts } from '../navigation/texts.ts';
 import { BANK } from '../quizzes/bank.ts';
@@ -72,6 +73,7 @@ export async function courseOutline(lang: Lang, hasPage: (slug: string) => boole
       lab: lessonsById(CATALOG.filter(({ kind }) => kind === 'lab')),
       drill: lessonsById(drills),
     },
+    labs: [...LESSON_LABS.map(({ id }) => id), ...GUIDE_LABS, DUAL_NODE_ID],
     drills: drills.map(({ id }) => id),
   };
 }

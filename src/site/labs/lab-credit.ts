@@ -1,4 +1,4 @@
-/** Finishing a lab counts its lesson as read, so that the way on from the lab leads to the next lesson. */
+/** Finishing a lab counts its lesson as done, so that the way on from the lab leads to the next lesson. */
 import { withLessonRead } from '../../course/record/added-lessons.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 

@@ -2,8 +2,7 @@
 import de from '../../../content/i18n/recap.de.json' with { type: 'json' };
 import en from '../../../content/i18n/recap.en.json' with { type: 'json' };
 import { cardsDue } from '../../course/cards/due.ts';
-import { CORE_QUIZ } from '../../course/record/core-progress.ts';
-import { FIRST_HOUR_ID, isQuizPassed } from '../../course/record/progress.ts';
+import { FIRST_HOUR_ID } from '../../course/record/progress.ts';
 import { type LearnerRecord, readEntry, writtenAt } from '../../course/record/record.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { textsFor } from '../../i18n/texts.ts';
@@ -14,31 +13,31 @@ export interface LessonSummary {
   readonly summary: string;
 }
 
-/** Results restored from an LMS have no time, so in a tie the later one in `lessons` wins. */
+/**
+ * A finished lab counts its lesson too, so only opened lessons qualify. Of the openings, an LMS keeps only the last
+ * one, as the `place`.
+ */
 function lastFinishedLesson(
   record: LearnerRecord,
   lessons: readonly LessonSummary[],
 ): LessonSummary | undefined {
   return lessons
     .filter(({ id }) => readEntry(record, 'lessons', id))
+    .filter(
+      ({ id }) =>
+        readEntry(record, 'visits', id) !== undefined || readEntry(record, 'place', 'lesson') === id,
+    )
     .toSorted((a, b) => writtenAt(record, 'lessons', a.id) - writtenAt(record, 'lessons', b.id))
     .at(-1);
 }
 
-/** Names the lesson, quick start or closing quiz that was finished last. It is empty if nothing is finished. */
+/** Names the lesson or quick start that was finished last. It is empty if nothing is finished. */
 export function recapText(lang: Lang, record: LearnerRecord, lessons: readonly LessonSummary[]): string {
   const text = textsFor(lang, { de, en });
   const lesson = lastFinishedLesson(record, lessons);
   const isFirstHourLast =
     readEntry(record, 'labs', FIRST_HOUR_ID) !== undefined &&
     (!lesson || writtenAt(record, 'labs', FIRST_HOUR_ID) > writtenAt(record, 'lessons', lesson.id));
-  const score = readEntry(record, 'scores', CORE_QUIZ);
-  const lastAt = Math.max(
-    writtenAt(record, 'labs', FIRST_HOUR_ID),
-    lesson ? writtenAt(record, 'lessons', lesson.id) : 0,
-  );
-  if (score && isQuizPassed(score) && writtenAt(record, 'scores', CORE_QUIZ) > lastAt)
-    return text('coreQuiz', { ...score });
   if (isFirstHourLast) return text('firstHour');
   return lesson ? text('lesson', { title: lesson.title, summary: lesson.summary }) : '';
 }

@@ -4,21 +4,18 @@ import type { Evidence } from '../../../course/advice/evidence.ts';
 import { moduleLevel, reviewOf } from '../../../course/advice/levels.ts';
 import { labStatus } from '../../../course/exercise/credit.ts';
 import { waivedLessons } from '../../../course/record/added-lessons.ts';
-import { completionOf, isQuizPassed, skippableLessons } from '../../../course/record/progress.ts';
+import { countIn, isQuizPassed, skippableLessons } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { describeEvidence } from './basis.ts';
-import { type StepLink, stepLinks, type TitledCourse, type TitledModule } from './outline.ts';
+import { type StepLink, stepLinks, type TitledModule } from './outline.ts';
 import { progressTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
   readonly module: TitledModule;
   readonly record: LearnerRecord;
-  readonly course: TitledCourse;
   readonly evidence: readonly Evidence[];
-  /** The core's lessons while the core is the learner's route. A module that has some is measured by those alone. */
-  readonly routeIds: readonly string[];
+  readonly coreIds: readonly string[];
 }
 
 const ICONS = {
@@ -26,14 +23,18 @@ const ICONS = {
   skipped: SkipForward,
   started: CircleDashed,
   finished: CircleCheck,
+  credited: CircleCheck,
   helped: CircleCheck,
   unaided: CircleCheck,
 } as const;
 
-function statusOf(record: LearnerRecord, { kind, id }: StepLink): keyof typeof ICONS {
+function statusOf({ record, module }: Props, { kind, id }: StepLink): keyof typeof ICONS {
   if (kind === 'lab') return labStatus(record, id);
   if (kind === 'lesson') {
-    if (readEntry(record, 'lessons', id)) return 'finished';
+    const labs = module.lessons.find((lesson) => lesson.id === id)?.labs ?? [];
+    const isCredited =
+      !readEntry(record, 'visits', id) && labs.some((lab) => readEntry(record, 'labs', lab.id));
+    if (readEntry(record, 'lessons', id)) return isCredited ? 'credited' : 'finished';
     return skippableLessons(record).includes(id) ? 'skipped' : 'new';
   }
   const score = readEntry(record, 'scores', id);
@@ -41,37 +42,32 @@ function statusOf(record: LearnerRecord, { kind, id }: StepLink): keyof typeof I
   return score || readEntry(record, 'quizzes', id) ? 'started' : 'new';
 }
 
-function summaryOf({ lang, module, record, routeIds }: Props): { percent: number; parts: string[] } {
+/** What the learner has begun in the module, each out of a total that never changes. */
+function summaryOf({ lang, module, record, coreIds }: Props): readonly string[] {
   const text = progressTexts(lang);
-  const { lessons, labs, quiz, percent } = completionOf(record, module);
-  const labPart = text('part.labs', { ...labs });
-  const quizPart = quiz ? [text('part.quiz', { ...quiz })] : [];
-  const onRoute = module.lessons.filter(({ id }) => routeIds.includes(id));
-  if (onRoute.length > 0) {
-    const count = {
-      done: onRoute.filter(({ id }) => readEntry(record, 'lessons', id)).length,
-      total: onRoute.length,
-    };
-    const parts = [
-      ...(count.done > 0 ? [text('part.core', count)] : []),
-      ...(labs.done > 0 ? [labPart] : []),
-      ...quizPart,
-    ];
-    return { percent: Math.floor((100 * count.done) / count.total), parts };
-  }
-  if (percent === 0 && !quiz) return { percent, parts: [] };
-  const parts = [text('part.lessons', { ...lessons }), ...(labs.total > 0 ? [labPart] : [])];
-  return { percent, parts: [...parts, ...(quiz ? quizPart : [text('part.noQuiz')])] };
+  const ids = module.lessons.map(({ id }) => id);
+  const core = ids.filter((id) => coreIds.includes(id));
+  const deeper = ids.filter((id) => !coreIds.includes(id));
+  const labs = module.lessons.flatMap((lesson) => lesson.labs.map(({ id }) => id));
+  const counts = [
+    ['part.core', countIn(record, 'lessons', core)],
+    [core.length > 0 ? 'part.deeper' : 'part.lessons', countIn(record, 'lessons', deeper)],
+    ['part.labs', countIn(record, 'labs', labs)],
+  ] as const;
+  const ticked = (part: string, isDone: boolean) => (isDone ? text('part.done', { part }) : part);
+  const parts = counts
+    .filter(([, { done }]) => done > 0)
+    .map(([key, { done, total }]) => ticked(text(key, { done, total }), done === total));
+  const quiz = readEntry(record, 'scores', module.slug);
+  return quiz ? [...parts, ticked(text('part.quiz', { ...quiz }), isQuizPassed(quiz))] : parts;
 }
 
 export function ModuleRow(props: Props) {
-  const { lang, course, module, record, evidence } = props;
+  const { lang, module, record, evidence } = props;
   const text = progressTexts(lang);
-  const { percent, parts } = summaryOf(props);
-  const level = moduleLevel(module, evidence);
-  const review = reviewOf(record, module, level);
+  const parts = summaryOf(props);
+  const review = reviewOf(record, module, moduleLevel(module, evidence));
   const gaps = review.kind === 'lessons' ? review.lessons : [];
-  const basis = describeEvidence(lang, course, record, module, level.evidence);
   const optional = module.lessons.flatMap((lesson) => lesson.labs).filter((lab) => lab.isOptional);
   const notesOn = ({ kind, id }: StepLink): readonly string[] =>
     kind === 'lesson'
@@ -82,7 +78,7 @@ export function ModuleRow(props: Props) {
         ]
       : optional.filter((lab) => lab.id === id).map(() => text('optional'));
   return (
-    <li data-review={review.kind}>
+    <li>
       <details>
         <summary>
           <span class="progress-title">
@@ -91,24 +87,16 @@ export function ModuleRow(props: Props) {
               {module.title} {parts.length > 0 ? <small>{parts.join(' · ')}</small> : null}
             </span>
           </span>{' '}
-          <span class="progress-level">
-            {review.kind !== 'none' ? (
-              <>
-                {review.kind === 'good' ? <CircleCheck /> : <RotateCcw />}{' '}
-                {review.kind === 'lessons'
-                  ? text.plural('review.lessons', gaps.length)
-                  : text(`review.${review.kind}`)}
-              </>
-            ) : null}
-          </span>{' '}
-          <span class="progress-bar" aria-hidden="true">
-            <span style={{ inlineSize: `${percent}%` }} />
-          </span>
-          <span class="progress-percent">{percent > 0 ? text('percent', { percent }) : ''}</span>
+          {review.kind === 'none' ? null : (
+            <span class="progress-level">
+              <RotateCcw />{' '}
+              {review.kind === 'quiz' ? text('review.quiz') : text.plural('review.lessons', gaps.length)}
+            </span>
+          )}
         </summary>
         <ul class="plain-list progress-steps">
           {stepLinks(lang, module).map((link) => {
-            const status = statusOf(record, link);
+            const status = statusOf(props, link);
             const Icon = ICONS[status];
             return (
               <li key={link.href} data-status={status}>
@@ -121,7 +109,6 @@ export function ModuleRow(props: Props) {
             );
           })}
         </ul>
-        {basis.length > 0 ? <p class="progress-basis">{basis.join(' · ')}</p> : null}
       </details>
     </li>
   );

@@ -2,7 +2,6 @@
 import { Fragment } from 'preact';
 import { evidenceOf } from '../../../course/advice/evidence.ts';
 import { savedAssignmentIds } from '../../../course/assignment/saved-ids.ts';
-import { coreCountOnRoute } from '../../../course/record/core-progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
@@ -34,8 +33,6 @@ function Progress({ lang, course }: Props) {
   const { record } = useRecord();
   const evidence = evidenceOf(record, course);
   const coreIds = course.path.steps.filter((step) => step.core).map(({ id }) => id);
-  const onCore = coreCountOnRoute(record, coreIds, course.modules);
-  const routeIds = onCore ? coreIds : [];
   return (
     <div class="progress not-content" data-pagefind-ignore>
       {savedAssignmentIds(record).length > 0 ? (
@@ -43,8 +40,8 @@ function Progress({ lang, course }: Props) {
           <LinkButton href={pagePath(lang, 'assignment')}>{progressTexts(lang)('assignments')}</LinkButton>
         </p>
       ) : null}
-      <Recommendation lang={lang} course={course} record={record} onCore={onCore} />
-      <Totals lang={lang} course={course} record={record} />
+      <Recommendation lang={lang} course={course} record={record} coreIds={coreIds} />
+      <Totals lang={lang} course={course} record={record} coreIds={coreIds} />
       <section aria-labelledby="progress-modules">
         <h2 id="progress-modules">{progressTexts(lang)('modules')}</h2>
         {groupsOf(lang, course).map(({ title, modules }) => (
@@ -55,11 +52,10 @@ function Progress({ lang, course }: Props) {
                 <ModuleRow
                   key={module.slug}
                   lang={lang}
-                  course={course}
                   module={module}
                   record={record}
                   evidence={evidence}
-                  routeIds={routeIds}
+                  coreIds={coreIds}
                 />
               ))}
             </ol>

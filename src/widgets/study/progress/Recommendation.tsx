@@ -1,6 +1,7 @@
-/** Shows the completed share of the course, and the button that leads to the next step. */
+/** Shows whether the core is finished, and the button that leads to the next step. */
 import type { JSX } from 'preact';
-import { type Count, coursePercent } from '../../../course/record/progress.ts';
+import { isCoreFinished } from '../../../course/record/core-progress.ts';
+import { countIn } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
@@ -13,22 +14,18 @@ interface Props {
   readonly lang: Lang;
   readonly course: TitledCourse;
   readonly record: LearnerRecord;
-  /** The count of core lessons, while the core is the learner's route. */
-  readonly onCore: Count | undefined;
+  readonly coreIds: readonly string[];
 }
 
-export function Recommendation({ lang, course, record, onCore }: Props): JSX.Element {
+export function Recommendation({ lang, course, record, coreIds }: Props): JSX.Element {
   const text = progressTexts(lang);
-  const percent = coursePercent(record, course.modules);
-  // On the core, its own tile has the count.
-  const showsPercent = percent > 0 && !onCore;
   const hasPlacementResult = readEntry(record, 'placement', 'result') !== undefined;
-  const canSkipLessons = onCore ? onCore.done < onCore.total : percent < 100;
+  const canSkipLessons = countIn(record, 'lessons', coreIds).done < coreIds.length;
   const placement = pagePath(lang, 'placement');
   return (
     <div class="next-step">
       <p>
-        <strong>{showsPercent ? text('coursePercent', { percent }) : text('next')}</strong>{' '}
+        <strong>{text(isCoreFinished(record, coreIds) ? 'coreFinished' : 'next')}</strong>{' '}
         {hasPlacementResult && <a href={placement}>{text('placement.result')}</a>}
         {!hasPlacementResult && canSkipLessons && (
           <>

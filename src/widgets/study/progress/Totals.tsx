@@ -1,16 +1,15 @@
 /** Tiles with the learner's totals for each kind of activity that they have started. */
 
 import { cardsDue } from '../../../course/cards/due.ts';
-import { attemptId, readAttempts } from '../../../course/exam/attempt.ts';
-import { scoreWritten } from '../../../course/exam/blueprint.ts';
-import { isIncidentPassed } from '../../../course/exam/incidents.ts';
-import { metTasks, TASKS } from '../../../course/exam/tasks.ts';
+import { readAttempts } from '../../../course/exam/attempt.ts';
+import { INCIDENTS_TO_PASS, scoreWritten } from '../../../course/exam/blueprint.ts';
+import { passedIncidents } from '../../../course/exam/incidents.ts';
 import { labStatus } from '../../../course/exercise/credit.ts';
 import { waivedLessons } from '../../../course/record/added-lessons.ts';
 import { CORE_QUIZ } from '../../../course/record/core-progress.ts';
 import { drillTally } from '../../../course/record/drills.ts';
 import { mergedLessonsRead } from '../../../course/record/merged-lessons.ts';
-import { completionOf, isQuizPassed } from '../../../course/record/progress.ts';
+import { countIn, isQuizPassed } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry, readSection } from '../../../course/record/record.ts';
 import type { Section } from '../../../course/record/sections.ts';
 import { bestExam } from '../../../course/record/standing.ts';
@@ -23,26 +22,27 @@ interface Props {
   readonly lang: Lang;
   readonly course: TitledCourse;
   readonly record: LearnerRecord;
+  readonly coreIds: readonly string[];
 }
 
 /**
- * Returns the exam's tile, with one score per part. A grade restored from a learning management system (LMS) has no
- * attempt, so only its percentage is shown.
+ * Returns the exam's tile, with the best results of all attempts. A grade restored from a learning management system
+ * (LMS) has no attempt. The build's tasks are left out, because starting it over discards them.
  */
 function examTile({ lang, record }: Props) {
   const text = progressTexts(lang);
   const grade = bestExam(record);
-  const attempt = readAttempts(record).findLast((one) => (grade ? attemptId(one) === grade.id : one.written));
-  const notes: string[] = [];
-  if (attempt?.written) {
-    const { right, total } = scoreWritten(attempt.questions, attempt.written.missed);
-    notes.push(text('exam.written', { right, total }));
-  } else notes.push(grade ? text('exam.percent', { percent: Math.floor(grade.percent) }) : text('notTaken'));
-  const result = attempt?.practical?.result ?? attempt?.practical?.earlier;
-  if (result) notes.push(text('exam.practical', { done: metTasks(result).length, total: TASKS.length }));
-  const incidents = attempt?.practical?.incidents?.filter((incident) => incident.result) ?? [];
-  const done = incidents.filter(isIncidentPassed).length;
-  if (incidents.length > 0) notes.push(text('exam.incidents', { done, total: incidents.length }));
+  const attempts = readAttempts(record);
+  const percents = [
+    ...attempts.flatMap(({ questions, written }) =>
+      written ? scoreWritten(questions, written.missed).percent : [],
+    ),
+    ...[...readSection(record, 'grades').values()].map(({ percent }) => percent),
+  ];
+  const percent = Math.floor(Math.max(...percents));
+  const notes = [percents.length > 0 ? text('exam.percent', { percent }) : text('notTaken')];
+  const done = Math.max(0, ...attempts.map((attempt) => passedIncidents(attempt).length));
+  if (done > 0) notes.push(text('exam.incidents', { done, total: INCIDENTS_TO_PASS }));
   return { value: grade ? text(grade.isPassed ? 'passed' : 'failed') : '–', notes };
 }
 
@@ -86,21 +86,19 @@ function lessonTile({ lang, course, record }: Props) {
 }
 
 export function Totals(props: Props) {
-  const { lang, course, record } = props;
+  const { lang, course, record, coreIds } = props;
   const text = progressTexts(lang);
-  const labs = course.modules.map((module) => completionOf(record, module).labs);
-  const countLabs = (key: 'done' | 'total'): number => labs.reduce((sum, count) => sum + count[key], 0);
+  const labs = countIn(record, 'labs', course.labs);
   const lessons = lessonTile(props);
   const quiz = readEntry(record, 'scores', CORE_QUIZ);
   const firstHour = labStatus(record, course.path.firstHour.id);
-  const core = course.path.steps.filter((step) => step.core);
-  const coreDone = core.filter(({ id }) => readEntry(record, 'lessons', id)).length;
+  const core = countIn(record, 'lessons', coreIds);
   const hasAny = (section: Section): boolean => readSection(record, section).size > 0;
   const isBegun = {
     firstHour: firstHour !== 'new',
-    core: coreDone > 0,
-    lessons: lessons.value > coreDone,
-    labs: countLabs('done') > 0,
+    core: core.done > 0 || quiz !== undefined,
+    lessons: lessons.value > core.done,
+    labs: labs.done > 0,
     drills: hasAny('drills'),
     cards: hasAny('cards'),
     exam: hasAny('exams') || hasAny('grades'),
@@ -116,21 +114,16 @@ export function Totals(props: Props) {
     {
       slug: 'course',
       name: 'core',
-      value: coreDone,
+      value: core.done,
       notes: [
-        text('ofLessons', { total: core.length }),
+        text('ofLessons', { total: core.total }),
         ...(quiz
           ? [`${text('part.quiz', { ...quiz })}, ${text(isQuizPassed(quiz) ? 'passed' : 'failed')}`]
           : []),
       ],
     },
     { slug: 'course', name: 'lessons', ...lessons },
-    {
-      slug: 'labs',
-      name: 'labs',
-      value: countLabs('done'),
-      notes: [text('of', { total: countLabs('total') })],
-    },
+    { slug: 'labs', name: 'labs', value: labs.done, notes: [text('of', { total: labs.total })] },
     { slug: 'drills', name: 'drills', ...drillTile(props) },
     {
       slug: 'flash-cards',

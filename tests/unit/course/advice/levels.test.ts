@@ -1,15 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { drawExam } from '../../../../src/course/exam/draw.ts';
 import { TASKS } from '../../../../src/course/exam/tasks.ts';
-import { idOfKey } from '../../../../src/course/quiz/key.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
 import { toSavedRound } from '../../../../src/course/quiz/saved-round.ts';
 import { COURSE } from '../../../../src/site/course/course-map.ts';
-import { describeEvidence } from '../../../../src/widgets/study/progress/basis.ts';
 import {
   assess,
   bank,
-  course,
   drill,
   HOUR,
   idsIn,
@@ -17,12 +14,9 @@ import {
   LESSONS,
   lab,
   PASS,
-  placementEntries,
-  placementResultFor,
   questions,
   quiz,
   read,
-  recordOf,
   score,
 } from './learners.ts';
 
@@ -121,17 +115,4 @@ describe('a level', () => {
     const levels = assess([score('zfs-limits', 2), score('ceph', 9)]);
     expect([levels[6].level, levels[10].level]).toEqual(['weak', 'good']);
   });
-});
-
-it('keeps the placement score when one of its questions is missed later', () => {
-  const result = placementResultFor('M1');
-  const sessions = [placementEntries(result), quiz([idOfKey(result.right[0])], false)];
-  const [basis] = describeEvidence(
-    'en',
-    course,
-    recordOf(...sessions),
-    course.modules[1],
-    assess(...sessions)[1].evidence,
-  );
-  expect(basis).toBe('Placement test: 4 of 4 correct');
 });

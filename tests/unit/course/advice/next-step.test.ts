@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { nextStep } from '../../../../src/course/record/learning-path.ts';
-import { coursePercent } from '../../../../src/course/record/progress.ts';
 import { EMPTY_RECORD } from '../../../../src/course/record/record.ts';
 import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
 import { CORE_LESSONS } from '../../../../src/site/course/course-map.ts';
@@ -44,6 +43,7 @@ const EVERYTHING = [
   ...read(...LESSONS),
   ...LABS.map((id) => lab(id)),
   ...course.modules.map(({ slug }) => score(slug, 10)),
+  score('course', 10),
 ];
 const DRILLS = ['reboot-1', 'space-1', 'join-1'].map((id) => drill(id));
 const failed = (percent: number) => [
@@ -67,9 +67,15 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
   ['L3.1', 'halfway through the earlier order', [read(...LESSONS.slice(0, LESSONS.indexOf('L2.3')))]],
   ['course', 'after the core lessons', [read(...CORE)]],
   ['course', 'after failing their quiz', [read(...CORE), [score('course', 1)]]],
+  ['course', 'after a deeper lesson, while their quiz is open', [read(...CORE), read('L1.4')]],
+  [
+    'course',
+    'after failing it and doing a deeper lab',
+    [read(...CORE), [score('course', 1)], [lab('LAB-10'), ['lessons', 'L7.4', true]]],
+  ],
   ['L1.4', 'after passing their quiz', [read(...CORE), [score('course', 8)]]],
   ['clustering', 'after the deeper lessons of a module', [CORE_DONE, read('L1.4')]],
-  ['L3.3', 'after reading on without the quizzes', [read(...CORE), read('L1.4'), read('L2.3'), read('L3.2')]],
+  ['L3.3', 'after reading on without the quizzes', [CORE_DONE, read('L1.4'), read('L2.3'), read('L3.2')]],
   ['placement', 'while the test is running', [BEGUN, TESTING]],
   ['L1.1', 'when the test was abandoned', [TESTING, read('L0.1')]],
   [
@@ -191,14 +197,4 @@ describe('the button', () => {
       '/en/clustering/what-a-cluster-is/',
     );
   });
-});
-
-it.each([
-  [0, open('L0.1')],
-  [1, BEGUN],
-  [Math.floor(100 / (course.modules.length + 1)), FIRST_HOUR],
-  [100, EVERYTHING],
-  [100, [...FIRST_HOUR, ...EVERYTHING]],
-])('the course is %i per cent done (%#)', (percent, entries) => {
-  expect(coursePercent(recordOf(entries), course.modules)).toBe(percent);
 });

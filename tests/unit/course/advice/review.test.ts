@@ -41,7 +41,7 @@ it.each([
     [result('score', 'L4.1', false, 8)],
     { kind: 'quiz' },
   ],
-  ['that all is well after a passed quiz', withQuiz(8), [result('score', 'L4.1', true, 8)], { kind: 'good' }],
+  ['nothing after a passed quiz', withQuiz(8), [result('score', 'L4.1', true, 8)], { kind: 'none' }],
 ])('the progress page says %s', (_, record, evidence, review) => {
   expect(reviewOf(record, MODULE, moduleLevel(MODULE, evidence))).toEqual(review);
 });

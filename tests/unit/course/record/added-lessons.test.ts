@@ -4,8 +4,8 @@ import { formatRecord, parseRecord } from '../../../../src/course/record/format.
 import { withImported } from '../../../../src/course/record/import.ts';
 import { nextStep } from '../../../../src/course/record/learning-path.ts';
 import { migrate } from '../../../../src/course/record/migrate.ts';
-import { completionOf, coursePercent } from '../../../../src/course/record/progress.ts';
 import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/record/record.ts';
+import { hasReadAll } from '../../../../src/course/record/standing.ts';
 import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
 import { COURSE, LESSONS, requiredWithLesson } from '../../../../src/site/course/course-map.ts';
 import { mergedLessons } from '../../../../src/site/course/merged-lessons.ts';
@@ -26,7 +26,11 @@ import {
 
 const ADDED = LESSONS.filter(({ added }) => added).map(({ id }) => id);
 const OLD = LESSONS.filter(({ added }) => !added).map(({ id }) => id);
-const EXERCISES = [...LABS.map((id) => lab(id)), ...COURSE.map(({ slug }) => score(slug, 10))];
+const EXERCISES = [
+  ...LABS.map((id) => lab(id)),
+  ...COURSE.map(({ slug }) => score(slug, 10)),
+  score('course', 10),
+];
 const PACKED = withSummary(EMPTY_RECORD, FOURTH_RELEASE.find((sample) => sample.suspendData).suspendData);
 
 /** Reads lessons as this version's pages do. */
@@ -55,7 +59,6 @@ describe.each([
   const finished = restore(recordOf(read(...OLD), EXERCISES));
 
   it('that finished the course of 38 lessons stays finished', () => {
-    expect(coursePercent(finished, course.modules)).toBe(100);
     expect(statusOf(finished)).toBe('completed');
     for (const module of COURSE) {
       expect(statusOf(finished, module)).toBe('passed');
@@ -69,8 +72,7 @@ describe.each([
   });
 
   it('stays finished when an added lesson is read, or the old ones are read again', () => {
-    for (const ids of [[ADDED[0]], OLD])
-      expect(coursePercent(reading(finished, ids), course.modules)).toBe(100);
+    for (const ids of [[ADDED[0]], OLD]) expect(statusOf(reading(finished, ids))).toBe('completed');
   });
 
   it('keeps its certificate', () => {
@@ -86,18 +88,14 @@ describe.each([
 
   it('of a learner who starts now needs the added lessons', () => {
     const record = restore(reading(recordOf(EXERCISES), OLD));
-    expect(coursePercent(record, course.modules)).toBeLessThan(100);
     expect(statusOf(record)).toBe('incomplete');
-    expect(coursePercent(reading(record, ADDED), course.modules)).toBe(100);
     expect(statusOf(reading(record, ADDED))).toBe('completed');
   });
 });
 
 it('keeps a module finished when a mark is removed and set again', () => {
   const unmarked = withEntry(PACKED, 'lessons', 'L5.1', undefined, HOUR);
-  expect(completionOf(reading(unmarked, ['L5.1']), course.modules[5]).percent).toBe(
-    completionOf(PACKED, course.modules[5]).percent,
-  );
+  expect(hasReadAll(reading(unmarked, ['L5.1']), [COURSE[5].lessons])).toBe(true);
 });
 
 describe('the released samples', () => {
@@ -109,14 +107,9 @@ describe('the released samples', () => {
   });
 
   it.each(records)('$name keeps the modules that it had read', ({ record }) => {
-    for (const module of course.modules) {
-      const before = completionOf(record, {
-        ...module,
-        lessons: module.lessons.filter(({ added }) => !added),
-      });
-      if (before.lessons.done === before.lessons.total)
-        expect(completionOf(record, module).percent).toBe(before.percent);
-    }
+    for (const { lessons } of course.modules)
+      if (lessons.every(({ id, added }) => added || readEntry(record, 'lessons', id)))
+        expect(hasReadAll(record, [lessons])).toBe(true);
     const skipped = readEntry(record, 'placement', 'result')?.skipped ?? [];
     expect(skipped).not.toContain(nextStep(record, course.path).id);
   });

@@ -1,5 +1,5 @@
-import { describe, expect, it } from 'vitest';
-import { CORE_QUIZ, coreCountOnRoute, coreProgress } from '../../../../src/course/record/core-progress.ts';
+import { expect, it } from 'vitest';
+import { CORE_QUIZ, coreProgress, isCoreFinished } from '../../../../src/course/record/core-progress.ts';
 import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
 
 const lessons = [
@@ -31,26 +31,12 @@ it('counts the core lessons that are read, and the minutes of those that are nei
   expect(coreProgress(passed, CORE).isQuizPassed).toBe(true);
 });
 
-describe('the route that the header counts', () => {
-  const lesson = (id, added = false) => ({ id, added, labs: [] });
-  const modules = [{ slug: 'zfs', lessons: [lesson('L5.5', true), lesson('L5.1'), lesson('L5.2')] }];
-  const reading = (...ids) => ids.reduce((record, id) => withRead(record, id, 1), EMPTY_RECORD);
-  const countOf = (record) => coreCountOnRoute(record, ['L5.5', 'L5.1'], modules)?.done;
-
-  it.each([
-    [[], 0],
-    [['L5.5'], 1],
-    [['L5.5', 'L5.2'], 1],
-    [['L5.5', 'L5.1'], 2],
-    [['L5.5', 'L5.1', 'L5.2'], undefined],
-    [['L5.2'], undefined],
-  ])('after reading %j is the core with %s lessons, or else the whole course', (ids, done) => {
-    expect(countOf(reading(...ids))).toBe(done);
-  });
-
-  it('is the whole course for someone who finished it before a core lesson was added', () => {
-    expect(
-      countOf(withEntry(reading('L5.1', 'L5.2'), 'scores', 'zfs', { right: 8, total: 8 }, 1)),
-    ).toBeUndefined();
-  });
+it.each([
+  [['L1.1', 'L5.5'], 6, true],
+  [['L1.1', 'L5.5'], 5, false],
+  [['L1.1', 'L1.4'], 8, false],
+])('after reading %j and %i right answers of 8, the core is finished: %s', (ids, right, isFinished) => {
+  const quizzed = withEntry(EMPTY_RECORD, 'scores', CORE_QUIZ, { right, total: 8 }, 1);
+  const record = ids.reduce((next, id) => withRead(next, id, 1), quizzed);
+  expect(isCoreFinished(record, ['L1.1', 'L5.5'])).toBe(isFinished);
 });

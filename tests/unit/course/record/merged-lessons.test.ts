@@ -4,7 +4,7 @@ import { withImported } from '../../../../src/course/record/import.ts';
 import { importChanges } from '../../../../src/course/record/import-changes.ts';
 import { mergedLessonsRead, withSuccessors } from '../../../../src/course/record/merged-lessons.ts';
 import { migrate } from '../../../../src/course/record/migrate.ts';
-import { completionOf, coursePercent, skippableLessons } from '../../../../src/course/record/progress.ts';
+import { completionOf, skippableLessons } from '../../../../src/course/record/progress.ts';
 import {
   clearRecord,
   EMPTY_RECORD,
@@ -126,8 +126,10 @@ describe('a lab that came from another module', () => {
 
   it('is optional, unlike one that stayed in its module', () => {
     expect(labs.filter(({ isOptional }) => isOptional).map(({ id }) => id)).toEqual(['L2.4', 'L8.4']);
-    expect(coursePercent(finishedWithout('L2.4', 'L8.4'), modules)).toBe(100);
-    expect(coursePercent(finishedWithout('L4.3'), modules)).toBeLessThan(100);
+    const lacksLab = (record) =>
+      modules.map((module) => completionOf(record, module).labs).some(({ done, total }) => done < total);
+    expect(lacksLab(finishedWithout('L2.4', 'L8.4'))).toBe(false);
+    expect(lacksLab(finishedWithout('L4.3'))).toBe(true);
   });
 
   it.each(modules.filter(({ slug }) => slug === 'dual-node' || slug === 'ceph'))(

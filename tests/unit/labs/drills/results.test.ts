@@ -77,6 +77,13 @@ it.each([hinted, gaveUp])('remembers earlier help on a computer that has only th
   expect(tally(closed(summarized(record), 2000))).toEqual(HELPED);
 });
 
+it('takes nothing from the tally when a harmless repeat replaces a result with harm', () => {
+  const harmed = closed(EMPTY_RECORD, 1000, { ...CLEAN, isHarmless: false });
+  const repeated = closed(harmed, 2000, { ...CLEAN, isCauseRight: false });
+  expect(tally(harmed)).toEqual({ solved: 1, unaided: 0, helped: 0, named: 0 });
+  expect(tally(repeated)).toEqual({ solved: 1, unaided: 0, helped: 1, named: 0 });
+});
+
 it('does not count an attempt as the first if a released version has stored a result', () => {
   const harmed = withEntry(EMPTY_RECORD, 'drills', ID, { isSolved: true, isHarmless: false }, 500);
   expect(drillResult(closed(harmed, 2000), ID)).toMatchObject({ isHarmless: true, isUnaided: false });

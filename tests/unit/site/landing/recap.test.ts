@@ -13,7 +13,7 @@ const LESSONS = [
 ];
 
 const withLesson = (record: LearnerRecord, id: string, atMs: number) =>
-  withEntry(record, 'lessons', id, true, atMs);
+  withEntry(withEntry(record, 'visits', id, atMs, atMs), 'lessons', id, true, atMs);
 const withFirstHour = (record: LearnerRecord, atMs: number) =>
   withEntry(record, 'labs', 'first-hour', { finishedAt: atMs, hints: 0, solutions: 0 }, atMs);
 
@@ -26,11 +26,17 @@ it('quotes the lesson that was read last, not the furthest one', () => {
   expect(recapText('en', record, LESSONS)).toBe('You last read “Clusters”: Nodes share one configuration.');
 });
 
-it('quotes the later lesson if the results have no time, as those from an LMS', () => {
+it('quotes the lesson that was opened last if the results come from an LMS', () => {
   const record = recordOf(
     LESSONS.toReversed().map(({ id }) => ['lessons', id, { at: 0, value: true }] as const),
   );
-  expect(recapText('en', record, LESSONS)).toContain('Quorum');
+  expect(recapText('en', withEntry(record, 'place', 'lesson', 'L1.1', 0), LESSONS)).toContain('Clusters');
+});
+
+it('does not call a lesson read that only its lab has counted', () => {
+  const credited = (record: LearnerRecord) => withEntry(record, 'lessons', 'L1.3', true, 20);
+  expect(recapText('en', credited(EMPTY_RECORD), LESSONS)).toBe('');
+  expect(recapText('en', credited(withLesson(EMPTY_RECORD, 'L1.1', 10)), LESSONS)).toContain('Clusters');
 });
 
 it('names the quick start until a lesson is read after it', () => {
@@ -55,12 +61,4 @@ it.each([
     1,
   );
   expect(dueCardsText('en', record, noon(day))).toBe(text);
-});
-
-it('names the closing quiz once it is passed, until a lesson is read after it', () => {
-  const withQuiz = (right) =>
-    withEntry(withLesson(EMPTY_RECORD, 'L1.1', 10), 'scores', 'course', { right, total: 8 }, 20);
-  expect(recapText('en', withQuiz(6), LESSONS)).toContain('6 of 8');
-  expect(recapText('en', withQuiz(5), LESSONS)).toContain('You last read');
-  expect(recapText('en', withLesson(withQuiz(6), 'L1.3', 30), LESSONS)).toContain('You last read');
 });
