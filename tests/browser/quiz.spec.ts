@@ -266,6 +266,9 @@ for (const { right, title, hint } of [
     await quizOf(page).getByRole('button', { name: 'Show result' }).click();
     await expect(page.locator('.quiz-result-title')).toHaveText(title);
     await expect(page.locator('.quiz-result')).toContainText(hint);
-    await expect(page.locator('[data-core]')).toContainText(right ? 'finished' : 'quiz to pass');
+    await expect(page.locator('.core-heading p')).toContainText(right ? 'finished' : 'quiz to pass');
+    await expect(page.locator('.site-progress')).toContainText(right ? /Short course\s✓/ : /(\d+) of \1/);
+    await expect(page.locator('.quiz .button-primary')).toHaveText(right ? /^Go deeper: / : /^Retry/);
+    if (right) await expect(page.locator('.cards a').last()).toBeInViewport();
   });
 }

@@ -2,6 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { currentQuestionId } from '../../../course/quiz/round.ts';
 import { CORE_QUIZ } from '../../../course/record/core-progress.ts';
+import { passMark } from '../../../course/record/progress.ts';
 import { readEntry } from '../../../course/record/record.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
@@ -29,6 +30,8 @@ function Quiz(props: Props) {
   // keep working, and only if nothing else has the focus.
   useEffect(() => {
     const heading = frame.current?.querySelector<HTMLElement>('legend, .quiz-result-title');
+    // The result starts at the top, so that the ways on are in view.
+    if (shouldMoveFocus.current && heading?.localName === 'h2') frame.current?.scrollIntoView();
     if (shouldMoveFocus.current) heading?.focus();
     else if (heading?.localName === 'legend' && document.activeElement === document.body)
       heading.focus({ preventScroll: true });
@@ -48,7 +51,7 @@ function Quiz(props: Props) {
       </p>
       {round ? null : (
         <div class="quiz-start">
-          <p>{text('intro', { count: size, all: pool })}</p>
+          <p>{text('intro', { count: size, all: pool, needed: passMark(size) })}</p>
           {best ? <p>{text('best', { right: best.right, count: best.total })}</p> : null}
           <p class="question-hint">{text('keys')}</p>
           <Button isPrimary disabled={!isReady && !hasFailed} onClick={withFocusMove(reload)}>

@@ -1,6 +1,6 @@
 /** The result of a quiz round: the score, the missed questions and links to read about them. */
 import { type Questions, type Round, wrongIds } from '../../../course/quiz/round.ts';
-import { isQuizPassed, PASS_PERCENT } from '../../../course/record/progress.ts';
+import { isQuizPassed, passMark } from '../../../course/record/progress.ts';
 import type { Score } from '../../../course/record/sections.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -27,13 +27,14 @@ export function Result({ lang, round, questions, best, endsCore, onRetry, onRest
   const missed = round.missed.flatMap((key) => questions.get(key) ?? []);
   const right = round.size - round.missed.length;
   const isPassed = isQuizPassed({ right, total: round.size });
-  const needsRetry = wrong > 0 && !isPassed;
   const hasEverPassed = isPassed || isQuizPassed(best);
-  const isEnd = endsCore && hasEverPassed;
+  const needsRetry = wrong > 0 && !hasEverPassed;
+  // Until the closing quiz is passed, it is the next step itself.
+  const leadsOn = hasEverPassed || !endsCore;
   return (
     <div class="quiz-result">
       <h2 class="quiz-result-title" tabIndex={-1}>
-        {text(isEnd ? 'coreFinished' : 'result')}
+        {text(endsCore && hasEverPassed ? 'coreFinished' : isPassed ? 'passed' : 'result')}
       </h2>
       <p class="quiz-score">{text('score', { right, count: round.size })}</p>
       <p>
@@ -41,7 +42,7 @@ export function Result({ lang, round, questions, best, endsCore, onRetry, onRest
         {best && best.right / best.total > right / round.size
           ? text('best', { right: best.right, count: best.total })
           : null}{' '}
-        {hasEverPassed ? null : text('passMark', { count: Math.ceil((round.size * PASS_PERCENT) / 100) })}
+        {hasEverPassed ? null : text('passMark', { count: passMark(round.size) })}
       </p>
       <div class="quiz-actions">
         {needsRetry ? (
@@ -49,16 +50,15 @@ export function Result({ lang, round, questions, best, endsCore, onRetry, onRest
             {text('retry')}
           </Button>
         ) : null}
-        {/* The closing quiz is followed by the page's own ways on. */}
-        {endsCore ? null : <NextStepButton lang={lang} isPrimary={!needsRetry} />}
+        {leadsOn ? <NextStepButton lang={lang} isPrimary={!needsRetry} /> : null}
         {wrong > 0 && !needsRetry ? <Button onClick={onRetry}>{text('retry')}</Button> : null}
-        <Button isPrimary={endsCore && !hasEverPassed && !needsRetry} onClick={onRestart}>
+        <Button isPrimary={!leadsOn && !needsRetry} onClick={onRestart}>
           {text('restart')}
         </Button>
       </div>
       {missed.length > 0 ? (
-        <>
-          <h3>{text('missed')}</h3>
+        <details open={!hasEverPassed}>
+          <summary>{text('missed')}</summary>
           <ul class="plain-list quiz-missed">
             {missed.map((question) => (
               <li key={question.id}>
@@ -72,7 +72,7 @@ export function Result({ lang, round, questions, best, endsCore, onRetry, onRest
           <p class="quiz-links">
             <a href={pagePath(lang, 'flash-cards')}>{text('cards')}</a>
           </p>
-        </>
+        </details>
       ) : null}
     </div>
   );
