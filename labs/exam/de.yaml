@@ -1,5 +1,5 @@
 title: Dual-Node-Cluster aufbauen und testen
-intro: Das Management-Netz ist `192.0.2.0/24`, die Corosync-Netze sind `10.10.10.0/24` und `10.10.20.0/24`. Die Adressen von PMX1 enden auf `.11`, die von PMX2 auf `.12`. Der Host `zeuge` hat `192.0.2.20`. Für den Pool eignen sich die Disks `nvme-A` und `nvme-B` in `/dev/disk/by-id`. Das root-Passwort ist `proxmox`.
+intro: Das Management-Netz ist `192.0.2.0/24`, die Corosync-Netze sind `10.10.10.0/24` und `10.10.20.0/24`. Die Adressen von PMX1 enden auf `.11`, die von PMX2 auf `.12`. Der Host `zeuge` hat `192.0.2.20`. Für den Pool eignen sich die Disks `/dev/nvme0n1` und `/dev/nvme1n1`; in `/dev/disk/by-id` heißen sie `nvme-A` und `nvme-B`. Das root-Passwort ist `proxmox`.
 steps:
   cluster:
     title: Cluster mit zwei Corosync-Links

@@ -1,5 +1,5 @@
 title: Build and test a dual-node cluster
-intro: The management network is `192.0.2.0/24`, and the Corosync networks are `10.10.10.0/24` and `10.10.20.0/24`. Addresses end in `.11` on PMX1 and `.12` on PMX2. The host `zeuge` (German for “witness”) has `192.0.2.20`. The disks `nvme-A` and `nvme-B` in `/dev/disk/by-id` are suitable for the pool. The root password is `proxmox`.
+intro: The management network is `192.0.2.0/24`, and the Corosync networks are `10.10.10.0/24` and `10.10.20.0/24`. Addresses end in `.11` on PMX1 and `.12` on PMX2. The host `zeuge` (German for “witness”) has `192.0.2.20`. The disks `/dev/nvme0n1` and `/dev/nvme1n1` are suitable for the pool; in `/dev/disk/by-id`, they are `nvme-A` and `nvme-B`. The root password is `proxmox`.
 steps:
   cluster:
     title: Cluster with two Corosync links

@@ -74,6 +74,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   const solved = await hands.link();
   await page.goto('/exam/final/');
   await expect(page.getByRole('button', { name: 'Prüfung starten' })).toBeEnabled();
+  await expect(page.locator('.exam-coverage')).toContainText(/Sie haben 1 von \d+ Lektionen/);
   await expectAccessible(page);
   await press(page, 'Prüfung starten');
   await expect(page.locator('.question legend')).toBeFocused();
@@ -132,7 +133,8 @@ test('the practical part resumes, is graded on its cluster and ends in a certifi
   await press(page, 'Next task');
   await expect(page.locator('.guide h2')).toBeFocused();
   await press(page, '8 of 10 tasks complete');
-  await press(page, '11. Measure the failover and submit');
+  await press(page, '1. Cluster with two Corosync links');
+  await press(page, 'Go to submission');
   await page.getByLabel('Downtime in s').fill(String(Math.round(failover.downtimeS)));
   await page.reload();
   await page.getByLabel('Data loss in s').fill(`${Math.round(failover.lostS)} s`, PATIENT);

@@ -37,7 +37,7 @@ function CurrentPart({ lang, course }: Props) {
     if (open) enterPart(open);
     if (drawn) changeAttempt(open, (now) => withoutRemovedIncident(now, course.tickets));
   }, [isLoaded]);
-  if (attempts.length === 0) return <Intro lang={lang} modules={course.modules} isLoaded={isLoaded} />;
+  if (attempts.length === 0) return <Intro lang={lang} course={course} isLoaded={isLoaded} />;
   if (!open) return <Results lang={lang} course={course} attempts={attempts} justEnded={lastOpen.current} />;
   if (!practical) {
     return (

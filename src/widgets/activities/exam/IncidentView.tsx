@@ -163,6 +163,7 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
       isFinal={!result}
       conceal={!result}
       isGuided
+      clockLabel={text('simulatedTime')}
       back={{ href: pagePath(lang, 'exam'), label: text('pause') }}
       offersInputMode
       picture={

@@ -14,7 +14,9 @@ import { TASKS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { startExam } from './actions.ts';
-import { type ModuleTitles, moduleTitle, writtenRule } from './module-names.ts';
+import { Coverage } from './Coverage.tsx';
+import type { ExamCourseData } from './course.ts';
+import { moduleTitle, writtenRule } from './module-names.ts';
 import { StorageWarning } from './StorageWarning.tsx';
 import { examTexts } from './texts.ts';
 
@@ -56,11 +58,11 @@ export function StartButton({ lang, label, isPrimary, isDisabled = false }: Star
 
 interface Props {
   readonly lang: Lang;
-  readonly modules: ModuleTitles;
+  readonly course: ExamCourseData;
   readonly isLoaded: boolean;
 }
 
-export function Intro({ lang, modules, isLoaded }: Props) {
+export function Intro({ lang, course, isLoaded }: Props) {
   const text = examTexts(lang);
   return (
     <div class="exam-page">
@@ -73,7 +75,7 @@ export function Intro({ lang, modules, isLoaded }: Props) {
               <li key={block.id}>
                 <div>
                   {block.modules.map((id) => (
-                    <p key={id}>{moduleTitle(modules, id)}</p>
+                    <p key={id}>{moduleTitle(course.modules, id)}</p>
                   ))}
                 </div>{' '}
                 <span>{sizeOf(block)}</span>
@@ -95,9 +97,10 @@ export function Intro({ lang, modules, isLoaded }: Props) {
           <p>{text('incidentsRule')}</p>
         </section>
       </div>
-      <p class="exam-prose">{text('timeRule', RULES)}</p>
+      <Coverage lang={lang} course={course} />
       <StorageWarning lang={lang} />
       <StartButton lang={lang} label={text('start')} isPrimary isDisabled={!isLoaded} />
+      <p class="exam-prose">{text('timeRule', RULES)}</p>
       <p class="exam-prose exam-note">{text('selfAssessedRule')}</p>
       <noscript>
         <p>{text('noScript')}</p>

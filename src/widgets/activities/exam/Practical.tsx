@@ -55,6 +55,7 @@ export function Practical(props: Props) {
       layout="page"
       isGuided
       back={{ href: pagePath(lang, 'exam'), label: text('pause') }}
+      clockLabel={text('simulatedTime')}
       conceal
       offersInputMode
       guide={

@@ -139,6 +139,9 @@ export function PracticalGuide(props: Props) {
       actions={
         <>
           <WaitButton lang={lang} scene={scene} />
+          {task && next < steps.length ? (
+            <Button onClick={() => setShown(steps.length)}>{text('toSubmission')}</Button>
+          ) : null}
           {forwardButton}
         </>
       }

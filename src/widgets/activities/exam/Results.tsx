@@ -14,6 +14,7 @@ import { AnswerReview } from '../../study/quiz/AnswerReview.tsx';
 import { SelectInput } from '../../ui/controls/Select.tsx';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { Certificate } from './Certificate.tsx';
+import { Coverage } from './Coverage.tsx';
 import type { ExamCourseData } from './course.ts';
 import { IncidentResults } from './IncidentResults.tsx';
 import { StartButton } from './Intro.tsx';
@@ -112,6 +113,7 @@ export function Results({ lang, course, attempts, justEnded }: Props) {
           />
         ) : null}
       </div>
+      {score.isPassed ? null : <Coverage lang={lang} course={course} />}
       <StartButton lang={lang} label={text('again')} isPrimary={!score.isPassed && !leadsToCourse} />
       <AnswerReview
         key={attempt.startedAt}

@@ -14,6 +14,8 @@ export interface ExamCourseData {
   readonly tickets: readonly (TicketEntry & { readonly title: string })[];
   readonly lessons: LessonLinks;
   readonly modules: ModuleTitles;
+  /** The ids of the lessons that the written part asks about. */
+  readonly examined: readonly string[];
   readonly path: LearningPath;
   readonly hours: number;
 }
