@@ -14,18 +14,7 @@ import { isGuessed, PLACEMENT_QUIZ } from './placement.ts';
  * The activities that evidence comes from. `check` is a question within a lesson, `score` a module quiz of which only
  * the total is known, and `task` and `incident` are the exam's practical part.
  */
-export const SOURCES = [
-  'placement',
-  'check',
-  'quiz',
-  'score',
-  'lab',
-  'drill',
-  'exam',
-  'task',
-  'incident',
-] as const;
-export type Source = (typeof SOURCES)[number];
+type Source = 'placement' | 'check' | 'quiz' | 'score' | 'lab' | 'drill' | 'exam' | 'task' | 'incident';
 
 /**
  * A shortcoming of a result: the learner used help, viewed a solution (`copied`), named the wrong cause or caused
