@@ -105,7 +105,9 @@ test('no count, percentage or tick on any page falls, in whatever order the lear
           )
         )
           risen.add(page);
+        // Once the written part is passed, the exam's page shows that result instead of its coverage.
         return [...before[at]]
+          .filter(([name]) => after[at].has(name) || !name.includes('exam-coverage'))
           .filter(([name, value]) => (after[at].get(name) ?? 0) < value)
           .map(([name, value]) => `/${PAGES[at]} ${name}: ${value} → ${after[at].get(name) ?? 'gone'}`);
       });
