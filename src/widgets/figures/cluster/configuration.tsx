@@ -24,6 +24,7 @@ import {
   orderSlotOf,
   powerSwitchOf,
   ToneSign,
+  textsOfFigure,
   timeOf,
 } from '../authoring.ts';
 import { FOLDER_HEIGHT, Folder, Sheet, sheetSlotOf } from './Folder.tsx';
@@ -185,14 +186,7 @@ const ADDED = momentAt(4, { add: 0 });
 const FAILED = momentAt(6, { add: 0, off: 4 });
 
 export const CONFIGURATION: Figure = {
-  texts: (lang) => {
-    const text = configurationTexts(lang);
-    return {
-      title: text('configuration.title'),
-      ask: text('configuration.ask'),
-      description: text('configuration.description'),
-    };
-  },
+  texts: textsOfFigure(configurationTexts, 'configuration'),
   heights: { wide: layoutOf('wide').height, narrow: layoutOf('narrow').height },
   frame,
   stills: [ADDED, FAILED],

@@ -20,6 +20,7 @@ import {
   type Point,
   pathThrough,
   Shop,
+  textsOfFigure,
   timeOf,
 } from '../authoring.ts';
 import { overCable, Pair, pairLayout } from './Pair.tsx';
@@ -159,10 +160,7 @@ function frame(input: FrameInput): Frame {
 }
 
 export const JOIN: Figure = {
-  texts: (lang) => {
-    const text = configurationTexts(lang);
-    return { title: text('join.title'), ask: text('join.ask'), description: text('join.description') };
-  },
+  texts: textsOfFigure(configurationTexts, 'join'),
   heights: { wide: layoutOf('wide').height, narrow: layoutOf('narrow').height },
   frame,
   stills: [momentAt(0), momentAt(STORY.done, { join: 0 })],

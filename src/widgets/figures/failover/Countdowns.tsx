@@ -92,9 +92,9 @@ function Countdown({ input: { lang, layout }, story, name, at, timeoutS, tone }:
 
 export function Countdowns(props: Props) {
   const { input, story } = props;
-  const { right, edge, watchdog, lock } = layoutOf(input.layout);
+  const { right, pmx1RightX, watchdog, lock } = layoutOf(input.layout);
   const { nowS, expiredS, renewal } = story;
-  const source = { x: edge - 11, y: TOP + 16 };
+  const source = { x: pmx1RightX - 11, y: TOP + 16 };
   const corner = { x: source.x, y: watchdog.y };
   const travelled = eased(renewal, 0.1, 0.85);
   const size = Math.min(linear(renewal, 0.05, 0.1), 1 - linear(renewal, 0.88, 0.1));

@@ -35,17 +35,17 @@ interface Props {
 }
 
 function Network({ input: { lang, layout }, story }: Props) {
-  const { right, edge, forkX, cableYs, qdevice, scissors, middle } = layoutOf(layout);
+  const { right, pmx1RightX, branchX, cableYs, qdevice, scissors, middle } = layoutOf(layout);
   const cut = story.hasLostPower ? 0 : eased(story.nowS, 0, MOVE_S);
-  const junction = { x: forkX, y: cableYs[0] };
+  const junction = { x: branchX, y: cableYs[0] };
   return (
     <>
       {cableYs.map((y, at) => {
-        const fork = { x: forkX, y };
+        const branch = { x: branchX, y };
         return (
           <Fragment key={y}>
-            <Cable route={[{ x: edge, y }, fork]} cut={cut} plugs="start" />
-            <Cable route={[{ x: right.x, y }, fork]} plugs="start" />
+            <Cable route={[{ x: pmx1RightX, y }, branch]} cut={cut} plugs="start" />
+            <Cable route={[{ x: right.x, y }, branch]} plugs="start" />
             {layout === 'wide' && !story.wasMaster && (
               <Label x={right.x - 12} y={y - 8} anchor="end" colour="muted">
                 {at === 0 ? 'LAN' : liveFigureTexts(lang)('heartbeats')}

@@ -8,18 +8,18 @@ import { BAR_HEIGHT, Bar, Track, xOf } from './time-axis.tsx';
 export function Timeline({ input, story }: { readonly input: FrameInput; readonly story: Story }) {
   const { lang, layout } = input;
   const text = failoverTexts(lang);
-  const { lanes, trackY } = layoutOf(layout);
+  const { barYs, trackY } = layoutOf(layout);
   const axis = { ...layoutOf(layout).axis, toS: story.axisS };
   const { nowS, lockAgeS, resetS, expiredS, startedS, openS, wasMaster } = story;
   // A measured run shows only the parts that add up to its downtime.
   const hasWatchdog = !wasMaster;
-  const upper = { axis, nowS, y: lanes[0] };
-  const lower = { axis, nowS, y: lanes[1] };
+  const upper = { axis, nowS, y: barYs[0] };
+  const lower = { axis, nowS, y: barYs[1] };
   const from = (seconds: number) => ({ fromS: seconds, opacity: eased(nowS, seconds, MOVE_S / 2) });
   const playhead = xOf(axis, Math.max(0, nowS));
   return (
     <>
-      {lanes.slice(hasWatchdog ? 0 : 1).map((y) => (
+      {barYs.slice(hasWatchdog ? 0 : 1).map((y) => (
         <rect
           key={y}
           x={axis.left}
@@ -32,7 +32,7 @@ export function Timeline({ input, story }: { readonly input: FrameInput; readonl
         />
       ))}
       {nowS >= 0 && (
-        <path d={`M${playhead} ${lanes[1] + BAR_HEIGHT}V${trackY}`} stroke="var(--ink)" stroke-width={1.5} />
+        <path d={`M${playhead} ${barYs[1] + BAR_HEIGHT}V${trackY}`} stroke="var(--ink)" stroke-width={1.5} />
       )}
       {hasWatchdog && (
         <Bar {...upper} fromS={-lockAgeS} toS={resetS} tone="fenced">

@@ -15,12 +15,13 @@ import {
   phaseAt,
   type Scrubber,
   secondsText,
+  textsOfFigure,
 } from '../authoring.ts';
 import { FailoverScene } from './FailoverScene.tsx';
 import { layoutOf } from './layout.ts';
 import { afterCut, MOVE_S, SPEED, type Story, storyOf } from './story.ts';
 import { Timeline } from './Timeline.tsx';
-import { failoverTexts, figureTexts } from './texts.ts';
+import { failoverTexts } from './texts.ts';
 import { xOf } from './time-axis.tsx';
 
 /** The sentence for the present, and the seconds after the outage at which the figure stops for one. */
@@ -92,7 +93,7 @@ const heights = { wide: layoutOf('wide').height, narrow: layoutOf('narrow').heig
 const afterPowerLoss = (seconds: number) => momentAt(seconds / SPEED, { fail: 0 });
 
 export const PHASES: Figure = {
-  texts: (lang) => figureTexts(lang, 'phases'),
+  texts: textsOfFigure(failoverTexts, 'phases'),
   heights,
   frame,
   stills: [momentAt(0), afterCut(30), afterCut(90), afterCut(180)],

@@ -8,12 +8,13 @@ import {
   momentWith,
   secondsText,
   sliderValue,
+  textsOfFigure,
   textWidth,
 } from '../authoring.ts';
 import { FailoverScene } from './FailoverScene.tsx';
 import { layoutOf } from './layout.ts';
 import { afterCut, MOVE_S, type Story, storyOf } from './story.ts';
-import { failoverTexts, figureTexts } from './texts.ts';
+import { failoverTexts } from './texts.ts';
 import { Bar, xOf } from './time-axis.tsx';
 
 const SHORTEST_LOCK_S = 20;
@@ -30,11 +31,11 @@ function outcomeOf({ startedS, expiredS, resetS, endS }: Story) {
 
 function Bars({ input: { lang, layout }, story }: { readonly input: FrameInput; readonly story: Story }) {
   const text = failoverTexts(lang);
-  const { axis, lanes, trackY } = layoutOf(layout);
+  const { axis, barYs, trackY } = layoutOf(layout);
   const { lockAgeS, resetS, expiredS, startedS, openS, phase } = story;
   const [upper, lower] = [
-    { axis, y: lanes[0] },
-    { axis, y: lanes[1] },
+    { axis, y: barYs[0] },
+    { axis, y: barYs[1] },
   ];
   const [reset, thumb] = [xOf(axis, resetS), xOf(axis, expiredS)];
   const lock = text('timers.lock', { time: secondsText(story.lockS) });
@@ -77,7 +78,7 @@ function frame(input: FrameInput): Frame {
   const storyAt = (seconds: number) => storyOf({ ...input, ...afterCut(seconds), timeouts });
   const { verdict, shownS } = outcomeOf(storyAt(0));
   const story = storyAt(shownS);
-  const { axis, lanes } = layoutOf(layout);
+  const { axis, barYs } = layoutOf(layout);
   const endOf = (seconds: number) => xOf(axis, seconds - story.lockAgeS);
   const count = (real.lockS - SHORTEST_LOCK_S) / STEP_S + 1;
   const values = {
@@ -96,7 +97,7 @@ function frame(input: FrameInput): Frame {
       {
         action: 'lock',
         x: endOf(SHORTEST_LOCK_S),
-        y: lanes[1] + 12,
+        y: barYs[1] + 12,
         width: endOf(real.lockS) - endOf(SHORTEST_LOCK_S),
         values: Array.from({ length: count }, (_, at) => SHORTEST_LOCK_S + at * STEP_S),
         value: lockS,
@@ -108,7 +109,7 @@ function frame(input: FrameInput): Frame {
 }
 
 export const TIMERS: Figure = {
-  texts: (lang) => figureTexts(lang, 'timers'),
+  texts: textsOfFigure(failoverTexts, 'timers'),
   heights: { wide: layoutOf('wide').trackY + 16, narrow: layoutOf('narrow').trackY + 16 },
   frame,
   stills: [momentWith({}), momentWith({ lock: SHORTEST_LOCK_S })],

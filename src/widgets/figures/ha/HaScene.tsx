@@ -15,7 +15,6 @@ import {
   haMarkOf,
   Label,
   LabelledShop,
-  type Lang,
   type Layout,
   linear,
   liveFigureTexts,
@@ -23,6 +22,7 @@ import {
   Server,
   Stopwatch,
   shopFrontOf,
+  textsOfFigure,
   twoServers,
 } from '../authoring.ts';
 import { ThirdVote } from '../pulled-plug.tsx';
@@ -69,14 +69,7 @@ export function haFigure(
 ): Pick<Figure, 'texts' | 'heights'> {
   const heightOf = ({ list }: HaLayout) => list.y + list.height + 2;
   return {
-    texts: (lang: Lang) => {
-      const text = haTexts(lang);
-      return {
-        title: text(`${name}.title`),
-        ask: text(`${name}.ask`),
-        description: text(`${name}.description`),
-      };
-    },
+    texts: textsOfFigure(haTexts, name),
     heights: { wide: heightOf(layouts.wide), narrow: heightOf(layouts.narrow) },
   };
 }

@@ -74,7 +74,7 @@ interface Props {
   readonly layout: Layout;
   readonly story: Story;
   /** Seconds of playback since the migration began. */
-  readonly age: number;
+  readonly elapsedS: number;
 }
 
 interface GridProps extends Pick<Props, 'lang' | 'layout'> {
@@ -116,14 +116,14 @@ function Grid({ lang, layout, server, states, keyed, hasKey }: GridProps) {
   );
 }
 
-function statesAt({ transfers, switched }: Story, age: number) {
+function statesAt({ transfers, switched }: Story, elapsedS: number) {
   const source = ALL_SQUARES.map((): SquareState => 'current');
   const target = ALL_SQUARES.map((): SquareState => 'empty');
   for (const { square, sent, changed } of transfers) {
-    if (age >= sent) source[square] = age >= changed ? 'changed' : 'current';
-    if (age >= sent + FLIGHT_S) target[square] = age >= changed ? 'stale' : 'current';
+    if (elapsedS >= sent) source[square] = elapsedS >= changed ? 'changed' : 'current';
+    if (elapsedS >= sent + FLIGHT_S) target[square] = elapsedS >= changed ? 'stale' : 'current';
   }
-  return { source: age >= switched ? source.fill('empty') : source, target };
+  return { source: elapsedS >= switched ? source.fill('empty') : source, target };
 }
 
 /** Every square spends the same time on the cable, wherever it lies in the grid, so that they cross in single file. */
@@ -134,22 +134,22 @@ function flightPoint(from: Point, [entry, exit]: Route, to: Point, share: number
 }
 
 export function Memory(props: Props & { readonly left: Box; readonly right: Box; readonly cable: Route }) {
-  const { lang, layout, story, age, left, right, cable } = props;
-  const { source, target } = statesAt(story, age);
-  const hasKey = age < story.switched && story.transfers.some(({ changed }) => age >= changed);
+  const { lang, layout, story, elapsedS, left, right, cable } = props;
+  const { source, target } = statesAt(story, elapsedS);
+  const hasKey = elapsedS < story.switched && story.transfers.some(({ changed }) => elapsedS >= changed);
   const flying = story.transfers
-    .filter(({ sent }) => age > sent && age < sent + FLIGHT_S)
+    .filter(({ sent }) => elapsedS > sent && elapsedS < sent + FLIGHT_S)
     .map(({ square, sent }) => {
-      const share = linear(age, sent, FLIGHT_S);
+      const share = linear(elapsedS, sent, FLIGHT_S);
       return flightPoint(centreOf(left, layout, square), cable, centreOf(right, layout, square), share);
     });
   const writes = story.transfers
-    .filter(({ changed }) => age > changed - WRITE_S && age < changed)
+    .filter(({ changed }) => elapsedS > changed - WRITE_S && elapsedS < changed)
     .map(({ square, changed }) =>
       between(
         shopFrontOf(left, layout),
         centreOf(left, layout, square),
-        eased(age, changed - WRITE_S, WRITE_S),
+        eased(elapsedS, changed - WRITE_S, WRITE_S),
       ),
     );
   return (

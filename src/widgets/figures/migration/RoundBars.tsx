@@ -19,23 +19,23 @@ export const timeText = (seconds: number, lang: Lang): string =>
 interface Props {
   readonly lang: Lang;
   readonly story: Story;
-  readonly age: number;
+  readonly elapsedS: number;
   readonly y: number;
   readonly width: number;
 }
 
-export function RoundBars({ lang, story: { steps, spec, roundCount }, age, y, width }: Props) {
+export function RoundBars({ lang, story: { steps, spec, roundCount }, elapsedS, y, width }: Props) {
   const text = migrationTexts(lang);
   const longest = width - ROOM.name - ROOM.time;
   const hasMore = roundCount > SHOWN_ROUNDS;
   const isEndless = !Number.isFinite(roundCount);
   return (
-    <At x={ROOM.name} y={y} opacity={linear(age, 0, 0.3)}>
+    <At x={ROOM.name} y={y} opacity={linear(elapsedS, 0, 0.3)}>
       <path d={`M0 0V${BARS_HEIGHT}`} stroke="var(--line-strong)" />
       {(hasMore ? steps.slice(0, SHOWN_ROUNDS) : steps).map((step, at) => {
-        const hasBegun = age >= step.start;
+        const hasBegun = elapsedS >= step.start;
         const length = Math.max(SHORTEST_BAR, (longest * step.sentGiB) / spec.ramGiB);
-        const filled = length * linear(age, step.start, step.end - step.start);
+        const filled = length * linear(elapsedS, step.start, step.end - step.start);
         const colour = step.isPause ? 'degraded' : 'data-sector';
         return (
           <At key={at} x={0} y={at * ROW_PITCH + 3} opacity={Number(hasBegun)}>

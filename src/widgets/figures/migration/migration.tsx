@@ -1,4 +1,7 @@
-/** The reader starts a live migration. Its rounds shrink until a short pause is enough. */
+/**
+ * The reader starts a live migration. Its rounds shrink until a short pause is enough. `story.ts` has the times of the
+ * rounds and of the pause, which are its steps.
+ */
 import { ArrowRight } from 'lucide-preact';
 import {
   Cable,
@@ -28,11 +31,13 @@ import {
 } from '../authoring.ts';
 import { gridSpanOf, Memory } from './Memory.tsx';
 import { amountText, BARS_HEIGHT, RoundBars, timeText } from './RoundBars.tsx';
-import { LULL_S, type Story, SWITCH_S, storyOf } from './story.ts';
+import { IDLE_S, type Story, SWITCH_S, storyOf } from './story.ts';
 import { migrationTexts } from './texts.ts';
 
 const TOP = 46;
 export const FAST_GIGABITS = 10;
+/** The customers' first label fades out in this share of the shop's move, and the second fades in at its end. */
+const LABEL_FADE = 1 / 8;
 
 export function layoutOf(layout: Layout) {
   const grid = gridSpanOf(layout);
@@ -42,22 +47,26 @@ export function layoutOf(layout: Layout) {
   return { ...servers, cable, barsY, height: barsY + BARS_HEIGHT + 2 };
 }
 
-const realSecondsAt = ({ steps }: Story, age: number): number =>
-  steps.reduce((sum, { realS, start, end }) => sum + realS * linear(age, start, end - start), 0);
+/** How long a real migration would have run by now. */
+const realSecondsAt = ({ steps }: Story, elapsedS: number): number =>
+  steps.reduce((sum, { realS, start, end }) => sum + realS * linear(elapsedS, start, end - start), 0);
 
 interface Props {
   readonly input: FrameInput;
   readonly story: Story;
-  readonly age: number;
+  /** Seconds of playback since the migration began, and negative before that. */
+  readonly elapsedS: number;
 }
 
 /** The shop never lowers its shutter, and its customers follow it to PMX2. */
-function MovingShop({ input: { lang, layout }, story, age }: Props) {
+function MovingShop({ input: { lang, layout }, story, elapsedS }: Props) {
   const text = migrationTexts(lang);
   const { left, right } = layoutOf(layout);
-  const moved = eased(age, story.switched - SWITCH_S, SWITCH_S);
+  const moved = eased(elapsedS, story.switched - SWITCH_S, SWITCH_S);
   const server = { ...left, x: mix(left.x, right.x, moved) };
-  const isPaused = story.steps.some(({ isPause, start, end }) => isPause && age >= start && age < end);
+  const isPaused = story.steps.some(
+    ({ isPause, start, end }) => isPause && elapsedS >= start && elapsedS < end,
+  );
   const lotY = TOP + (layout === 'wide' ? 44 : 41);
   const crowdX = shopFrontOf(server, layout).x;
   return (
@@ -75,10 +84,16 @@ function MovingShop({ input: { lang, layout }, story, age }: Props) {
         {isPaused && <path d="M-4-6V6M4-6V6" stroke="var(--degraded)" stroke-width={4} />}
       </LabelledShop>
       <Customers x={crowdX} y={24} />
-      <Label x={crowdX + 40} y={20} anchor="start" colour="muted" opacity={1 - moved * 8}>
+      <Label x={crowdX + 40} y={20} anchor="start" colour="muted" opacity={1 - linear(moved, 0, LABEL_FADE)}>
         {text('customers.served')}
       </Label>
-      <Label x={crowdX - 40} y={20} anchor="end" colour="healthy" opacity={moved * 8 - 7}>
+      <Label
+        x={crowdX - 40}
+        y={20}
+        anchor="end"
+        colour="healthy"
+        opacity={linear(moved, 1 - LABEL_FADE, LABEL_FADE)}
+      >
         {text('customers.kept')}
       </Label>
     </>
@@ -86,37 +101,50 @@ function MovingShop({ input: { lang, layout }, story, age }: Props) {
 }
 
 export function MigrationScene(props: Props) {
-  const { input, story, age } = props;
+  const { input, story, elapsedS } = props;
   const { lang, layout } = input;
   const { left, right, cable, barsY } = layoutOf(layout);
+  // A link that is ten times as fast is 3.5 units thicker.
+  const weight = 1.5 + 3.5 * Math.log10(story.gigabits);
   return (
     <>
-      <Cable route={cable} weight={1.5 + 3.5 * Math.log10(story.gigabits)} />
+      <Cable route={cable} weight={weight} />
       <Server {...left} name="PMX1" />
       <Server {...right} name="PMX2" />
       <MovingShop {...props} />
-      <Memory lang={lang} layout={layout} story={story} age={age} left={left} right={right} cable={cable} />
-      <RoundBars lang={lang} story={story} age={age} y={barsY} width={WIDTHS[layout]} />
+      <Memory
+        lang={lang}
+        layout={layout}
+        story={story}
+        elapsedS={elapsedS}
+        left={left}
+        right={right}
+        cable={cable}
+      />
+      <RoundBars lang={lang} story={story} elapsedS={elapsedS} y={barsY} width={WIDTHS[layout]} />
     </>
   );
 }
 
 const STORY = storyOf(FAST_GIGABITS);
-/** What each round leaves behind for the next, and the end. The sentence changes at these stops. */
-const LATER_STOPS = [...STORY.steps.slice(1).map(({ start }) => start), STORY.end].map((at) => at + LULL_S);
-const FIRST_ROUND_UNDER_WAY = 4;
+/** The figure stops just after each step, when nothing is on the cable. Its sentence changes there. */
+const STEP_ENDS_S = STORY.steps.map(({ end }) => end + IDLE_S);
+/** One more stop shows the first round under way. */
+const MID_FIRST_ROUND_S = 4;
 
-/** @param at the index of the current step, which is past the last one at the end, and -1 before the start */
+/** `at` is the index of the current step: -1 before the start, and past the last step at the end. */
+function phaseOf(at: number) {
+  const step = STORY.steps[at];
+  if (at < 0) return 'fast.ready';
+  if (!step) return 'fast.end';
+  if (step.isPause) return 'pause';
+  return at === 0 ? 'fast.first' : 'fast.again';
+}
+
 function sentenceFor(lang: Lang, at: number): Pick<Frame, 'result' | 'detail'> {
   const text = migrationTexts(lang);
   const step = STORY.steps[at];
-  const phases = [
-    ['fast.ready', at < 0],
-    ['fast.end', !step],
-    ['pause', step?.isPause],
-    ['fast.first', at === 0],
-  ] as const;
-  const phase = phases.find(([, applies]) => applies)?.[0] ?? 'fast.again';
+  const phase = phaseOf(at);
   const values = {
     round: at + 1,
     previous: at,
@@ -132,8 +160,9 @@ function frame(input: FrameInput): Frame {
   const { middle, cable, barsY } = layoutOf(layout);
   const isWide = layout === 'wide';
   const start = timeOf(input, 'migrate');
-  const age = time - start;
-  const stops = LATER_STOPS.map((stop) => start + stop);
+  const elapsedS = time - start;
+  const stops = STEP_ENDS_S.map((end) => start + end);
+  const currentStep = [start, ...stops].findLastIndex((stop) => time >= stop);
   const handle: Handle = {
     action: 'migrate',
     // On a phone, the label is wider than the gap between the servers.
@@ -142,28 +171,25 @@ function frame(input: FrameInput): Frame {
     name: text('start.name'),
     label: text('start.label'),
   };
-  const seconds = Math.round(realSecondsAt(STORY, age));
+  const seconds = Math.round(realSecondsAt(STORY, elapsedS));
   return {
     picture: (
       <>
-        <MigrationScene input={input} story={STORY} age={age} />
+        <MigrationScene input={input} story={STORY} elapsedS={elapsedS} />
         <Label x={middle} y={cable[0].y - (isWide ? 30 : 46)} isBold>
           {`${STORY.gigabits}${isWide ? '\u00a0' : '\n'}Gbit/s`}
         </Label>
-        {isWide && <Stopwatch x={middle} y={TOP + 16} seconds={seconds} opacity={eased(age, 0, 0.3)} />}
+        {isWide && <Stopwatch x={middle} y={TOP + 16} seconds={seconds} opacity={eased(elapsedS, 0, 0.3)} />}
       </>
     ),
-    ...sentenceFor(
-      lang,
-      [start, ...stops].findLastIndex((stop) => time >= stop),
-    ),
-    handles: age < 0 ? [handle] : [],
-    nextStop: nextOf(time, [start + FIRST_ROUND_UNDER_WAY, ...stops]),
+    ...sentenceFor(lang, currentStep),
+    handles: elapsedS < 0 ? [handle] : [],
+    nextStop: nextOf(time, [start + MID_FIRST_ROUND_S, ...stops]),
   };
 }
 
-export const ROUND_STATES = LATER_STOPS.map((stop) => momentAt(stop, { migrate: 0 }));
-const COPIED = ROUND_STATES.slice(0, 1);
+export const ROUND_STATES = STEP_ENDS_S.map((stop) => momentAt(stop, { migrate: 0 }));
+const AFTER_FIRST_ROUND = ROUND_STATES.slice(0, 1);
 
 export const FAST_MIGRATION: Figure = {
   texts: (lang) => {
@@ -172,6 +198,6 @@ export const FAST_MIGRATION: Figure = {
   },
   heights: { wide: layoutOf('wide').height, narrow: layoutOf('narrow').height },
   frame,
-  stills: [...COPIED, ...ROUND_STATES.slice(-1)],
-  states: [momentAt(0), ...COPIED],
+  stills: [...AFTER_FIRST_ROUND, ...ROUND_STATES.slice(-1)],
+  states: [momentAt(0), ...AFTER_FIRST_ROUND],
 };

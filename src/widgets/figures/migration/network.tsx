@@ -43,7 +43,7 @@ function frame(input: FrameInput): Frame {
   return {
     picture: (
       <>
-        <MigrationScene input={input} story={story} age={story.end} />
+        <MigrationScene input={input} story={story} elapsedS={story.end} />
         <SliderTrack {...slider} />
       </>
     ),

@@ -9,7 +9,7 @@ export const WRITE_S = 0.5;
 /** The seconds of playback in which the shop moves over, at the end of the pause. */
 export const SWITCH_S = 1;
 /** Nothing is under way so long after a round has begun, which gives the reader a frame to stop at. */
-export const LULL_S = 0.1;
+export const IDLE_S = 0.1;
 /** Only the first rounds of a longer copy are shown. */
 export const SHOWN_ROUNDS = 3;
 
@@ -54,7 +54,7 @@ function transfersOf(
   squares: readonly number[],
   changing: readonly number[],
 ): Transfer[] {
-  const first = start + 2 * LULL_S;
+  const first = start + 2 * IDLE_S;
   const last = end - FLIGHT_S - WRITE_S;
   return squares.map((square, at) => {
     const sent = first + ((last - first) * at) / Math.max(1, squares.length - 1);

@@ -11,6 +11,7 @@ import {
   momentAt,
   nextOf,
   phaseAt,
+  textsOfFigure,
   timeOf,
 } from '../authoring.ts';
 import { LAST_CONFIRMED, LAST_COPIED } from './LastOrders.tsx';
@@ -80,10 +81,7 @@ const LOST = momentAt(ON.lost, { on: 0 });
 const SAVED = momentAt(RESCUE.saved, { rescue: 0 });
 
 export const RETURN: Figure = {
-  texts: (lang) => {
-    const text = replicationTexts(lang);
-    return { title: text('return.title'), ask: text('return.ask'), description: text('return.description') };
-  },
+  texts: textsOfFigure(replicationTexts, 'return'),
   heights: { wide: heightOf(PLACES.wide), narrow: heightOf(PLACES.narrow) },
   frame,
   // The player's dots follow the last still, which is the danger.

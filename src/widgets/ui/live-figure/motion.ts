@@ -1,8 +1,11 @@
-/** Plays a figure without a reader: a slide names the moment to reach, and the actions on the way happen by themselves. */
-import type { Frame, Moment } from './figure.ts';
+/**
+ * Plays a figure on a slide. The slide names a target moment, and the figure gets there without a reader: its handles
+ * are pressed at their times, or its sliders move to their values.
+ */
+import type { Frame, Moment, Slider } from './figure.ts';
 import { sliderValue } from './time.ts';
 
-/** A new scene stands still so long, so that the audience sees it before anything happens. */
+/** A new scene stands still this long, so that the audience sees it before anything happens. */
 const LEAD_IN_S = 0.8;
 /** A longer story plays faster, to end while the presenter still speaks about it. */
 const LONGEST_S = 7;
@@ -12,49 +15,66 @@ const START: Moment = { time: 0, actions: [] };
 /** The moment to draw so many seconds after the click. Undefined once the target is reached. */
 export type Motion = (elapsedS: number) => Moment | undefined;
 
-const until = ({ actions }: Moment, time: number): Moment => ({
-  time,
-  actions: actions.filter(({ at }) => at <= time),
-});
+interface Animation {
+  /** Shown during the lead-in. */
+  readonly first: Moment;
+  readonly durationS: number;
+  /** `progress` runs from 0 to 1. */
+  readonly momentAt: (progress: number) => Moment;
+}
 
-const leadsTo = (earlier: Moment, target: Moment): boolean =>
-  earlier.time < target.time &&
-  earlier.actions.every(({ name, at }, index) => {
+/** Whether `target` continues `earlier`: it is later, begins with the same actions, and adds only later ones. */
+function continues(target: Moment, earlier: Moment): boolean {
+  const beginsAlike = earlier.actions.every(({ name, at }, index) => {
     const action = target.actions[index];
     return action?.name === name && action.at === at;
-  }) &&
-  target.actions.slice(earlier.actions.length).every(({ at }) => at >= earlier.time);
-
-/** Moves each slider through its values, from where the figure starts. */
-function sliding({ sliders = [] }: Frame, target: Moment, share: number): Moment {
-  const actions = sliders.flatMap(({ action, values, value }) => {
-    const [from, to] = [values.indexOf(value), values.indexOf(sliderValue(target, action) ?? value)];
-    return { name: action, at: 0, value: values[Math.round(from + (to - from) * share)] ?? value };
   });
-  return { time: 0, actions };
+  const addedActions = target.actions.slice(earlier.actions.length);
+  return earlier.time < target.time && beginsAlike && addedActions.every(({ at }) => at >= earlier.time);
+}
+
+/** Moves each slider from its initial value to the target's, through the values between them. */
+function sliderAnimation(sliders: readonly Slider[], target: Moment): Animation {
+  const momentAt = (progress: number): Moment => ({
+    time: 0,
+    actions: sliders.map(({ action, values, value }) => {
+      const from = values.indexOf(value);
+      const to = values.indexOf(sliderValue(target, action) ?? value);
+      return { name: action, at: 0, value: values[Math.round(from + (to - from) * progress)] ?? value };
+    }),
+  });
+  return { first: START, durationS: SLIDING_S, momentAt };
+}
+
+/** Runs the clock up to the target's time, from `resumed` or else from the beginning. */
+function storyAnimation(target: Moment, resumed: Moment | undefined): Animation {
+  // Values, such as a measured time, set up the scene and hold from the beginning. Presses do not.
+  const first = resumed ?? { time: 0, actions: target.actions.filter(({ value }) => value) };
+  const spanS = target.time - first.time;
+  const momentAt = (progress: number): Moment => {
+    const time = target.time - spanS * (1 - progress);
+    return { time, actions: target.actions.filter(({ at }) => at <= time) };
+  };
+  return { first, durationS: Math.min(spanS, LONGEST_S), momentAt };
 }
 
 /**
- * The way to `target`. It continues from the last of the `earlier` moments that lies on it, or else begins with the
- * untouched figure. `earlier` has an entry for each stage before, which is undefined if that showed another figure.
+ * Plays up to `target`. `earlier` has the moment of each previous stage of the slide, or undefined for a stage that
+ * showed another figure. A story resumes from the last of them that `target` continues.
  */
 export function motionTo(
   frameAt: (moment: Moment) => Frame,
   target: Moment,
   earlier: readonly (Moment | undefined)[],
 ): Motion {
-  const first = frameAt(START);
-  const from = earlier.findLast((moment) => moment && leadsTo(moment, target));
-  const spanS = target.time - (from?.time ?? 0);
-  const isSliding = first.sliders !== undefined && target.time === 0;
-  const durationS = isSliding ? SLIDING_S : Math.min(spanS, LONGEST_S);
-  const leadInS = from && from === earlier.at(-1) ? 0 : LEAD_IN_S;
-  // The scene is set up by values, such as a measured time, and by nothing that a reader would do.
-  const untouched = { time: 0, actions: isSliding ? [] : target.actions.filter(({ value }) => value) };
+  const { sliders } = frameAt(START);
+  const resumed = earlier.findLast((moment) => moment && continues(target, moment));
+  const { first, durationS, momentAt } =
+    sliders && target.time === 0 ? sliderAnimation(sliders, target) : storyAnimation(target, resumed);
+  const isAlreadyShown = resumed !== undefined && resumed === earlier.at(-1);
+  const leadInS = isAlreadyShown ? 0 : LEAD_IN_S;
   return (elapsedS) => {
     if (durationS === 0 || elapsedS >= leadInS + durationS) return undefined;
-    if (elapsedS < leadInS) return from ?? untouched;
-    const share = (elapsedS - leadInS) / durationS;
-    return isSliding ? sliding(first, target, share) : until(target, target.time - spanS * (1 - share));
+    return elapsedS < leadInS ? first : momentAt((elapsedS - leadInS) / durationS);
   };
 }
