@@ -25,10 +25,10 @@ export {
 export { HaMark } from '../ui/drawings/cast/HaMark.tsx';
 export { Badge, Bubble, Label, LINE_HEIGHT, ToneSign, textWidth } from '../ui/drawings/cast/Label.tsx';
 export { memoized } from '../ui/drawings/cast/memoized.ts';
+export { QDevice } from '../ui/drawings/cast/QDevice.tsx';
 export {
   FACEPLATE_HEIGHT,
   NetworkSwitch,
-  QDevice,
   Server,
   type ServerState,
 } from '../ui/drawings/cast/Server.tsx';

@@ -2,7 +2,7 @@
 import { LanPath } from '../ui/drawings/cast/Cable.tsx';
 import { along, type Point, type Route } from '../ui/drawings/cast/geometry.ts';
 import { Label } from '../ui/drawings/cast/Label.tsx';
-import { QDevice } from '../ui/drawings/cast/Server.tsx';
+import { QDevice } from '../ui/drawings/cast/QDevice.tsx';
 import type { Setting } from '../ui/live-figure/figure.ts';
 import { linear, timeLapse } from '../ui/live-figure/time.ts';
 import { failoverCase } from './failover-case.ts';

@@ -8,7 +8,8 @@ import { Cable, Heart, LanPath } from '../../../src/widgets/ui/drawings/cast/Cab
 import { Customer, Customers } from '../../../src/widgets/ui/drawings/cast/Customer.tsx';
 import { Disk, Order } from '../../../src/widgets/ui/drawings/cast/Disk.tsx';
 import { HaMark } from '../../../src/widgets/ui/drawings/cast/HaMark.tsx';
-import { QDevice, Server } from '../../../src/widgets/ui/drawings/cast/Server.tsx';
+import { QDevice } from '../../../src/widgets/ui/drawings/cast/QDevice.tsx';
+import { Server } from '../../../src/widgets/ui/drawings/cast/Server.tsx';
 import { EmptyLot, Shop } from '../../../src/widgets/ui/drawings/cast/Shop.tsx';
 import { Vote } from '../../../src/widgets/ui/drawings/cast/Vote.tsx';
 import { Arrow } from './parts.tsx';

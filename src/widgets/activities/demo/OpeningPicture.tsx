@@ -2,7 +2,8 @@
 import { Cable } from '../../ui/drawings/cast/Cable.tsx';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { Picture } from '../../ui/drawings/cast/Picture.tsx';
-import { QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
+import { QDevice } from '../../ui/drawings/cast/QDevice.tsx';
+import { Server } from '../../ui/drawings/cast/Server.tsx';
 import { Guest, Shop } from '../../ui/drawings/cast/Shop.tsx';
 
 const WIDTH = 340;

@@ -3,7 +3,8 @@ import type { Architecture } from '../../../course/worlds/architectures.ts';
 import './architecture.css';
 import { Cable } from './cast/Cable.tsx';
 import { Disk } from './cast/Disk.tsx';
-import { QDevice, Server } from './cast/Server.tsx';
+import { QDevice } from './cast/QDevice.tsx';
+import { Server } from './cast/Server.tsx';
 import { Shop } from './cast/Shop.tsx';
 import './tones.css';
 

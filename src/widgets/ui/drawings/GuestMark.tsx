@@ -1,5 +1,6 @@
-/** A guest of the cast as a small picture in HTML. `--guest` is its width. */
+/** Parts of the cast as small pictures in HTML. `--guest` is a guest's width, and `--diamond` the QDevice's. */
 import { Disk } from './cast/Disk.tsx';
+import { QDevice } from './cast/QDevice.tsx';
 import { EmptyLot, GUEST_SIZE, Guest, Shop } from './cast/Shop.tsx';
 import './node.css';
 import type { Tone } from './StatusIcon.tsx';
@@ -32,5 +33,17 @@ export function ReplicaMark() {
       <EmptyLot x={0} y={0} />
       <Disk x={-22} y={26} width={44} height={34} />
     </svg>
+  );
+}
+
+/** The QDevice, or a disk for a storage server. Its light shows the nearest `data-tone`. */
+export function QDeviceMark({ isStorage }: { readonly isStorage?: boolean | undefined }) {
+  return (
+    <span class="draw-qdevice">
+      <svg viewBox="-20 -20 40 40" aria-hidden="true">
+        {isStorage ? <Disk x={-17} y={-19} width={34} height={38} /> : <QDevice x={0} y={0} />}
+      </svg>
+      <span class="sign" aria-hidden="true" />
+    </span>
   );
 }

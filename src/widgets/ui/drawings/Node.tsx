@@ -4,6 +4,8 @@ import type { ComponentChildren, JSX } from 'preact';
 import './node.css';
 import { StatusIcon, type Tone } from './StatusIcon.tsx';
 
+export { QDeviceMark } from './GuestMark.tsx';
+
 interface PartProps {
   /** The status colour. Without it, the part is drawn in neutral colours. */
   readonly tone?: Tone | undefined;
@@ -37,14 +39,5 @@ export function PowerButton({ children, class: name = '', ...button }: JSX.Intri
     <button type="button" class={`draw-power ${name}`} {...button}>
       <Power aria-hidden="true" /> {children}
     </button>
-  );
-}
-
-/** Draws the QDevice symbol. Its light shows the nearest `data-tone`. */
-export function QDeviceMark() {
-  return (
-    <span class="draw-qdevice">
-      <StatusIcon />
-    </span>
   );
 }

@@ -4,6 +4,7 @@
  */
 
 import { clockText } from '../../../i18n/duration.ts';
+import { QDeviceMark } from '../../ui/drawings/GuestMark.tsx';
 import { Building } from '../picture/Building.tsx';
 import { type Controls, Part, PowerButton, StatusIcon } from '../picture/Part.tsx';
 import { PictureFrame, type PictureProps } from '../picture/PictureFrame.tsx';
@@ -122,9 +123,7 @@ export function SmallPicture({ lang, scene, canFault = true, conceal = false, in
             <div class="small-links">
               {witnesses.map((witness) => (
                 <Part key={witness.key} controls={controls} item={witness} class="small-link">
-                  <span class="draw-qdevice" data-storage={witness.isStorage}>
-                    <StatusIcon />
-                  </span>
+                  <QDeviceMark isStorage={witness.isStorage} />
                 </Part>
               ))}
               {networks.map((network) => (

@@ -1,6 +1,7 @@
 /** Draws the connections between the nodes: the QDevice, the networks and replication. */
 import './links.css';
 import './two-nodes.css';
+import { QDeviceMark } from '../../ui/drawings/GuestMark.tsx';
 import { type Controls, Part, PowerButton, StatusIcon } from './Part.tsx';
 import type { ClusterView, NetworkItem, WitnessItem } from './view.ts';
 
@@ -14,9 +15,7 @@ function Witness({ controls, witness }: { readonly controls: Controls; readonly 
     <div class="pic-witness">
       <span class="pic-vote" data-linked={left} data-tone={witness.tone} />
       <Part controls={controls} item={witness} class="pic-witness-name">
-        <span class="draw-qdevice" data-storage={witness.isStorage}>
-          <StatusIcon />
-        </span>
+        <QDeviceMark isStorage={witness.isStorage} />
         <span class="pic-witness-text">
           <b>{witness.label}</b> <span>{witness.status}</span>
         </span>

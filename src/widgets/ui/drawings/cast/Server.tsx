@@ -1,4 +1,4 @@
-/** The machines: a server, the QDevice and a network switch. `node.css` draws the same shapes in HTML. */
+/** A server and a network switch. `node.css` styles an HTML container to look like this server. */
 import type { ComponentChildren } from 'preact';
 import type { Tone } from '../StatusIcon.tsx';
 import { At, type Placement } from './At.tsx';
@@ -78,19 +78,6 @@ export const Server = memoized(
             {badge.text}
           </Badge>
         )}
-      </At>
-    );
-  },
-);
-
-/** A diamond that reaches 20 units from the point. */
-export const QDevice = memoized(
-  ({ isOff, ...place }: Placement & { readonly isOff?: boolean | undefined }) => {
-    const { face, light } = LOOKS[isOff ? 'off' : 'on'];
-    return (
-      <At {...place}>
-        <rect x={-15.5} y={-15.5} width={31} height={31} rx={6} fill={face} transform="rotate(45)" />
-        <ToneSign x={0} y={0} scale={1.15} tone={light} colour={isOff ? 'var(--on-metal)' : 'var(--light)'} />
       </At>
     );
   },
