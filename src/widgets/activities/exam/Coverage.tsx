@@ -15,7 +15,7 @@ export function Coverage({ lang, course }: { readonly lang: Lang; readonly cours
   );
   const next = open.find(({ core }) => core) ?? open[0];
   return (
-    <p class="exam-prose exam-coverage">
+    <p class="exam-coverage">
       <strong>{text('covers')}</strong> {text('covered', { ...countIn(record, 'lessons', course.examined) })}{' '}
       {next ? <a href={pagePath(lang, next.slug)}>{text('nextOpen', { title: next.label })}</a> : null}
     </p>

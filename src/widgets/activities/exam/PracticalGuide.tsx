@@ -139,9 +139,6 @@ export function PracticalGuide(props: Props) {
       actions={
         <>
           <WaitButton lang={lang} scene={scene} />
-          {task && next < steps.length ? (
-            <Button onClick={() => setShown(steps.length)}>{text('toSubmission')}</Button>
-          ) : null}
           {forwardButton}
         </>
       }
@@ -170,6 +167,7 @@ export function PracticalGuide(props: Props) {
           {text('practicalBrief')} {text('practicalRule', counts)}
         </p>
       )}
+      {task ? <Button onClick={() => setShown(steps.length)}>{text('toSubmission')}</Button> : null}
       {earlier ? <p class="guide-note">{text('staysPassed')}</p> : null}
     </GuideFrame>
   );
