@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import fc from 'fast-check';
 import { formatRecord } from '../../src/course/record/format.ts';
-import { EMPTY_RECORD, type LearnerRecord, readEntry } from '../../src/course/record/record.ts';
+import { EMPTY_RECORD, type LearnerRecord, readEntry, withEntry } from '../../src/course/record/record.ts';
 import { CORE_LESSONS, LESSONS } from '../../src/site/course/course-map.ts';
 import { test } from './support/test.ts';
 
@@ -66,7 +66,9 @@ function numbersIn(place: string, text: string): [string, number][] {
 
 async function progressOn(page: Page, record: LearnerRecord): Promise<Map<string, number>> {
   const { texts, ticks, recap } = await show(page, record);
-  const unopened = LESSONS.filter(({ id }) => !readEntry(record, 'visits', id));
+  const unopened = LESSONS.filter(
+    ({ id }) => readEntry(record, 'lessons', id) && !readEntry(record, 'visits', id),
+  );
   expect(
     unopened.filter(({ title }) => recap.includes(`read “${title.en}”`)),
     'unopened lessons called read',
@@ -92,7 +94,8 @@ test('no count, percentage or tick on any page falls, in whatever order the lear
   const risen = new Set<Page>();
   let nowMs = Date.now();
   const property = fc.asyncProperty(randomWork, async (works) => {
-    let record: LearnerRecord = { ...EMPTY_RECORD, clearedAt: ++nowMs };
+    // Clearing drops the previous run's work. The bet is no progress, but makes this a returning learner.
+    let record = withEntry({ ...EMPTY_RECORD, clearedAt: ++nowMs }, 'bet', 'bet', 'v1', nowMs);
     let before = await Promise.all(pages.map((page) => progressOn(page, record)));
     for (const work of works) {
       nowMs += HOUR_MS;
