@@ -1,4 +1,4 @@
-/** Suggests alternatives to commands that are not simulated. */
+/** Suggests alternatives to commands that are not simulated, and to those of Windows. */
 import { isListed } from '../not-simulated.ts';
 import { findProgram } from './lookup.ts';
 import type { Shell } from './shell.ts';
@@ -8,23 +8,23 @@ import type { Shell } from './shell.ts';
  * unsimulated option or operand of a simulated program.
  */
 export const SUBSTITUTES: Readonly<Record<string, string>> = {
-  nano: 'vi vim vim.tiny nvim emacs mcedit pico',
+  nano: 'vi vim vim.tiny nvim emacs mcedit pico notepad edit',
   less: 'view pager',
-  ping: 'traceroute tracepath mtr arping ping4',
+  ping: 'traceroute tracepath mtr arping ping4 tracert pathping test-connection',
   'nc -zv HOST PORT': 'netcat ncat telnet nmap nc:without*',
   'getent hosts NAME': 'dig host nslookup',
-  'ip address': 'ifconfig',
+  'ip address': 'ifconfig ipconfig netsh',
   'ip route': 'route',
   'ip neighbour': 'arp',
-  'ip link': 'bridge brctl',
+  'ip link': 'bridge brctl getmac',
   'ip -s -s link': 'nstat ethtool:-S ethtool:--statistics',
   'ss -tulpn': 'netstat ss:with*',
-  timedatectl: 'chronyc hwclock ntpq',
-  top: 'htop atop vmstat',
-  'ps aux': 'pstree',
+  timedatectl: 'chronyc hwclock ntpq w32tm',
+  top: 'htop atop vmstat taskmgr',
+  'ps aux': 'pstree tasklist get-process',
   pgrep: 'pidof',
   sgdisk: 'cfdisk cgdisk gdisk parted sfdisk',
-  lsblk: 'lsscsi',
+  lsblk: 'lsscsi diskpart get-disk',
   'zpool iostat': 'iostat',
   'grep -F': 'fgrep',
   'grep -r': 'rgrep',
@@ -38,17 +38,29 @@ export const SUBSTITUTES: Readonly<Record<string, string>> = {
   'man zpool': 'man:zpool*',
   'man zfs': 'man:zfs-* man:zfsprops man:zfsconcepts',
   'dpkg -l': 'dpkg-query',
-  'pveversion -v': 'pvereport',
+  'pveversion -v': 'pvereport ver winver systeminfo',
   arc_summary: 'zarcsummary',
   arcstat: 'zarcstat',
   pvs: 'pvscan',
   vgs: 'vgscan',
   lvs: 'lvscan',
+  clear: 'cls',
+  ls: 'dir vdir get-childitem',
+  cp: 'copy xcopy robocopy',
+  mv: 'move ren',
+  rm: 'del erase',
+  mkdir: 'md',
+  rmdir: 'rd',
+  grep: 'findstr',
+  which: 'where',
+  kill: 'taskkill',
+  systemctl: 'sc get-service',
+  journalctl: 'eventvwr',
 };
 
 /** Returns the note `Use "…" instead` for an unsimulated program or option, or '' if no substitute is installed. */
 export function substituteNote(shell: Shell, program: string, word?: string): string {
-  const name = word === undefined ? program : `${program}:${word}`;
+  const name = word === undefined ? program.toLowerCase() : `${program}:${word}`;
   const substitute = Object.keys(SUBSTITUTES).find((line) => isListed(SUBSTITUTES[line] ?? '', name));
   if (substitute === undefined || !findProgram(shell, substitute.replace(/ .*/, ''))) return '';
   return {

@@ -34,6 +34,17 @@ describe('a mistyped command', () => {
     expect(on.run(host, line).text).toBe(`-bash: ${line.split(' ')[0]}: command not found\n`);
   });
 
+  it.each([
+    ['cls', 'command not found', 'clear'],
+    ['IPCONFIG /all', 'command not found', 'ip address'],
+    ['Get-Process', 'command not found', 'ps aux'],
+    ['dir', 'not simulated yet', 'ls'],
+  ])('%s from Windows is answered with "%s" and the hint %s', (line, reason, hint) => {
+    expect(on.run('PMX1', line).text).toBe(
+      `-bash: ${line.split(' ')[0]}: ${reason}\nQuorate: Use "${hint}" instead.\n`,
+    );
+  });
+
   it('gets its suggestion in the language of the page', () => {
     on.simulation.apply({ kind: 'shell.open', session: 'tab', host: 'PMX1', lang: 'de' });
     expect(on.run('tab', 'pve version').text).toContain('Quorate: Meinten Sie „pveversion“?\n');

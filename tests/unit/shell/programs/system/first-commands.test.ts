@@ -136,6 +136,16 @@ describe('the terminal', () => {
     'grep -F': 'grep -F PMX /etc/hostname',
     'grep -r': 'grep -r auto /etc/network',
     'journalctl -kf': 'timeout 1 journalctl -kf; test $? = 124',
+    cp: 'cp /etc/hostname /tmp/copy',
+    mv: 'touch /tmp/old && mv /tmp/old /tmp/new',
+    rm: 'touch /tmp/gone && rm /tmp/gone',
+    mkdir: 'mkdir /tmp/made',
+    rmdir: 'mkdir /tmp/empty && rmdir /tmp/empty',
+    grep: 'grep PMX /etc/hostname',
+    which: 'which zpool',
+    kill: 'kill -l',
+    systemctl: 'systemctl is-active corosync',
+    journalctl: 'journalctl -n 1',
     'zpool iostat': 'zpool create tank sda && zpool iostat',
   };
 
