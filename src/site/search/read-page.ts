@@ -7,8 +7,12 @@ import { type PageKind, type SearchPage, type Section, TERMS_SEPARATOR } from '.
 
 const NOT_TEXT = new Set(['script', 'style', 'template', 'noscript', 'nav', 'svg', 'h1']);
 
-/** Where two elements touch, such as two buttons. Only the coloured pieces of a code line belong together. */
-const BETWEEN_ELEMENTS = /(?<=<\/\w+>)(?=<\w(?![^>]*style=))/g;
+/**
+ * Where an element touches another, such as two buttons, or a label touches its sentence. Only the coloured pieces of
+ * a code line belong together.
+ */
+const BETWEEN_ELEMENTS =
+  /(?<=<\/\w+>)(?=<\w|\p{Lu})(?!(?<=<\/span>)<span [^>]*style=)|(?=<(?:button|label|option|summary)\b)/gu;
 
 /** Looks at the attributes' raw text first, because parsing those of every element is slow. */
 const isIgnored = (element: HTMLElement): boolean =>

@@ -80,6 +80,15 @@ describe('a built page', () => {
     expect(readPage(html, 'a/', 'page')[0].sections[0].text).toBe('More Back -f');
   });
 
+  it.each([
+    ['<b>Build it</b>Start here', 'Build it Start here'],
+    ['<b>Finish</b><span style="--0:red">poweroff</span>', 'Finish poweroff'],
+    ['Node<button>Copy</button>', 'Node Copy'],
+    ['two <code>VM</code>s, <b>one</b>.', 'two VMs, one.'],
+  ])('reads %s as "%s"', (html, text) => {
+    expect(readPage(`<main data-pagefind-body>${html}</main>`, 'a/', 'page')[0].sections[0].text).toBe(text);
+  });
+
   it('is left out if it is excluded from the search', () => {
     expect(readPage(`<main>${body}</main>`, 'a/', 'page')).toEqual([]);
   });
