@@ -33,6 +33,14 @@ test('the language switch keeps the page and the settings in the link', async ({
   await expect(page).toHaveURL(new RegExp(`[^n]/${LESSON}#\\?unknown=a:1$`));
 });
 
+test('the language switch keeps the section', async ({ page }) => {
+  await page.goto('/clustering/quorum/#?unknown=a:1');
+  await page.locator('#eine-dritte-stimme-entscheidet').evaluate((heading) => heading.scrollIntoView());
+  await page.getByRole('link', { name: 'English' }).first().click();
+  await expect(page.locator('#a-third-vote-decides')).toBeInViewport();
+  await expect(page).toHaveURL(/\/en\/clustering\/quorum\/#\?unknown=a:1$/);
+});
+
 test('a link to a heading keeps a widget’s settings, and scrolls there', async ({ page }) => {
   await page.goto(`/${LESSON}#?unknown=a:1`);
   await page.locator('.on-this-page a').nth(1).click();

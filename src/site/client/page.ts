@@ -2,7 +2,6 @@
 
 import { whenOpened } from '../../widgets/ui/browser/prerendering.ts';
 import { followAddress } from '../../widgets/ui/frame/address.ts';
-import { followMovedSections } from '../forwarding/moved-sections.ts';
 import { recoverFailedScripts } from './failed-scripts.ts';
 import { enableFigures } from './figures.ts';
 import { followInDepthLinks } from './in-depth.ts';
@@ -16,7 +15,8 @@ import { revealCurrentPage } from './sidebar.ts';
 
 keepFieldsAcrossReload();
 recoverFailedScripts();
-followMovedSections();
+if (document.querySelector('[data-moved-to]'))
+  void import('../forwarding/moved-sections.ts').then((module) => module.followMovedSections());
 followInDepthLinks();
 followAddress();
 enableFigures();
@@ -27,12 +27,17 @@ revealCurrentPage();
 loadSearchOnInput();
 whenOpened(prepareNextPages);
 
-// The page in the other language has the same widgets, so pass their settings on in the fragment.
+// The page in the other language has the same widgets and sections, so pass both on in the fragment.
+const loadSections = () => import('./language-section.ts');
 for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-keep-fragment]')) {
-  link.addEventListener('click', () => {
+  link.addEventListener('click', (event) => {
     link.hash = location.hash;
+    if (!scrollY || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    void loadSections().then((module) => module.openAtSection(link));
   });
 }
+if (location.hash.includes('section=')) void loadSections().then((module) => module.showLinkedSection());
 
 // Check for an update of the offline copy. The check fails without a network, which is ignored.
 if (navigator.serviceWorker?.controller)
