@@ -23,7 +23,7 @@ for (const kind of ['plain', 'rich']) {
     test('speaks each question once, and names the field after it', async ({ page }) => {
       const times = (question: string) => spoken.filter((text) => text.includes(question)).length;
       const field = page.locator(':focus');
-      await expect(field).toHaveAccessibleDescription(/Esc, dann Tab.*Strg\+Komma/);
+      await expect(field).toHaveAccessibleDescription(/Esc, dann Tab.*Strg\+Komma.*Fokusmodus/);
       const [first, second] = ['a', 'b'].map((file) => `rm: remove regular empty file '${file}'?`);
       await page.keyboard.type('touch a b; rm -i a a b\n');
       for (const [question, count] of [

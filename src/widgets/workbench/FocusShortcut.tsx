@@ -4,6 +4,7 @@
  */
 import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { announce } from '../ui/announce/announce.ts';
 import type { WorkbenchProps } from './props.ts';
 import { workbenchTexts } from './texts.ts';
 
@@ -43,11 +44,11 @@ interface Props extends Pick<WorkbenchProps, 'lang' | 'layout'> {
   readonly onTerminal: () => void;
 }
 
-/** The hints that are shown while the terminal has the focus, as the description of its input. */
+/** The description of the terminal's input: the hints shown while it has the focus, and one for screen readers. */
 export function waysOutOfTerminal({ lang, layout, hasGuide }: Omit<Props, 'root' | 'onTerminal'>): string {
   const text = workbenchTexts(lang);
   const toGuide = ` ${text(layout === 'dock' ? 'keys.toText' : 'keys.toGuide')} ${text('keys.shortcut')}.`;
-  return `${text('keys.leave')}.${hasGuide ? toGuide : ''}`;
+  return `${text('keys.leave')}.${hasGuide ? toGuide : ''} ${text('keys.browseMode')}`;
 }
 
 export function FocusShortcut({ lang, layout, root, hasGuide, onTerminal }: Props) {
@@ -62,12 +63,21 @@ export function FocusShortcut({ lang, layout, root, hasGuide, onTerminal }: Prop
       lastInWeb = find('[data-pane="web"] :focus') ?? lastInWeb;
       setPlace(inPanes?.closest('.term-panel') ? 'terminal' : inPanes ? 'panes' : 'outside');
     };
+    const focusedArea = () => {
+      if (find('.term-panel :focus')) return 'terminal';
+      if (find('.wb-panes :focus')) return 'web';
+      return layout === 'dock' ? 'text' : 'guide';
+    };
     const onKey = (event: KeyboardEvent) => {
       const { activeElement } = document;
       const isOurs = layout !== 'embedded' || root.current?.contains(activeElement);
       if (!hasGuide || !isOurs || event.key !== ',' || !event.ctrlKey || event.altKey) return;
       event.preventDefault();
       event.stopPropagation();
+      // In browse mode, a screen reader may say nothing when a script moves the focus.
+      announce(root, () =>
+        document.activeElement === activeElement ? '' : text(`keys.in.${focusedArea()}`),
+      );
       const web = find('[data-pane="web"]');
       if (find('.wb-panes')?.contains(activeElement)) {
         // Beside a lesson, the line that was run takes the place of the guide.
