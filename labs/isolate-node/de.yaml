@@ -54,12 +54,12 @@ steps:
       - "Auf PMX2: `journalctl -fu pve-ha-crm`. Ohne `f` sehen Sie das ganze bisherige Log."
     questions:
       recovery:
-        question: Worauf hat PMX2 laut Log gewartet?
+        question: Was hat PMX2 laut Log erhalten, bevor er VM 100 übernahm?
         why: "Die Zeile „fencing: acknowledged“ meldet, dass der CRM den Lock von PMX1 übernommen hat. Im Log heißt er „agent lock“."
         options:
-          reply: Auf eine Antwort von PMX1
-          replication: Auf die nächste Replikation
-          lock: Auf den Agent-Lock von PMX1
+          reply: Eine Antwort von PMX1
+          replication: Ein neues Replikat der VM
+          lock: Den Agent-Lock von PMX1
     done: Erst der abgelaufene Lock beweist, dass PMX1 nichts mehr schreibt. Dann startet PMX2 die VM vom letzten Replikat. Planen Sie mit etwa vier Minuten, bis sie wieder antwortet. Überlebt der HA-Master, sparen Sie etwa eine Minute.
   heal:
     title: PMX1 wieder verbinden

@@ -54,11 +54,11 @@ steps:
       - "On PMX2: `journalctl -fu pve-ha-crm`. Leave out the `f` to see the whole log so far."
     questions:
       recovery:
-        question: According to the log, what did PMX2 wait for?
+        question: According to the log, what did PMX2 obtain before it took over VM 100?
         why: "The line “fencing: acknowledged” says that the CRM has taken the lock of PMX1, which the log calls “agent lock”."
         options:
           reply: A reply from PMX1
-          replication: The next replication run
+          replication: A new replica of the VM
           lock: The agent lock of PMX1
     done: Only the expired lock proves that PMX1 has stopped writing. PMX2 then starts the VM from the last replica. Plan with about four minutes until it responds again. If the HA master survives, you save about a minute.
   heal:

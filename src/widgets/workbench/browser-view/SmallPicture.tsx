@@ -9,8 +9,9 @@ import { Building } from '../picture/Building.tsx';
 import { type Controls, Part, PowerButton, StatusIcon } from '../picture/Part.tsx';
 import { PictureFrame, type PictureProps } from '../picture/PictureFrame.tsx';
 import { loadModel, usePicture } from '../picture/usePicture.ts';
-import type { ClusterView, NetworkItem, NodeItem, Summary } from '../picture/view.ts';
+import type { CableItem, ClusterView, NetworkItem, NodeItem, Summary } from '../picture/view.ts';
 import { workbenchTexts } from '../texts.ts';
+import { cutOffNodes } from './cut-off-nodes.ts';
 import './small-picture.css';
 
 const HOUR_MS = 3_600_000;
@@ -79,6 +80,39 @@ function SmallNetwork({ controls, network, cableName }: NetworkProps) {
   );
 }
 
+/** A node without any working cable gets one line, which opens the node's menu, instead of one in each network. */
+function SmallNetworks({
+  lang,
+  controls,
+  nodes,
+  networks,
+}: Pick<Props, 'lang'> & Pick<NetworkProps, 'controls'> & Pick<ClusterView, 'nodes' | 'networks'>) {
+  const text = workbenchTexts(lang);
+  const cutOff = cutOffNodes({ nodes, networks });
+  const isListed = ({ column }: CableItem) => !cutOff.some((node) => node === nodes[column]);
+  const status = text('allCablesCut');
+  return (
+    <>
+      {networks.map((network) => (
+        <SmallNetwork
+          key={network.key}
+          controls={controls}
+          network={{ ...network, cables: network.cables.filter(isListed) }}
+          cableName={(column) => text('cableOf', { node: nodes[column]?.label ?? '' })}
+        />
+      ))}
+      {cutOff.map((node) => (
+        <div key={node.key} class="small-network" data-tone="failed">
+          <Part controls={controls} item={{ ...node, status, tone: 'failed' }} class="small-link">
+            <StatusIcon />
+            {node.label}: {status}
+          </Part>
+        </div>
+      ))}
+    </>
+  );
+}
+
 /**
  * Shows the counters for downtime and for data that is at risk or lost. The time of the last replication changes
  * constantly, so only the full picture shows it.
@@ -126,14 +160,7 @@ export function SmallPicture({ lang, scene, canFault = true, conceal = false, in
                   <QDeviceMark isStorage={witness.isStorage} />
                 </Part>
               ))}
-              {networks.map((network) => (
-                <SmallNetwork
-                  key={network.key}
-                  controls={controls}
-                  network={network}
-                  cableName={(column) => text('cableOf', { node: nodes[column]?.label ?? '' })}
-                />
-              ))}
+              <SmallNetworks lang={lang} controls={controls} nodes={nodes} networks={networks} />
             </div>
             {summary && !conceal ? <Counters summary={summary} /> : null}
           </>
