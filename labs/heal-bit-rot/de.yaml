@@ -29,7 +29,7 @@ steps:
     done: Solange niemand die Blöcke liest, bleibt der Schaden unbemerkt. Bei selten genutzten Daten kann das Jahre dauern.
   scrub:
     title: Einen Scrub ausführen
-    task: Ein Scrub liest jeden Block und vergleicht ihn mit seiner Prüfsumme. Starten Sie einen Scrub für ztest und sehen Sie sich danach `zpool status ztest` an.
+    task: Ein Scrub liest jeden Block und vergleicht ihn mit seiner Prüfsumme. Starten Sie einen Scrub für ztest und sehen Sie sich danach `zpool status -v ztest` an.
     predict:
       question: In welcher Spalte von `zpool status` wird der Scrub Fehler zählen?
       why: READ und WRITE zählen die Fehler, die eine Disk selbst meldet. Diese Disk hat Erfolg gemeldet, aber falsche Daten geliefert. Das zählt ZFS unter CKSUM (Prüfsumme).

@@ -29,7 +29,7 @@ steps:
     done: The corruption goes unnoticed until something reads the blocks. For rarely used data, that can take years.
   scrub:
     title: Run a scrub
-    task: A scrub reads every block and compares it with its checksum. Scrub ztest, and then look at `zpool status ztest`.
+    task: A scrub reads every block and compares it with its checksum. Scrub ztest, and then look at `zpool status -v ztest`.
     predict:
       question: In which column of `zpool status` will the scrub count errors?
       why: READ and WRITE count the errors that a disk reports itself. This disk reported success but returned wrong data, which ZFS counts under CKSUM (checksum).

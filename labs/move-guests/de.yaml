@@ -26,7 +26,7 @@ steps:
       cleared: VM 100 läuft wieder auf PMX1. Migrieren Sie sie noch einmal nach PMX2 (`qm migrate 100 PMX2 --online --with-local-disks`).
     hints:
       - Ein laufender Container migriert nur im Neustart-Modus, wird also gestoppt und auf dem Ziel gestartet. Suchen Sie danach in seiner Datei nach einer Lücke zwischen den Zeitstempeln.
-      - "Auf PMX1: `pct migrate VMID ZIEL --restart`. Auf PMX2: `pct exec 101 -- tail -n ZEILEN /root/heartbeat`. Die Datei zählt die Sekunden seit 1970, jede fehlende Zahl ist also eine Sekunde Ausfall."
+      - "Auf PMX1: `pct migrate VMID ZIEL --restart`. Auf PMX2: `pct exec 101 -- tail -n 20 /root/heartbeat | xargs -IN date -d @N +%T`. Jede fehlende Uhrzeit ist eine Sekunde Ausfall. Sehen Sie keine Lücke, erhöhen Sie die Zahl hinter `-n`."
     questions:
       gap:
         question: Wie lange war der Container nicht erreichbar?

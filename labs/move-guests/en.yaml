@@ -26,7 +26,7 @@ steps:
       cleared: VM 100 is running on PMX1 again. Migrate it to PMX2 once more (`qm migrate 100 PMX2 --online --with-local-disks`).
     hints:
       - A running container can only migrate in restart mode, which stops it and starts it on the target. Afterwards, look for a gap between the timestamps in its file.
-      - "On PMX1: `pct migrate VMID TARGET --restart`. On PMX2: `pct exec 101 -- tail -n LINES /root/heartbeat`. The file counts the seconds since 1970, so each missing number is one second of downtime."
+      - "On PMX1: `pct migrate VMID TARGET --restart`. On PMX2: `pct exec 101 -- tail -n 20 /root/heartbeat | xargs -IN date -d @N +%T`. Each missing time is one second of downtime. If you see no gap, raise the number after `-n`."
     questions:
       gap:
         question: How long was the container down?

@@ -4,6 +4,7 @@ version: 1
 id: L1.2
 kind: lab
 lesson: L1.2
+revision: 2
 start:
   cluster: pair
   setup: |
@@ -55,7 +56,8 @@ steps:
           interrupted: { guest: ct:101, over: 1m }
     solution: |
       PMX1# pct migrate 101 PMX2 --restart
-      PMX2# sleep 5; pct exec 101 -- tail -n 12 /root/heartbeat
+      @ advance 5s
+      PMX2# pct exec 101 -- tail -n 20 /root/heartbeat | xargs -IN date -d @N +%T
     goals:
       - id: moved
         guest-runs: { guest: ct:101, node: PMX2 }
