@@ -1,5 +1,4 @@
 /** Runs a paused simulation clock for as long as a typed command or a web interface request needs to finish. */
-import type { Request } from '../../shell/types.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 import { onLearnerInput } from './scene/inputs.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
@@ -33,6 +32,13 @@ export function isEndlessCommand(line: string): boolean {
   return ENDLESS_COMMANDS.some((pattern) => pattern.test(line));
 }
 
+/** Whether the command may only place an order, which HA or the replication scheduler carries out later. */
+export function isDeferredCommand(line: string): boolean {
+  return /\b((qm|pct) (migrate|start|stop|shutdown)|ha-manager (add|set|migrate|relocate|crm-command)|pvesr schedule-now)\b/.test(
+    line,
+  );
+}
+
 /**
  * Watches the web interface request that was just made. The returned function reports whether a request, or a task
  * started since, is still running. A task can start later, because HA acts on a request only in its next round.
@@ -52,7 +58,7 @@ export function watchRequest(scene: ClusterScene): () => boolean {
  * Returns a function that is true until a request has finished and its result has had time to appear. Unlike a
  * terminal, the web interface has no prompt that signals the end.
  */
-function untilSettled(scene: ClusterScene, { line }: Request): () => boolean {
+export function untilSettled(scene: ClusterScene, line: string): () => boolean {
   const isRequestRunning = watchRequest(scene);
   const settleMs = line.startsWith('pvesr schedule-now') ? SCHEDULER_MS : SETTLE_MS;
   let endMs = scene.nowMs.peek() + settleMs;
@@ -65,7 +71,7 @@ function untilSettled(scene: ClusterScene, { line }: Request): () => boolean {
 
 /** Returns a function that reports whether the input still needs time, or undefined if it needs none. */
 function busyCheckFor(scene: ClusterScene, input: Input): (() => boolean) | undefined {
-  if (input.kind === 'shell.request') return untilSettled(scene, input);
+  if (input.kind === 'shell.request') return untilSettled(scene, input.line);
   if (input.kind !== 'shell.line' || isEndlessCommand(input.text)) return undefined;
   const isBusy = () => scene.world?.shell.sessions[input.session]?.mode === 'busy';
   return isBusy() ? isBusy : undefined;

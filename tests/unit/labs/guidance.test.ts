@@ -3,12 +3,15 @@ import { describe, expect, it } from 'vitest';
 import type { Step } from '../../../src/course/exercise/exercise.ts';
 import { findSlip, hostFor } from '../../../src/course/exercise/step-commands.ts';
 import { stepPath } from '../../../src/course/exercise/step-path.ts';
+import { parseFault } from '../../../src/course/script/directives.ts';
 import { commandsOf } from '../../../src/course/script/script.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import { isChange } from '../../../src/course/web-interface/open-moves.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { stepButtons } from '../../../src/widgets/activities/lab/next-move.ts';
+import { cutOffNodes } from '../../../src/widgets/workbench/browser-view/cut-off-nodes.ts';
 import { describePath } from '../../../src/widgets/workbench/click-path/describe.ts';
+import { clusterView } from '../../../src/widgets/workbench/picture/model/index.ts';
 import { clusterLabs, openLab } from './learner.ts';
 
 const firstHour = await loadExercise('first-hour');
@@ -41,6 +44,24 @@ describe.each(clusterLabs)('$id', (lab) => {
           expect.soft(slipIn(step, host, mistyped), mistyped).toMatchObject({ host, line: text });
       }
   });
+
+  it.each(['de', 'en'] as const)(
+    'has no task in %s that contradicts a command of its click path',
+    async (lang) => {
+      for (const step of (await loadExercise(lab.id, lang)).steps) {
+        const shown = stepPath(step, world).flatMap((move) =>
+          move.kind === 'shell' ? move.command.text : [],
+        );
+        const quoted = step.task.split('`').filter((text, at) => at % 2 === 1 && text.includes(' '));
+        // Capitals stand for arguments.
+        for (const text of quoted.filter((one) => !/ [A-Z]{4,}( |$)/.test(one))) {
+          const [program] = /^\S+( [a-z][a-z-]*(?= |$))?/.exec(text);
+          const alike = shown.filter((line) => line.includes(`${program} `));
+          if (alike.length > 0) expect.soft(alike.join('\n'), step.id).toContain(text);
+        }
+      }
+    },
+  );
 
   it('shows only click paths that perform their step', () => {
     for (const step of lab.steps) {
@@ -156,4 +177,30 @@ it('remembers which step was already done when it opened, also in a link', async
   expect((await openLab(firstHour, learner.link())).view().early).toEqual(['storage']);
   learner.scene.undo();
   expect(learner.view().early).toEqual([]);
+});
+
+it.each([
+  ['clicked', { kind: 'shell.request', host: 'PMX2', line: 'qm shutdown 100' }],
+  ['typed', { kind: 'shell.line', session: 'PMX2', text: 'qm shutdown 100' }],
+] as const)(
+  'lets HA carry out an order that is %s in a step without goals',
+  async (_, input) => {
+    const { scene, stage, type, untilPaused } = await openAt('find');
+    type('PMX2', 'qm status 100');
+    expect(stage.world.output.map(({ text }) => text).join('')).not.toContain('status: stopped');
+    scene.apply(input);
+    untilPaused();
+    type('PMX2', 'qm status 100');
+    expect(stage.world.output.map(({ text }) => text).join('')).toContain('status: stopped');
+  },
+  60_000,
+);
+
+it('names a node in the small picture only once all its cables are cut', async () => {
+  const learner = await openLab('LAB-10');
+  const cutOff = () => cutOffNodes(clusterView(learner.stage.world, 'en')).map(({ label }) => label);
+  learner.press(parseFault('unplug PMX1 eno1'));
+  expect(cutOff()).toEqual([]);
+  learner.press(parseFault('partition PMX1 PMX2,zeuge'));
+  expect(cutOff()).toEqual(['PMX1']);
 });

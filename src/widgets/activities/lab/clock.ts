@@ -5,8 +5,14 @@
 
 import { effect, untracked } from '@preact/signals';
 import type { Step } from '../../../course/exercise/exercise.ts';
+import { commandsOf } from '../../../course/script/script.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import { isEndlessCommand, watchRequest } from '../../workbench/command-time.ts';
+import {
+  isDeferredCommand,
+  isEndlessCommand,
+  untilSettled,
+  watchRequest,
+} from '../../workbench/command-time.ts';
 import { expectWait } from '../../workbench/idle-pause.ts';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
@@ -96,11 +102,19 @@ export class LabClock {
       this.#commands.add(input.session);
     }
     if (input.kind === 'shell.request') this.#requests.push(watchRequest(this.#scene));
+    const line = input.kind === 'shell.line' ? input.text : input.kind === 'shell.request' ? input.line : '';
+    if (isDeferredCommand(line) && !this.#expectsDeferredCommand())
+      this.#requests.push(untilSettled(this.#scene, line));
     const isRunByLearner = this.#scene.pace.peek() !== 'paused' && this.#pauseAtMs === undefined;
     const waitMs = this.#waitAfter(input);
     this.#afterCommandMs = waitMs;
     if (!isRunByLearner && (waitMs > 0 || this.#commands.size > 0 || this.#hasRequest()))
       this.#runFor(waitMs);
+  }
+
+  /** A step that asks for such a command has its own `wait`. In any other, the order would be left undone. */
+  #expectsDeferredCommand(): boolean {
+    return commandsOf(this.#openStep()?.solution ?? []).some(({ text }) => isDeferredCommand(text));
   }
 
   #waitAfter(input: Input): number {
