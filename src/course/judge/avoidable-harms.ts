@@ -45,31 +45,29 @@ function* filterAvoidable(
   return done.filter(({ isMet, isExcusedBy }) => !samples.some((one) => isMet(one) || isExcusedBy?.(one)));
 }
 
-/**
- * Returns the avoidable harms of unfinished work. Only the standard harms are checked, because work that stopped
- * half-way may lack redundancy on purpose.
- */
-export function harmsOfUnfinished(baseline: Baseline, world: World): Task<PossibleHarm[]> {
-  return filterAvoidable(standardHarms(baseline, world), baseline, world, false);
-}
-
-/**
- * Returns the avoidable harms of finished work once the cluster has settled, including lost disks, files and
- * redundancy, and removed parts.
- */
-export function* harmsOfFinished(baseline: Baseline, finished: RunState): Task<PossibleHarm[]> {
+/** Returns the avoidable harms in a World, including lost disks, files and redundancy, and removed parts. */
+function* harmsIn(baseline: Baseline, world: World, isFinished: boolean): Task<PossibleHarm[]> {
   const { start, wording } = baseline;
-  const world = yield* baseline.settled(finished);
   const possible = [
     ...standardHarms(baseline, world),
     ...guestLosses(start, wording),
     ...lostRedundancy(start, world, wording),
     ...baseline.removals.flatMap((find) => find(start, world, wording)),
   ];
-  const harms = yield* filterAvoidable(possible, baseline, world, true);
+  const harms = yield* filterAvoidable(possible, baseline, world, isFinished);
   if (!harms.some(({ losesData }) => losesData)) {
-    const files = yield* filterAvoidable(lostFiles(start, world, wording), baseline, world, true);
+    const files = yield* filterAvoidable(lostFiles(start, world, wording), baseline, world, isFinished);
     harms.push(...files.slice(0, FILES_LISTED_MAX));
   }
   return withoutRepeats(harms);
+}
+
+/** Work that stopped half-way is judged as it stands, and excused by the state after any step of the sample solution. */
+export function harmsOfUnfinished(baseline: Baseline, world: World): Task<PossibleHarm[]> {
+  return harmsIn(baseline, world, false);
+}
+
+/** Finished work is judged once the cluster has settled, and excused only by the end of the sample solution. */
+export function* harmsOfFinished(baseline: Baseline, finished: RunState): Task<PossibleHarm[]> {
+  return yield* harmsIn(baseline, yield* baseline.settled(finished), true);
 }

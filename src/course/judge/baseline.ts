@@ -38,10 +38,9 @@ function* settle(run: Simulation<ShellWorld>): Task<World> {
 
 export class Baseline {
   readonly start: World;
-  /** The harms that are checked whether or not the goals are met. */
   readonly harms: readonly PossibleHarm[];
   readonly wording: Wording;
-  /** What finished work must not remove, unless the sample solution does. */
+  /** What the work must not remove, unless the sample solution does. */
   readonly removals: readonly RemovalFinder[];
   readonly #steps: readonly Step[];
   #sample: readonly World[] | undefined;

@@ -151,7 +151,7 @@ describe('a guest', () => {
   });
 });
 
-it('looks for lost disks and redundancy only in finished work, and by the end of the sample solution', () => {
+it('excuses unfinished work by any step of the sample solution, and finished work only by its end', () => {
   const state = stateAfter(
     'PMX1# qm disk unlink 100 --idlist scsi1 --force; zpool offline tank sdb; rm /tank/a/report',
   );
@@ -160,7 +160,10 @@ it('looks for lost disks and redundancy only in finished work, and by the end of
     { solution: 'PMX1# mv /root/moved /tank/a/report' },
   ];
   const baseline = stepBaseline(exerciseOf(steps), PAIR, WORDING.sentences);
-  expect(runSync(harmsOfUnfinished(baseline, state.world))).toEqual([]);
+  expect(runSync(harmsOfUnfinished(baseline, state.world)).map(({ id }) => id)).toEqual([
+    'disk-gone',
+    'fewer-disks',
+  ]);
   expect(runSync(harmsOfFinished(baseline, state)).map(({ id }) => id)).toEqual([
     'disk-gone',
     'fewer-disks',
