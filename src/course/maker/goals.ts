@@ -37,6 +37,8 @@ export interface GoalOffer {
    * solution.
    */
   readonly caveat?: 'waiting' | 'passing' | undefined;
+  /** Whether the goal is ticked until the trainer chooses. */
+  readonly isSuggested?: boolean;
 }
 
 /**

@@ -5,12 +5,13 @@ import type { Task } from '../base/task.ts';
 import type { RecordedRun } from '../demo/clicks-as-commands.ts';
 import { draftRun, markEntry, type RecordingProblem, type StepDraft } from '../demo/record-steps.ts';
 import type { World } from '../exercise/exercise.ts';
-import { runScript, timeToPass } from '../script/run.ts';
+import { runInSlices, runScript, timeToPass } from '../script/run.ts';
 import { parseSolution, scriptEntries } from '../script/script.ts';
 import { playSetup, type SetupLoader } from '../start/setup.ts';
 import type { Start } from '../start/start.ts';
 import { type ChangedCheck, changesBetween, type GoalOffer, offersOf } from './goals.ts';
 import type { Mark } from './marks.ts';
+import { suggestGoals } from './suggest-goals.ts';
 import {
   type RecordedPart,
   type ScriptStyle,
@@ -150,10 +151,11 @@ function* waitOn(cluster: Cluster, ms: number, onPoll: (world: World) => void = 
 
 function* findOffers(
   before: Cluster,
-  after: Cluster,
-  script: string,
+  { cluster: after, script: solution }: Played,
+  setup: { readonly script: string; readonly unprepared: World },
   timeoutMs: number,
 ): Task<readonly GoalOffer[]> {
+  const script = setup.script + solution;
   const first = copyOf(before);
   const later = yield* waitOn(after, SETTLE_MS);
   const lasting = changesBetween(first, later, script);
@@ -163,10 +165,20 @@ function* findOffers(
   yield* waitOn(before, timeoutMs, (world) => {
     for (const change of changes) if (change.isMet(world)) byWaiting.add(change);
   });
-  return offersOf(changes, (change) => {
+  const offers = offersOf(changes, (change) => {
     if (byWaiting.has(change)) return 'waiting';
     return passing.includes(change) ? 'passing' : undefined;
   });
+  const goals = changes.filter(({ check }) => offers.some((offer) => offer.check === check && !offer.caveat));
+  const suggested = yield* suggestGoals(goals, parseSolution(solution), setup.unprepared, function* (lines) {
+    const fork = before.fork();
+    for (const _ of runInSlices(lines, fork, { timeoutMs })) yield 0;
+    return yield* waitOn(fork, SETTLE_MS);
+  });
+  return offers.map((offer) => ({
+    ...offer,
+    isSuggested: suggested.some(({ check }) => check === offer.check),
+  }));
 }
 
 function* buildSetup(bare: BareStart, script: string, { build }: RecordTools): Task<Played | undefined> {
@@ -204,6 +216,7 @@ export function* recordExercise(
   if (!setup) return { problem: 'unplayable', step: 0 };
 
   const steps: RecordedExercise['steps'][number][] = [];
+  const prepared = { script: setup.script, unprepared: preparation.before };
   let before = setup.cluster;
   let differs = setup.differs === true;
   for (const [index, part] of solutions.entries()) {
@@ -215,11 +228,10 @@ export function* recordExercise(
     if (!played) return { problem: 'unplayable', step: index + 1 };
     const needed = Math.min(TIMEOUT_MINUTES_MAX, Math.ceil((2 * played.longestMs) / MINUTE_MS));
     const minutes = Math.max(DEFAULT_TIMEOUT_MINUTES, needed);
-    const scripts = setup.script + played.script;
     steps.push({
       solution: played.script,
       timeout: minutes > DEFAULT_TIMEOUT_MINUTES ? `${minutes}m` : undefined,
-      offers: yield* findOffers(before, played.cluster, scripts, minutes * MINUTE_MS),
+      offers: yield* findOffers(before, played, prepared, minutes * MINUTE_MS),
     });
     before = played.cluster;
     differs ||= played.differs === true;

@@ -12,8 +12,8 @@ const keyOf = ({ check }: GoalOffer) => JSON.stringify(check);
 const isMetByWaiting = ({ caveat }: GoalOffer) => caveat === 'waiting';
 
 /**
- * Returns each step's chosen goals from its offers (candidate goals). The default is the top-ranked offer, unless it
- * has a caveat, such as being met by waiting alone. It also replaces a goal of an older draft that is no longer offered.
+ * Returns each step's chosen goals from its offers (candidate goals). The suggested ones are the default, which
+ * also replaces a goal of an older draft that is no longer offered.
  */
 export function chosenOffers(
   { steps }: RecordedExercise,
@@ -22,9 +22,7 @@ export function chosenOffers(
   return steps.map(({ offers }, index) => {
     const keys = goals[index];
     const needsDefault = !keys || keys.some((key) => !offers.some((offer) => keyOf(offer) === key));
-    return offers.filter(
-      (offer, at) => keys?.includes(keyOf(offer)) || (needsDefault && at === 0 && !offer.caveat),
-    );
+    return offers.filter((offer) => keys?.includes(keyOf(offer)) || (needsDefault && offer.isSuggested));
   });
 }
 

@@ -59,3 +59,32 @@ describe.each(Object.entries(REPAIRS))('%s', { timeout: 120_000 }, (_, repair) =
         expect([result, harms?.map(({ id }) => id)]).toEqual(['harmed', expect.arrayContaining([harm])]);
     });
 });
+
+describe('two faults', { timeout: 120_000 }, () => {
+  const faults = ['pvesr disable 100-0', 'ha-manager set ct:101 --state disabled'];
+  const [enable, start] = ['pvesr enable 100-0', 'ha-manager set ct:101 --state started'];
+  const recordRepair = (lines: readonly string[]) =>
+    record(DUAL_NODE, faults.flatMap(actionsOf), MARK, lines.flatMap(actionsOf));
+
+  it.each([
+    [[enable, 'pvesr schedule-now 100-0', start]],
+    [['cp /etc/pve/replication.cfg /root/copy', `${start}; ${enable}; pvesr schedule-now 100-0`]],
+  ])('get one goal each when repaired with %j', async (lines) => {
+    const [offers = []] = chosenOffers(await recordRepair(lines), []);
+    expect(sentences({ offers })).toEqual([
+      expect.stringContaining('CT 101'),
+      expect.stringContaining('VM 100 is being replicated again'),
+    ]);
+  });
+
+  it('have the deleted job named although its goal is missed', async () => {
+    const exercise = await recordRepair([enable, 'pvesr schedule-now 100-0', start]);
+    const goals = chosenOffers(exercise, []).map((offers) => offers.map((offer) => offer.check));
+    const [deleted, halfDone] = await resultsOf(fileOf(exercise, { goals }), [
+      ['pvesr delete 100-0 --force', start],
+      [start],
+    ]);
+    expect(deleted).toMatchObject({ result: 'unsolved', harms: [{ id: 'job-removed' }] });
+    expect(halfDone).toMatchObject({ result: 'unsolved', harms: [] });
+  });
+});
