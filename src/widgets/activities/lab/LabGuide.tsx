@@ -20,11 +20,13 @@ interface Props extends GuideProps {
   readonly lessons: StepLessons;
   /** A custom screen to show after the last step. */
   readonly ending?: GuideScreen;
+  /** Set if the work is also judged for harm, until it has passed. It is shown with the last step's result. */
+  readonly openVerdict?: ComponentChildren;
   /** Extra content shown below the text of each unfinished step. */
   readonly extra?: ComponentChildren;
 }
 
-export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
+export function LabGuide({ lesson, lessons, ending, openVerdict, extra, ...props }: Props) {
   const { lang, guide } = props;
   const text = labTexts(lang);
   const help = useClickMode(props);
@@ -58,6 +60,7 @@ export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
     const { goals = [], questions = [], outcome } = guide.history.finished[index] ?? {};
     const isEarly = early?.includes(id);
     return {
+      isProvisional: openVerdict !== undefined,
       before: (
         <>
           {isEarly ? <p>{text('alreadyDone')}</p> : null}
@@ -67,6 +70,7 @@ export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
       ),
       after: (
         <>
+          {index === steps.length - 1 ? openVerdict : null}
           {prediction ? (
             <PredictionResult
               lang={lang}

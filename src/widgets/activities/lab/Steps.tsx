@@ -35,6 +35,8 @@ interface Props {
   readonly resultOf: (index: number) => {
     readonly before?: ComponentChildren;
     readonly after: ComponentChildren;
+    /** Set while the work may still fail for harm. The result then claims only that the goals are met. */
+    readonly isProvisional?: boolean;
   };
 }
 
@@ -46,15 +48,15 @@ function Result({
   index,
 }: Props & { readonly step: StepTexts; readonly index: number }) {
   const text = labTexts(lang);
-  const { before, after } = resultOf(index);
+  const { before, after, isProvisional } = resultOf(index);
   const link = lessons?.[step.lesson ?? ''];
   return (
     <>
       {before}
-      <div class="guide-result">
+      <div class="guide-result" data-provisional={isProvisional || undefined}>
         <p class="guide-done">
-          <Check />
-          {text('done')}
+          {isProvisional ? null : <Check />}
+          {text(isProvisional ? 'goalsMet' : 'done')}
         </p>
         {step.done ? <Paragraph text={step.done} /> : null}
       </div>

@@ -59,6 +59,9 @@ function createLabHost({ setting, lab, start }: Props) {
         <parts.LabGuide
           {...props}
           ending={ending}
+          openVerdict={
+            verdict?.status === 'passed' ? undefined : <StepsVerdict lang={lang} verdict={verdict} />
+          }
           extra={isDrill && <DrillAccess {...props} cluster={cluster} />}
         />
       </>
