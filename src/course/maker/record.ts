@@ -5,13 +5,13 @@ import type { Task } from '../base/task.ts';
 import type { RecordedRun } from '../demo/clicks-as-commands.ts';
 import { draftRun, markEntry, type RecordingProblem, type StepDraft } from '../demo/record-steps.ts';
 import type { World } from '../exercise/exercise.ts';
+import { isReadOnly } from '../how-to/read-only.ts';
 import { runInSlices, runScript, timeToPass } from '../script/run.ts';
-import { parseSolution, scriptEntries } from '../script/script.ts';
+import { parseSolution, type ScriptLine, scriptEntries } from '../script/script.ts';
 import { playSetup, type SetupLoader } from '../start/setup.ts';
 import type { Start } from '../start/start.ts';
 import { type ChangedCheck, changesBetween, type GoalOffer, offersOf } from './goals.ts';
 import type { Mark } from './marks.ts';
-import { suggestGoals } from './suggest-goals.ts';
 import {
   type RecordedPart,
   type ScriptStyle,
@@ -29,6 +29,9 @@ const TIMEOUT_MINUTES_MAX = 60;
 /** How long the cluster is observed after a step, because the trainer may stop recording before it has reacted. */
 const SETTLE_MS = 4 * MINUTE_MS;
 const POLL_MS = 2000;
+const OMISSIONS_MAX = 16;
+/** The subjects of what a trainer may do besides a repair, such as keeping a copy. */
+const BY_PRODUCT = /^(file|dataset|snapshot|copy|scrub) /;
 
 /** The script styles to try, from the most readable to the one closest to the recording. */
 const STYLES: readonly ScriptStyle[] = [
@@ -149,6 +152,21 @@ function* waitOn(cluster: Cluster, ms: number, onPoll: (world: World) => void = 
   return waiting.world;
 }
 
+/** Returns the script once without each of its actions. Commands that depend on the omitted one may fail. */
+function omissionsOf(script: string): ScriptLine[][] {
+  const lines = parseSolution(script).map(
+    (line): ScriptLine => (line.kind === 'command' ? { ...line, exit: 'any' } : line),
+  );
+  return lines.flatMap((line, at) => {
+    if (line.kind !== 'command') return line.kind === 'fault' ? [lines.toSpliced(at, 1)] : [];
+    const isPlainList = !/['"(){}]|\b(do|then)\b/.test(line.text);
+    const commands = isPlainList ? line.text.split(/;|&&/) : [line.text];
+    return commands.flatMap((command, index) =>
+      isReadOnly(command) ? [] : [lines.with(at, { ...line, text: commands.with(index, 'true').join(';') })],
+    );
+  });
+}
+
 function* findOffers(
   before: Cluster,
   { cluster: after, script: solution }: Played,
@@ -169,16 +187,21 @@ function* findOffers(
     if (byWaiting.has(change)) return 'waiting';
     return passing.includes(change) ? 'passing' : undefined;
   });
+  // Suggest one goal for each repair: if the goals so far do not notice an omitted action, add the best that does.
   const goals = changes.filter(({ check }) => offers.some((offer) => offer.check === check && !offer.caveat));
-  const suggested = yield* suggestGoals(goals, parseSolution(solution), setup.unprepared, function* (lines) {
+  const suggested = goals.slice(0, 1);
+  const repairs = goals.filter(
+    ({ subjects, isMet }) => !BY_PRODUCT.test(subjects[0] ?? '') || isMet(setup.unprepared),
+  );
+  for (const lines of omissionsOf(solution).slice(0, OMISSIONS_MAX)) {
+    if (repairs.every((goal) => suggested.includes(goal))) break;
     const fork = before.fork();
     for (const _ of runInSlices(lines, fork, { timeoutMs })) yield 0;
-    return yield* waitOn(fork, SETTLE_MS);
-  });
-  return offers.map((offer) => ({
-    ...offer,
-    isSuggested: suggested.some(({ check }) => check === offer.check),
-  }));
+    const world = yield* waitOn(fork, SETTLE_MS);
+    const missed = repairs.find(({ isMet }) => !isMet(world));
+    if (missed && suggested.every(({ isMet }) => isMet(world))) suggested.push(missed);
+  }
+  return offers.map((one) => ({ ...one, isSuggested: suggested.some(({ check }) => check === one.check) }));
 }
 
 function* buildSetup(bare: BareStart, script: string, { build }: RecordTools): Task<Played | undefined> {

@@ -50,10 +50,7 @@ export const SUBSTITUTES: Readonly<Record<string, string>> = {
   mv: 'move ren',
   rm: 'del erase',
   mkdir: 'md',
-  rmdir: 'rd',
   grep: 'findstr',
-  which: 'where',
-  kill: 'taskkill',
   systemctl: 'sc get-service',
   journalctl: 'eventvwr',
 };

@@ -32,12 +32,9 @@ export function isEndlessCommand(line: string): boolean {
   return ENDLESS_COMMANDS.some((pattern) => pattern.test(line));
 }
 
-/** Whether the command may only place an order, which HA or the replication scheduler carries out later. */
-export function isDeferredCommand(line: string): boolean {
-  return /\b((qm|pct) (migrate|start|stop|shutdown)|ha-manager (add|set|migrate|relocate|crm-command)|pvesr schedule-now)\b/.test(
-    line,
-  );
-}
+/** Commands that may only place an order, which HA or the replication scheduler carries out later. */
+export const DEFERRED_COMMAND =
+  /\b((qm|pct) (migrate|start|stop|shutdown)|ha-manager (add|set|migrate|relocate|crm-command)|pvesr schedule-now)\b/;
 
 /**
  * Watches the web interface request that was just made. The returned function reports whether a request, or a task

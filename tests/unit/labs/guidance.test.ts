@@ -9,7 +9,7 @@ import { simulationOf } from '../../../src/course/start/simulation.ts';
 import { isChange } from '../../../src/course/web-interface/open-moves.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { stepButtons } from '../../../src/widgets/activities/lab/next-move.ts';
-import { cutOffNodes } from '../../../src/widgets/workbench/browser-view/cut-off-nodes.ts';
+import { cutOffNodes } from '../../../src/widgets/workbench/browser-view/SmallPicture.tsx';
 import { describePath } from '../../../src/widgets/workbench/click-path/describe.ts';
 import { clusterView } from '../../../src/widgets/workbench/picture/model/index.ts';
 import { clusterLabs, openLab } from './learner.ts';
@@ -198,9 +198,9 @@ it.each([
 
 it('names a node in the small picture only once all its cables are cut', async () => {
   const learner = await openLab('LAB-10');
-  const cutOff = () => cutOffNodes(clusterView(learner.stage.world, 'en')).map(({ label }) => label);
+  const cutOff = () => cutOffNodes(clusterView(learner.stage.world, 'en'));
   learner.press(parseFault('unplug PMX1 eno1'));
   expect(cutOff()).toEqual([]);
   learner.press(parseFault('partition PMX1 PMX2,zeuge'));
-  expect(cutOff()).toEqual(['PMX1']);
+  expect(cutOff()).toEqual([0]);
 });

@@ -8,7 +8,7 @@ import type { Step } from '../../../course/exercise/exercise.ts';
 import { commandsOf } from '../../../course/script/script.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import {
-  isDeferredCommand,
+  DEFERRED_COMMAND,
   isEndlessCommand,
   untilSettled,
   watchRequest,
@@ -103,18 +103,16 @@ export class LabClock {
     }
     if (input.kind === 'shell.request') this.#requests.push(watchRequest(this.#scene));
     const line = input.kind === 'shell.line' ? input.text : input.kind === 'shell.request' ? input.line : '';
-    if (isDeferredCommand(line) && !this.#expectsDeferredCommand())
-      this.#requests.push(untilSettled(this.#scene, line));
+    // A step that asks for an order has a `wait` for it. In any other, the clock would pause before it is carried out.
+    const isAskedFor = commandsOf(this.#openStep()?.solution ?? []).some(({ text }) =>
+      DEFERRED_COMMAND.test(text),
+    );
+    if (DEFERRED_COMMAND.test(line) && !isAskedFor) this.#requests.push(untilSettled(this.#scene, line));
     const isRunByLearner = this.#scene.pace.peek() !== 'paused' && this.#pauseAtMs === undefined;
     const waitMs = this.#waitAfter(input);
     this.#afterCommandMs = waitMs;
     if (!isRunByLearner && (waitMs > 0 || this.#commands.size > 0 || this.#hasRequest()))
       this.#runFor(waitMs);
-  }
-
-  /** A step that asks for such a command has its own `wait`. In any other, the order would be left undone. */
-  #expectsDeferredCommand(): boolean {
-    return commandsOf(this.#openStep()?.solution ?? []).some(({ text }) => isDeferredCommand(text));
   }
 
   #waitAfter(input: Input): number {

@@ -9,9 +9,8 @@ import { Building } from '../picture/Building.tsx';
 import { type Controls, Part, PowerButton, StatusIcon } from '../picture/Part.tsx';
 import { PictureFrame, type PictureProps } from '../picture/PictureFrame.tsx';
 import { loadModel, usePicture } from '../picture/usePicture.ts';
-import type { CableItem, ClusterView, NetworkItem, NodeItem, Summary } from '../picture/view.ts';
+import type { ClusterView, Item, NodeItem, Summary } from '../picture/view.ts';
 import { workbenchTexts } from '../texts.ts';
-import { cutOffNodes } from './cut-off-nodes.ts';
 import './small-picture.css';
 
 const HOUR_MS = 3_600_000;
@@ -48,69 +47,53 @@ function SmallNode({ controls, node }: { readonly controls: Controls; readonly n
   );
 }
 
-interface NetworkProps {
+interface NetworksProps extends Pick<ClusterView, 'nodes' | 'networks'> {
+  readonly lang: Props['lang'];
   readonly controls: Controls;
-  readonly network: NetworkItem;
-  /** Returns the label for the cable of the node in this column. */
-  readonly cableName: (column: number) => string;
 }
 
-/** Shows a network's status and lists its faulty cables by node. */
-function SmallNetwork({ controls, network, cableName }: NetworkProps) {
-  const faulty = network.cables.filter(({ tone }) => tone === 'failed' || tone === 'degraded');
-  const tone = network.tone === 'healthy' && faulty.length > 0 ? 'degraded' : network.tone;
-  return (
-    <div class="small-network" data-tone={tone}>
-      <Part controls={controls} item={{ ...network, tone }} class="small-link">
-        <StatusIcon />
-        {faulty.length > 0 ? `${network.label}:` : network.label}
-      </Part>
-      {faulty.map((cable) => (
-        <Part
-          key={cable.key}
-          controls={controls}
-          item={{ ...cable, name: `${network.label}, ${cableName(cable.column)}` }}
-          class="small-link"
-        >
-          <StatusIcon />
-          {cableName(cable.column)}
-        </Part>
-      ))}
-    </div>
-  );
-}
-
-/** A node without any working cable gets one line, which opens the node's menu, instead of one in each network. */
-function SmallNetworks({
-  lang,
-  controls,
-  nodes,
-  networks,
-}: Pick<Props, 'lang'> & Pick<NetworkProps, 'controls'> & Pick<ClusterView, 'nodes' | 'networks'>) {
+/** Shows each network's status and faulty cables. A node without any working cable gets one line instead. */
+function SmallNetworks({ lang, controls, nodes, networks }: NetworksProps) {
   const text = workbenchTexts(lang);
   const cutOff = cutOffNodes({ nodes, networks });
-  const isListed = ({ column }: CableItem) => !cutOff.some((node) => node === nodes[column]);
-  const status = text('allCablesCut');
-  return (
-    <>
-      {networks.map((network) => (
-        <SmallNetwork
-          key={network.key}
-          controls={controls}
-          network={{ ...network, cables: network.cables.filter(isListed) }}
-          cableName={(column) => text('cableOf', { node: nodes[column]?.label ?? '' })}
-        />
-      ))}
-      {cutOff.map((node) => (
-        <div key={node.key} class="small-network" data-tone="failed">
-          <Part controls={controls} item={{ ...node, status, tone: 'failed' }} class="small-link">
-            <StatusIcon />
-            {node.label}: {status}
-          </Part>
-        </div>
-      ))}
-    </>
+  const link = (item: Item, label: string) => (
+    <Part key={item.key} controls={controls} item={item} class="small-link">
+      <StatusIcon />
+      {label}
+    </Part>
   );
+  const networkLines = networks.map((network) => {
+    const faulty = network.cables.filter(
+      ({ tone, column }) => (tone === 'failed' || tone === 'degraded') && !cutOff.includes(column),
+    );
+    const tone = network.tone === 'healthy' && faulty.length > 0 ? 'degraded' : network.tone;
+    return (
+      <div key={network.key} class="small-network" data-tone={tone}>
+        {link({ ...network, tone }, faulty.length > 0 ? `${network.label}:` : network.label)}
+        {faulty.map((cable) => {
+          const name = text('cableOf', { node: nodes[cable.column]?.label ?? '' });
+          return link({ ...cable, name: `${network.label}, ${name}` }, name);
+        })}
+      </div>
+    );
+  });
+  const status = text('allCablesCut');
+  const nodeLines = nodes
+    .filter((_, column) => cutOff.includes(column))
+    .map((node) => (
+      <div key={node.key} class="small-network" data-tone="failed">
+        {link({ ...node, status, tone: 'failed' }, `${node.label}: ${status}`)}
+      </div>
+    ));
+  return <>{[...networkLines, ...nodeLines]}</>;
+}
+
+/** Returns the columns of the nodes that have several cables, all of which have failed. */
+export function cutOffNodes({ nodes, networks }: Pick<ClusterView, 'nodes' | 'networks'>): number[] {
+  return [...nodes.keys()].filter((index) => {
+    const own = networks.flatMap(({ cables }) => cables.filter(({ column }) => column === index));
+    return own.length > 1 && own.every(({ tone }) => tone === 'failed');
+  });
 }
 
 /**
