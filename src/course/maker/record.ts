@@ -198,8 +198,10 @@ function* findOffers(
     const fork = before.fork();
     for (const _ of runInSlices(lines, fork, { timeoutMs })) yield 0;
     const world = yield* waitOn(fork, SETTLE_MS);
-    const missed = repairs.find(({ isMet }) => !isMet(world));
-    if (missed && suggested.every(({ isMet }) => isMet(world))) suggested.push(missed);
+    const [missed, ...more] = repairs.filter(({ isMet }) => !isMet(world));
+    // One of several changed lines may be a side effect, which another repair would not have.
+    const isAmbiguous = more.length > 0 && missed?.subjects[0]?.startsWith('file ');
+    if (missed && !isAmbiguous && suggested.every(({ isMet }) => isMet(world))) suggested.push(missed);
   }
   return offers.map((one) => ({ ...one, isSuggested: suggested.some(({ check }) => check === one.check) }));
 }
