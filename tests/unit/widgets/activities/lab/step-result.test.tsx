@@ -1,0 +1,23 @@
+import { renderToString } from 'preact-render-to-string';
+import { expect, it } from 'vitest';
+import { Steps } from '../../../../../src/widgets/activities/lab/Steps.tsx';
+
+it.each([
+  [false, 'Geschafft', 'Ziele des Schritts erreicht'],
+  [true, 'Ziele des Schritts erreicht', 'Geschafft'],
+])('a result with isProvisional %s says "%s"', (isProvisional, said, withheld) => {
+  const html = renderToString(
+    <Steps
+      lang="de"
+      steps={[{ id: 'repair', title: 'Reparieren', task: '', done: '' }]}
+      intro=""
+      stepIndex={1}
+      openIndex={0}
+      onNext={() => {}}
+      screen={undefined}
+      resultOf={() => ({ after: null, isProvisional })}
+    />,
+  );
+  expect(html).toContain(said);
+  expect(html).not.toContain(withheld);
+});
