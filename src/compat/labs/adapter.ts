@@ -108,7 +108,12 @@ function adaptStep(step: DemoStep & Partial<LabStep>, lang: Lang): Step {
 export function adaptLab(lab: Lab | PaperLab, lang: Lang, lesson?: string): Exercise {
   const { id, minutes } = lab;
   const common = {
-    ...({ id, kind: 'lab', revision: 1, lang, lesson, minutes } as const),
+    id,
+    kind: 'lab' as const,
+    revision: 1,
+    lang,
+    lesson,
+    minutes,
     title: localise(lab.title, lang),
     intro: localise(lab.goal, lang),
     onHardware: localise(lab.onHardware, lang),
