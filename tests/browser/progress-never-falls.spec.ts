@@ -58,7 +58,7 @@ function numbersIn(place: string, text: string): [string, number][] {
   return [
     [`${place} ticks`, plain.split('✓').length - 1],
     ...[...found].map(([, word = '', value, unit = '+', more]): [string, number] => [
-      `${place} ${/^(without|named)/.test(unit) ? '' : word}${unit}`,
+      `${place} ${/^(without|named|%)/.test(unit) ? '' : word}${unit}`,
       Number(value ?? more),
     ]),
   ];
