@@ -104,7 +104,7 @@ test('no count, percentage or tick on any page falls, in whatever order the lear
       const fallen = pages.flatMap((page, at) => {
         if (
           [...after[at]].some(
-            ([name, value]) => !name.startsWith('header') && value > (before[at].get(name) ?? 0),
+            ([name, value]) => !name.includes('site-progress') && value > (before[at].get(name) ?? 0),
           )
         )
           risen.add(page);
