@@ -34,7 +34,10 @@ for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-keep-fra
     link.hash = location.hash;
     if (!scrollY || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    void loadSections().then((module) => module.openAtSection(link));
+    void loadSections().then(
+      (module) => module.openAtSection(link),
+      () => location.assign(link.href),
+    );
   });
 }
 if (location.hash.includes('section=')) void loadSections().then((module) => module.showLinkedSection());
