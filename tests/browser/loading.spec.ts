@@ -251,6 +251,25 @@ test('a demo at the bottom edge of the window starts when the reader scrolls to 
   await expect(page.locator('.demo')).toHaveAttribute('data-phase', 'ready', { timeout: 60_000 });
 });
 
+test('a link to a lesson’s demo starts no figure above it, and the demo stays in place', async ({
+  page,
+  network,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const release = await network.hold('**/*.js');
+  await page.goto('/live-demo/failure/#live-demo', { waitUntil: 'commit' });
+  const demo = page.locator('#live-demo');
+  await expect(demo).toBeInViewport({ ratio: 0.9 });
+  const top = async () => (await demo.boundingBox())?.y ?? Number.NaN;
+  const firstTop = await top();
+  release();
+  const figures = page.locator('.live-figure');
+  await expect(figures.last()).toHaveCSS('content-visibility', 'visible', { timeout: 60_000 });
+  await expect(page.locator('.demo')).toHaveAttribute('data-phase', 'ready');
+  await expect(figures.first().locator('astro-island')).toHaveAttribute('ssr');
+  expect(Math.abs((await top()) - firstTop)).toBeLessThan(2);
+});
+
 test('a click on a demo that is still loading takes effect afterwards', async ({ page, network }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('/live-demo/operation/', { waitUntil: 'networkidle' });

@@ -57,8 +57,24 @@ interface ClientFiles {
  */
 const ACTIVATE_PRELOADS = 'document.head.append(document.currentScript.previousElementSibling.content)';
 
+/** Blocks rendering until the page is parsed, or the browser lays out and paints it several times. */
+const HOLD_PAINT = '<link rel="expect" href="#page-end" blocking="render">';
+const PAGE_END = '<template id="page-end"></template>';
+
 /**
- * Returns an inline script that does the same if the user is in Click mode. It
+ * A link to a lesson's demo starts it like a full-page workbench. The browser itself would first paint the top of the
+ * lesson, which starts the figures there, and scroll only after the page's scripts have run. After a reload or Back,
+ * it restores the reader's position instead.
+ */
+const MARK_LINKED_DEMO =
+  "if(/^#live-demo($|\\?)/.test(location.hash)&&performance.getEntriesByType('navigation')[0]?.type==='navigate')" +
+  `{document.documentElement.dataset.demoStarting='';document.head.insertAdjacentHTML('beforeend','${HOLD_PAINT}')}`;
+const START_LINKED_DEMO =
+  "if('demoStarting' in document.documentElement.dataset){document.head.append(document.getElementById('live-demo-scripts').content);" +
+  "document.getElementById('live-demo').scrollIntoView()}";
+
+/**
+ * Returns an inline script that activates the preceding template if the user is in Click mode. It
  * reads the preference saved by `workbench/input-mode.ts`. The guided first hour defaults to that mode.
  */
 const clickModeScript = (isDefault: boolean): string =>
@@ -110,11 +126,13 @@ function withPreloads(
   const files = [...late.slice(0, LARGE_FILES), ...withImports(islands), ...late];
   const preloaded = new Set([...files, ...withImports(html.match(PAGE_SCRIPT) ?? [])]);
   const links = [...preloaded].map(linkTo);
-  // `client:reached` adds the links to the page when it starts the island.
+  const insert = (head: string, end: string): string =>
+    html.replace('</head>', () => `${head}</head>`).replace('</body>', () => `${end}${PAGE_END}</body>`);
+  // Without a link to the demo, `client:reached` adds the links to the page when it starts the island.
   if (!isPage)
-    return html.replace(
-      '</head>',
-      () => `<template id="live-demo-scripts">${links.join('')}</template></head>`,
+    return insert(
+      `<template id="live-demo-scripts">${links.join('')}</template><script>${MARK_LINKED_DEMO}</script>`,
+      `<script>${START_LINKED_DEMO}</script>`,
     );
   const more = withImports(forClicks.map(fileOf)).filter((file) => !preloaded.has(file));
   const end = [
@@ -122,12 +140,8 @@ function withPreloads(
     more.length > 0
       ? `<template>${more.map(linkTo).join('')}</template><script>${clickModeScript(isClickDefault)}</script>`
       : '',
-    '<template id="page-end"></template>',
   ];
-  // Block rendering until the page is parsed, or the browser lays out and paints it several times.
-  return html
-    .replace('</head>', '<link rel="expect" href="#page-end" blocking="render"></head>')
-    .replace('</body>', () => `${end.join('')}</body>`);
+  return insert(HOLD_PAINT, end.join(''));
 }
 
 /**

@@ -94,8 +94,10 @@ export function openDemoScene(source: DemoSource): ClusterScene {
   });
 }
 
-/** Loads what later steps use, so that a demo that has started needs no network. */
+/** Lets the lesson below the demo render, and loads what later steps use, so that the demo needs no more network. */
 function loadRest(): void {
+  delete document.documentElement.dataset.demoStarting;
+  if (isDataSaverOn()) return;
   void loadAllPrograms();
   void importWithRetry(() => import('../../workbench/picture/PoolPicture.tsx'));
 }
@@ -107,7 +109,7 @@ function loadRest(): void {
 export function useDemoStartup(scene: ClusterScene, terminals: TerminalController, isOpen: boolean): void {
   useLayoutEffect(() => (isOpen ? undefined : terminals.hold()), [isOpen]);
   useEffect(() => {
-    const timer = isOpen && !isDataSaverOn() ? setTimeout(loadRest, PROGRAMS_DELAY_MS) : undefined;
+    const timer = isOpen ? setTimeout(loadRest, PROGRAMS_DELAY_MS) : undefined;
     return () => clearTimeout(timer);
   }, [isOpen, scene.restores.value]);
 }
