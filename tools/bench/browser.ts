@@ -30,5 +30,5 @@ export async function openThrottledPage(browser: Browser) {
   await session.send('Network.enable');
   await session.send('Network.emulateNetworkConditions', NETWORK);
   await session.send('Emulation.setCPUThrottlingRate', CPU_SLOWDOWN);
-  return { page, responses };
+  return { page, responses, session };
 }

@@ -14,12 +14,14 @@ export interface ColdLoadCase {
   readonly path: string;
   /** The equivalent page in the comparison build (`--beside`), if that is too old to have `path`. */
   readonly olderPath?: string;
+  /** A page of the same build that is measured in turns with `path`. */
+  readonly referencePath?: string;
   readonly name: string;
   /** Selectors of the elements that must all exist before the actions in `moves` begin. */
   readonly awaits?: readonly string[];
   readonly moves: readonly UserAction[];
-  /** The load ends when this element contains this text. */
-  readonly answer: { readonly selector: string; readonly text: string };
+  /** The load ends when this element contains this text and, with `mustBeInView`, is visible in the window. */
+  readonly answer: { readonly selector: string; readonly text: string; readonly mustBeInView?: boolean };
 }
 
 const control = (name: string): UserAction => ({ selector: `[data-control="${name}"]` });
@@ -52,6 +54,22 @@ function demoAtFailover(path: string): ColdLoadCase {
   };
 }
 
+/**
+ * Builds a case that waits for the cluster picture of a lesson's demo, and of `/demo/` at the same step. The step must
+ * not be the lesson's first, where the opening card covers the picture.
+ */
+function clusterInLesson(lesson: string, step: string): ColdLoadCase {
+  const link = `#live-demo?live-demo=step:${step}`;
+  const picture = `.demo-player:has(.demo[data-step=${step}][data-phase=ready]) ~ * .wb-view:not([inert])`;
+  return {
+    path: `/live-demo/${lesson}/${link}`,
+    referencePath: `/demo/${link}`,
+    name: 'cluster',
+    moves: [],
+    answer: { selector: `${picture} .pic-node-name`, text: 'PMX1', mustBeInView: true },
+  };
+}
+
 export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
   {
     path: '/first-hour/',
@@ -78,6 +96,9 @@ export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
   typedCommandCase('/labs/lab-09/', 'qm list', 'BOOTDISK'),
   demoAtFailover(FAILOVER_LESSON),
   demoAtFailover('/demo/#live-demo?live-demo=step:arm'),
+  clusterInLesson('setting-up', 'qdevice'),
+  clusterInLesson('operation', 'migrate-live'),
+  clusterInLesson('failure', 'plug'),
 ];
 
 /**
@@ -95,6 +116,10 @@ export function playCase({ awaits = [], moves, answer }: ColdLoadCase): void {
     if (pressesEnter)
       element.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', keyCode: 13, bubbles: true }));
   };
+  const isInView = (element: Element): boolean => {
+    const { top, bottom } = element.getBoundingClientRect();
+    return element.checkVisibility({ visibilityProperty: true }) && top >= 0 && bottom <= innerHeight;
+  };
   const timer = setInterval(async () => {
     if (remainingMoves.length > 0 && !awaits.every((selector) => document.querySelector(selector))) return;
     const [move] = remainingMoves;
@@ -103,7 +128,8 @@ export function playCase({ awaits = [], moves, answer }: ColdLoadCase): void {
       remainingMoves.shift();
       perform(element, move);
     }
-    if (!document.querySelector(answer.selector)?.textContent.includes(answer.text)) return;
+    const shown = document.querySelector(answer.selector);
+    if (!shown?.textContent.includes(answer.text) || (answer.mustBeInView && !isInView(shown))) return;
     clearInterval(timer);
     await new Promise(requestAnimationFrame);
     setTimeout(() => console.info(`output ${performance.now()}`));

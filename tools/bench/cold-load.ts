@@ -11,40 +11,59 @@ import { weightOf } from './page-weights.ts';
 const RUNS = 5;
 
 async function loadOnce(browser: Browser, base: string, one: ColdLoadCase) {
-  const { page, responses } = await openThrottledPage(browser);
+  const { page, responses, session } = await openThrottledPage(browser);
+  await session.send('Performance.enable');
   await page.addInitScript(playCase, one);
   const [message] = await Promise.all([
     page.waitForEvent('console', { predicate: (one) => one.text().startsWith('output '), timeout: 120_000 }),
     page.goto(base + one.path, { waitUntil: 'commit' }),
   ]);
+  const { metrics } = await session.send('Performance.getMetrics');
+  const cpuMs = Math.round(1000 * (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN));
+  const elements = await page.evaluate(() => document.querySelectorAll('*').length);
   const { jsBytes, files } = await weightOf(one.path, [...responses]);
   await page.close();
-  return { ms: Math.round(Number(message.text().split(' ')[1])), jsBytes, files };
+  return {
+    ms: Math.round(Number(message.text().split(' ')[1])),
+    cpuMs,
+    counts: { jsBytes, files, elements },
+  };
 }
 
 type Load = Awaited<ReturnType<typeof loadOnce>>;
 
-/** Summarises the runs, discarding the first, which only warms up the browser process and the server. */
+/**
+ * Summarises the runs, discarding the first, which only warms up the browser process and the server.
+ * `cpuMs` is the main thread's CPU time, which includes the slow-down.
+ */
 function summary([, ...loads]: readonly Load[]) {
   const runsMs = loads.map(({ ms }) => ms);
-  return { medianMs: quantile(runsMs, 0.5), runsMs, jsBytes: loads[0]?.jsBytes, files: loads[0]?.files };
+  const cpuTimes = loads.map(({ cpuMs }) => cpuMs);
+  return { medianMs: quantile(runsMs, 0.5), runsMs, cpuMs: quantile(cpuTimes, 0.5), ...loads[0]?.counts };
 }
 
 /**
- * Measures one case several times. With `otherBase`, runs alternate between the two sites, so that both see the same
- * load on the machine.
+ * Measures one case several times. Its runs alternate with those of its reference page and of the site at `otherBase`,
+ * so that all see the same load on the machine.
  */
 async function measureCase(browser: Browser, one: ColdLoadCase, base: string, otherBase?: string) {
   const baseLoads: Load[] = [];
+  const referenceLoads: Load[] = [];
   const comparisonLoads: Load[] = [];
   const isInOther = otherBase && (await fetch(otherBase + one.path)).ok;
   const otherPath = isInOther ? one.path : (one.olderPath ?? one.path);
   for (let run = 0; run <= RUNS; run++) {
     baseLoads.push(await loadOnce(browser, base, one));
+    if (one.referencePath)
+      referenceLoads.push(await loadOnce(browser, base, { ...one, path: one.referencePath }));
     if (otherBase) comparisonLoads.push(await loadOnce(browser, otherBase, { ...one, path: otherPath }));
   }
-  const [result, beside] = [summary(baseLoads), summary(comparisonLoads)];
-  return otherBase ? { ...result, beside, ratio: result.medianMs / beside.medianMs } : result;
+  const [result, reference, beside] = [summary(baseLoads), summary(referenceLoads), summary(comparisonLoads)];
+  return {
+    ...result,
+    ...(one.referencePath && { reference, referenceRatio: result.medianMs / reference.medianMs }),
+    ...(otherBase && { beside, ratio: result.medianMs / beside.medianMs }),
+  };
 }
 
 /**

@@ -65,6 +65,7 @@ const GOALS = {
   labColdLoadRatio: 0.8,
   labScriptBytes: 490_000,
   demoColdLoadRatio: 0.45,
+  lessonDemoRatio: 1.2,
   demoSeekMs: 500,
   demoHeapBytes: 150_000_000,
   refusalMs: 1000,
