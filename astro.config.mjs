@@ -65,8 +65,12 @@ export default defineConfig({
       exercisesPlugin(),
       watchData(),
     ],
-    // With the root as source folder, Astro would also scan tests, tools and built sites for dependencies.
-    optimizeDeps: { entries: ['!{tests,tools,dist,build}/**'] },
+    optimizeDeps: {
+      // With the root as source folder, Astro would also scan tests, tools and built sites for dependencies.
+      entries: ['!{tests,tools,dist,build}/**'],
+      // The scan compiles some files without tsconfig.json, and would then look for React.
+      rolldownOptions: { transform: { jsx: { importSource: 'preact' } } },
+    },
     // Fonts stay files of their own: the policy allows none inside a style sheet.
     build: {
       chunkSizeWarningLimit: 600,
