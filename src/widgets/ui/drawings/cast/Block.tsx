@@ -23,7 +23,7 @@ const LOOKS = {
 } as const;
 
 interface Props extends Placement {
-  readonly children: string;
+  readonly children?: string | undefined;
   readonly state?: BlockState | undefined;
   readonly width?: number | undefined;
   readonly height?: number | undefined;
@@ -32,7 +32,7 @@ interface Props extends Placement {
 
 /** Centred on the point. */
 export const Block = memoized(
-  ({ children, state = 'stored', width = 30, height = 24, size = 14, ...place }: Props) => {
+  ({ children = '', state = 'stored', width = 30, height = 24, size = 14, ...place }: Props) => {
     const { fill, line, text } = LOOKS[state];
     return (
       <At {...place}>
