@@ -248,7 +248,7 @@ test.describe('without JavaScript', () => {
 
 for (const { right, title, hint } of [
   { right: true, title: 'You have finished the short course', hint: 'All questions' },
-  { right: false, title: 'Result', hint: 'To pass' },
+  { right: false, title: 'Not passed yet', hint: 'To pass' },
 ]) {
   test(`after the last lesson, the closing quiz ends with "${title}"`, async ({ page }) => {
     const record = CORE_LESSONS.reduce(

@@ -31,10 +31,11 @@ export function Result({ lang, round, questions, best, endsCore, onRetry, onRest
   const needsRetry = wrong > 0 && !hasEverPassed;
   // Until the closing quiz is passed, it is the next step itself.
   const leadsOn = hasEverPassed || !endsCore;
+  const titleOfPass = endsCore ? 'coreFinished' : isPassed ? 'passed' : 'result';
   return (
     <div class="quiz-result">
       <h2 class="quiz-result-title" tabIndex={-1}>
-        {text(endsCore && hasEverPassed ? 'coreFinished' : isPassed ? 'passed' : 'result')}
+        {text(hasEverPassed ? titleOfPass : 'notPassed')}
       </h2>
       <p class="quiz-score">{text('score', { right, count: round.size })}</p>
       <p>

@@ -33,8 +33,9 @@ export function Definitions(props: PartProps & { readonly view: CalculatorView }
   // Once a link has expanded the section, returning to the defaults must not collapse it.
   const isOpen = useRef(false);
   isOpen.current ||= linked.phase === 'linked' && nonDefaultLabels.length > 0;
+  const note = nonDefaultLabels.join(' · ') || text('month.note', { hours: monthHours });
   return (
-    <Disclosure title={text('definitions')} note={nonDefaultLabels.join(' · ')} isOpen={isOpen.current}>
+    <Disclosure title={text('definitions')} note={note} isOpen={isOpen.current}>
       <Choice
         {...field('convention')}
         onChange={(convention) => linked.change(applyDefinitions(settings, { convention }))}
