@@ -103,6 +103,8 @@ const RULES: readonly ChunkRule[] = [
   // The formulas of availability are a few hundred bytes each. The pool tools need only the first of these.
   { chunk: 'answers', from: [CALCULATOR], path: /availability\/notation\/duration/ },
   { chunk: 'formulas', from: [CALCULATOR], path: /src\/availability\// },
+  // Every field for a number or a duration needs these four.
+  { chunk: 'fields', from: [CALCULATOR], path: /controls\/(useDraft|issue-text|TextField|NotationField)\./ },
 
   // The player, and the drawings that most figures have.
   {
