@@ -73,7 +73,7 @@ export async function courseOutline(lang: Lang, hasPage: (slug: string) => boole
       lab: lessonsById(CATALOG.filter(({ kind }) => kind === 'lab')),
       drill: lessonsById(drills),
     },
-    labs: [...LESSON_LABS.map(({ id }) => id), ...GUIDE_LABS, DUAL_NODE_ID],
+    guideLabs: [...GUIDE_LABS, DUAL_NODE_ID],
     drills: drills.map(({ id }) => id),
   };
 }

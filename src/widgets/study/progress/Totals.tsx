@@ -88,7 +88,11 @@ function lessonTile({ lang, course, record }: Props) {
 export function Totals(props: Props) {
   const { lang, course, record, coreIds } = props;
   const text = progressTexts(lang);
-  const labs = countIn(record, 'labs', course.labs);
+  const labIds = course.modules.flatMap(({ lessons }) =>
+    lessons.flatMap(({ labs }) => labs.map(({ id }) => id)),
+  );
+  const labs = countIn(record, 'labs', labIds);
+  const guideLabs = countIn(record, 'labs', course.guideLabs);
   const lessons = lessonTile(props);
   const quiz = readEntry(record, 'scores', CORE_QUIZ);
   const firstHour = labStatus(record, course.path.firstHour.id);
@@ -98,7 +102,7 @@ export function Totals(props: Props) {
     firstHour: firstHour !== 'new',
     core: core.done > 0 || quiz !== undefined,
     lessons: lessons.value > core.done,
-    labs: labs.done > 0,
+    labs: labs.done + guideLabs.done > 0,
     drills: hasAny('drills'),
     cards: hasAny('cards'),
     exam: hasAny('exams') || hasAny('grades'),
@@ -123,7 +127,12 @@ export function Totals(props: Props) {
       ],
     },
     { slug: 'course', name: 'lessons', ...lessons },
-    { slug: 'labs', name: 'labs', value: labs.done, notes: [text('of', { total: labs.total })] },
+    {
+      slug: 'labs',
+      name: 'labs',
+      value: labs.done,
+      notes: [text('of', { total: labs.total }), text('guideLabs', { ...guideLabs })],
+    },
     { slug: 'drills', name: 'drills', ...drillTile(props) },
     {
       slug: 'flash-cards',

@@ -28,8 +28,8 @@ export interface TitledCourse extends CourseOutline {
   /** The numbered parts of the core, each with the slugs of its modules. */
   readonly parts: readonly { readonly title: string; readonly modules: readonly string[] }[];
   readonly path: LearningPath;
-  /** The ids of the labs of the lessons and of the how-to guides. */
-  readonly labs: readonly string[];
+  /** The ids of the labs that belong to how-to guides instead of lessons. */
+  readonly guideLabs: readonly string[];
   readonly drills: readonly string[];
 }
 
