@@ -133,7 +133,7 @@ test('the practical part resumes, is graded on its cluster and ends in a certifi
   await press(page, 'Next task');
   await expect(page.locator('.guide h2')).toBeFocused();
   await press(page, '8 of 10 tasks complete');
-  await press(page, '1. Cluster with two Corosync links');
+  await page.getByRole('button', { name: /^1\. Cluster/ }).press('Enter');
   await press(page, 'Go to submission');
   await page.getByLabel('Downtime in s').fill(String(Math.round(failover.downtimeS)));
   await page.reload();
