@@ -103,8 +103,13 @@ const RULES: readonly ChunkRule[] = [
   // The formulas of availability are a few hundred bytes each. The pool tools need only the first of these.
   { chunk: 'answers', from: [CALCULATOR], path: /availability\/notation\/duration/ },
   { chunk: 'formulas', from: [CALCULATOR], path: /src\/availability\// },
-  // Every field for a number or a duration needs these four.
-  { chunk: 'fields', from: [CALCULATOR], path: /controls\/(useDraft|issue-text|TextField|NotationField)\./ },
+  // Every field for a number or a duration needs these. Other controls need only the texts.
+  { chunk: 'control-texts', from: [CALCULATOR], path: /controls\/texts\.|i18n\/availability\./ },
+  {
+    chunk: 'fields',
+    from: [CALCULATOR],
+    path: /controls\/(useDraft|typing|reading-note|issue-text|TextField|NotationField)\./,
+  },
 
   // The player, and the drawings that most figures have.
   {
