@@ -20,7 +20,7 @@ const BUDGET_KB = {
   firstHour: 609,
   demo: 523,
   'availability-calculator': 66,
-  'vdev-builder': 113,
+  'vdev-builder': 106,
   'vdev-expansion': 101,
 };
 const WEB_INTERFACE_KB = [

@@ -33,7 +33,7 @@ export function Definitions(props: PartProps & { readonly view: CalculatorView }
   // Once a link has expanded the section, returning to the defaults must not collapse it.
   const isOpen = useRef(false);
   isOpen.current ||= linked.phase === 'linked' && nonDefaultLabels.length > 0;
-  const note = nonDefaultLabels.join(' · ') || text('month.note', { hours: monthHours });
+  const note = nonDefaultLabels.join(' · ') || text('month.note');
   return (
     <Disclosure title={text('definitions')} note={note} isOpen={isOpen.current}>
       <Choice
