@@ -10,8 +10,8 @@ test.each(['L1.2', 'L5.2'])(
   '%s continues identically from a copy of its World',
   { timeout: 30_000 },
   async (id) => {
-    const { start, setups, steps } = await loadExercise(id);
-    const setup = { ...steps[0], solution: setups[1], goals: [], guards: [] };
+    const { start, setups, revision, steps } = await loadExercise(id);
+    const setup = { ...steps[0], solution: setups[revision], goals: [], guards: [] };
     const definition = shellDefinition(start.cluster, 1);
     const original = startSimulation(start.cluster);
     let copy = startSimulation(start.cluster);
