@@ -63,9 +63,12 @@ function unreplicatedMs(
 ): number | undefined {
   const last = world.guests.answering[vmid]?.at(-1);
   if (!last || copies.length === 0) return undefined;
+  // A replica from before the guest's first write has no data, so its snapshot's time counts.
+  const timeOf = ({ to, ageMs }: DrawnCopy): number | undefined =>
+    newestDataMs(world, to, vmid) ?? (ageMs === undefined ? undefined : world.kernel.nowMs - ageMs);
   // During recovery the guest is already on the node whose replica it will start from.
-  const holders = last.host === host ? copies.map(({ to }) => to) : [host];
-  const known = holders.flatMap((holder) => newestDataMs(world, holder, vmid) ?? []);
+  const times = last.host === host ? copies.map(timeOf) : [newestDataMs(world, host, vmid)];
+  const known = times.filter((time) => time !== undefined);
   if (known.length === 0) return undefined;
   const missing = missingWrites(world, vmid, Math.max(...known));
   return missing ? missing.untilMs - missing.fromMs : 0;
