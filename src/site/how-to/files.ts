@@ -23,7 +23,7 @@ import { withVerifyText } from './verify.ts';
 
 export const GUIDES_FOLDER = join(LABS_FOLDER, 'how-to');
 
-const pageFile = (id: string, lang: Lang): string =>
+export const pageFile = (id: string, lang: Lang): string =>
   join('content/docs', lang === 'de' ? '' : lang, 'how-to', `${id}.mdx`);
 
 export const outcomesFile = (id: string): string => join(GUIDES_FOLDER, id, 'outcomes.json');

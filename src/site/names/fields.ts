@@ -18,6 +18,8 @@ export interface FormSetup {
   readonly questions: readonly Question[];
   /** For each name and question that carries over to other guides, the key that they have in common. */
   readonly sharedKeys: Readonly<Record<string, string>>;
+  /** The keys of a guide's checks and steps in the page's order. Default: their positions. */
+  readonly storedKeys?: Readonly<Record<'check' | 'step', readonly string[]>> | undefined;
 }
 
 export function formSetup(fields: readonly NameField[], questions: readonly Question[]): FormSetup {

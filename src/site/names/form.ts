@@ -72,6 +72,10 @@ export class NameForm implements OwnNames {
     this.#update();
   }
 
+  keyAt(kind: 'check' | 'step', position: number): string {
+    return this.setup.storedKeys?.[kind][position] ?? `${kind}:${position}`;
+  }
+
   /** The reader's answer to a check, or their tick. Empty if there is none. */
   entry(key: string): string {
     const { values, isSetAside } = this.entries;

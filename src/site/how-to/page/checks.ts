@@ -1,13 +1,14 @@
 /** Folds the checks that are answered, and decides which verdict follows from them. */
 import { type Facts, isConfirmed } from '../../../course/how-to/questions.ts';
-import { all, type NameForm, text } from '../../names/form.ts';
+import { all, text } from '../../names/form.ts';
+import { form } from '../../names/page.ts';
 import { applies, RULED_OUT, ruleOutAfter, setHidden } from './branches.ts';
 
 export const CHECKS = all('.guide-check');
 
-/** A question is stored by its id. Any other check is stored by its position, which is the same in both languages. */
+/** A question is stored by its id. Every key is the same in both languages. */
 export const keyOfCheck = (check: HTMLElement): string =>
-  check.dataset.question ?? `check:${CHECKS.indexOf(check)}`;
+  check.dataset.question ?? form.keyAt('check', CHECKS.indexOf(check));
 
 /** The shared final check has a verdict of its own. */
 export const scopeOf = (part: Element): Element | null => part.closest('.guide-verify');
@@ -17,7 +18,7 @@ export const titleOf = (part: Element): string => part.querySelector('.guide-tit
 /** `waiting`: one of the final checks, whose turn has not come. */
 type State = 'open' | 'waiting' | 'done' | 'stopped';
 
-function showCheck(check: HTMLElement, form: NameForm, isWaiting: boolean): State {
+function showCheck(check: HTMLElement, isWaiting: boolean): State {
   const key = keyOfCheck(check);
   const lines = all('[data-said]', check);
   for (const line of lines) line.hidden = line.dataset.said !== form.entry(key);
@@ -38,7 +39,7 @@ function showCheck(check: HTMLElement, form: NameForm, isWaiting: boolean): Stat
 }
 
 /** A verdict waits for every check above it, so that an answer from another guide cannot skip a safeguard. */
-export function showChecks(form: NameForm, facts: Facts, opened: ReadonlySet<Element>): void {
+export function showChecks(facts: Facts, opened: ReadonlySet<Element>): void {
   const unfinished = new Set<Element | null>();
   let answer: string | undefined;
   for (const part of all('.guide-check, [data-way], [data-verdict]')) {
@@ -51,7 +52,7 @@ export function showChecks(form: NameForm, facts: Facts, opened: ReadonlySet<Ele
       // The way on from a check without `<Ask>` may lead back into the steps.
       if (applies(part) && !scope && !part.closest('[data-stop]')) ruleOutAfter(part);
     } else {
-      const state = showCheck(part, form, scope !== null && unfinished.has(scope) && !opened.has(part));
+      const state = showCheck(part, scope !== null && unfinished.has(scope) && !opened.has(part));
       answer = form.entry(keyOfCheck(part));
       if (state !== 'done' && applies(part)) unfinished.add(scope);
     }

@@ -24,9 +24,9 @@ function show(): void {
   const facts = factsFrom(questions, Object.fromEntries(questions.map(({ id }) => [id, form.entry(id)])));
   markBranches(facts, questions.flatMap(factsDecidedBy));
   foldChecks(questions, facts);
-  showChecks(form, facts, opened);
+  showChecks(facts, opened);
   showBranches(showsAll);
-  showSteps(form, showsAll);
+  showSteps(showsAll);
   const verdicts = all('.guide-verdict:is([data-verdict], [data-way]):not(.guide-verify *)');
   const isPending = verdicts.some(({ dataset }) => 'verdict' in dataset) && !verdicts.some(applies);
   all('.guide-pending')[0]?.toggleAttribute('hidden', !isPending);

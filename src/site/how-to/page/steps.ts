@@ -1,11 +1,12 @@
 /** Shows which steps are done or not needed, on the page and in its outline. */
-import { all, type NameForm, text } from '../../names/form.ts';
+import { all, text } from '../../names/form.ts';
+import { form } from '../../names/page.ts';
 import { applies, RULED_OUT } from './branches.ts';
 import { titleOf } from './checks.ts';
 
 export const STEPS = all('.guide-step');
 
-export const keyOfStep = (step: HTMLElement): string => `step:${STEPS.indexOf(step)}`;
+export const keyOfStep = (step: HTMLElement): string => form.keyAt('step', STEPS.indexOf(step));
 
 export const isLeftToDo = (step: HTMLElement): boolean => applies(step) && step.dataset.state === 'open';
 
@@ -14,7 +15,7 @@ function isEmpty(step: HTMLElement): boolean {
   return parts.length > 0 && parts.every((part) => part.hasAttribute(RULED_OUT));
 }
 
-export function showSteps(form: NameForm, showsAll: boolean): void {
+export function showSteps(showsAll: boolean): void {
   for (const step of STEPS) {
     const isDone = form.entry(keyOfStep(step)) !== '';
     step.dataset.state = isEmpty(step) && !showsAll ? 'skipped' : isDone ? 'done' : 'open';
