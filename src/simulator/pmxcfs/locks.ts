@@ -74,16 +74,6 @@ export function acquireLock<W extends PmxcfsWorld>(
   return abandonedAtMs === undefined ? {} : { abandonedAtMs };
 }
 
-/** Takes a lock as `cfs_lock` does for a command: it retries, so an expired lock is no obstacle. */
-export function acquireLockWithRetry<W extends PmxcfsWorld>(
-  ctx: Context<W>,
-  host: string,
-  name: string,
-): TakenLock | 'busy' | 'no-quorum' {
-  const first = acquireLock(ctx, host, name);
-  return first === 'busy' ? acquireLock(ctx, host, name) : first;
-}
-
 /** Renews a lock held by `host`. Returns false if the host no longer holds it or has no quorum. */
 export function renewLock<W extends PmxcfsWorld>(ctx: Context<W>, host: string, name: string): boolean {
   const held = entryAt(runningPmxcfs(ctx.world, host)?.pmxcfs.database, lockPath(name));

@@ -5,6 +5,7 @@ import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, ShellContext, Wait } from '../../types.ts';
 import { type Links, nodesOf, withNode } from './cluster-config.ts';
 import { logClusterNotice, requireClusterConf, requireQuorum, writeClusterConf } from './cluster-files.ts';
+import { changeNodeList } from './conf-lock.ts';
 
 export interface JoinRequest {
   readonly name: string;
@@ -48,18 +49,13 @@ function requireOverwritable(known: ConfiguredNode, request: JoinRequest): void 
     fail(`can't add existing node '${known.name}'`);
 }
 
-/**
- * Adds the node and returns the new corosync.conf. `print` gets the messages that the API does not pass on.
- * @throws PveError with the reason why the cluster rejects it
- */
-export function* addNodeToCluster(
+function* addToConf(
   ctx: ShellContext,
   host: string,
   request: JoinRequest,
   print?: (text: string) => void,
 ): Generator<Wait, string, Resume> {
   const conf = requireClusterConf(ctx, host);
-  requireQuorum(ctx, host);
   const nodes = nodesOf(conf);
   if (nodes.length === 0) fail('invalid corosync.conf');
   const clusterLinks = linksOfCluster(nodes);
@@ -82,4 +78,18 @@ export function* addNodeToCluster(
   const updated = withNode(conf, { name: request.name, links, nodeId, votes });
   yield* writeClusterConf(ctx, host, updated);
   return updated;
+}
+
+/**
+ * Adds the node and returns the new corosync.conf. `print` gets the messages that the API does not pass on.
+ * @throws PveError with the reason why the cluster rejects it
+ */
+export function* addNodeToCluster(
+  ctx: ShellContext,
+  host: string,
+  request: JoinRequest,
+  print?: (text: string) => void,
+): Generator<Wait, string, Resume> {
+  requireQuorum(ctx, host);
+  return yield* changeNodeList({ ctx, host }, () => addToConf(ctx, host, request, print));
 }

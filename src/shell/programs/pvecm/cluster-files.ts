@@ -7,9 +7,8 @@ import { makeDirectories } from '../../../simulator/os/files/put-file.ts';
 import { SSHD_CONFIG } from '../../../simulator/os/network/sshd.ts';
 import { allocatePid, restartUnit } from '../../../simulator/os/units.ts';
 import { writeClusterLog } from '../../../simulator/pmxcfs/cluster-log.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { isWritable, writeErrorText } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { clusterFileSystem } from '../../../simulator/pmxcfs/filesystem.ts';
-import { acquireLockWithRetry, releaseLock } from '../../../simulator/pmxcfs/locks.ts';
 import { authkeyText } from '../../../simulator/quorum/config-check.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { fail } from '../../pve-cli/errors.ts';
@@ -38,8 +37,8 @@ export function requireQuorum(ctx: ShellContext, host: string): void {
 }
 
 /**
- * Replaces corosync.conf under the cluster-wide lock: first corosync.conf.new, then the rename. While the token is
- * lost, for instance because `delnode` has just killed a node, it hangs like every write to /etc/pve.
+ * Replaces corosync.conf: first corosync.conf.new, then the rename. While the token is lost, for instance
+ * because `delnode` has just killed a node, it hangs like every write to /etc/pve.
  */
 export function* writeClusterConf(
   ctx: ShellContext,
@@ -47,14 +46,12 @@ export function* writeClusterConf(
   text: string,
 ): Generator<Wait, void, Resume> {
   yield* waitForDelivery(ctx, host);
-  const lock = acquireLockWithRetry(ctx, host, 'file-corosync_conf');
-  if (lock === 'no-quorum') fail("cfs-lock 'file-corosync_conf' error: no quorum!");
-  if (lock === 'busy') fail("cfs-lock 'file-corosync_conf' error: got lock request timeout");
   const temporary = `${CLUSTER_CONF}.new`;
   const written = clusterFileSystem.write(ctx, host, temporary, text, false);
   const moved = written.ok ? clusterFileSystem.rename(ctx, host, temporary, CLUSTER_CONF) : written;
-  releaseLock(ctx, host, 'file-corosync_conf');
-  if (!moved.ok) fail(`unable to write '${CLUSTER_CONF}' - Permission denied`);
+  const os = ctx.world.os[host];
+  if (moved.ok || os === undefined) return;
+  fail(`unable to open file '${temporary}.tmp.${allocatePid(os)}' - ${writeErrorText(ctx.world, host)}`);
 }
 
 /** Writes a notice to the cluster log under the process name `tag` and a new PID. */

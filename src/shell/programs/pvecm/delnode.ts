@@ -4,13 +4,12 @@ import type { Process, ProgramRun } from '../../types.ts';
 import { runCfgtool } from '../corosync-tools/cfgtool.ts';
 import { nodesOf, withoutNode } from './cluster-config.ts';
 import { logClusterNotice, requireClusterConf, requireQuorum, writeClusterConf } from './cluster-files.ts';
+import { changeNodeList } from './conf-lock.ts';
 import { validateClusterOrNodeName } from './link-options.ts';
 
-function* deleteNode(process: Process, name: string): ProgramRun {
+function* removeFromConf(process: Process, name: string): ProgramRun {
   const { ctx, host } = process;
-  if (name === host) fail('Cannot delete myself from cluster!');
   const conf = requireClusterConf(ctx, host);
-  requireQuorum(ctx, host);
   const node = nodesOf(conf).find(
     (known) => known.name === name || Object.values(known.addresses).includes(name),
   );
@@ -20,6 +19,12 @@ function* deleteNode(process: Process, name: string): ProgramRun {
   runCfgtool(process, ['-k', String(node.nodeId)]);
   yield* writeClusterConf(ctx, host, withoutNode(conf, node.name));
   return 0;
+}
+
+function* deleteNode(process: Process, name: string): ProgramRun {
+  if (name === process.host) fail('Cannot delete myself from cluster!');
+  requireQuorum(process.ctx, process.host);
+  return yield* changeNodeList(process, () => removeFromConf(process, name));
 }
 
 export const delnodeCommand: CommandDeclaration = {

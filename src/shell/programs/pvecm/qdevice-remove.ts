@@ -5,25 +5,27 @@ import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { runCfgtool } from '../corosync-tools/cfgtool.ts';
 import { hasDevice, nodesOf, withoutDevice } from './cluster-config.ts';
-import { requireClusterConf, requireQuorum, writeClusterConf } from './cluster-files.ts';
+import { requireClusterConf, writeClusterConf } from './cluster-files.ts';
+import { underConfLock } from './conf-lock.ts';
 import { deleteStore } from './qdevice-certificates.ts';
 import { requireSsh } from './remote.ts';
 
-/** Simulated time for the new configuration to reach all nodes, and for one command on a node. */
-const CONFIG_MS = 1200;
+/** Simulated time for one command on a node. */
 const NODE_MS = 200;
 const STATE_DIRECTORY = '/etc/corosync/qdevice';
 
 function* remove(process: Process): ProgramRun {
   const { ctx, host } = process;
   const conf = requireClusterConf(ctx, host);
-  requireQuorum(ctx, host);
   const members = quorumView(ctx.world, host)?.members.map((member) => member.name) ?? [];
   const nodes = nodesOf(conf).map((node) => node.name);
   const absent = nodes.find((name) => !members.includes(name));
   if (absent !== undefined) fail(`All nodes must be online! Node ${absent} is offline, aborting.`);
-  if (!hasDevice(conf)) fail('No QDevice configured!');
-  yield* writeClusterConf(ctx, host, withoutDevice(conf));
+  yield* underConfLock(process, () => {
+    const current = requireClusterConf(ctx, host);
+    if (!hasDevice(current)) fail('No QDevice configured!');
+    return writeClusterConf(ctx, host, withoutDevice(current));
+  });
   for (const node of nodes) {
     requireSsh(process, node, `rm -rf ${STATE_DIRECTORY}`);
     deleteStore(ctx, node, STATE_DIRECTORY);
@@ -35,7 +37,6 @@ function* remove(process: Process): ProgramRun {
     stopUnit(ctx, node, 'corosync-qdevice');
     yield { for: 'time', ms: NODE_MS };
   }
-  yield { for: 'time', ms: CONFIG_MS };
   runCfgtool(process, ['-R']);
   process.out('\nRemoved Qdevice.\n');
   return 0;

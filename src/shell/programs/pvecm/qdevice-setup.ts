@@ -11,6 +11,7 @@ import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { runCfgtool } from '../corosync-tools/cfgtool.ts';
 import { hasDevice, nodesOf, totemValue, withDevice } from './cluster-config.ts';
 import { requireClusterConf, requireQuorum, writeClusterConf, writeLocalFile } from './cluster-files.ts';
+import { underConfLock } from './conf-lock.ts';
 import {
   CERTIFICATE_IMPORT,
   CERTIFICATE_REQUEST,
@@ -27,8 +28,6 @@ import { copyKey } from './ssh-copy-id.ts';
 const QNETD_INIT_MS = 2800;
 const NODE_STEP_MS = 500;
 const COPY_MS = 250;
-/** pmxcfs needs this long until every node has the new configuration. */
-const CONFIG_MS = 1200;
 
 const STORE_EXISTS = `Certificate database (${QNETD_STORE}) already exists. Delete it to initialize new db`;
 const NODE_TOOL = 'corosync-qdevice-net-certutil';
@@ -151,11 +150,12 @@ function* distributeCertificates(prepared: Setup): ProgramRun {
 function* activate({ process, address, nodes }: Setup): ProgramRun {
   const { ctx, host } = process;
   step(process, 'add QDevice to cluster configuration');
-  if (hasDevice(requireClusterConf(ctx, host)))
-    fail('Qdevice already configured, must be removed before setting up new one!');
   const algorithm = nodes.length % 2 === 0 ? 'ffsplit' : 'lms';
-  yield* writeClusterConf(ctx, host, withDevice(requireClusterConf(ctx, host), address, algorithm));
-  yield { for: 'time', ms: CONFIG_MS };
+  yield* underConfLock(process, () => {
+    const conf = requireClusterConf(ctx, host);
+    if (hasDevice(conf)) fail('Qdevice already configured, must be removed before setting up new one!');
+    return writeClusterConf(ctx, host, withDevice(conf, address, algorithm));
+  });
   for (const node of nodes) {
     step(process, `start and enable corosync qdevice daemon on node '${node}'...`);
     requireSsh(process, node, 'systemctl start corosync-qdevice');

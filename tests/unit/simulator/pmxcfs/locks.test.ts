@@ -1,12 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import {
   acquireLock,
-  acquireLockWithRetry,
   LOCK_LIFETIME_MS,
   releaseLock,
   renewLock,
 } from '../../../../src/simulator/pmxcfs/locks.ts';
 import { createPmxcfsLab } from './lab.ts';
+
+/** The first attempt removes an expired lock, so the second shows whether it had expired. */
+function secondAttempt(lab: ReturnType<typeof createPmxcfsLab>, host: string) {
+  lab.act((ctx) => acquireLock(ctx, host, 'x'));
+  return lab.ask((ctx) => acquireLock(ctx, host, 'x'));
+}
 
 describe('a lock below /etc/pve/priv/lock', () => {
   it('is held by one node in the whole cluster until it is released', () => {
@@ -21,7 +26,7 @@ describe('a lock below /etc/pve/priv/lock', () => {
     const lab = createPmxcfsLab('pair');
     lab.act((ctx) => acquireLock(ctx, 'PMX1', 'x'));
     lab.wait(LOCK_LIFETIME_MS);
-    expect(lab.ask((ctx) => acquireLockWithRetry(ctx, 'PMX2', 'x'))).toBe('busy');
+    expect(secondAttempt(lab, 'PMX2')).toBe('busy');
   });
 
   it('is removed by the first attempt after 121 s and taken by the second', () => {
@@ -41,7 +46,7 @@ describe('a lock below /etc/pve/priv/lock', () => {
     lab.wait(LOCK_LIFETIME_MS - 1);
     expect(lab.ask((ctx) => renewLock(ctx, 'PMX1', 'x'))).toBe(true);
     lab.wait(LOCK_LIFETIME_MS - 1);
-    expect(lab.ask((ctx) => acquireLockWithRetry(ctx, 'PMX2', 'x'))).toBe('busy');
+    expect(secondAttempt(lab, 'PMX2')).toBe('busy');
   });
 
   it('does not expire for a node that has just booted with old files', () => {
@@ -52,9 +57,9 @@ describe('a lock below /etc/pve/priv/lock', () => {
     lab.wait(10 * LOCK_LIFETIME_MS);
     lab.fault({ kind: 'power-on', host: 'PMX1' });
     lab.wait(LOCK_LIFETIME_MS);
-    expect(lab.ask((ctx) => acquireLockWithRetry(ctx, 'PMX1', 'x'))).toBe('busy');
+    expect(secondAttempt(lab, 'PMX1')).toBe('busy');
     lab.wait(60_000);
-    expect(lab.ask((ctx) => acquireLockWithRetry(ctx, 'PMX1', 'x'))).toBeTypeOf('object');
+    expect(secondAttempt(lab, 'PMX1')).toBeTypeOf('object');
   });
 
   it('cannot be taken without quorum', () => {

@@ -190,7 +190,7 @@ describe('pvecm delnode', () => {
   it('cannot write the configuration if killing the node loses quorum', () => {
     const { type } = terminalOf('pair');
     expect(type('PMX1', 'pvecm delnode PMX2')).toMatchObject({
-      stderr: "cfs-lock 'file-corosync_conf' error: no quorum!\n",
+      stderr: expect.stringMatching(/^unable to open file '.*conf\.new\.tmp\.\d+' - Permission denied\n$/),
       exit: 255,
     });
   });
