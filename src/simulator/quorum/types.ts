@@ -20,7 +20,7 @@ export interface QuorumMember {
   readonly addresses: Readonly<Record<number, string>>;
   readonly votes: number;
   readonly isLocal: boolean;
-  /** The flags in the Qdevice column (A/NA, V/NV, MW/NMW); absent without a QDevice. */
+  /** The flags in the Qdevice column (A/NA, V/NV, MW/NMW); absent if the node's client is not registered (NR). */
   readonly device?: { readonly isAlive: boolean; readonly hasVote: boolean; readonly masterWins: boolean };
 }
 
@@ -37,7 +37,7 @@ export interface QuorumView {
   readonly flags: readonly QuorumFlag[];
   /** The current members, sorted by node id. */
   readonly members: readonly QuorumMember[];
-  /** The Qdevice row: votes it gives now, and votes it has by configuration. */
+  /** The Qdevice row: votes it gives now, and votes it has by configuration. Absent if no member is registered. */
   readonly device?: {
     readonly votes: number;
     readonly configuredVotes: number;

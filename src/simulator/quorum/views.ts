@@ -42,14 +42,13 @@ function flagsOf(process: CorosyncProcess): QuorumFlag[] {
 function memberView(process: CorosyncProcess, nodeId: number): QuorumMember {
   const node = process.votequorum.nodes[nodeId];
   const configured = configuredNode(process, nodeId);
-  const hasDevice = ownNode(process.votequorum).isDeviceRegistered && node?.isDeviceRegistered;
   return {
     nodeId,
     name: configured?.name ?? '',
     addresses: configured?.addresses ?? {},
     votes: node?.votes ?? 0,
     isLocal: nodeId === process.nodeId,
-    ...(hasDevice && node
+    ...(node?.isDeviceRegistered
       ? { device: { isAlive: node.isDeviceAlive, hasVote: node.hasDeviceVote, masterWins: false } }
       : {}),
   };
@@ -65,6 +64,7 @@ export function quorumView(world: QuorumWorld, host: string): QuorumView | undef
   const vq = process.votequorum;
   const own = ownNode(vq);
   const { ring, isQuorate } = process.shown;
+  const members = ring.members.map((nodeId) => memberView(process, nodeId));
   return {
     nodeId: process.nodeId,
     ringId: { lowestNodeId: process.ring.lowestNodeId, counter: ring.counter },
@@ -75,13 +75,13 @@ export function quorumView(world: QuorumWorld, host: string): QuorumView | undef
     quorum: vq.quorum,
     isBlocked: !vq.isQuorate,
     flags: flagsOf(process),
-    members: ring.members.map((nodeId) => memberView(process, nodeId)),
-    ...(own.isDeviceRegistered
+    members,
+    ...(members.some(({ device }) => device)
       ? {
           device: {
             votes: own.hasDeviceVote ? vq.deviceVotes : 0,
             configuredVotes: vq.deviceVotes,
-            isRegistered: true,
+            isRegistered: own.isDeviceRegistered,
           },
         }
       : {}),

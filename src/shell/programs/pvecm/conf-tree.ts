@@ -1,5 +1,6 @@
 /** A mutable tree of corosync.conf sections, serialised in the format of Proxmox VE. */
-import { type ConfigSection, formatSection, parseConfigText } from '../../../simulator/quorum/config-text.ts';
+import { type ConfigSection, formatSection } from '../../../simulator/quorum/config-text.ts';
+import { fail } from '../../pve-cli/errors.ts';
 
 export interface ConfSection {
   values: Record<string, string>;
@@ -10,17 +11,39 @@ export function emptySection(): ConfSection {
   return { values: {}, sections: [] };
 }
 
-function toMutable(read: ConfigSection): ConfSection {
-  return {
-    values: Object.fromEntries(read.values.map(({ key, value }) => [key, value])),
-    sections: read.sections.map((child) => ({ name: child.name, section: toMutable(child) })),
-  };
-}
+/** The sections that may occur more than once. */
+const LIST_SECTIONS: readonly string[] = ['node', 'interface'];
 
-/** Reads a corosync.conf; comments are dropped. A file corosync cannot read gives an empty tree. */
+/**
+ * Reads a corosync.conf as `parse_conf` in PVE/Corosync.pm does. Unlike corosync, it goes by words instead of lines,
+ * and accepts a section that is never closed. Comments are dropped.
+ * @throws PveError on a syntax error
+ */
 export function parseConf(text: string): ConfSection {
-  const tree = parseConfigText(text);
-  return tree.ok ? toMutable(tree.root) : emptySection();
+  const root = emptySection();
+  const parents: ConfSection[] = [];
+  const words = text.replace(/#.*$/gm, '').match(/\S+/g) ?? [];
+  let current = root;
+  for (let index = 0; index < words.length; index += 1) {
+    const [word = '', next] = words.slice(index, index + 2);
+    if (next === '{') {
+      if (findSection(current, word) && !LIST_SECTIONS.includes(word))
+        fail(`section '${word}' already exists and not marked as array!`);
+      const section = emptySection();
+      current.sections.push({ name: word, section });
+      parents.push(current);
+      current = section;
+      index += 1;
+    } else if (word === '}') {
+      current = parents.pop() ?? fail("parse error - uncexpected '}'");
+    } else {
+      if (!word.endsWith(':')) fail(`missing ':' after key '${word}'`);
+      const key = word.slice(0, -1);
+      current.values[key] = next ?? fail(`parse error - no value for '${key}'`);
+      index += 1;
+    }
+  }
+  return root;
 }
 
 /** Orders sections of the same kind: nodes by name, interfaces by link number. */

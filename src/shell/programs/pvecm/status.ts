@@ -2,21 +2,36 @@ import { ignoredCorosyncSettings } from '../../../simulator/quorum/config-keys.t
 import { parseConfigText } from '../../../simulator/quorum/config-text.ts';
 import { printIgnored } from '../../ignored-settings.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError } from '../../pve-cli/errors.ts';
+import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 import { runQuorumtool } from '../corosync-tools/quorumtool.ts';
-import { totemValue } from './cluster-config.ts';
 import { requireClusterConf } from './cluster-files.ts';
+import { type ConfSection, findSection, parseConf } from './conf-tree.ts';
 
 const LABEL_WIDTH = 18;
 
-function clusterHeader(conf: string): string {
+const CRASH =
+  "Can't use an undefined value as a HASH reference at /usr/share/perl5/PVE/CLI/pvecm.pm line 550, <DATA> line 960.";
+
+/** The settings of the `totem` section. pvecm only warns of a syntax error, but crashes without that section. */
+function readTotem(process: Process, conf: string): Record<string, string> {
+  let totem: ConfSection | undefined;
+  try {
+    totem = findSection(parseConf(conf), 'totem');
+  } catch (error) {
+    if (!(error instanceof PveError)) throw error;
+    process.err(`${error.message}\n`);
+  }
+  return totem?.values ?? fail(CRASH);
+}
+
+function clusterHeader(totem: Record<string, string>): string {
   const lines = [
-    ['Name:', totemValue(conf, 'cluster_name') ?? ''],
-    ['Config Version:', totemValue(conf, 'config_version') ?? ''],
-    ['Transport:', totemValue(conf, 'transport') ?? 'knet'],
-    ['Secure auth:', totemValue(conf, 'secauth') ?? 'off'],
+    ['Name:', totem.cluster_name ?? ''],
+    ['Config Version:', totem.config_version ?? ''],
+    ['Transport:', totem.transport ?? 'knet'],
+    ['Secure auth:', totem.secauth ?? 'off'],
   ].map(([label = '', value]) => `${label.padEnd(LABEL_WIDTH)}${value}\n`);
   return `Cluster information\n-------------------\n${lines.join('')}\n`;
 }
@@ -31,7 +46,7 @@ function showStatus(process: Process): number {
   const conf = requireClusterConf(process.ctx, process.host);
   const tree = parseConfigText(conf);
   if (tree.ok) printIgnored(process, ignoredCorosyncSettings(tree.root));
-  process.out(clusterHeader(conf));
+  process.out(clusterHeader(readTotem(process, conf)));
   return runQuorumtool(process, ['-siH']);
 }
 
