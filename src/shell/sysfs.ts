@@ -90,7 +90,7 @@ function interfaceControls(
     address: () => view.mac,
     carrier: () => (isUp ? Number(hasCarrier) : undefined),
     carrier_changes: () => carrierChanges(world, host, name).length,
-    operstate: () => (kind === 'loopback' ? 'unknown' : hasCarrier ? 'up' : 'down'),
+    operstate: () => (kind === 'loopback' || kind === 'tap' ? 'unknown' : hasCarrier ? 'up' : 'down'),
     speed: () => (hasSpeed ? (hasCarrier ? NIC_SPEED_MBIT : -1) : undefined),
   };
   return Object.entries(values).map(([file, value]) => [

@@ -2,6 +2,7 @@
 
 import { isNetworkCard } from '../settings/guest-options.ts';
 import { readProperties } from '../settings/property-string.ts';
+import { isOn } from '../settings/values.ts';
 import { cloudInitDrive } from './cloud-init.ts';
 import { guestConfig } from './config.ts';
 import type { GuestConfig } from './config-text.ts';
@@ -10,6 +11,9 @@ import type { GuestsWorld, RunningGuest } from './types.ts';
 export interface GuestCard {
   readonly name: string;
   readonly mac: string;
+  /** The card's port on the host, such as `tap100i0`, and the bridge that the port is plugged into. */
+  readonly port: string;
+  readonly bridge?: string;
   /** The IPv4 address; absent if the interface has neither a static address nor a DHCP lease. */
   readonly address?: string;
   readonly prefixLength: number;
@@ -63,9 +67,13 @@ export function guestCards(
       const number = Number(key.slice(3));
       const usual = type === 'qemu' && !cloudInitDrive(config) ? `ens${FIRST_SLOT + number}` : `eth${number}`;
       const [mac = ''] = /(?:[0-9a-f]{2}:){5}[0-9a-f]{2}/i.exec(config[key] ?? '') ?? [];
+      const { name = usual, bridge, link_down } = readProperties(config[key]);
       return {
-        name: readProperties(config[key]).name ?? usual,
+        name,
         mac: mac.toLowerCase(),
+        port: `${type === 'qemu' ? 'tap' : 'veth'}${vmid}i${number}`,
+        // QEMU disconnects a card inside the VM, whereas a container's port leaves the bridge.
+        ...(bridge === undefined || (type === 'lxc' && isOn(link_down)) ? {} : { bridge }),
         prefixLength: 24,
         ...addressOf(world, host, vmid, settingsOf(config, key)),
       };

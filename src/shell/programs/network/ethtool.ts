@@ -1,7 +1,7 @@
 /** `ethtool`: link, speed and driver of a network interface. */
 import { NIC_DRIVER, NIC_SPEED_MBIT, pciAddress } from '../../../simulator/hardware/network-card.ts';
 import { kernelReleaseOf } from '../../../simulator/os/release.ts';
-import { rejectIfListed } from '../../not-simulated.ts';
+import { NotSimulated, rejectIfListed } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { UNSIMULATED } from '../system/unsimulated-options.ts';
@@ -70,6 +70,7 @@ function run(process: Process): number {
     return 1;
   }
   const view = interfacesOf(process.ctx.world, process.host).find((each) => each.name === name);
+  if (view?.kind === 'tap' || view?.kind === 'veth') throw new NotSimulated(name);
   if (wantsDriver) return showDriver(process, view);
   if (!view) {
     process.err('netlink error: no device matches name (offset 24)\nnetlink error: No such device\n');

@@ -14,25 +14,30 @@ export function linkLocalAddress(mac: string): string {
 
 function flags(view: AddressedView): string {
   if (view.kind === 'loopback') return '<LOOPBACK,UP,LOWER_UP>';
+  if (view.kind === 'tap') return '<BROADCAST,MULTICAST,PROMISC,UP,LOWER_UP>';
   if (!view.isUp) return '<BROADCAST,MULTICAST>';
   return view.hasCarrier ? '<BROADCAST,MULTICAST,UP,LOWER_UP>' : '<NO-CARRIER,BROADCAST,MULTICAST,UP>';
 }
 
 function operationalState(view: AddressedView): string {
-  if (view.kind === 'loopback') return 'UNKNOWN';
+  if (view.kind === 'loopback' || view.kind === 'tap') return 'UNKNOWN';
   return view.hasCarrier ? 'UP' : 'DOWN';
 }
 
 function queueing(view: AddressedView): string {
+  if (view.kind === 'tap') return 'fq_codel';
   return view.kind === 'card' && view.peer === undefined ? 'mq' : 'noqueue';
+}
+
+function shownName({ name, peer }: AddressedView): string {
+  return peer === undefined ? name : `${name}@if${peer}`;
 }
 
 function headLine(view: AddressedView, isLink: boolean): string {
   const mtu = view.kind === 'loopback' ? 65536 : 1500;
   const master = view.master === undefined ? '' : ` master ${view.master}`;
   const mode = isLink ? ' mode DEFAULT' : '';
-  const peer = view.peer === undefined ? '' : `@if${view.peer}`;
-  return `${view.index}: ${view.name}${peer}: ${flags(view)} mtu ${mtu} qdisc ${queueing(view)}${master} state ${operationalState(view)}${mode} group default qlen 1000\n`;
+  return `${view.index}: ${shownName(view)}: ${flags(view)} mtu ${mtu} qdisc ${queueing(view)}${master} state ${operationalState(view)}${mode} group default qlen 1000\n`;
 }
 
 function linkLine(view: AddressedView): string {
@@ -73,7 +78,7 @@ export function linkBlock(view: AddressedView): string {
 }
 
 function briefHead(view: AddressedView): string {
-  return `${view.name.padEnd(16)} ${operationalState(view).padEnd(14)} `;
+  return `${shownName(view).padEnd(16)} ${operationalState(view).padEnd(14)} `;
 }
 
 /** Formats one interface for `ip -br address`. */

@@ -173,6 +173,7 @@ function setLink(process: Process, words: readonly string[]): number {
     return 255;
   }
   const card = cardOf(ctx.world, host, name);
+  if (card === undefined && name !== 'lo') throw new NotSimulated(`link set ${name}`);
   for (const action of actions) if (card !== undefined) setNicUp(ctx, host, card, action === 'up');
   return 0;
 }
