@@ -7,6 +7,7 @@ import type { HeldLock } from '../../simulator/os/types.ts';
 import { endUnit, killUnit } from '../../simulator/os/units.ts';
 import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
 import { stopPmxcfs } from '../../simulator/pmxcfs/daemon.ts';
+import { sshProcessesOf } from '../../simulator/replication/run-state.ts';
 import { loseTask } from '../../simulator/tasks/tasks.ts';
 import { parseUpid } from '../../simulator/tasks/upid.ts';
 import { NotSimulated } from '../not-simulated.ts';
@@ -78,9 +79,13 @@ function signalWorker(shell: Shell, pid: number, signal: number): boolean {
   return true;
 }
 
-/** Signals a `zfs send` or `zfs receive`. It loses its locks, and ends when it notices that. */
-function signalTransfer({ runtime: { ctx }, environment }: Shell, pid: number, signal: number): boolean {
+/**
+ * Signals a `zfs send` or `zfs receive`. It loses its locks, and ends when it notices that. A replication's `ssh` takes
+ * its `zfs send` with it.
+ */
+function signalTransfer({ runtime: { ctx }, environment }: Shell, wanted: number, signal: number): boolean {
   const { host, container } = environment;
+  const pid = sshProcessesOf(ctx.world, host).find((ssh) => ssh.pid === wanted)?.senderPid ?? wanted;
   const isTransfer = ({ command }: HeldLock) => command !== undefined;
   if (container || !locksOf(ctx.world, host).some((lock) => lock.pid === pid && isTransfer(lock)))
     return false;

@@ -10,6 +10,23 @@ export function runOf(world: ReplicationWorld, host: string, job: string): Repli
   return world.replication[host]?.runs[job];
 }
 
+/** An `ssh` process gets its id from the run's, because stored commands may name the ids of later processes. */
+const SSH_PID_OFFSET = 1_000_000;
+
+/** The `ssh` processes of a host's running transfers. `senderPid` is the `zfs send` that writes to each. */
+export function sshProcessesOf(world: ReplicationWorld, host: string) {
+  return Object.values(world.replication[host]?.runs ?? {}).flatMap(({ pid, transfer }) =>
+    transfer === undefined
+      ? []
+      : {
+          pid: pid + SSH_PID_OFFSET,
+          senderPid: pid,
+          command: transfer.sshCommand,
+          sinceMs: transfer.startedAtMs,
+        },
+  );
+}
+
 /** Stores and returns an updated copy of a run. Run objects are immutable. */
 export function changeRun<W extends ReplicationWorld>(
   ctx: Context<W>,

@@ -11,7 +11,7 @@ import { datasetOf } from '../storage/volumes.ts';
 import { abortReplicationRun, scheduleStep } from './run.ts';
 import { changeRun, logRun } from './run-state.ts';
 import { stateOf } from './state.ts';
-import { exportFailure, noCommonBaseError } from './texts.ts';
+import { exportFailure, importCommand, noCommonBaseError } from './texts.ts';
 import { connectVia, replicationTraffic } from './traffic.ts';
 import type { ReplicationRun, ReplicationWorld, Transfer } from './types.ts';
 import { commonBase, snapshotName } from './volumes.ts';
@@ -58,6 +58,7 @@ export function sendVolume<W extends ReplicationWorld>(
     startedAtMs: ctx.nowMs,
     bytes,
     isCutShort,
+    sshCommand: importCommand(ctx.world, run, wanted),
     bytesPerSecond: Math.min(SSH_BYTES_PER_SECOND, limit),
     ...connectVia(ctx.world, run.job.target, replicationTraffic(ctx.world, run)),
   };

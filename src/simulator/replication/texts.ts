@@ -1,6 +1,6 @@
 /** The error messages of failed calls between nodes, as they appear in a job's state and log. */
 import { sshCommand } from '../pmxcfs/ssh-command.ts';
-import { replicationTraffic } from './traffic.ts';
+import { replicationTraffic, type Traffic } from './traffic.ts';
 import type { ReplicationRun, ReplicationWorld, Transfer } from './types.ts';
 import { snapshotName } from './volumes.ts';
 
@@ -22,6 +22,27 @@ export function prepareFailure(
   return `command '${sshCommand(world, host, job.target, address)} -- ${args.join(' ')}' failed: exit code 255`;
 }
 
+/** The `ssh` process that carries a volume to the target, as `ps` shows it. */
+export function importCommand(
+  world: ReplicationWorld,
+  run: ReplicationRun,
+  { volume, base }: Pick<Transfer, 'volume' | 'base'>,
+): string {
+  const traffic = replicationTraffic(world, run);
+  const ssh = sshCommand(world, run.host, run.job.target, traffic.address).replaceAll("'", '');
+  return `${ssh} -- pvesm import ${volume} zfs ${importInput(traffic)} ${streamOptions(run, base).into}`;
+}
+
+function streamOptions({ job, startedAtS }: ReplicationRun, base: string | undefined) {
+  const snapshot = `-with-snapshots 1 -snapshot ${snapshotName(job, startedAtS)}`;
+  const from = base === undefined ? '' : ` -base ${base}`;
+  return { out: `${snapshot}${from}`, into: `${snapshot} -allow-rename 0${from}` };
+}
+
+function importInput({ isInsecure, network, address }: Traffic): string {
+  return isInsecure ? `tcp://${network ?? address}` : '-';
+}
+
 /** The error of a replication run's failed volume transfer. */
 export function exportFailure(
   world: ReplicationWorld,
@@ -29,15 +50,11 @@ export function exportFailure(
   { volume, base, dedicatedAddress }: Transfer,
   exitCode?: number,
 ): string {
-  const { host, job, startedAtS } = run;
-  const snapshot = `-with-snapshots 1 -snapshot ${snapshotName(job, startedAtS)}`;
-  const from = base === undefined ? '' : ` -base ${base}`;
-  return pipelineFailure(world, host, job.target, volume, {
+  return pipelineFailure(world, run.host, run.job.target, volume, {
     dedicatedAddress,
     exitCode,
     traffic: replicationTraffic(world, run),
-    out: `${snapshot}${from}`,
-    into: `${snapshot} -allow-rename 0${from}`,
+    ...streamOptions(run, base),
   });
 }
 
@@ -53,13 +70,12 @@ export function pipelineFailure(
     readonly into: string;
     readonly dedicatedAddress?: string;
     readonly exitCode: number | undefined;
-    readonly traffic: ReturnType<typeof replicationTraffic>;
+    readonly traffic: Traffic;
   },
 ): string {
   const { format = 'zfs', exitCode = 255, traffic } = options;
-  const input = traffic.isInsecure ? `tcp://${traffic.network ?? traffic.address}` : '-';
   const ssh = sshCommand(world, host, target, options.dedicatedAddress);
-  const receiver = `${ssh} -- pvesm import ${volume} ${format} ${input} ${options.into}`;
+  const receiver = `${ssh} -- pvesm import ${volume} ${format} ${importInput(traffic)} ${options.into}`;
   const command = traffic.isInsecure
     ? `failed to run insecure migration: command '${receiver}'`
     : `command 'set -o pipefail && pvesm export ${volume} ${format} - ${options.out} | ${receiver}'`;

@@ -50,6 +50,8 @@ export interface Transfer extends Connection, StreamTransfer {
   readonly base?: string;
   /** The target is expected to stop reading after `bytes`, before the stream ends. */
   readonly isCutShort: boolean;
+  /** The command line of the `ssh` process that carries the stream. */
+  readonly sshCommand: string;
 }
 
 /** The current or most recent run of a job. */

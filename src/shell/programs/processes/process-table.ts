@@ -6,6 +6,7 @@ import type { UnitState } from '../../../simulator/os/types.ts';
 import { unitDefinition } from '../../../simulator/os/unit-table.ts';
 import { unitState } from '../../../simulator/os/units.ts';
 import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { sshProcessesOf } from '../../../simulator/replication/run-state.ts';
 import { parseUpid } from '../../../simulator/tasks/upid.ts';
 import { isRequestSession } from '../../requests.ts';
 import type { Process } from '../../types.ts';
@@ -141,13 +142,14 @@ function ownTerminal(process: Process): string {
   return loginsOf(process).find(({ session }) => session.id === process.session.id)?.terminal ?? '?';
 }
 
-/** The running `zfs send` and `zfs receive` commands, including those of replication and migration. */
+/** The running `zfs send` and `zfs receive` commands, also of replication, with its `ssh`, and of migration. */
 function transferProcesses({ ctx, host }: Process): ProcessView[] {
   const byPid = new Map<number, ProcessView>();
-  for (const { pid, command, sinceMs } of locksOf(ctx.world, host)) {
+  for (const { pid, command, sinceMs } of [...locksOf(ctx.world, host), ...sshProcessesOf(ctx.world, host)]) {
     if (command === undefined) continue;
     const usage = { cpuMs: 0, residentBytes: TOOL_BYTES, state: 'S' };
-    byPid.set(pid, { ...common, ...usage, pid, startedAtMs: sinceMs, name: 'zfs', command });
+    const name = command.startsWith('/usr/bin/ssh ') ? 'ssh' : 'zfs';
+    byPid.set(pid, { ...common, ...usage, pid, startedAtMs: sinceMs, name, command });
   }
   return [...byPid.values()];
 }
