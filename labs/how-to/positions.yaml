@@ -11,7 +11,7 @@ verify:
   - Does every node answer on the LAN?
   - Is HA ready on every node?
   - Does every HA guest have a current replica?
-  - Can every HA guest start where HA would send it?
+  - ~
 guides:
   add-corosync-link:
     check:

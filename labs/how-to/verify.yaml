@@ -18,12 +18,16 @@ steps:
     solution: |
       {all}# pvesr status
       ? {all}# pvesm status
+  # Each file is read up to its first snapshot. Pending changes count, because the start after a failover applies them.
   - id: verify-places
     solution: |
       {any}# grep -hs . /etc/pve/ha/rules.cfg /etc/pve/ha/groups.cfg
-      {any}# grep -sHE 'replicate=0|: local(-lvm)?:|^(hostpci|usb)[0-9]|^mp[0-9]+: /' /etc/pve/nodes/*/*/*.conf
+      {any}# awk '/^\[/ && !/PENDING|:pending/ {f=FILENAME} f!=FILENAME && /replicate=0|:iso|:snippets| local(-lvm)?:|: \/|^hostpci|^usb/ {print FILENAME, $0}' /etc/pve/nodes/*/*/*.conf
 signs:
-  vote-missing: { in: pvecm status, shows: '^Expected votes: +(\d+)\n.*\nTotal votes: +(?!\1$)\d|\bN[AV],|Cannot init|ipcc_send' }
+  # A node of a pair that has not seen its peer since it booted expects only its own vote and that of the QDevice.
+  vote-missing:
+    in: pvecm status
+    shows: '^Expected votes: +(\d+)\n.*\nTotal votes: +(?!\1$)\d|^Nodes: +1\n[^]*^Flags: .*Qdevice|Cannot init|ipcc_send|undefined value'
   enough-votes: { in: pvecm status, shows: '^Expected votes: +(?:[3-9]|\d\d)' }
   link-down: { in: corosync-cfgtool -s, shows: disconnected }
   lan-lost: { in: grep -oP, shows: 100% packet loss }
@@ -46,4 +50,5 @@ signs:
   held:
     in: grep -hs .
     shows: '^(?:node-affinity|group): .*(?=(?:\n\t.*)*\n\t(?:strict|restricted) 1)(?=(?:\n\t.*)*\n\tnodes [^,\n]+$)(?!(?:\n\t.*)*\n\tdisable)|affinity negative'
-  local-parts: { in: grep -sHE, shows: '\.conf:' }
+  unshared-storages: { in: pvesm status, shows: '^(?!Name )(\S+) +(?!(?:nfs|cifs|cephfs) +active)\w' }
+  local-parts: { in: awk, shows: '\.conf (?:(?!.*:(?:iso|snippets)/)|.*[ =]{store}:(?:iso|snippets)/)' }

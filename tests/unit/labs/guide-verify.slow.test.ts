@@ -6,6 +6,19 @@ import { playVariant } from '../../../tools/exercise/matrix.ts';
 const HA_OFF = 'PMX2# systemctl disable --now pve-ha-lrm pve-ha-crm';
 const rule = (nodes: string) =>
   `PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes ${nodes} --strict 1`;
+const ISO = 'debian-13.1.0-amd64-netinst.iso';
+const insertFrom = (storage: string, path: string) => `PMX1# mkdir -p ${path}/template/iso
+PMX1# cp /var/lib/vz/template/iso/${ISO} ${path}/template/iso/
+PMX1# qm set 100 --ide2 ${storage}:iso/${ISO},media=cdrom`;
+const configured = (line: string) => `PMX1# echo '${line}' >> /etc/pve/qemu-server/100.conf`;
+/** The running VM has no CD drive, so the new one is a pending change. */
+const LOCAL_ISO = `PMX1# qm set 100 --ide2 local:iso/${ISO},media=cdrom`;
+const ISO_IN_DIRECTORY = `PMX1# pvesm add dir isos --path /srv/isos --content iso
+${insertFrom('isos', '/srv/isos')}`;
+const EJECTED_ISO = `${configured(`ide2: local:iso/${ISO},media=cdrom`)}
+PMX1# qm snapshot 100 installed
+PMX1# qm set 100 --ide2 none,media=cdrom`;
+const BOOTED_ALONE = '@ fault power-off PMX2\n@ fault reset PMX1';
 
 /** Plays only the final check, or its first `count` instructions. The matrix fails over if it passes. */
 function verify(cluster: string, fault: string, count?: number) {
@@ -30,6 +43,7 @@ it.each([
   ['release-8-4', ''],
   ['trio-two-replicas', ''],
   ['trio-one-replica', rule('PMX1,PMX3')],
+  ['pair-qdevice', EJECTED_ISO],
 ])('passes on %s, where a failover then works %s', (cluster, setup) => {
   expect(verify(cluster, setup)).toMatchObject({ finding: undefined, problems: [] });
 });
@@ -37,6 +51,7 @@ it.each([
 it.each([
   ['pair', '', 'enough-votes'],
   ['pair-qdevice', '@ fault power-off zeuge', 'vote-missing'],
+  ['pair-qdevice', BOOTED_ALONE, 'vote-missing'],
   ['pair-qdevice', 'PMX2# systemctl stop corosync-qdevice', 'vote-missing'],
   ['pair-qdevice', '@ fault unplug PMX2 eno3', 'link-down'],
   ['pair-qdevice', '@ fault unplug PMX2 eno1', 'vote-missing'],
@@ -65,6 +80,15 @@ it.each([
     'held',
   ],
   ['pair-qdevice', 'PMX1# qm set 100 --scsi1 vmdata:1,replicate=0', 'local-parts'],
+  ['pair-qdevice', LOCAL_ISO, 'local-parts'],
+  ['pair-qdevice', configured('ide2: local:iso/virtio-win.iso,media=cdrom'), 'local-parts'],
+  ['pair-qdevice', ISO_IN_DIRECTORY, 'local-parts'],
+  ['pair-qdevice', configured('cicustom: user=local:snippets/user.yaml'), 'local-parts'],
+  ['pair-qdevice', configured('hookscript: vmdata:snippets/hook.sh'), 'local-parts'],
+  ['pair-qdevice', configured('usb0: host=1-2'), 'local-parts'],
+  ['container', "PMX1# echo 'dev0: /dev/ttyUSB0' >> /etc/pve/lxc/100.conf", 'local-parts'],
+  // The snapshot of an earlier file does not hide the next file.
+  ['pair-qdevice', `PMX1# printf '[old]\\n' > /etc/pve/lxc/101.conf\n${LOCAL_ISO}`, 'local-parts'],
 ])('fails on %s after "%s"', (cluster, fault, sign) => {
   expect(verify(cluster, fault)).toMatchObject({ finding: expect.stringContaining(sign), problems: [] });
 });
