@@ -267,8 +267,8 @@
     de: '#die-weboberfläche-wenn-ein-node-fehlt'
     en: '#the-web-interface-when-a-node-is-down'
   question:
-    de: 'Die Weboberfläche von PMX1 zeigt einen grünen Haken und „Quorate: Yes“. Was wissen Sie damit sicher?'
-    en: 'The web interface of PMX1 shows a green tick and “Quorate: Yes”. What does this tell you for certain?'
+    de: 'Auf PMX1 meldet `pvecm status` „Quorate: Yes“. Was wissen Sie damit sicher?'
+    en: 'On PMX1, `pvecm status` reports “Quorate: Yes”. What does this tell you for certain?'
   options:
     - de: PMX1 erreicht eine Mehrheit.
       en: PMX1 reaches a majority.
@@ -284,8 +284,8 @@
     - de: Der Cluster verkraftet den Ausfall von PMX1.
       en: The cluster can survive the loss of PMX1.
       why:
-        de: Der Haken ist auch grün, wenn keine Stimme mehr entbehrlich ist.
-        en: The tick is also green when there is no vote to spare.
+        de: Das Quorum besteht auch dann, wenn keine Stimme mehr entbehrlich ist.
+        en: A node has quorum even when there is no vote to spare.
     - de: Die Replikate sind aktuell.
       en: The replicas are up to date.
       why:

@@ -74,11 +74,11 @@ quorum:
   label: { de: Hat der laufende Node Quorum?, en: Does the running node have quorum? }
   options:
     - id: 'yes'
-      label: { de: 'Quorate: Ja (Yes)', en: 'Quorate: Yes' }
+      label: { de: '`OK` oder `Quorate: Yes`', en: '`OK` or `Quorate: Yes`' }
       says: { de: Der laufende Node hat Quorum., en: The running node has quorum. }
     - id: 'no'
       facts: [no-quorum]
-      label: { de: 'Quorate: Nein (No)', en: 'Quorate: No' }
+      label: { de: '`No quorum` oder `Quorate: No`', en: '`No quorum` or `Quorate: No`' }
       says: { de: Der laufende Node hat kein Quorum., en: The running node has no quorum. }
 
 # A guide answers the following questions from its signs.
@@ -95,6 +95,10 @@ ha:
       facts: [ha-guest, ha-moved]
       label: { de: '`started`, auf einem anderen Node', en: '`started`, on another node' }
       says: { de: HA hat den Gast schon verschoben., en: HA has already moved the guest. }
+    - id: starting
+      facts: [ha-guest, ha-moved, ha-starting]
+      label: { de: '`starting`, auf einem anderen Node', en: '`starting`, on another node' }
+      says: { de: 'HA versucht, den Gast zu starten.', en: HA is trying to start the guest. }
     - id: stopped
       facts: [ha-guest, ha-stopped]
       label: { de: '`stopped`', en: '`stopped`' }

@@ -19,7 +19,7 @@ steps:
     buttons:
       power-off PMX2: PMX2 ausschalten
     hints:
-      - Suchen Sie nach „Quorate“, in der Übersicht des Rechenzentrums oder in `pvecm status`.
+      - Lesen Sie die Zeile `quorum` unter Rechenzentrum → HA oder `Quorate` in `pvecm status`.
       - "Auf PMX2: `poweroff`. Dann auf PMX1: `qm start 100`"
     questions:
       starts:

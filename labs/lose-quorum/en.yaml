@@ -19,7 +19,7 @@ steps:
     buttons:
       power-off PMX2: Power off PMX2
     hints:
-      - Look for “Quorate”, in the datacenter’s summary or in `pvecm status`.
+      - Read the line `quorum` under Datacenter → HA, or `Quorate` in `pvecm status`.
       - "On PMX2: `poweroff`. Then on PMX1: `qm start 100`"
     questions:
       starts:

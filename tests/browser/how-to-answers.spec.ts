@@ -4,7 +4,7 @@ import { expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/test.ts';
 
 const NODE_DOWN = '/en/how-to/node-down/';
-const WAIT = [/^Nothing answers/, /^No: red cross/, /^It is off/, /^Quorate: Yes/, /on the failed node$/];
+const WAIT = [/^Nothing answers/, /^No: red cross/, /^It is off/, /^OK or Quorate/, /on the failed node$/];
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
 const verdict = (page: Page) => page.locator('.guide-verdict > .guide-title:visible');
@@ -96,7 +96,7 @@ test('an answer from another guide gives no verdict before the safeguards are an
   await page.goto('/en/how-to/add-node/');
   await button(page, 'Without a QDevice').click();
   await page.goto('/en/how-to/start-without-quorum/');
-  await answer(page, [/^Quorate: No/, /^None answers/]);
+  await answer(page, [/^No quorum or/, /^None answers/]);
   await expect(verdict(page)).toHaveCount(0);
   await button(page, 'Yes, that is confirmed').click();
   await expect(verdict(page)).toHaveText(/^Lower the expected votes/);

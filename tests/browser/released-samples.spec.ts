@@ -119,7 +119,7 @@ async function expectWork(page: Page, sample: Sample) {
 
 /** Two answers of "A node is down" now quote what the reader sees. */
 const REWORDED_ANSWERS = {
-  'Without quorum': 'Quorate: No',
+  'Without quorum': 'No quorum or Quorate: No',
   'With HA': 'started, fence or recovery, on the failed node',
 };
 

@@ -119,10 +119,9 @@ guide:
         {node}# corosync -t -c /root/corosync.conf.new
         {all}# scp {peer}:/root/corosync.conf.new /etc/corosync/corosync.conf
         @ answer "continue connecting" yes
-        ? {node}# pvecm status
+        ? {all}# corosync-quorumtool -s
         {all}# systemctl restart corosync
         @ advance 10s
-      inShell: [pvecm status]
     - id: publish
       solution: |
         @ until quorate
@@ -148,6 +147,7 @@ guide:
     lan-down: { in: ping, shows: 100% packet loss }
     has-qdevice: { in: grep -E, shows: device }
     quorate: { in: pvecm status, shows: '^Quorate: +Yes' }
+    any-quorate: { in: corosync-quorumtool, shows: '^Quorate: +Yes' }
     standalone: { in: pvecm status, shows: does not exist }
     no-file-system: { in: pvecm status, shows: ipcc_send_rec }
     moved: { in: pvesr status, shows: '^(\d+)-\d+ +\w+ +local/{failed} +- ' }

@@ -66,6 +66,9 @@ guide:
     - id: tasks
       solution: |
         {all}# pvenode task list --source active
+    - id: logs
+      solution: |
+        {node}# pvenode task list --errors --vmid {guest} | grep -o 'UPID:[^ ]*' | xargs -rn 1 pvenode task log
     - id: processes
       solution: |
         ? {all}# pgrep -af 'kvm -id {guest} '

@@ -46,7 +46,9 @@ function addedStorages(world: ShellWorld, host: string): readonly string[] {
 /** The page or window for each read-only command. The first matching rule applies. */
 const RULES: readonly Rule[] = [
   { command: /^(?:pveversion|uptime|free(?: -[hmg])?)$/, resource: node, page: 'summary' },
-  { command: /^pvecm (?:status|nodes)$/, resource: datacenter, page: 'summary', lacks: 'votes' },
+  // The real Summary page keeps its old quorum while no node joins or leaves. The HA page is current.
+  { command: /^pvecm status$/, resource: datacenter, page: 'ha', lacks: 'votes' },
+  { command: /^pvecm nodes$/, resource: datacenter, page: 'summary', lacks: 'qdevice' },
   { command: /^pvesh get \/cluster\/resources(?: |$)/, resource: datacenter, page: 'search' },
   { command: /^(?:qm|pct) list$/, resource: node, page: 'search' },
   {

@@ -19,7 +19,8 @@ function outline(line: string, world = pair): string[] {
 describe('a read-only command', () => {
   it.each([
     ['pveversion', 'node/PMX1 summary'],
-    ['pvecm status', 'datacenter summary lacks votes'],
+    ['pvecm status', 'datacenter ha lacks votes'],
+    ['pvecm nodes', 'datacenter summary lacks qdevice'],
     ['watch -n 2 ha-manager status', 'datacenter ha'],
     ['pvesr status | cut -c 1-33', 'node/PMX1 replication'],
     ['zpool status tank', 'node/PMX1 zfs tank zfs.detail'],
