@@ -105,6 +105,8 @@ test('a message that no guide cures leads to its entry, and an unknown one to th
   await dialog.getByRole('searchbox').fill('mount error(13): Permission denied');
   await expect(dialog.getByRole('status')).toContainText('keinen Eintrag dazu', { timeout: 15_000 });
   await expect(dialog.getByRole('link')).toHaveText(['Fehlermeldungen']);
+  await expect(dialog.getByRole('link')).toHaveAttribute('href', /\/how-to\/error-messages\/$/);
+  await expect(dialog.locator('.search-results p')).toBeEmpty();
   await dialog.getByRole('searchbox').fill("zfs error: cannot open 'ssd': pool I/O is currently suspended");
   const link = dialog.getByRole('link').first();
   await expect(link).toHaveText('Fehlermeldungen › pool I/O is currently suspended', { timeout: 15_000 });

@@ -4,7 +4,7 @@ import { contentsOf, createFit } from './fit.ts';
 import { createSubjectFilter } from './incidental.ts';
 import type { SearchIndex, SearchPage } from './index-file.ts';
 import { createMessageReader } from './message.ts';
-import { bestPassage, type Passage } from './passage.ts';
+import { bestPassage, PAGE_TOP, type Passage } from './passage.ts';
 import { containsPhrase, createPhraseMatcher, labelsOf, textsOf, wordingOf } from './phrase.ts';
 import { parseQuery, withoutValues } from './query.ts';
 import { type Evidence, rank } from './ranking.ts';
@@ -146,8 +146,11 @@ export function createSearch(index: SearchIndex): (query: string) => readonly Hi
       page,
       isUnknownMessage,
       isWeak: isWeak || ranked[0]?.isWeak === true,
+      // The list of messages has destructive procedures, which a few shared words must not lead to.
       passage: () =>
-        bestPassage({ ...page, description: causeIn(page) ?? page.description }, found, vocabulary),
+        isWeak && messageList.includes(page)
+          ? PAGE_TOP
+          : bestPassage({ ...page, description: causeIn(page) ?? page.description }, found, vocabulary),
     }));
   };
 }

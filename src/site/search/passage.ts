@@ -6,6 +6,9 @@ export interface Passage extends Pick<Section, 'anchor' | 'heading'> {
   readonly pieces: readonly { readonly text: string; readonly isFound: boolean }[];
 }
 
+/** Leads to the top of a page, without an excerpt. */
+export const PAGE_TOP: Passage = { anchor: '', heading: '', pieces: [] };
+
 const WORDS_SHOWN = 30;
 const WORDS_BEFORE = 6;
 
@@ -40,7 +43,7 @@ export function bestPassage(
     });
   });
   const [best] = windows.sort((one, other) => other.score - one.score);
-  if (!best) return { anchor: '', heading: '', pieces: [] };
+  if (!best) return PAGE_TOP;
   const { section, start, end } = best;
   const text = `${start ? '… ' : ''}${section.text.slice(start, end)}${end ? '…' : ''}`;
   const pieces = text

@@ -28,7 +28,17 @@ const index: SearchIndex = {
     human: phrases('human'),
   },
   pages: [
-    page(LIST, 'page', 'Error messages', []),
+    {
+      ...page(LIST, 'page', 'Error messages', []),
+      description: 'What a message means.',
+      sections: [
+        {
+          anchor: 'dissolve',
+          heading: 'Dissolve a cluster',
+          text: 'If the node says that the file does not exist, delete its settings.',
+        },
+      ],
+    },
     guide(
       'quorum',
       'Start guests without quorum',
@@ -68,6 +78,28 @@ describe('a message that no page has', () => {
     'Permission denied',
   ])('gets only the list of error messages: %s', (query) => {
     expect(search(query)).toMatchObject([{ page: { path: LIST }, isWeak: true, isUnknownMessage: true }]);
+  });
+
+  it.each([
+    "'/etc/pve/nodes/node2/pve-ssl.pem' does not exist! (500)",
+    "unable to open file '/var/log/tasks' - Permission denied",
+    'Unable to read the local node address',
+    'bash: pvecm: command not found',
+  ])('leads to the top of that list without an excerpt, whatever words a section shares: %s', (query) => {
+    expect(search(query).map(({ passage }) => passage())).toEqual([{ anchor: '', heading: '', pieces: [] }]);
+  });
+});
+
+describe('a procedure in the list of error messages', () => {
+  const hitFor = (query: string) => search(query).find(({ page }) => page.path === LIST);
+
+  it('is found by its task', () => {
+    expect(hitFor('dissolve a cluster')?.passage().anchor).toBe('dissolve');
+  });
+
+  it('is not offered as a partial match', () => {
+    const hit = hitFor('my firewall settings file');
+    expect([hit?.isWeak, hit?.isUnknownMessage, hit?.passage().anchor]).toEqual([true, false, '']);
   });
 });
 
