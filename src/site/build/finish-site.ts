@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { forwardingPages } from '../forwarding/pages.ts';
+import { readSearchFile } from '../search/search-file.ts';
 import { withPolicy } from './csp.ts';
 import { embedFiles } from './embeds.ts';
 import { offlineFiles } from './offline.ts';
@@ -38,6 +39,8 @@ export function finishSite(base: string): AstroIntegration {
           },
         });
       },
+      // The search index is made last, so a mistake in its file would otherwise show only after all pages.
+      'astro:build:start': () => void readSearchFile(),
       'astro:build:done': async ({ dir, logger }) => {
         const root = fileURLToPath(dir);
         const built = readSite(root);

@@ -1,11 +1,11 @@
 /** The flash cards for commands and key figures, from `content/cards.yaml`. */
-import { readFileSync } from 'node:fs';
 import { parseFrontmatter } from 'astro/markdown';
 import { z } from 'astro/zod';
 import { KEY_FIGURES } from '../../course/cards/figures.ts';
 import { fill } from '../../course/quiz/template.ts';
 import type { Lang } from '../../i18n/language.ts';
 import type { CardFace } from '../../widgets/study/cards/model.ts';
+import { contentFile } from '../build/content-file.ts';
 import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { currentLessonId } from '../course/merged-lessons.ts';
 import { pagePath, siteTexts } from '../lang.ts';
@@ -20,15 +20,16 @@ const cards = z.array(
     back: text,
   }),
 );
+const readCards = contentFile('content/cards.yaml', (yaml) =>
+  cards.parse(fill(parseFrontmatter(`---\n${yaml}\n---\n`).frontmatter, KEY_FIGURES)),
+);
 
 /**
  * Reads the cards in one language.
  * @throws Error when a card has the wrong shape or names no lesson of the course.
  */
 export function factCards(lang: Lang): readonly CardFace[] {
-  const yaml = readFileSync(`${process.cwd()}/content/cards.yaml`, 'utf8');
-  const data = fill(parseFrontmatter(`---\n${yaml}\n---\n`).frontmatter, KEY_FIGURES);
-  return cards.parse(data).map(({ id, kind, lesson: lessonId, front, back }) => {
+  return readCards().map(({ id, kind, lesson: lessonId, front, back }) => {
     const module = COURSE.find(({ lessons }) => lessons.some((one) => one.id === lessonId));
     const lesson = module?.lessons.find((one) => one.id === lessonId);
     if (!module || !lesson)

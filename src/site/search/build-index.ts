@@ -2,10 +2,7 @@
 
 import { stopwords as english } from '@orama/stopwords/english';
 import { stopwords as german } from '@orama/stopwords/german';
-import { z } from 'astro/zod';
-import { parse } from 'yaml';
-import { LANGUAGES, type Lang, splitLanguage } from '../../i18n/language.ts';
-import { contentFile } from '../build/content-file.ts';
+import { type Lang, splitLanguage } from '../../i18n/language.ts';
 import type { SiteFiles } from '../build/site-files.ts';
 import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { builtInCatalog, guideOf } from '../exercises/catalog.ts';
@@ -13,20 +10,9 @@ import { loadTickets } from '../exercises/tickets.ts';
 import { MESSAGES_SLUG } from '../how-to/messages.ts';
 import type { PageKind, SearchIndex, SearchPage } from './index-file.ts';
 import { readPage } from './read-page.ts';
+import { readSearchFile, termsFor } from './search-file.ts';
 
 const STOP_WORDS: Readonly<Record<Lang, readonly string[]>> = { de: [...german, ...english], en: english };
-
-const words = z.string().transform((line) => line.split(' '));
-const phrases = z.string().transform((line) => line.split(', '));
-const vocabularySchema = z.strictObject({
-  synonyms: z.array(words),
-  ignored: words,
-  kept: words,
-  incidentals: z.strictObject({ names: words, events: words, prepositions: words }),
-  messageSigns: z.strictObject({ endings: phrases, diction: phrases, trouble: phrases, human: phrases }),
-  pages: z.record(z.string(), z.record(z.enum(LANGUAGES), z.array(z.string()))),
-});
-const vocabulary = contentFile('content/search.yaml', (text) => vocabularySchema.parse(parse(text)));
 
 const LESSON_PATHS = COURSE.flatMap((module) => module.lessons.map((one) => `${lessonSlug(module, one)}/`));
 
@@ -78,12 +64,11 @@ export async function buildIndex(site: SiteFiles, lang: Lang): Promise<SearchInd
     return readPage(html.toString(), path, kindOf(path));
   });
   const pages = [...withCausesInGuides(built), ...(await ticketPages(lang))];
-  const { ignored, kept, pages: terms, ...lists } = vocabulary();
-  const unknown = Object.keys(terms).find((path) => !pages.some((page) => page.path === path));
-  if (unknown) throw new Error(`content/search.yaml: there is no searchable page '${unknown}'.`);
+  const { ignored, kept, pages: listed, ...lists } = readSearchFile();
+  const terms = termsFor(listed, pages, lang);
   return {
     lang,
-    pages: pages.map((page) => ({ ...page, terms: [...page.terms, ...(terms[page.path]?.[lang] ?? [])] })),
+    pages: pages.map((page) => ({ ...page, terms: [...page.terms, ...terms(page)] })),
     ...lists,
     stopWords: [...STOP_WORDS[lang], ...ignored].filter((word) => !kept.includes(word)),
   };

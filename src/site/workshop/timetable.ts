@@ -9,9 +9,6 @@ export const TIMETABLE_FILE = 'content/workshop.yaml';
 /** The slide with the day's schedule, which is generated from the timetable. */
 const SCHEDULE_SLIDE = 'workshop';
 
-// zod/mini has no default messages of its own.
-z.config(z.locales.en());
-
 const common = {
   minutes: z.int().check(z.minimum(1)),
   note: z.optional(z.enum(['welcome', 'bet', 'pairs'])),
