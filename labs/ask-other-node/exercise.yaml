@@ -2,6 +2,7 @@
 format: quorate-exercise
 version: 1
 id: L1.4
+revision: 2
 kind: lab
 lesson: L1.4
 start:
@@ -11,7 +12,7 @@ start:
     PMX1# qm create 102 --name web; qm start 102
     PMX2# qm create 101 --name mail; qm start 101; sleep 60
     @ fault power-off PMX1
-    PMX2# sleep 30; clear
+    PMX2# sleep 330; clear
 steps:
   - id: who
     predict:

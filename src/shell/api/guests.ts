@@ -38,10 +38,10 @@ function nameOf({ vmid, type }: GuestFile, { name, hostname }: GuestConfig): str
   return type === 'qemu' ? (name ?? `VM ${vmid}`) : (hostname ?? `CT${vmid}`);
 }
 
-/** A guest's status according to its own node. */
-export function guestRow(world: World, guest: GuestFile): GuestRow {
+/** A guest's status according to its own node, with its configuration as read on `host`. */
+export function guestRow(world: World, guest: GuestFile, host = guest.node): GuestRow {
   const { vmid, node, type } = guest;
-  const config = guestConfig(world, node, type, vmid) ?? {};
+  const config = guestConfig(world, host, type, vmid, node) ?? {};
   const running = world.guests.running[node]?.[vmid];
   const usage = running && guestUsage(world, running, config);
   return {

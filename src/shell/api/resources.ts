@@ -10,6 +10,7 @@ import { storageStatus } from '../../simulator/storage/status.ts';
 import type { OptionDeclaration } from '../pve-cli/declaration.ts';
 import { fail } from '../pve-cli/errors.ts';
 import { guestRow } from './guests.ts';
+import { lastReportedStatus } from './last-report.ts';
 import { isReportingStatus, nodesSeenBy } from './membership.ts';
 import { type NodeRow, nodeRows } from './nodes.ts';
 import { poolsOf, type ResourcePool } from './pools.ts';
@@ -91,7 +92,12 @@ function guestResources(world: World, host: string, pools: readonly ResourcePool
     const hastate = haStateOf(world, host, type, vmid);
     const pool = pools.find(({ vmids }) => vmids.includes(vmid))?.name;
     const about = { id: `${type}/${vmid}`, type, vmid: Number(vmid), node, hastate, pool };
-    if (!reporting.has(node)) return { ...about, status: 'unknown' as const };
+    if (!reporting.has(node)) {
+      const status = lastReportedStatus(world, host, guest);
+      if (status === undefined) return { ...about, status: 'unknown' as const };
+      const { name, cpus: maxcpu, maxmem, template = 0, lock, tags } = guestRow(world, guest, host);
+      return { ...about, name, maxcpu, maxmem, template, lock, tags, status };
+    }
     const { cpus: maxcpu, pid: _, template = 0, ...row } = guestRow(world, guest);
     return { ...row, ...about, maxcpu, template, status: runStateOf(world.guests.running[node]?.[vmid]) };
   });

@@ -114,6 +114,9 @@ function learnAddresses(world: PmxcfsWorld, { process }: RunningPmxcfs): void {
 function setMembers<W extends PmxcfsWorld>(ctx: Context<W>, running: RunningPmxcfs, members: string[]): void {
   const { process } = running;
   const isFirst = process.members.length === 0;
+  for (const member of process.members.filter((name) => !members.includes(name)))
+    process.leftAtMs = { ...process.leftAtMs, [member]: ctx.nowMs };
+  for (const member of members) delete process.leftAtMs?.[member];
   process.members = members;
   const ring = shownRing(ctx.world, running.host);
   process.onlineNodeIds = ring?.memberIds.filter((nodeId) => members.includes(nodeName(ring, nodeId))) ?? [];

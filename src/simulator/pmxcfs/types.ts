@@ -54,6 +54,8 @@ export interface PmxcfsProcess {
   addresses: Record<string, string>;
   /** Node ids that were members when the group last changed. */
   onlineNodeIds: number[];
+  /** When each host that is no longer a member left the group. */
+  leftAtMs?: Record<string, number>;
   /** `version` of `.members`. */
   clusterInfoVersion: number;
   /** `version` of `.vmlist`. */

@@ -26,7 +26,7 @@ export interface TreeItem {
   readonly hasChildren: boolean;
 }
 
-/** A label such as `100 (web1)`. A guest on an unreachable node shows only its VMID. */
+/** A label such as `100 (web1)`. A guest whose status is unknown shows only its VMID. */
 export function labelOf(row: GuestResourceRow | StorageResourceRow): string {
   if (row.type === 'storage') return `${row.storage} (${row.node})`;
   return row.name === undefined ? String(row.vmid) : `${row.vmid} (${row.name})`;
