@@ -7,7 +7,7 @@ export const HighlightContext = createContext<readonly RegExp[] | undefined>(und
 
 /** The text that patterns are matched against: the row's cells, separated by spaces. */
 export function rowText({ cells }: Row): string {
-  return cells.map((cell) => (typeof cell === 'string' ? cell : cell.text)).join(' ');
+  return cells.map((cell) => (typeof cell === 'string' ? cell : (cell.label ?? cell.text))).join(' ');
 }
 
 export function useHighlight(): (line: string | Row) => boolean {

@@ -17,6 +17,8 @@ export type Tool = Action | DisabledTool;
 export interface Value {
   readonly text: string;
   readonly mark?: Mark;
+  /** What screen readers say instead of a bare sign. */
+  readonly label?: string;
   /** A fraction from 0 to 1, drawn as a bar. */
   readonly share?: number;
 }

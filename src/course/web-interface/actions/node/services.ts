@@ -48,4 +48,4 @@ function serviceAction(verb: Verb): Action {
 export const startService = serviceAction('start');
 export const stopService = serviceAction('stop');
 export const restartService = serviceAction('restart');
-export const showServiceLog: Action = { id: 'service.log', label: 'page.syslog', needsRow: true };
+export const showServiceLog: Action = { id: 'service.log', label: 'log.serviceButton', needsRow: true };

@@ -5,11 +5,12 @@ import { ShareBar } from './ShareBar.tsx';
 
 export function CellView({ cell }: { readonly cell: Cell }) {
   if (typeof cell === 'string') return <>{cell}</>;
-  const { text, mark, share } = cell;
+  const { text, mark, label, share } = cell;
   const content = (
     <>
-      {mark ? <MarkIcon mark={mark} isNamed={text === ''} /> : null}
-      {text}
+      {mark ? <MarkIcon mark={mark} isNamed={text === '' && !label} /> : null}
+      {label ? <span aria-hidden="true">{text}</span> : text}
+      {label ? <span class="sr-only">{label}</span> : null}
     </>
   );
   return share === undefined ? content : <ShareBar share={share}>{content}</ShareBar>;

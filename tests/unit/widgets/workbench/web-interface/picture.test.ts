@@ -74,6 +74,7 @@ describe('the web interface', () => {
       { mark: 'offline', text: expect.stringMatching(/Quorate: Nein$/) },
       { counts: [{ count: 1 }, { count: 1 }] },
     ]);
+    wait(300_000);
     const seen = look({ ...machine, host: 'PMX2' });
     const markOf = (id) => seen.items.find((item) => item.id === id).mark;
     expect(['node/PMX1', 'qemu/100'].map(markOf)).toEqual(['offline', 'unknown']);
@@ -81,6 +82,20 @@ describe('the web interface', () => {
     for (const resource of ['qemu/100', 'node/PMX1', 'storage/PMX1/local'])
       expect(look({ resource, host: 'PMX2' }).panel.parts).toEqual([NO_ROUTE]);
     expect(taskView(seen, upid)).toMatchObject({ output: NO_ROUTE, result: undefined });
+  });
+
+  it('shows a bare tick or dash under Enabled for a replication job, and names it for screen readers', () => {
+    const { type, look } = pairWithVm();
+    const enabled = () => look({ page: 'replication' }).panel.parts[0].rows[0].cells[0];
+    type('PMX1', 'printf "local: 100-0\\n\\ttarget PMX2\\n" > /etc/pve/replication.cfg');
+    expect(enabled()).toEqual({ text: '', mark: 'available', label: 'Yes' });
+    type('PMX1', 'pvesr disable 100-0');
+    expect(enabled()).toEqual({ text: '–', label: 'No' });
+  });
+
+  it("names the button for a service's log as Proxmox VE does", () => {
+    const { panel, text } = pairWithVm().look({ resource: 'node/PMX1', page: 'system' });
+    expect(text(panel.parts[0].tools.at(-1).label)).toBe('Service System Log');
   });
 
   it('drops a selection, a dialog and a task that no longer exist', () => {

@@ -18,13 +18,16 @@ import { timestampText } from '../../../../../shell/pve-cli/renderers.ts';
 import { DEFAULT_SCHEDULE } from '../../../../../simulator/replication/jobs.ts';
 import { jobLogPath } from '../../../../../simulator/replication/state.ts';
 import type { Cell, Part, Row, Table, WindowContent } from '../../panel.ts';
-import { NO_VALUE, yesNoCell } from '../../values.ts';
+import { NO_VALUE } from '../../values.ts';
 
 function jobRow({ text }: Context, job: ReplicationJobRow, status: readonly Cell[] = []): Row {
   const { id, disable, guest, jobnum, target, schedule = DEFAULT_SCHEDULE, comment = '' } = job;
+  const enabled: Cell = disable
+    ? { text: '–', label: text('no') }
+    : { text: '', mark: 'available', label: text('yes') };
   return {
     id,
-    cells: [yesNoCell(!disable, text), String(guest), String(jobnum), target, ...status, schedule, comment],
+    cells: [enabled, String(guest), String(jobnum), target, ...status, schedule, comment],
   };
 }
 
