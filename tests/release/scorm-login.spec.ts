@@ -75,10 +75,11 @@ test('work from two tabs survives a login, and deleted progress does not return'
   serve,
 }) => {
   const lms = await startLms(serve, 'en');
-  // The LMS holds nothing at any launch, so whatever returns comes from the browser.
-  const launch = (isLoggedIn = false) => lms.launch(context, newLearner('learner-1'), { isLoggedIn });
+  // The LMS holds an attempt without results at each launch, so whatever returns comes from the browser.
+  const begun = { ...newLearner('learner-1'), 'cmi.suspend_data': '{}' };
+  const launch = (isLoggedIn = false) => lms.launch(context, begun, { isLoggedIn });
   const lessonsOf = async ({ saved }) => {
-    await expect.poll(saved).toHaveProperty(['cmi.suspend_data']);
+    await expect.poll(saved).toHaveProperty([STATUS]);
     return Object.keys(JSON.parse((await saved())['cmi.suspend_data']).lessons ?? {});
   };
   const tabs = [await launch(), await launch(true)];

@@ -109,17 +109,15 @@ test('the browser keeps its data from an earlier package and across uploads, and
     formatRecord(withEntry(EMPTY_RECORD, 'lessons', LESSON_ID, true, 1)),
   ];
   await lms.inOtherTab(context, `localStorage.setItem(...${JSON.stringify(oldEntry)})`);
+  const begun = { ...newLearner('learner-1'), 'cmi.suspend_data': '{}' };
   for (const upload of [2, 3]) {
-    const { course, open, close } = await lms.launch(context, newLearner('learner-1'), {
-      upload,
-      isLoggedIn: upload === 2,
-    });
+    const { course, open, close } = await lms.launch(context, begun, { upload, isLoggedIn: upload === 2 });
     await open(LESSON);
     expect(await isRead(course)).toBe(true);
     await close();
   }
 
-  const { course, open, close } = await lms.launch(context, newLearner('learner-1'), { upload: 3 });
+  const { course, open, close } = await lms.launch(context, begun, { upload: 3 });
   await open('presenter/builder/');
   await course.locator('astro-island:not([ssr]) .builder-add').click();
   await course.locator('.builder-panel input').first().fill('Our maintenance window');
@@ -128,7 +126,7 @@ test('the browser keeps its data from an earlier package and across uploads, and
   await expect(course.locator(link)).toBeVisible();
   const preparation = course.url();
   await close();
-  const next = await lms.launch(context, newLearner('learner-1'), { upload: 3 });
+  const next = await lms.launch(context, begun, { upload: 3 });
   await next.course.goto(preparation);
   const opened = context.waitForEvent('page');
   await next.course.locator(link).click();

@@ -129,12 +129,13 @@ function scoringBanner({ lang, module, completion }: Package): string {
 /**
  * The launch page's warnings and their buttons: the LMS refuses to save (`unsaved`), has not confirmed a save
  * (`unconfirmed`) or gives no credit (`noCredit`), the browser cannot save (`notKept`), or neither of them has saved
- * (`nowhere`). Those about a failed save in the LMS cannot be dismissed.
+ * (`nowhere`); `afresh` says that earlier work does not count. Those about a failed save in the LMS cannot be dismissed.
  */
 const NOTICES = [
   ['unsaved', ['export']],
   ['unconfirmed', ['export']],
   ['nowhere', ['export']],
+  ['afresh', ['exportEarlier', 'dismiss']],
   ['noCredit', ['dismiss']],
   ['notKept', ['export', 'dismiss']],
 ] as const;

@@ -6,6 +6,7 @@ import { SAVE_EVENT } from '../../widgets/ui/frame/unsaved.ts';
 import { localBackend } from '../../widgets/ui/record/backend.ts';
 import { downloadRecord } from '../../widgets/ui/record/export.ts';
 import { RecordStore } from '../../widgets/ui/record/store.ts';
+import { openAttempt } from './attempt-storage.ts';
 import { openDatabase } from './database.ts';
 import { DurableStorage } from './durable-storage.ts';
 import { browserStorage, installStorage, learnerScope, scopedStorage } from './learner-storage.ts';
@@ -51,6 +52,8 @@ let record = withSummary(EMPTY_RECORD, suspendData);
 let savedRecord = record;
 /** The last record whose results the LMS has confirmed. */
 let confirmedRecord = EMPTY_RECORD;
+let attempt: ReturnType<typeof openAttempt> | undefined;
+let hasEarlierWork = false;
 let hasSaveFailed = false;
 let pendingReports = 0;
 const dismissed = new Set<string>();
@@ -75,6 +78,7 @@ function drawNotices(): void {
     unsaved: !session,
     unconfirmed: hasSaveFailed && isKept('quorate.record '),
     nowhere: hasSaveFailed && !isKept('quorate.record '),
+    afresh: hasEarlierWork,
     noCredit: session?.hasCredit === false,
     notKept: session !== undefined && !hasSaveFailed && !isKept(''),
     unread: drawUnreadLessons(),
@@ -88,7 +92,10 @@ async function report(): Promise<void> {
   if (!session) return;
   pendingReports++;
   const reported = record;
-  hasSaveFailed = !(await session.report(reported, page));
+  const saving = session.report(reported, page);
+  attempt?.note(session.isStatusUnconfirmed);
+  hasSaveFailed = !(await saving);
+  attempt?.note(session.isStatusUnconfirmed);
   if (!hasSaveFailed) confirmedRecord = reported;
   pendingReports--;
   drawNotices();
@@ -102,6 +109,10 @@ function readRecord(): void {
   const stored = text === recordText ? undefined : parseRecord(text);
   recordText = text;
   if (stored?.kind === 'found') record = stored.record;
+  if (record.clearedAt > before.clearedAt) {
+    hasEarlierWork = false;
+    attempt?.clearOthers(record.clearedAt);
+  }
   if (isKept('quorate.record ') && durable?.isCopied) savedRecord = record;
   // Report only if the summary changed: an LMS commit blocks the page, so a refused one is not retried on every
   // write.
@@ -125,8 +136,16 @@ function openCourse(): void {
   } catch {
     // Storage is full. The old keys stay for the next launch.
   }
+  const launch = { id: session?.attemptId ?? 0, module: scored.module, held: record, nowMs: Date.now() };
+  attempt = durable && openAttempt(durable, scope, launch);
+  const start = attempt?.start ?? 0;
+  scope.start = start;
+  hasEarlierWork = sectionsWithNewWork(attempt?.earlierWork() ?? EMPTY_RECORD, EMPTY_RECORD).length > 0;
+  window.quorateRestartedAt = hasEarlierWork ? start : 0;
   const store = new RecordStore(localBackend);
-  store.update((stored) => withSummary(stored, suspendData));
+  store.update((stored) =>
+    withSummary(stored.clearedAt < start ? { ...stored, clearedAt: start } : stored, suspendData),
+  );
   record = store.record;
   savedRecord = record;
   storage.onWrite = readRecord;
@@ -143,6 +162,9 @@ for (const notice of document.querySelectorAll('.notice')) {
     saveNow();
     downloadRecord(record);
     savedRecord = record;
+  });
+  notice.querySelector('[name=exportEarlier]')?.addEventListener('click', () => {
+    if (attempt) downloadRecord(attempt.earlierWork());
   });
   notice.querySelector('[name=dismiss]')?.addEventListener('click', () => {
     dismissed.add(notice.id);

@@ -17,6 +17,8 @@ declare global {
     quorateRoot?: string;
     /** Whether the SCORM package covers one module rather than the whole course. */
     quorateIsModulePackage?: boolean;
+    /** When the learner started afresh in an LMS. Earlier work must not be imported, because it would count again. */
+    quorateRestartedAt?: number;
     /** Replaces `location.assign` in a SCORM package. */
     quorateOpen?: (address: string) => void;
   }
@@ -31,14 +33,17 @@ export interface KeyScope {
    */
   readonly root: string;
   readonly packageId: string;
+  /** Ends the keys of the learner's work, unless it is 0. See `Attempt`. */
+  start?: number;
 }
 
 export function learnerScope(learner: string, packageId: string, root: string): KeyScope {
   return { prefix: `quorate.lms ${JSON.stringify(learner)} `, root, packageId };
 }
 
-export function scopedKey({ prefix, root, packageId }: KeyScope, key: string): string {
-  return prefix + key.replace(` ${root}`, () => ` ${packageId}/`);
+export function scopedKey({ prefix, root, packageId, start }: KeyScope, key: string): string {
+  const suffix = start && /^quorate(\.record|-kept) /.test(key) ? ` ${start}` : '';
+  return prefix + key.replace(` ${root}`, () => ` ${packageId}/`) + suffix;
 }
 
 /** The keys that start with a prefix, without it. */

@@ -41,6 +41,7 @@ function tabStorage(): LearnerStorage {
 const launchStorage = launchPageStorage();
 installStorage(launchStorage ?? tabStorage());
 if (launchStorage) window.quorateIsModulePackage = parent.quorateIsModulePackage === true;
+if (launchStorage) window.quorateRestartedAt = parent.quorateRestartedAt ?? 0;
 
 /**
  * Appends `index.html` to a folder URL, because an LMS has no directory indexes. Only links created by scripts need

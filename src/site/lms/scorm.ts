@@ -78,6 +78,8 @@ export interface SessionOptions {
 }
 
 export class ScormSession {
+  /** The id of the attempt, which the LMS stores after the page. See `attempts.ts`. */
+  readonly attemptId: number;
   readonly #api: ScormApi;
   readonly #options: SessionOptions;
   readonly #startedMs: number;
@@ -101,6 +103,8 @@ export class ScormSession {
     this.#api = api;
     this.#options = options;
     this.#startedMs = options.now();
+    const id = /\?attempt=(\d+)$/.exec(this.get('cmi.core.lesson_location'))?.[1];
+    this.attemptId = Number(id ?? (this.get('cmi.suspend_data') === '' ? this.#startedMs : 0));
     const stored = parseJson(String(Reflect.get(api, UNCONFIRMED)));
     // If the API has reverted to the server's value, it will send ours again without special handling.
     for (const [element, value] of Object.entries(isObject(stored) ? stored : {}))
@@ -117,7 +121,16 @@ export class ScormSession {
   }
 
   get lastPage(): string {
-    return this.get('cmi.core.lesson_location').replace(/^\.\//, '');
+    return this.get('cmi.core.lesson_location').replace(/^\.\/|\?attempt=\d+$/g, '');
+  }
+
+  /** Whether the LMS has yet to confirm a pass, a completion, or that the attempt has begun. */
+  get isStatusUnconfirmed(): boolean {
+    try {
+      return (this.#result()['cmi.core.lesson_status'] ?? 'failed') !== 'failed';
+    } catch {
+      return true;
+    }
   }
 
   get hasCredit(): boolean {
@@ -156,7 +169,8 @@ export class ScormSession {
 
   #progress(): CmiValues {
     const { record, page } = this.#latest;
-    return { 'cmi.suspend_data': summarize(record), 'cmi.core.lesson_location': page };
+    const place = this.attemptId === 0 ? page : `${page}?attempt=${this.attemptId}`;
+    return { 'cmi.suspend_data': summarize(record), 'cmi.core.lesson_location': place };
   }
 
   /** The status and score that the server may lack. */

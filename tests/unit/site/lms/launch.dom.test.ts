@@ -1,77 +1,39 @@
 /** The launch page of a package, with a run-time that saves as Moodle's does. The course's frame stays empty. */
-import { setImmediate as nextTask } from 'node:timers/promises';
-import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
+import { IDBObjectStore } from 'fake-indexeddb';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { formatRecord } from '../../../../src/course/record/format.ts';
 import { withEntry } from '../../../../src/course/record/record.ts';
 import { summarize } from '../../../../src/course/record/summary.ts';
 import { CORE_LESSONS } from '../../../../src/site/course/course-map.ts';
-import { scormOptions, scormPackage } from '../../../../tools/package/scorm.ts';
 import { stubProperty } from '../../support/dom.ts';
-import { graded, lms, read, SCORE, STATUS } from './test-lms.ts';
+import {
+  exported,
+  LESSON,
+  launch,
+  notices,
+  prepareWindow,
+  press,
+  RECORD_KEY,
+  refuse,
+  save,
+  wait,
+} from './launch-page.ts';
+import { graded, read, SCORE, STATUS } from './test-lms.ts';
 
-const LESSON = 'en/zfs/pools/index.html';
-const SITE = new Map(['en/index.html', LESSON].map((path) => [path, Buffer.from('')]));
-const launchPage = (completion: string) =>
-  String(scormPackage(SITE, { ...scormOptions({ completion }), lang: 'en' }).get('launch.html'));
-const RECORD_KEY = 'quorate.record /';
 const PASS = graded(87.5, true);
 const PASSED = { [STATUS]: 'passed', [SCORE]: '87.5' };
 /** Work that the LMS does not store. */
 const CARDS = withEntry(read(), 'cards', 'term:quorum', { due: 1 }, 1);
 
 const frame = () => document.querySelector('iframe');
-const notices = () => [...document.querySelectorAll('.notice:not([hidden])')].map(({ id }) => id);
-const press = (name) => document.querySelector(`.notice:not([hidden]) [name=${name}]`).click();
 const asksBeforeLeaving = () => !dispatchEvent(new Event('beforeunload', { cancelable: true }));
-const refuse = () => {
-  throw new DOMException('Refused');
-};
 
-/** Lets IndexedDB answer before and after the time passes. */
-async function wait(ms = 0) {
-  for (const delay of [ms, 0]) {
-    for (let task = 0; task < 20; task++) await nextTask();
-    await vi.advanceTimersByTimeAsync(delay);
-  }
-}
-
-async function launch(stored = {}, { hasApi = true, completion = 'exam' } = {}) {
-  const html = launchPage(completion);
-  const { server, runtime } = lms('exam', { 'cmi.core.student_id': 'learner-1', ...stored });
-  vi.stubGlobal('API', hasApi ? runtime() : undefined);
-  vi.stubGlobal('fetch', async () => (server.isDown ? refuse() : { ok: true, text: async () => html }));
-  history.replaceState(null, '', '/launch.html');
-  document.body.replaceWith(new DOMParser().parseFromString(html.replace(/<script.*/, ''), 'text/html').body);
-  vi.resetModules();
-  await import('../../../../src/site/lms/launch.ts');
-  await wait(10_000);
-  return server;
-}
-
-/** Saves a record as a page of the course does. */
-function save(record) {
-  window.quorateLearnerStorage.localStorage.setItem(RECORD_KEY, formatRecord(record));
-  return wait();
-}
-
-async function exported() {
-  const createUrl = vi.spyOn(URL, 'createObjectURL').mockReturnValue('#');
-  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => {});
-  press('export');
-  return JSON.parse(await createUrl.mock.lastCall[0].text()).sections;
-}
-
-beforeEach(() => {
-  vi.stubGlobal('indexedDB', new IDBFactory());
-  for (const name of ['quorateRoot', 'quorateIsModulePackage', 'quorateLearnerStorage'])
-    vi.stubGlobal(name, undefined);
-});
+beforeEach(prepareWindow);
 
 describe('a launch', () => {
   it.each([
     ['', 'en/index.html'],
     [LESSON, LESSON],
+    [`./${LESSON}?attempt=5`, LESSON],
     ['https://example.org/', 'en/index.html'],
   ])('with the stored place "%s" opens %s', async (place, page) => {
     const server = await launch({ 'cmi.core.lesson_location': place });
@@ -90,7 +52,7 @@ describe('a launch', () => {
     stubProperty(frame(), 'contentDocument', { location: { pathname: `/${LESSON}` } });
     frame().dispatchEvent(new Event('load'));
     await wait();
-    expect(server.values['cmi.core.lesson_location']).toBe(LESSON);
+    expect(server.values['cmi.core.lesson_location'].split('?')[0]).toBe(LESSON);
     await save(PASS);
     expect(server.values).toMatchObject(PASSED);
     dispatchEvent(new Event('pagehide'));

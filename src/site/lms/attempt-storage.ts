@@ -1,0 +1,56 @@
+/** Stores the notes on a learner's attempts, and finds the records of those attempts. */
+import { formatRecord, parseRecord } from '../../course/record/format.ts';
+import {
+  EMPTY_RECORD,
+  type LearnerRecord,
+  listEntries,
+  mergeRecords,
+  recordOf,
+} from '../../course/record/record.ts';
+import { type Attempt, attemptFor, type Launch, parseAttempts } from './attempts.ts';
+import type { DurableStorage } from './durable-storage.ts';
+import { type KeyScope, keysOf, scopedKey } from './learner-storage.ts';
+
+export function openAttempt(storage: DurableStorage, scope: KeyScope, launch: Launch) {
+  const keyOf = (name: string, start = 0) => scopedKey({ ...scope, start }, `quorate.${name} ${scope.root}`);
+  const readNotes = () => parseAttempts(storage.getItem(keyOf('attempts')));
+  const readRecords = () => {
+    const records = new Map<number, LearnerRecord>();
+    for (const start of [0, ...keysOf(storage, `${keyOf('record')} `).map(Number)]) {
+      const parsed = parseRecord(storage.getItem(keyOf('record', start)) ?? '');
+      if (parsed.kind === 'found') records.set(start, parsed.record);
+    }
+    return records;
+  };
+  const write = (key: string, text: string) => {
+    try {
+      storage.setItem(key, text);
+    } catch {
+      // Storage is full. An attempt without a note takes no work that the LMS lacks.
+    }
+  };
+  // A database that answers late may still bring an old pass, and notes that must not be replaced.
+  const mayLackNotes = storage.isFailing && readNotes().length === 0;
+  const attempt = attemptFor(launch, readNotes(), readRecords());
+  const start = mayLackNotes ? launch.id : attempt.start;
+  const otherRecords = () => [...readRecords()].filter(([other]) => other !== start);
+  const isOther = ({ id, module }: Attempt) => id !== attempt.id || module !== attempt.module;
+  let noted: boolean | undefined;
+  return {
+    start,
+    /** The work that this attempt has left behind. */
+    earlierWork: () =>
+      start === 0 ? EMPTY_RECORD : recordOf(otherRecords().flatMap(([, record]) => listEntries(record))),
+    note(isUnconfirmed: boolean): void {
+      if (mayLackNotes || noted === isUnconfirmed) return;
+      noted = isUnconfirmed;
+      const note = { ...attempt, at: Math.max(attempt.at, Date.now()), isUnconfirmed };
+      write(keyOf('attempts'), JSON.stringify([...readNotes().filter(isOther), note]));
+    },
+    /** Extends "Delete all" to the other attempts. */
+    clearOthers(clearedAt: number): void {
+      for (const [other, record] of otherRecords())
+        write(keyOf('record', other), formatRecord(mergeRecords(record, { clearedAt, sections: {} })));
+    },
+  };
+}

@@ -1,0 +1,258 @@
+/** Resets and new attempts, over several launches. After either, the LMS is empty. */
+import { IDBFactory } from 'fake-indexeddb';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { formatRecord, parseRecord } from '../../../../src/course/record/format.ts';
+import { clearRecord, EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
+import { summarize } from '../../../../src/course/record/summary.ts';
+import { CORE_LESSONS, COURSE } from '../../../../src/site/course/course-map.ts';
+import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
+import { RESEND_LIMIT_MS } from '../../../../src/site/lms/attempts.ts';
+import { openDatabase } from '../../../../src/site/lms/database.ts';
+import { stubProperty } from '../../support/dom.ts';
+import { exported, launch, notices, prepareWindow, RECORD_KEY, save, wait } from './launch-page.ts';
+import { graded, SCORE, STATUS } from './test-lms.ts';
+
+const EMPTY_LMS = {};
+const AFRESH = ['incomplete', undefined, ['afresh']];
+const UNTOUCHED = ['incomplete', undefined, []];
+
+const lessons = (list) => list.map(({ id }) => ['lessons', id, true]);
+const quiz = (name, percent) => ['scores', name, { right: percent / 10, total: 10 }];
+const exam = (percent, isPassed = true) => [['grades', `${percent}`, { finishedAt: 1, percent, isPassed }]];
+function moduleWork(name, percent) {
+  const outline = moduleOutline(COURSE.find(({ id }) => id === name));
+  const labs = outline.lessons.flatMap(({ labs }) => labs);
+  const done = { finishedAt: 1, hints: 0, solutions: 0 };
+  return [quiz(outline.slug, percent), ...labs.map(({ id }) => ['labs', id, done])];
+}
+const withWork = (record, work) => work.reduce((all, entry) => withEntry(all, ...entry, Date.now()), record);
+const stored = () => parseRecord(localStorage.getItem(RECORD_KEY) ?? '').record ?? EMPTY_RECORD;
+const work = (entries) => save(withWork(stored(), entries));
+const stateOf = ({ values }) => [values[STATUS], values[SCORE], notices()];
+
+const newBrowser = () => ({
+  localStorage: new Storage(),
+  sessionStorage: new Storage(),
+  indexedDB: new IDBFactory(),
+});
+let browser = newBrowser();
+
+/** Closes the course, logs in again, which clears `localStorage`, and launches a package. */
+async function open(values, options = {}) {
+  dispatchEvent(new Event('pagehide'));
+  await wait();
+  for (const target of [window, document])
+    for (const call of target.addEventListener.mock.calls) target.removeEventListener(...call);
+  // Clearing the timers also sets the clock back.
+  const now = Date.now();
+  vi.clearAllTimers();
+  vi.setSystemTime(now + 1000);
+  const used = options.browser ?? browser;
+  used.localStorage.clear();
+  for (const [name, value] of Object.entries(used)) vi.stubGlobal(name, value);
+  return launch(values, options);
+}
+
+async function pass(options = {}, entries = exam(90)) {
+  const server = await open(EMPTY_LMS, options);
+  await work(entries);
+  return server;
+}
+
+beforeEach(() => {
+  prepareWindow();
+  browser = newBrowser();
+});
+
+const ALL_LESSONS = lessons(COURSE.flatMap((module) => module.lessons));
+
+it.each([
+  ['exam', {}, exam, ['passed', '90'], ['passed', '70']],
+  ['reading', { completion: 'reading' }, () => ALL_LESSONS, ['completed'], ['completed']],
+  [
+    'short course',
+    { completion: 'short-course' },
+    (percent) => [...lessons(CORE_LESSONS), quiz('course', percent)],
+    ['passed', '90'],
+    ['passed', '70'],
+  ],
+  ['module', { module: 'M7' }, (percent) => moduleWork('M7', percent), ['passed', '95'], ['passed', '85']],
+])('an empty LMS waits for a new pass by the %s rule', async (_, options, workFor, before, after) => {
+  expect(stateOf(await pass(options, workFor(90)))).toEqual([before[0], before[1], []]);
+  const next = await open(EMPTY_LMS, options);
+  expect(stateOf(next)).toEqual(AFRESH);
+  expect(await exported('exportEarlier')).toHaveProperty(workFor(90)[0].slice(0, 2));
+  await work(lessons([{ id: 'L1.1' }]));
+  const relaunched = await open(next.values, options);
+  expect(stateOf(relaunched)).toEqual(AFRESH);
+  expect(stored().sections.lessons).toHaveProperty(['L1.1']);
+  await work(workFor(70));
+  expect(stateOf(relaunched)).toEqual([after[0], after[1], ['afresh']]);
+  expect(stateOf(await open(EMPTY_LMS, options))).toEqual(AFRESH);
+});
+
+describe('after the login has expired', () => {
+  async function unconfirmed(entries, before = []) {
+    const server = await pass({}, before);
+    server.login++;
+    await work(entries);
+    expect(notices()).toEqual(['unconfirmed']);
+    return server;
+  }
+
+  it('a pass arrives however late, also in an attempt that started afresh', async () => {
+    await pass();
+    const server = await open(EMPTY_LMS);
+    server.login++;
+    await work(exam(70));
+    vi.setSystemTime(Date.now() + 2 * RESEND_LIMIT_MS);
+    expect(stateOf(await open(server.values))).toEqual(['passed', '70', ['afresh']]);
+  });
+
+  it('a pass arrives in the next attempt, but only once', async () => {
+    await unconfirmed(exam(90), exam(50, false));
+    expect(stateOf(await open(EMPTY_LMS))).toEqual(['passed', '90', []]);
+    expect(stateOf(await open(EMPTY_LMS))).toEqual(AFRESH);
+  });
+
+  it("a pass does not count for next year's course", async () => {
+    await unconfirmed(exam(90));
+    vi.setSystemTime(Date.now() + RESEND_LIMIT_MS);
+    expect(stateOf(await open(EMPTY_LMS))).toEqual(AFRESH);
+  });
+
+  it.each([
+    ['a better score', exam(95), exam(80)],
+    ['a failed exam', exam(50, false), []],
+  ])('%s does not outlast a reset', async (_, entries, before) => {
+    await unconfirmed(entries, before);
+    expect(stateOf(await open(EMPTY_LMS))).toEqual(AFRESH);
+  });
+
+  it('a launch of which the LMS saved nothing continues', async () => {
+    const server = await pass({ isRefusing: true }, lessons([{ id: 'L1.1' }]));
+    const next = await open(server.values);
+    expect([stateOf(next), next.values['cmi.suspend_data']]).toEqual([
+      UNTOUCHED,
+      '{"lessons":{"L1.1":true}}',
+    ]);
+  });
+});
+
+describe('a second browser', () => {
+  it('does not bring its old pass to an attempt that began elsewhere', async () => {
+    await pass();
+    const elsewhere = await open(EMPTY_LMS, { browser: newBrowser() });
+    expect(stateOf(elsewhere)).toEqual(UNTOUCHED);
+    await work(lessons([{ id: 'L1.1' }]));
+    expect(stateOf(await open(elsewhere.values))).toEqual(AFRESH);
+    expect(Object.keys(stored().sections)).toEqual(['lessons']);
+  });
+
+  it('that only saw a pass does not report it after a reset', async () => {
+    const { values } = await pass({ browser: newBrowser() });
+    expect(stateOf(await open(values))).toEqual(['passed', '90', []]);
+    expect(stateOf(await open(EMPTY_LMS))).toEqual(AFRESH);
+  });
+});
+
+it('an earlier attempt can be reviewed without passing the current one', async () => {
+  const first = await pass();
+  const second = await open(EMPTY_LMS);
+  const review = await open({ ...first.values, 'cmi.core.lesson_mode': 'review' });
+  expect(stateOf(review)).toEqual(['passed', '90', ['noCredit']]);
+  expect(stored().sections).toHaveProperty('grades');
+  expect(stateOf(await open(second.values))).toEqual(AFRESH);
+});
+
+it('other learners and other package ids are not affected', async () => {
+  const other = { 'cmi.core.student_id': 'learner-2' };
+  await pass();
+  expect(stateOf(await open(other))).toEqual(UNTOUCHED);
+  expect(stateOf(await open(EMPTY_LMS, { id: 'other' }))).toEqual(UNTOUCHED);
+  expect(stateOf(await open(EMPTY_LMS))).toEqual(AFRESH);
+});
+
+describe('the packages of two modules', () => {
+  const [M5, M7] = [{ module: 'M5' }, { module: 'M7' }];
+  const both = (percent) => [...moduleWork('M5', percent), ...moduleWork('M7', percent)];
+
+  it('report work that was done in the other, before a reset and after it', async () => {
+    await pass(M5, both(90));
+    expect(stateOf(await open(EMPTY_LMS, M7))).toEqual(['passed', '95', []]);
+    await pass(M5, both(70));
+    expect(stateOf(await open(EMPTY_LMS, M7))).toEqual(['passed', '85', ['afresh']]);
+  });
+
+  it("do not pass a new attempt by the other's summary, in any browser", async () => {
+    const { values } = await pass(M5, both(90));
+    await open(EMPTY_LMS, M7);
+    const second = await open(EMPTY_LMS, M7);
+    for (const used of [browser, newBrowser()]) {
+      expect(stateOf(await open(values, { ...M5, browser: used }))).toEqual(['passed', '95', []]);
+      expect(stateOf(await open(second.values, { ...M7, browser: used }))).toEqual(AFRESH);
+    }
+  });
+
+  it('continue in a second browser', async () => {
+    const first = await pass(M5, both(90));
+    const second = await open(EMPTY_LMS, M7);
+    browser = newBrowser();
+    await open(first.values, M5);
+    expect(stateOf(await open(second.values, M7))).toEqual(['passed', '95', []]);
+  });
+});
+
+describe('data of a package that took no notes', () => {
+  const key = 'quorate.lms "learner-1" quorate.record quorate-en/';
+  async function inBrowser(record) {
+    vi.stubGlobal('indexedDB', browser.indexedDB);
+    await openDatabase('quorate.lms "learner-1"').write(new Map([[key, formatRecord(record)]]));
+  }
+
+  it('is sent to the attempt that the LMS still holds, but not again after a reset', async () => {
+    await inBrowser(graded(90, true));
+    const held = { [STATUS]: 'incomplete', 'cmi.suspend_data': summarize(EMPTY_RECORD) };
+    expect(stateOf(await open(held))).toEqual(['passed', '90', []]);
+    expect(stateOf(await open(EMPTY_LMS))).toEqual(AFRESH);
+  });
+
+  it('is kept, but not sent to an empty LMS', async () => {
+    await inBrowser(graded(90, true));
+    expect(stateOf(await open(EMPTY_LMS))).toEqual(AFRESH);
+    expect(await exported('exportEarlier')).toEqual(graded(90, true).sections);
+  });
+
+  it('stays in use for a module that it has no work on', async () => {
+    await inBrowser(withWork(EMPTY_RECORD, moduleWork('M5', 90)));
+    expect(stateOf(await open(EMPTY_LMS, { module: 'M7' }))).toEqual(UNTOUCHED);
+    expect(stored().sections).toHaveProperty('labs');
+    expect(stateOf(await open(EMPTY_LMS, { module: 'M5' }))).toEqual(AFRESH);
+  });
+});
+
+it('a database that answers late does not bring the old pass', async () => {
+  await pass();
+  const openNow = browser.indexedDB.open.bind(browser.indexedDB);
+  stubProperty(browser.indexedDB, 'open', (name) => {
+    const late = {};
+    setTimeout(() => {
+      openNow(name).onsuccess = ({ target }) => Object.assign(late, { result: target.result }).onsuccess();
+    }, 20_000);
+    return late;
+  });
+  const next = await open(EMPTY_LMS);
+  await wait(20_000);
+  await wait(30_000);
+  expect(browser.localStorage.length).toBeGreaterThan(1);
+  expect(stateOf(next).slice(0, 2)).toEqual(['incomplete', undefined]);
+  expect(stateOf(await open(next.values))).not.toContain('passed');
+});
+
+it('"Delete all" also deletes the earlier work', async () => {
+  await pass();
+  const { values } = await open(EMPTY_LMS);
+  await save(clearRecord(stored(), Date.now()));
+  expect(notices()).toEqual([]);
+  expect(stateOf(await open(values))).toEqual(UNTOUCHED);
+});
