@@ -337,6 +337,11 @@ export const inventorySchema = z.object({
   /** The number of expected votes that were missing when the output was collected. */
   missingVotes: z.optional(integer(1, 100_000)),
   lacksQuorum: flag,
+  /**
+   * Why Corosync expects fewer votes than are configured. `sinceBoot`: the missing nodes have not been seen since the
+   * others booted. `unknown`: the text does not tell whether quorum was overridden.
+   */
+  loweredVotes: z.optional(z.enum(['overridden', 'sinceBoot', 'unknown'])),
   pools: list(pool, POOLS_MAX),
   /** The ZFS datasets with `sync=disabled`. */
   unsyncedDatasets: z.optional(list(z.object({ name: excerpt, node: z.optional(name) }), 200)),

@@ -19,6 +19,7 @@ import {
 } from './ceph-tables.ts';
 import { type Context, isAddress, type Reader } from './context.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
+import { resolveExpectedVotes } from './expected-votes.ts';
 import { readGuestConfig } from './guest-config.ts';
 import { readDatacenterConfig, readRuleTable } from './ha-config.ts';
 import { readHaStatus } from './ha-status.ts';
@@ -91,6 +92,7 @@ const READERS: readonly Reader[] = [
 ];
 const EXCERPT_LENGTH = 60;
 
+const OVERRIDE = /\b(?:pvecm e(?:xpected)?|corosync-quorumtool -e) ?\d/;
 const SSH = /(?:^|[ ;(])ssh /;
 
 /** The target node of an `ssh` command. Undefined for a variable or an unknown address. */
@@ -109,6 +111,7 @@ function followCommand(
 ): void {
   context.command = command;
   context.guestFile = undefined;
+  if (OVERRIDE.test(command)) context.paste.settings.hasUncheckedOverride = true;
   // `pvereport` has no prompts with a host name, so take it from the output of `hostname`.
   const reported = command === 'hostname' ? /^([\w-]+)[\w.-]*$/.exec(next?.text ?? '')?.[1] : undefined;
   const previous = heading === 'labelled' ? undefined : context.host;
@@ -180,6 +183,7 @@ function readLines(lines: readonly Line[], strays: readonly Line[] = []): Contex
     stoppedAt: new Map(),
     hosts: new Map(),
     settings: {},
+    voteCounts: [],
     nodes: [],
     pools: new Map(),
     storages: new Map(),
@@ -294,8 +298,9 @@ function parseText(text: string): ParseResult {
     throw error;
   }
   const { paste } = context;
-  pairNodes(paste);
   resolveQdeviceState(paste);
+  resolveExpectedVotes(paste);
+  pairNodes(paste);
   if (paste.nodes.length > LIMITS.nodes) return { ok: false, refusal: 'nodes' };
   if (hasFacts(paste)) return { ok: true, paste };
   if (context.hasBrokenJson) return { ok: false, refusal: 'json' };

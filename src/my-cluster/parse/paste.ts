@@ -1,6 +1,6 @@
 /** The facts parsed from pasted command output, before any assumptions are applied. All strings are untrusted. */
 
-import type { InputIssue, LocalResource, Node } from '../inventory.ts';
+import type { InputIssue, Inventory, LocalResource, Node } from '../inventory.ts';
 import { type AMBIGUITIES, LIMITS, type VDEV_CLASSES, type VDEV_TYPES } from '../limits.ts';
 import type { Topic } from '../topics.ts';
 import type { PastedCeph } from './ceph-facts.ts';
@@ -247,6 +247,12 @@ export interface PastedSettings {
   epochS?: number;
   expectedVotes?: number;
   expectedVotesLine?: number;
+  /** The votes that the cluster has at least, if Corosync may expect fewer. */
+  configuredVotes?: number;
+  loweredVotes?: Inventory['loweredVotes'];
+  /** The text has a `pvecm expected` that no vote count follows. */
+  hasUncheckedOverride?: boolean;
+  configVersion?: string;
   totalVotes?: number;
   quorate?: boolean;
   qdevice?: boolean;
@@ -271,6 +277,13 @@ export interface PastedSettings {
   scheduler?: string;
   /** Whether any HA rules exist, including disabled ones. */
   hasRules?: boolean;
+}
+
+/** What one quorum status shows. */
+export interface VoteCount {
+  readonly expected: number;
+  readonly memberIds: number[];
+  hasQdevice?: boolean;
 }
 
 export type NoteCode = (typeof AMBIGUITIES)[number] | 'unknownNode' | 'renamed';
@@ -317,6 +330,8 @@ export interface Paste {
   /** Facts about each host, by name. Output without a prompt is filed under the empty name. */
   readonly hosts: Map<string, PastedHost>;
   readonly settings: PastedSettings;
+  /** The vote counts of the newest configuration, in their order. */
+  readonly voteCounts: VoteCount[];
   nodes: PastedNode[];
   /** ZFS pools, keyed by host and pool name. */
   readonly pools: Map<string, PastedPool>;
@@ -351,7 +366,7 @@ export interface Paste {
   readonly prompts: Map<Topic, 'whole' | 'narrowed'>;
   readonly read: (LineRange & { format: Format })[];
   readonly ignored: (LineRange & { readonly text: string })[];
-  readonly notes: Note[];
+  notes: Note[];
 }
 
 export type Refusal = 'empty' | 'command' | 'unrecognised' | 'json' | 'bytes' | 'nodes' | 'guests';

@@ -44,6 +44,7 @@ function readMember(context: Context, { text, number }: Line): boolean {
     settings.qdevice = true;
     if (local && qdeviceState.includes('NV')) settings.isQdeviceSilent = true;
   }
+  context.paste.voteCounts.at(-1)?.memberIds.push(Number(id));
   const identity = isAddress(name) ? { addresses: [name] } : { name };
   const promptHost = local ? context.host : undefined;
   addNode(context, {
@@ -59,10 +60,24 @@ function readMember(context: Context, { text, number }: Line): boolean {
   return true;
 }
 
+function readExpectedVotes(context: Context, line: number, expected: number | undefined): void {
+  addSettings(context, line, {
+    expectedVotes: expected,
+    expectedVotesLine: line,
+    hasUncheckedOverride: false,
+  });
+  if (expected !== undefined) context.paste.voteCounts.push({ expected, memberIds: [] });
+}
+
+/** A new configuration, as after the removal of a node, makes the earlier counts meaningless. */
+function readConfigVersion({ paste }: Context, text: string): void {
+  if (text !== paste.settings.configVersion) paste.voteCounts.length = 0;
+  paste.settings.configVersion = text;
+}
+
 function readValue(context: Context, { text, number }: Line, isInside: boolean): boolean {
   const [, key, value] = /^(Expected votes|Total votes|Quorate|Name): ?(\S+)/.exec(text) ?? [];
-  if (key === 'Expected votes')
-    addSettings(context, number, { expectedVotes: wholeNumber(value), expectedVotesLine: number });
+  if (key === 'Expected votes') readExpectedVotes(context, number, wholeNumber(value));
   else if (key === 'Total votes') addSettings(context, number, { totalVotes: wholeNumber(value) });
   else if (key === 'Quorate') addSettings(context, number, { quorate: /^yes/i.test(value ?? '') });
   else if (key === 'Name' && isInside) addSettings(context, number, { clusterName: value });
@@ -87,6 +102,8 @@ function readFlags(context: Context, { text, number }: Line): void {
   // The flag is also absent while the daemon is stopped, so its absence contradicts only an earlier status.
   const hadFlag = settings.lacksQdeviceFlag === false;
   settings.lacksQdeviceFlag = !flags.includes('Qdevice');
+  const count = context.paste.voteCounts.at(-1);
+  if (count) count.hasQdevice = !settings.lacksQdeviceFlag;
   addSettings(context, number, {
     qdevice: flags.includes('Qdevice') || (hadFlag ? false : undefined),
     twoNode: flags.includes('2Node') || undefined,
@@ -116,6 +133,7 @@ function readLine(context: Context, line: Line, at: number, isInside: boolean): 
   if (readCman(context, line, context.lines[at - 1])) return true;
   if (isInside && DETAIL.test(text)) {
     if (text.startsWith('Date:')) noteDate(context, text);
+    if (text.startsWith('Config Version:')) readConfigVersion(context, text);
     const remark = /^Quorum: ?\d+ ([a-z].*)/i.exec(text)?.[1];
     if (remark !== undefined) checkHealth(context, 'quorum', remark, line);
     if (text.includes('Activity blocked')) context.paste.settings.quorate ??= false;

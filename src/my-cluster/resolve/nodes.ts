@@ -3,6 +3,7 @@ import type { Node } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import { cephHosts } from '../parse/ceph-facts.ts';
 import { addNote } from '../parse/context.ts';
+import { votesOf } from '../parse/expected-votes.ts';
 import { LimitError, type Paste, type PastedHost, type PastedNode } from '../parse/paste.ts';
 import { clamp, renamer, uniqueName } from './names.ts';
 
@@ -44,20 +45,16 @@ function mentions(paste: Paste) {
   ];
 }
 
-function votesOf(nodes: readonly PastedNode[]): number {
-  return nodes.reduce((sum, { votes = 1 }) => sum + votes, 0);
-}
-
 /**
  * Whether the cluster has a QDevice. One that was removed or only half set up stays in the member list without a vote
  * and does not count.
  */
 export function hasQdevice({ nodes, settings }: Paste): boolean | undefined {
-  const { qdevice, qdeviceVotes, isQdeviceSilent, expectedVotes } = settings;
+  const { qdevice, qdeviceVotes, isQdeviceSilent, expectedVotes, configuredVotes = expectedVotes } = settings;
   if (!qdevice || !isQdeviceSilent) return qdevice;
   if (qdeviceVotes !== undefined) return qdeviceVotes > 0;
   const members = nodes.filter(({ isMember }) => isMember);
-  return members.length < 2 || votesOf(members) !== expectedVotes;
+  return members.length < 2 || votesOf(members) !== configuredVotes;
 }
 
 /**
@@ -69,23 +66,19 @@ function isQdeviceVoting({ nodes, settings }: Paste): boolean {
   return nodes.some(({ hasQdeviceVote }) => hasQdeviceVote) && (!settings.isQdeviceSilent || lacksLocally);
 }
 
-/** The nodes that `corosync.conf` lists, but that `pvecm expected` has taken out of the count. */
-function uncountedNodes({ settings }: Paste, nodes: readonly PastedNode[]): PastedNode[] {
-  const { links, expectedVotes, totalVotes } = settings;
-  const members = nodes.filter(({ isMember }) => isMember);
-  const isLowered = links !== undefined && expectedVotes === totalVotes && votesOf(members) === totalVotes;
-  return isLowered && members.length > 0
-    ? nodes.filter(({ isMember, votes }) => !isMember && votes !== 0)
-    : [];
-}
-
 /** The votes that the nodes should have together. */
 function expectedNodeVotes(paste: Paste): number | undefined {
-  const { expectedVotes, totalVotes = 0, qdeviceVotes, isLms } = paste.settings;
-  if (expectedVotes === undefined) return undefined;
+  const {
+    expectedVotes,
+    configuredVotes = expectedVotes,
+    totalVotes = 0,
+    qdeviceVotes,
+    isLms,
+  } = paste.settings;
+  if (configuredVotes === undefined) return undefined;
   // The two-node mode of Proxmox VE 3 expects one vote of two.
-  if (!hasQdevice(paste)) return Math.max(expectedVotes, totalVotes);
-  return expectedVotes - (qdeviceVotes ?? (isLms ? Math.floor(expectedVotes / 2) : 1));
+  if (!hasQdevice(paste)) return Math.max(configuredVotes, totalVotes);
+  return configuredVotes - (qdeviceVotes ?? (isLms ? Math.floor(configuredVotes / 2) : 1));
 }
 
 /** Whether a guest is replicated to every node, which leaves none for it to run on. */
@@ -113,13 +106,14 @@ function completeNodes(paste: Paste): PastedNode[] {
     return { ...node, name: name && shortName(name) };
   });
   const expected = expectedNodeVotes(paste);
+  const isOpenEnded = paste.settings.links === undefined && paste.settings.loweredVotes !== undefined;
   const isListed = paste.settings.links !== undefined || paste.nodes.some(({ id }) => id === undefined);
   // An excerpt of `ha-manager status` can lack the `lrm` line of a node that runs a service.
   const hosts = new Set([...paste.guests.values()].map(({ node }) => node));
   const isComplete = (name?: string) =>
     expected === undefined
       ? isListed && (paste.settings.links !== undefined || name === undefined || !hosts.has(name))
-      : votesOf(nodes) >= expected;
+      : votesOf(nodes) >= expected && !isOpenEnded;
   const seen = new Set(nodes.map(({ name }) => name));
   for (const { name, line } of mentions(paste)) {
     if (seen.has(name)) continue;
@@ -138,17 +132,11 @@ function completeNodes(paste: Paste): PastedNode[] {
   if (!isComplete() && nodes.length < LIMITS.nodes && lacksSource(paste, nodes))
     nodes.push({ name: undefined, line: 0 });
   const isExact = paste.settings.links !== undefined || votesOf(nodes) > (expected ?? 0);
-  if (expected !== undefined && isExact && votesOf(nodes) !== expected) {
+  if (expected !== undefined && isExact && votesOf(nodes) !== expected && !isOpenEnded) {
     const values = { expected: paste.settings.expectedVotes ?? 0, sum: votesOf(nodes) };
     const line = paste.settings.expectedVotesLine ?? 1;
     addNote(paste, { code: 'voteSum', line, values });
-    if (uncountedNodes(paste, nodes).length === 0)
-      paste.flaws.push({
-        kind: 'unclear',
-        topic: 'quorum',
-        line,
-        text: `Expected votes: ${values.expected}`,
-      });
+    paste.flaws.push({ kind: 'unclear', topic: 'quorum', line, text: `Expected votes: ${values.expected}` });
   }
   while (nodes.length === 0 || (!isExact && votesOf(nodes) < (expected ?? 0))) {
     if (nodes.push({ name: undefined, line: 0 }) > LIMITS.nodes) throw new LimitError('nodes');
@@ -158,15 +146,16 @@ function completeNodes(paste: Paste): PastedNode[] {
 
 /** The nodes that account for the missing votes. Without a vote count, those that HA calls dead. */
 function offlineNodes(paste: Paste, nodes: readonly PastedNode[]): Set<PastedNode> {
-  const { expectedVotes, totalVotes, isQdeviceSilent } = paste.settings;
+  const { expectedVotes, configuredVotes = expectedVotes, totalVotes, isQdeviceSilent } = paste.settings;
   const absent = nodes.filter(({ isMember }) => !isMember).reverse();
+  if (paste.settings.loweredVotes && absent.length < nodes.length) return new Set(absent);
   const dead = absent.filter(({ isDead, hasOldLrm }) => isDead || hasOldLrm);
-  const qdeviceVotes = isQdeviceSilent ? (expectedVotes ?? 0) - (expectedNodeVotes(paste) ?? 0) : 0;
+  const qdeviceVotes = isQdeviceSilent ? (configuredVotes ?? 0) - (expectedNodeVotes(paste) ?? 0) : 0;
   let missing =
-    expectedVotes === undefined || totalVotes === undefined
+    configuredVotes === undefined || totalVotes === undefined
       ? votesOf(dead)
-      : expectedVotes - totalVotes - qdeviceVotes;
-  const offline = new Set(uncountedNodes(paste, nodes));
+      : configuredVotes - totalVotes - qdeviceVotes;
+  const offline = new Set<PastedNode>();
   for (const node of new Set([...dead, ...absent])) {
     const votes = node.votes ?? 1;
     if (missing <= 0 || votes > missing || offline.size === nodes.length - 1) continue;

@@ -28,6 +28,7 @@ function inventoryOf(paste: Paste): Inventory {
     tokenCoefficientMs,
     qdeviceHost = '',
     expectedVotes = 0,
+    configuredVotes = expectedVotes,
     totalVotes = expectedVotes,
   } = settings;
   const nodes = resolveNodes(paste);
@@ -43,7 +44,7 @@ function inventoryOf(paste: Paste): Inventory {
   if (qdevice && qdevicePlace.node === undefined) reportPossibleQdevice(paste, guests);
   const votesForSome = nodes.list.some(({ lacksQdevice }) => lacksQdevice);
   const isQdeviceSilent = qdevice && !votesForSome ? settings.isQdeviceSilent : undefined;
-  const missingVotes = Math.max(expectedVotes - totalVotes, isQdeviceSilent ? 1 : 0);
+  const missingVotes = Math.max(configuredVotes - totalVotes, isQdeviceSilent ? 1 : 0);
   const inventory: Inventory = {
     date: settings.date,
     renamed: changedNames(paste),
@@ -68,6 +69,7 @@ function inventoryOf(paste: Paste): Inventory {
     ...ha,
     missingVotes: missingVotes > 0 ? clamp(missingVotes, 1, 100_000) : undefined,
     lacksQuorum: settings.quorate === false || undefined,
+    loweredVotes: settings.loweredVotes,
     pools: withNeededPools(pools, storages, guests),
     unsyncedDatasets: paste.unsyncedDatasets?.map(({ name, host }) => ({
       name: name.slice(0, 120),

@@ -52,7 +52,7 @@ function isStorageExplained({ paste, inventory, node, host, subject = '', value 
 
 /** For each field, whether the inventory holds the fault, or shows that the value is intended. */
 const IS_EXPLAINED: Record<StateField, (each: Case) => boolean | undefined> = {
-  quorum: ({ inventory }) => inventory.lacksQuorum,
+  quorum: ({ inventory }) => inventory.lacksQuorum || inventory.loweredVotes === 'overridden',
   qdevice: ({ inventory: { hasQdevice, isQdeviceSilent, nodes } }) =>
     !hasQdevice || isQdeviceSilent || nodes.some(({ lacksQdevice }) => lacksQdevice),
   link: ({ inventory, value }) =>

@@ -4,6 +4,8 @@ export const SEVERITIES = ['critical', 'warning', 'note'] as const;
 export type Severity = (typeof SEVERITIES)[number];
 
 export const RISK_KINDS = {
+  quorumOverridden: { severity: 'critical', page: 'how-to/start-without-quorum' },
+  maybeOverridden: { severity: 'warning', page: 'how-to/start-without-quorum' },
   haDisarmed: { severity: 'critical', page: 'how-to/network-maintenance' },
   noQuorum: { severity: 'critical', page: 'how-to/start-without-quorum' },
   poolDown: { severity: 'critical', page: 'zfs/basics' },

@@ -14,8 +14,21 @@ function nodeVotes({ inventory }: Cluster): number {
   return inventory.nodes.reduce((sum, { votes }) => sum + votes, 0);
 }
 
-function absentVotes({ inventory }: Cluster): Finding[] {
-  const { nodes, lacksQuorum, missingVotes, isQdeviceSilent } = inventory;
+/** Whether quorum was or may have been overridden. No advice may then bring a missing node back. */
+export function mayBeOverridden({ inventory: { loweredVotes } }: Cluster): boolean {
+  return loweredVotes === 'overridden' || loweredVotes === 'unknown';
+}
+
+function overrideFindings({ inventory: { nodes, loweredVotes, lacksQuorum } }: Cluster): Finding[] {
+  const code = loweredVotes === 'overridden' ? 'quorumOverridden' : 'maybeOverridden';
+  const severity = lacksQuorum ? 'critical' : undefined;
+  const absent = nodes.filter(({ isOffline, isAssumed }) => isOffline && !isAssumed);
+  return [{ code, severity }, ...absent.map(({ name }): Finding => ({ code, node: name }))];
+}
+
+function absentVotes(cluster: Cluster): Finding[] {
+  if (mayBeOverridden(cluster)) return overrideFindings(cluster);
+  const { nodes, lacksQuorum, missingVotes, isQdeviceSilent } = cluster.inventory;
   const code = lacksQuorum ? 'noQuorum' : 'missingVotes';
   const absent = nodes
     .filter(({ isOffline }) => isOffline)

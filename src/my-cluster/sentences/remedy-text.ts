@@ -90,6 +90,8 @@ export function remedyText(text: ClusterTexts, cluster: Cluster, risk: Risk): Re
   const { code } = risk;
   const plan = remedyOf(cluster, risk);
   const { commands, notes } = plan;
+  if (notes.some((note) => note.code === 'overrideFirst'))
+    return { fix: text('fix.note.overrideFirst'), commands: [], page: RISK_KINDS.quorumOverridden.page };
   const hasPlaceholder = commands.some(({ line }) => line.search(PLACEHOLDER) >= 0);
   const lacksRoom =
     commands.length === 0 && COPIES_DATA.includes(code) && notes.some((note) => NO_ROOM.includes(note.code));

@@ -80,7 +80,7 @@ describe('a QDevice that does not help', () => {
 describe('corosync', () => {
   it('counts nodes as offline that `pvecm expected` hides', () => {
     const { riskOf } = reportOf(THREE + status(1, 1, 'Quorate', '10.0.0.1 (local)'));
-    expect(riskOf('missingVotes').findings.map(({ node }) => node)).toEqual(['b', 'c']);
+    expect(riskOf('quorumOverridden').findings.flatMap(({ node }) => node ?? [])).toEqual(['b', 'c']);
   });
 
   it('reports a token timeout that is longer than the watchdog timeout', () => {

@@ -191,7 +191,8 @@ export function checkMembership(plan: Plan): void {
 
 export function restoreVotes(plan: Plan): void {
   noteFailovers(plan);
-  for (const node of nodesOf(plan)) addCommands(plan, node, 'systemctl start corosync');
+  if (!plan.fixed.inventory.loweredVotes)
+    for (const node of nodesOf(plan)) addCommands(plan, node, 'systemctl start corosync');
   if (namesOf(plan).length > 0) {
     addCommands(plan, 'QDevice', 'systemctl start corosync-qnetd');
     for (const node of onlineNodes(plan)) addCommands(plan, node, 'systemctl start corosync-qdevice');
@@ -199,5 +200,10 @@ export function restoreVotes(plan: Plan): void {
   addCommands(plan, undefined, 'pvecm status');
   markOnline(plan);
   changeNodes(plan, onlineNodes(plan), () => ({ lacksQdevice: undefined }));
-  changeCluster(plan, { lacksQuorum: undefined, missingVotes: undefined, isQdeviceSilent: undefined });
+  changeCluster(plan, {
+    lacksQuorum: undefined,
+    missingVotes: undefined,
+    isQdeviceSilent: undefined,
+    loweredVotes: undefined,
+  });
 }

@@ -27,7 +27,15 @@ import {
 import { placementOf } from './release.ts';
 
 /** With these risks, HA turns one failure into a reset of the healthy nodes, or starts a guest twice. */
-const UNSAFE_VOTES: readonly RiskCode[] = ['twoVotes', 'twoNode', 'noQuorum', 'missingVotes', 'oldLrm'];
+const UNSAFE_VOTES: readonly RiskCode[] = [
+  'twoVotes',
+  'twoNode',
+  'noQuorum',
+  'missingVotes',
+  'oldLrm',
+  'quorumOverridden',
+  'maybeOverridden',
+];
 
 interface FailoverScope {
   /** The nodes that HA has to be limited to. */

@@ -45,6 +45,8 @@ export interface Note {
     | 'leftOut'
     | 'hostsService'
     | 'quorumFirst'
+    | 'nodesFirst'
+    | 'overrideFirst'
     | 'upgrading'
     | 'ruleUnread'
     | 'oldRelease'

@@ -5,6 +5,7 @@
 import type { Cluster } from '../../assumptions.ts';
 import type { RiskCode } from '../codes.ts';
 import type { Risk } from '../risks.ts';
+import { mayBeOverridden } from '../votes.ts';
 import { addMonitors, raiseMinSize, raiseSize, spreadOverHosts, startMonitors, startOsds } from './ceph.ts';
 import {
   addLink,
@@ -27,6 +28,7 @@ import {
   changeCluster,
   changeGuests,
   guestsOf,
+  type Note,
   type Plan,
   type Remedy,
 } from './plan.ts';
@@ -123,9 +125,28 @@ function withPreconditions({ inventory }: Cluster, commands: readonly Command[])
   });
 }
 
+/** The risks whose advice is to bring other nodes back, or needs all of them. */
+const NEEDS_NODES: readonly RiskCode[] = ['noNode', 'haRecovery', 'decisiveVotes', 'twoVotes'];
+
+/** Says what has to happen first if the fix involves a node that has to stay off, or is not known to run at all. */
+function postponement(cluster: Cluster, code: RiskCode, { commands, findings }: Plan): Note | undefined {
+  const { nodes, loweredVotes } = cluster.inventory;
+  if (!loweredVotes || code === 'quorumOverridden' || code === 'maybeOverridden') return undefined;
+  const isAbsent = ({ node }: { node?: string }) =>
+    nodes.some(({ name, isOffline }) => isOffline && name === node);
+  if (!mayBeOverridden(cluster)) return commands.some(isAbsent) ? { code: 'nodesFirst' } : undefined;
+  const needsAll = commands.some(
+    ({ conditions }) => conditions?.includes('allOnline') || conditions?.includes('allVotes'),
+  );
+  const isAffected = needsAll || NEEDS_NODES.includes(code) || [...commands, ...findings].some(isAbsent);
+  return isAffected ? { code: 'overrideFirst' } : undefined;
+}
+
 export function remedyOf(cluster: Cluster, { code, findings }: Risk): Plan {
   const plan: Plan = { findings, commands: [], notes: [], fixed: cluster };
   REMEDIES[code]?.(plan);
+  const note = postponement(cluster, code, plan);
+  if (note) return { ...plan, commands: [], notes: [note] };
   if (plan.commands.length > 0 && cluster.inventory.nodes.some((node) => isBefore(node, 7)))
     return { ...plan, commands: [], notes: [...plan.notes, { code: 'oldRelease' }] };
   return { ...plan, commands: withPreconditions(cluster, plan.commands) };

@@ -1,0 +1,70 @@
+/**
+ * Explains why Corosync expects fewer votes than the cluster has. Either quorum was overridden, or a node has not seen
+ * all the others since it booted: only then does Corosync add the QDevice's votes to the expected ones.
+ */
+import type { Paste, PastedNode, VoteCount } from './paste.ts';
+
+const CHANGED_BY_OVERRIDE = /^(?:expectedVotes|totalVotes|quorate|qdevice)$/;
+
+export function votesOf(nodes: readonly PastedNode[]): number {
+  return nodes.reduce((sum, { votes = 1 }) => sum + votes, 0);
+}
+
+/** The counts that no later one supersedes. There are several if they come from both sides of a broken network. */
+function currentCounts(counts: readonly VoteCount[]): VoteCount[] {
+  const latest = new Map(counts.flatMap((count) => count.memberIds.map((id) => [id, count] as const)));
+  return [...new Set([...latest.values(), ...counts.slice(-1)])].filter((count) =>
+    count.memberIds.every((id) => latest.get(id) === count),
+  );
+}
+
+/** The votes that the nodes have at least. Without `corosync.conf`, the links and earlier counts show them. */
+function knownNodeVotes({ settings, nodes, linkViews, voteCounts }: Paste, qdeviceVotes: number): number {
+  if (settings.links !== undefined) return votesOf(nodes.filter(({ addresses }) => addresses));
+  const [view] = linkViews?.values() ?? [];
+  const linked = new Set(view?.links.flatMap(({ peerId }) => [view.nodeId, peerId])).size;
+  const highest = voteCounts.reduce((most, { expected }) => Math.max(most, expected), 0);
+  return Math.max(linked, highest - qdeviceVotes, Math.min(highest, 2));
+}
+
+function causeOf(paste: Paste, expected: number, nodeVotes: number, qdeviceVotes: number) {
+  const { links, totalVotes, quorate, twoNode, autoTieBreaker, isQdeviceSilent } = paste.settings;
+  const deadVotes = votesOf(paste.nodes.filter(({ isDead }) => isDead));
+  // The two-node mode of Proxmox VE 3 expects one vote of two.
+  if (twoNode && links === undefined) return undefined;
+  if (expected < nodeVotes) return 'overridden';
+  if (paste.settings.hasUncheckedOverride) return 'unknown';
+  if (totalVotes === undefined) {
+    const needsMajority = links !== undefined && !twoNode && !autoTieBreaker;
+    return quorate && needsMajority && 2 * deadVotes >= nodeVotes + qdeviceVotes ? 'overridden' : undefined;
+  }
+  const memberVotes = totalVotes - (isQdeviceSilent ? 0 : qdeviceVotes);
+  if (memberVotes < nodeVotes && expected < nodeVotes + qdeviceVotes) return 'sinceBoot';
+  // A cluster whose other nodes were removed looks the same.
+  const isSuspect = expected === 1 || (deadVotes > 0 && expected === totalVotes);
+  return isSuspect && links === undefined ? 'unknown' : undefined;
+}
+
+/** Sets `loweredVotes` and `configuredVotes`, and drops what a status from before an override says. */
+export function resolveExpectedVotes(paste: Paste): void {
+  const { settings } = paste;
+  const current = currentCounts(paste.voteCounts);
+  const expected = Math.min(...current.map((count) => count.expected));
+  const lmsVotes = settings.isLms ? knownNodeVotes(paste, 0) - 1 : 1;
+  const hasQdevice = settings.qdevice || paste.voteCounts.some((count) => count.hasQdevice);
+  const qdeviceVotes = hasQdevice ? (settings.qdeviceVotes ?? lmsVotes) : 0;
+  const nodeVotes = knownNodeVotes(paste, qdeviceVotes);
+  const cause = causeOf(paste, expected, nodeVotes, qdeviceVotes);
+  settings.loweredVotes = cause;
+  if (cause && current.length > 0) settings.configuredVotes = nodeVotes + qdeviceVotes;
+  if (!cause || cause === 'sinceBoot') return;
+  // The override takes the QDevice out of the status.
+  if (settings.lacksQdeviceFlag && (hasQdevice || settings.links === undefined)) {
+    settings.qdevice = qdeviceVotes > 0 || undefined;
+    settings.isQdeviceSilent = settings.qdevice;
+  }
+  const [only, other] = current;
+  if (cause !== 'overridden' || !only || other) return;
+  for (const node of paste.nodes) node.isMember &&= only.memberIds.includes(node.id ?? 0);
+  paste.notes = paste.notes.filter(({ values }) => !CHANGED_BY_OVERRIDE.test(String(values?.what)));
+}
