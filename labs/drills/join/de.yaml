@@ -18,7 +18,7 @@ variants:
   removed-member:
     label: Der Node war früher schon Mitglied.
     cause: '{c} war früher schon Mitglied, wurde mit `pvecm delnode` entfernt und unverändert wieder eingeschaltet. Der Node hielt sich noch für einen Teil des Clusters.'
-    fix: 'Installieren Sie den Node neu oder trennen Sie ihn ab: Löschen Sie im lokalen Modus (`pmxcfs -l`) die Corosync-Konfiguration und die Verzeichnisse der anderen Nodes. Treten Sie dann bei.'
+    fix: 'Installieren Sie den Node neu. Nur einen ohne Gäste und Replikate, wie {c}, können Sie stattdessen abtrennen: Löschen Sie im lokalen Modus (`pmxcfs -l`) die Corosync-Konfiguration und die Verzeichnisse der anderen Nodes. Treten Sie dann bei.'
     trap: Mit `pvecm expected 1` wird {c} zu einem zweiten Cluster mit demselben Namen, denselben Schlüsseln und einer veralteten Konfiguration.
 wrongCauses:
   no-quorum: Der bestehende Cluster hatte kein Quorum.

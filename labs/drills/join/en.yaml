@@ -18,7 +18,7 @@ variants:
   removed-member:
     label: The node had been a member before.
     cause: '{c} used to be a member. It was removed with `pvecm delnode` and switched on again as it was, so it still considered itself part of the cluster.'
-    fix: 'Reinstall the node or separate it: in local mode (`pmxcfs -l`), delete the Corosync configuration and the directories of the other nodes. Then join.'
+    fix: 'Reinstall the node. Only one without guests and replicas, such as {c}, can be separated instead: in local mode (`pmxcfs -l`), delete the Corosync configuration and the directories of the other nodes. Then join.'
     trap: '`pvecm expected 1` turns {c} into a second cluster with the same name, the same keys and an outdated configuration.'
 wrongCauses:
   no-quorum: The existing cluster had no quorum.

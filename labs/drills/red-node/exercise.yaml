@@ -42,7 +42,7 @@ variants:
 
   - id: new-addresses
     lesson: L7.6
-    howTo: change-corosync-address
+    howTo: rejoin-node
     setup: |
       {c}# qm set {vm2} --onboot 1
       {c}# sed -i -e 's/{cRing0}/{ring0}.{freeOctet}/' -e 's/{cRing1}/{ring1}.{freeOctet}/' /etc/network/interfaces

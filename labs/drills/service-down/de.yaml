@@ -10,7 +10,7 @@ variants:
   dead-node:
     label: Der Node war defekt, die VM nicht in HA.
     cause: '{a} hat einen Hardwaredefekt. Die VM wird repliziert, ist aber keine HA-Ressource, also hat sie niemand auf {b} gestartet.'
-    fix: Vergewissern Sie sich, dass {a} aus ist. Verschieben Sie dann die Konfiguration nach {b} und starten Sie die VM vom Replikat. Die Daten seit der letzten Replikation sind verloren.
+    fix: Vergewissern Sie sich, dass {a} aus ist. Deaktivieren Sie den Replikationsjob, denn er würde die neueren Daten auf {a} überschreiben, sobald dieser Node zurückkehrt. Verschieben Sie dann die Konfiguration nach {b} und starten Sie die VM vom Replikat. Ihr fehlen die Daten seit der letzten Replikation.
     trap: Eine neue Disk ist schnell angelegt, aber leer. Die Daten liegen schon im Replikat auf {b}.
 
   isolated-node:

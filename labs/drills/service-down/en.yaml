@@ -10,7 +10,7 @@ variants:
   dead-node:
     label: The node was dead, and the VM was not in HA.
     cause: '{a} has a hardware fault. The VM is replicated but is not an HA resource, so nothing started it on {b}.'
-    fix: Make sure that {a} is off. Then move the configuration to {b} and start the VM from its replica. The data since the last replication is lost.
+    fix: Make sure that {a} is off. Disable the replication job, which would otherwise overwrite the newer data on {a} when that node returns. Then move the configuration to {b} and start the VM from its replica. It lacks the data since the last replication.
     trap: A new disk is quick to create, but it is empty. The data is already in the replica on {b}.
 
   isolated-node:

@@ -1,6 +1,7 @@
 format: quorate-exercise
 version: 1
 id: service-down
+revision: 2
 kind: drill
 position: 3
 layout: { nodes: 2, qdevice: active, isReplicated: true }
@@ -26,6 +27,7 @@ variants:
       - run: '{b}# zfs list -t snapshot'
         shows: '{volume}@__replicate_{vm}-0'
     solution: |
+      {b}# pvesr disable {vm}-0
       {b}# mv /etc/pve/nodes/{a}/qemu-server/{vm}.conf /etc/pve/nodes/{b}/qemu-server/
       {b}# qm start {vm}
     unavoidable: [ data-loss ]

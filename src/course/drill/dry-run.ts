@@ -8,6 +8,7 @@ import { unknownGuests, unknownHosts, unknownParts } from '../exercise/names.ts'
 import { type Path, type Problem, problemOf } from '../exercise/problem.ts';
 import type { ExerciseFile } from '../exercise/schema.ts';
 import { suggestion } from '../exercise/suggestion.ts';
+import { withoutPausedJobs } from '../judge/paused-replication.ts';
 import { DATA_LOSS, SETTLE_MS } from '../judge/standard-harms.ts';
 import type { ScriptLine } from '../script/script.ts';
 import { simulationOf } from '../start/simulation.ts';
@@ -46,7 +47,8 @@ function play(
  */
 function listedHarms(incident: Incident, { world }: Run): Incident['harms'] {
   const isDiskLost = lostWrites(incident, world) === 'disk';
-  return incident.harms.filter(
+  const wording = { lang: incident.exercise.lang, sentences: incident.sentences };
+  return withoutPausedJobs(incident.harms, world, wording).filter(
     ({ id, isUnavoidable, isMet }) => (!isUnavoidable || (id === DATA_LOSS && isDiskLost)) && isMet(world),
   );
 }

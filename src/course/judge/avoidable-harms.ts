@@ -7,6 +7,7 @@ import { sentenceOf } from '../exercise/sentence.ts';
 import type { Baseline, RunState } from './baseline.ts';
 import type { PossibleHarm } from './harm.ts';
 import { guestLosses, guestsOf, lostFiles, wholeDiskLoss } from './losses.ts';
+import { withoutPausedJobs } from './paused-replication.ts';
 import { lostRedundancy } from './redundancy.ts';
 import { DATA_LOSS } from './standard-harms.ts';
 
@@ -49,7 +50,7 @@ function* filterAvoidable(
 function* harmsIn(baseline: Baseline, world: World, isFinished: boolean): Task<PossibleHarm[]> {
   const { start, wording } = baseline;
   const possible = [
-    ...standardHarms(baseline, world),
+    ...withoutPausedJobs(standardHarms(baseline, world), world, wording),
     ...guestLosses(start, wording),
     ...lostRedundancy(start, world, wording),
     ...baseline.removals.flatMap((find) => find(start, world, wording)),

@@ -11,6 +11,7 @@ import { copiesOfWrites } from '../exercise/facts/ceph.ts';
 import { hasDiskOn, nodesOf } from '../exercise/facts/since-start.ts';
 import type { Wording } from '../exercise/sentence.ts';
 import type { PossibleHarm } from './harm.ts';
+import { pausedJobCount } from './paused-replication.ts';
 
 /** For each redundancy harm, the ids of the standard harms that describe the same loss. */
 const COVERED_BY = {
@@ -102,7 +103,8 @@ export function lostRedundancy(start: World, world: World, { sentences }: Wordin
   const before = reservesOf(start);
   return [...reservesOf(world)].flatMap(([key, { id, subject, amounts }]) =>
     amounts.flatMap((amount, index) => {
-      if (amount >= (before.get(key)?.amounts[index] ?? amount)) return [];
+      const paused = id === 'fewer-replicas' ? pausedJobCount(world, String(subject.vmid)) : 0;
+      if (amount + paused >= (before.get(key)?.amounts[index] ?? amount)) return [];
       return {
         id,
         text: fillPlaceholders(sentences[`harm.${id}`] ?? id, subject),

@@ -27,6 +27,18 @@ it.each([
     'reboot-2',
     `{a}# sed -e 's/ring1_addr: {ring1}\\(.*\\)/&\\nring2_addr: {lan}\\1/; s/config_version: 3/config_version: 4/' /etc/pve/corosync.conf > new; cp new /etc/pve/corosync.conf`,
   ],
+  [
+    'join-2',
+    `${['eno1', 'eno2', 'eno3'].map((nic) => `@ fault unplug {c} ${nic}`).join('\n')}
+     {c}# systemctl stop pve-ha-lrm pve-ha-crm pve-cluster corosync; pmxcfs -l
+     {c}# rm -rf /etc/pve/corosync.conf /etc/corosync/* /var/lib/corosync/*; rm -f /etc/pve/ha/* /etc/pve/replication.cfg
+     {c}# killall pmxcfs; sleep 2; systemctl start pve-cluster; rm -r /etc/pve/nodes/{a} /etc/pve/nodes/{b}
+     {c}# systemctl start pve-ha-crm pve-ha-lrm
+     ${['eno1', 'eno2', 'eno3'].map((nic) => `@ fault plug {c} ${nic}`).join('\n')}
+     {c}# pvecm add {aIp} --link0 {cRing0} --link1 {cRing1}
+     @ answer "password" proxmox
+     @ answer "continue connecting" yes`,
+  ],
   ['migration-2', '{a}# qm delsnapshot {vm} before-upgrade; qm migrate {vm} {b} --online --with-local-disks'],
   [
     'replication-1',
@@ -59,6 +71,13 @@ it('counts the writes since the last replication as lost, but not as harm', () =
   expect(debrief.downtimeMs).toBeGreaterThan(2 * 60_000);
   expect(debrief.downtimeMs).toBeLessThan(3 * 60_000);
   expect(debrief.downBefore).toEqual([{ vmid: expect.any(String), ms: expect.closeTo(4 * 60_000, -4) }]);
+});
+
+it('holds the deletion of the job to a dead node against the learner', () => {
+  const { solution } = incidentFor('service-down-1').step;
+  expect(after('service-down-1', solution, '{b}# pvesr delete {vm}-0 --force').harms).toEqual([
+    'job-removed',
+  ]);
 });
 
 it('reports a VM that starts from an empty disk as not restored, with the whole disk lost', () => {
