@@ -58,6 +58,7 @@ variants:
   raidz-8-4: { label: Verbreitern eines RAIDZ unter 8.4 }
   raidz2-named-rpool: { label: RAIDZ2 aus ganzen Disks namens rpool }
   used-disk: { label: 'Neue Disk, die nicht leer ist' }
+  raidz-and-single-disk: { label: Eine einzelne Disk neben einem RAIDZ }
   single-disk: { label: Zusätzliche Disks für einen Pool ohne Redundanz }
   no-bay: { label: Kein freier Schacht }
   degraded: { label: Beeinträchtigter Pool }

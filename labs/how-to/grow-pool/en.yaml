@@ -58,6 +58,7 @@ variants:
   raidz-8-4: { label: Widening a RAIDZ on 8.4 }
   raidz2-named-rpool: { label: A RAIDZ2 of whole disks named rpool }
   used-disk: { label: A new disk that is not empty }
+  raidz-and-single-disk: { label: A single disk beside a RAIDZ }
   single-disk: { label: Adding disks to a pool without redundancy }
   no-bay: { label: No free disk bay }
   degraded: { label: A degraded pool }

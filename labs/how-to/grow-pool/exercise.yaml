@@ -84,8 +84,8 @@ guide:
   signs:
     boot-pool: { in: zpool status, shows: '^\t{pool} .*\n(\t .*\n)*?\t .*(-part|\b[sv]d[a-z]+|\dn\d+p)[2-9]\b' }
     online: { in: zpool status, shows: 'state: ONLINE' }
-    mirror: { in: zpool status, shows: '^\t{pool} .*\n\s+mirror-' }
-    raidz: { in: zpool status, shows: '^\t{pool} .*\n\s+raidz' }
+    mirror: { in: zpool status, shows: '^\t{pool} .*\n\s+mirror-.*\n(?!(?:\t .*\n)*?\t  (?!mirror-|raidz|indirect-)\S)' }
+    raidz: { in: zpool status, shows: '^\t{pool} .*\n\s+raidz.*\n(?!(?:\t .*\n)*?\t  (?!mirror-|raidz|indirect-)\S)' }
     used: { in: 'lsblk -o NAME,FSTYPE,SIZE /dev/disk/by-id/{new}', shows: &in-use '^(?!NAME)(\S+ +\S+ +\S+|[├└].*)$' }
     second-used: { in: 'lsblk -o NAME,FSTYPE,SIZE /dev/disk/by-id/{second}', shows: *in-use }
     expansion: { in: zpool get, shows: raidz_expansion }
@@ -123,6 +123,11 @@ variants:
     values: { single: sda }
     setup: PMX1# zpool create tank sda
     goals: [{ id: larger, pool-mirrored: { node: PMX1, pool: tank } }]
+  - id: raidz-and-single-disk
+    start: { workload: {} }
+    values: { single: sde }
+    setup: PMX1# zpool create tank raidz1 sda sdb sdc && zpool add -f tank sde
+    goals: [{ id: larger, pool-redundant: { node: PMX1, pool: tank } }]
   - id: degraded
     cluster: pair-qdevice
     setup: |

@@ -50,7 +50,20 @@ names:
   new:
     label: Neue Disk
     hint: Ihr Name in /dev/disk/by-id
+  guest:
+    label: Gast-ID
+    hint: Ein Gast nach dem anderen
+  ct:
+    label: Container-ID
+    hint: Ein Container nach dem anderen
+  replica:
+    label: Ziel-Node
+    hint: Der Node mit dem Replikat des Gasts
+  state:
+    label: Notierter Status
+    hint: Entweder started oder stopped
 variants:
+  no-hot-swap: { label: 'Kein Hot-Swap, zwei Nodes ohne QDevice' }
   no-bay: { label: Kein freier Schacht }
   used-disk: { label: 'Neue Disk, die nicht leer ist' }
   single-disk: { label: Pool ohne Redundanz }

@@ -50,7 +50,20 @@ names:
   new:
     label: New disk
     hint: Its name in /dev/disk/by-id
+  guest:
+    label: Guest ID
+    hint: One guest after the other
+  ct:
+    label: Container ID
+    hint: One container after the other
+  replica:
+    label: Target node
+    hint: The node with the guest’s replica
+  state:
+    label: State that you noted
+    hint: Either started or stopped
 variants:
+  no-hot-swap: { label: 'No hot-swap bays, two nodes without a QDevice' }
   no-bay: { label: No free disk bay }
   used-disk: { label: A new disk that is not empty }
   single-disk: { label: A pool without redundancy }

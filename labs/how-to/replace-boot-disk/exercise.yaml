@@ -60,6 +60,10 @@ guide:
     old: { kind: vdev, example: ata-SSD960-102-part3, differsFrom: [new] }
     healthy: { kind: disk, example: ata-SSD960-101 }
     new: { kind: disk, example: ata-SSD960-103 }
+    guest: { kind: guest, example: 100, role: false }
+    ct: { kind: guest, example: 101, role: false }
+    replica: { kind: node, example: PMX2, differsFrom: [node], role: false }
+    state: { kind: word, example: started }
   values: { oldDevice: sdb, newDevice: sdc }
   layout: { bootMirror: [nvme0n1, nvme1n1] }
   steps:
@@ -77,8 +81,43 @@ guide:
     - id: swap
       solution: |
         {node}# zpool offline {pool} {old}
+    - id: hot-swap
+      solution: |
         @ fault pull-disk {node} {oldDevice}
         @ fault plug-disk {node} {newDevice}
+    - id: ha
+      solution: '{node}# ha-manager status'
+    # Unlike maintenance mode, this needs no HA rule, and also protects a guest that is stopped or cannot migrate.
+    - id: ignore
+      solution: '{node}# ha-manager set {guest} --state ignored'
+    - id: running
+      solution: |
+        {node}# qm list
+        {node}# pct list
+    - id: move-vm
+      solution: '{node}# qm migrate {guest} {replica} --online --with-local-disks'
+    - id: move-container
+      solution: '{node}# pct migrate {ct} {replica} --restart'
+    - id: votes
+      solution: '{node}# pvecm status'
+    - id: stop-ha
+      solution: |
+        {all}# systemctl stop pve-ha-lrm
+        {all}# systemctl stop pve-ha-crm
+    - id: cold-swap
+      solution: |
+        {node}# poweroff
+        @ until off
+        @ fault pull-disk {node} {oldDevice}
+        @ fault plug-disk {node} {newDevice}
+        @ advance 5m
+        @ fault power-on {node}
+        @ advance 2m
+        {node}# pvecm status
+    - id: start-ha
+      solution: '{all}# systemctl start pve-ha-crm pve-ha-lrm'
+    - id: hand-back
+      solution: '{node}# ha-manager set {guest} --state {state}'
     - id: enlarge
       solution: |
         {node}# sgdisk -e -d 3 -n 3:0:0 -t 3:BF01 /dev/disk/by-id/{new}
@@ -87,7 +126,14 @@ guide:
       solution: |
         {node}# proxmox-boot-tool init /dev/disk/by-id/{new}-part2 grub
         @ fault pull-disk {node} {oldDevice}
+  conditions:
+    off: { powered-off: '{node}' }
   signs:
+    ha-guests: { in: ha-manager status, shows: '^service \w+:(\d+) \({node}, (?:started|stopped)' }
+    noted-state: { in: ha-manager status, shows: '^service \w+:{guest} \({node}, (\w+)' }
+    running-vms: { in: qm list, shows: '^ *(\d+) .* running ' }
+    running-containers: { in: pct list, shows: '^(\d+) +running ' }
+    no-spare-vote: { in: pvecm status, shows: '^Total votes: +(\d+)\nQuorum: +\1\b' }
     partition: { in: zpool status, shows: '^\t +(?={old} ).*(-part|\b[sv]d[a-z]+|\dn\d+p)[2-9]\b' }
     redundant: { in: zpool status, shows: '^\t    +{old} ' }
     used: { in: 'lsblk -o NAME,FSTYPE,SIZE,LOG-SEC /dev/disk/by-id/{new}', shows: '^(?!NAME)(\S+ +\S+ +\S+ +\d+|[├└].*)$' }
@@ -129,6 +175,24 @@ variants:
       @ fault disk-errors PMX1 sdb 100 100
       PMX1# zpool scrub -w rpool
     later: *boot-from-new-disk
+  # Without a QDevice, the other node loses quorum while it has an HA guest. All guests have written since their last replication.
+  - id: no-hot-swap
+    cluster: pair
+    start:
+      workload:
+        pools: [{ name: tank, vdevs: mirror sda sdb, storage: vmdata }]
+        guests:
+          - { id: 100, type: vm, name: web, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/15' }, ha: true }
+          - { id: 101, type: ct, name: wiki, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/15' } }
+          - { id: 102, type: vm, name: db, host: PMX2, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/15' }, ha: true }
+    given: [no-bay, no-hot-swap]
+    values: *nvme
+    unavoidable: [outage]
+    goals:
+      - { id: rebooted, rebooted: PMX1 }
+      - { id: protected, all: [{ ha-started: 100 }, { watchdog-armed: PMX2 }] }
+      - { id: vm-stayed-up, not: { guest-went-down: 100 } }
+      - { id: container, guest-runs: 101 }
   - id: grub
     setup: |
       PMX1# proxmox-boot-tool init /dev/sda2 grub

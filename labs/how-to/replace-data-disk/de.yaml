@@ -46,7 +46,20 @@ names:
   oldDevice:
     label: Gerätename der alten Disk
     hint: Die Spalte NAME in der Liste oben
+  guest:
+    label: Gast-ID
+    hint: Ein Gast nach dem anderen
+  ct:
+    label: Container-ID
+    hint: Ein Container nach dem anderen
+  replica:
+    label: Ziel-Node
+    hint: Der Node mit dem Replikat des Gasts
+  state:
+    label: Notierter Status
+    hint: Entweder started oder stopped
 variants:
+  no-hot-swap: { label: 'Kein Hot-Swap, zwei Nodes ohne QDevice' }
   zfs-root: { label: Der Boot-Pool bei Root auf ZFS }
   no-bay: { label: Kein freier Schacht }
   used-disk: { label: 'Neue Disk, die nicht leer ist' }

@@ -46,7 +46,20 @@ names:
   oldDevice:
     label: Device name of the old disk
     hint: The column NAME in the list above
+  guest:
+    label: Guest ID
+    hint: One guest after the other
+  ct:
+    label: Container ID
+    hint: One container after the other
+  replica:
+    label: Target node
+    hint: The node with the guest’s replica
+  state:
+    label: State that you noted
+    hint: Either started or stopped
 variants:
+  no-hot-swap: { label: 'No hot-swap bays, two nodes without a QDevice' }
   zfs-root: { label: The boot pool of a ZFS root }
   no-bay: { label: No free disk bay }
   used-disk: { label: A new disk that is not empty }
