@@ -183,7 +183,7 @@ guides:
   move-to-new-pool:
     check:
       - Does a node boot from this pool?
-      - Does the pool hold only guest disks?
+      - ~
       - Will the data fit on the new pool?
       - Is every disk attached to its guest?
       - Does replication work?
@@ -202,12 +202,12 @@ guides:
       - Replicate the new disks
       - Hand the guest back to HA
       - Delete the old disks
-      - Check that the old pool is empty
+      - ~
       - Remove the old storage
       - Destroy the old pool
       - Make HA ignore all guests
       - Migrate the guests to the other node
-      - Check that no guest is left
+      - ~
       - Destroy this node’s pool
       - Create the pool again
       - Replicate the guests to the new pool
@@ -297,7 +297,7 @@ guides:
     check:
       - How does the old disk’s name end?
       - Does proxmox-boot-tool manage the boot partitions?
-      - Does the healthy disk have the usual three partitions?
+      - Does the healthy disk have the usual partitions?
       - Is the new disk at least as large as the healthy one?
       - bay
       - Does another disk hold a copy of the data?

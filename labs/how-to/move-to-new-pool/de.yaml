@@ -55,7 +55,7 @@ names:
     hint: Unter Rechenzentrum → Storage
   backups:
     label: Backup-Storage
-    hint: Am besten außerhalb des Clusters
+    hint: Auf einem anderen Rechner, niemals local
   newPool:
     label: Neuer Pool
     hint: Ein neuer Name, auf jedem Node derselbe
@@ -70,7 +70,7 @@ names:
     hint: Ihr Name in /dev/disk/by-id auf diesem Node
   dataset:
     label: Dataset des Storage
-    hint: Mit dem Namen des Pools vor dem Schrägstrich
+    hint: Sein ZFS Pool unter Rechenzentrum → Storage
   guest:
     label: Gast-ID
     hint: Die Zahl vor seinem Namen im Ressourcenbaum
@@ -94,7 +94,8 @@ variants:
   two-guests: { label: Gäste auf beiden Nodes }
   snapshots: { label: 'Eine VM mit Snapshots, EFI-Disk und zweiter Disk' }
   tpm: { label: Eine VM mit TPM-Zustand }
-  cloud-init: { label: Eine VM mit Cloud-Init }
+  cloud-init: { label: Eine geschützte VM mit Cloud-Init }
+  efi-8-4: { label: Eine VM mit EFI-Disk unter 8.4 }
   stopped: { label: Ein gestoppter Gast }
   rebuild: { label: Zwei Nodes ohne freie Schächte }
   rebuild-two-guests: { label: 'Ohne Schächte, Gäste auf beiden Nodes' }
@@ -106,6 +107,8 @@ variants:
   rebuild-dataset: { label: 'Ohne Schächte, ein Storage auf eigenem Dataset' }
   other-dataset: { label: Ein weiteres Dataset im Pool }
   other-file: { label: Dateien im Pool }
+  files-beside-disks: { label: Dateien im Dataset des Storage }
+  encrypted: { label: Eine verschlüsselte Disk }
   unused-disk: { label: Eine unbenutzte Disk }
   too-small: { label: Ein zu kleiner neuer Pool }
   failing-job: { label: Ein deaktivierter Replikationsjob }

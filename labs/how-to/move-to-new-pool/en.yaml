@@ -55,7 +55,7 @@ names:
     hint: Under Datacenter → Storage
   backups:
     label: Backup storage
-    hint: Best outside the cluster
+    hint: On another machine, never local
   newPool:
     label: New pool
     hint: A new name, the same on every node
@@ -70,7 +70,7 @@ names:
     hint: Its name in /dev/disk/by-id on that node
   dataset:
     label: Dataset of the storage
-    hint: With the pool’s name before the slash
+    hint: Its ZFS Pool under Datacenter → Storage
   guest:
     label: Guest ID
     hint: The number before its name in the resource tree
@@ -94,7 +94,8 @@ variants:
   two-guests: { label: Guests on both nodes }
   snapshots: { label: 'A VM with snapshots, an EFI disk and a second disk' }
   tpm: { label: A VM with a TPM state }
-  cloud-init: { label: A VM with cloud-init }
+  cloud-init: { label: A protected VM with cloud-init }
+  efi-8-4: { label: A VM with an EFI disk on 8.4 }
   stopped: { label: A stopped guest }
   rebuild: { label: A pair without spare bays }
   rebuild-two-guests: { label: 'No bays, guests on both nodes' }
@@ -106,6 +107,8 @@ variants:
   rebuild-dataset: { label: 'No bays, a storage on its own dataset' }
   other-dataset: { label: Another dataset on the pool }
   other-file: { label: Files on the pool }
+  files-beside-disks: { label: Files in the storage’s dataset }
+  encrypted: { label: An encrypted disk }
   unused-disk: { label: An unused disk }
   too-small: { label: A new pool that is too small }
   failing-job: { label: A disabled replication job }

@@ -67,7 +67,7 @@ guide:
     other: { kind: node, example: PMX2, differsFrom: [node], role: replica }
     pool: { kind: pool, example: tank }
     storage: { kind: storage, example: vmdata }
-    backups: { kind: storage, example: local, differsFrom: [storage] }
+    backups: { kind: storage, example: nas, differsFrom: [storage] }
     newPool: { kind: pool, example: tank2, differsFrom: [pool], taken: [rpool], role: false }
     newStorage: { kind: storage, example: vmdata2, differsFrom: [storage], taken: [local, local-zfs, local-lvm], role: false }
     disk1: { kind: disk, example: nvme-A }
@@ -80,7 +80,8 @@ guide:
     snapshot: { kind: snapshot, example: before-update }
     unused: { kind: number, example: 0 }
   # `child` is the last part of the storage's dataset, if that is not the pool itself.
-  values: { any: PMX1, child: '-' }
+  # The simulated clusters have no backup server, so the runs back up their small guests to `local`.
+  values: { any: PMX1, child: '-', backups: local }
   steps:
     - id: layout
       solution: '{all}# zpool status {pool}'
@@ -88,7 +89,9 @@ guide:
     - id: contents
       solution: |
         {all}# zfs list -r -o name,used {pool}
-        {all}# ls -A /{pool}
+        {all}# ls -A /{pool} /{dataset}
+    - id: encryption
+      solution: '{all}# zfs get -r -t filesystem,volume encryption {pool}'
     - id: configs
       solution: |
         {any}# grep -sH ' {storage}:' /etc/pve/nodes/*/*/*.conf
@@ -98,7 +101,9 @@ guide:
       solution: '{all}# zfs list -r -t all -o name {pool}'
     - id: ties
       solution: |
-        {any}# grep -sHE ':base(vol)?-|: local(-lvm)?:|^(hostpci|usb|dev)[0-9]|^mp[0-9]+: /' /etc/pve/nodes/*/*/*.conf
+        {any}# grep -sHE ':base(vol)?-[^,]*/|: local(-lvm)?:|^(hostpci|usb|dev)[0-9]|^mp[0-9]+: /' /etc/pve/nodes/*/*/*.conf
+    - id: backup-room
+      solution: '{any}# pvesm status --content backup'
     - id: back-up
       solution: |
         {all}# vzdump --all --storage {backups} --mode snapshot --compress zstd --prune-backups keep-all=1
@@ -121,6 +126,10 @@ guide:
       solution: '{node}# {qm} shutdown {guest}'
     - id: move-volume
       solution: '{node}# pct move-volume {guest} {drive} {newStorage}'
+    - id: unprotect
+      solution: '{node}# {qm} set {guest} --protection 0'
+    - id: protect
+      solution: '{node}# {qm} set {guest} --protection 1'
     - id: cloud-init
       solution: |
         {node}# qm set {guest} --delete {cd}
@@ -151,11 +160,15 @@ guide:
     - id: empty
       solution: |
         @ advance 6m
-        {all}# zfs list -r -o name {pool}
+        {all}# zfs list -r -o name,used {pool}
+        {all}# ls -A /{pool} /{dataset}
+    - id: references
+      solution: '{any}# grep -sw {storage} /etc/pve/nodes/*/*/*.conf /etc/pve/*.cfg'
     - id: retire
       solution: |
         {any}# pvesm remove {storage}
         {all}# zpool destroy {pool}
+        {all}# systemctl disable zfs-import@{pool}.service
     - id: migrate
       solution: '{node}# {qm} migrate {guest} {other} {migration}'
     - id: migrate-stopped
@@ -177,12 +190,15 @@ guide:
         @ advance 3m
     - id: refilled
       solution: '{node}# zfs list -r -t all -o name {pool}'
+    - id: limits
+      solution: '{all}# zfs get -r -t filesystem refquota {pool}'
   conditions:
     runs: { guest-runs: '{guest}' }
   signs:
     boot-pool: { in: zpool status, shows: '^\t{pool} .*\n(\t .*\n)*?\t .*(-part|\b[sv]d[a-z]+|\dn\d+p)[2-9]\b' }
     other-datasets: { in: 'zfs list -r -o name,used', shows: '^(?!NAME|({pool}|{dataset}) |{dataset}/(vm|subvol|base|basevol)-\d+-[^/ ]+ )\S' }
-    other-files: { in: ls -A, shows: '(?<!\S)(?!(subvol|basevol)-|{child}\s)\S' }
+    other-files: { in: ls -A, shows: '(?<!\S)(?!/|(subvol|basevol)-\d+-|{child}\s)\S' }
+    encrypted: { in: 'zfs get -r -t filesystem,volume', shows: 'encryption +aes' }
     unused-disk: { in: "grep -sH ' ", shows: '\.conf:unused\d+:' }
     guests: { in: "grep -sH ' ", shows: '/(\d+)\.conf:' }
     home: { in: "grep -sH ' ", shows: '/nodes/([^/]+)/[\w-]+/{guest}\.conf:' }
@@ -196,11 +212,12 @@ guide:
     ha-off: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, stopped' }
     drives: { in: '{qm} config', shows: '^(?!unused)(\w+): {storage}:(?!\S*cloudinit)' }
     tpm: { in: '{qm} config', shows: '^tpmstate0: {storage}:' }
+    efi: { in: '{qm} config', shows: '^efidisk0: {storage}:' }
     cloud-init: { in: '{qm} config', shows: '^\w+: {storage}:\S*cloudinit' }
     has-snapshots: { in: '{qm} config', shows: '^parent:' }
     snapshots: { in: '{qm} listsnapshot', shows: '-> (?!current)(\S+)' }
     sources: { in: '{qm} config', shows: '^unused(\d+): {storage}:' }
-    leftovers: { in: 'zfs list -r -o name {pool}', shows: '/\w+-\d+-' }
+    leftovers: { in: 'zfs list -r -o name,used', shows: '/\w+-\d+-' }
     occupied: { in: grep -Hs, shows: ' {storage}:' }
   verdicts:
     beside:
@@ -243,10 +260,19 @@ variants:
       PMX1# qm set 100 --tpmstate0 vmdata:1 && qm reboot 100
       @ advance 6m
     unavoidable: [outage]
+  - id: efi-8-4
+    cluster: release-8-4
+    setup: |
+      PMX1# qm set 100 --efidisk0 vmdata:1 && qm reboot 100
+      @ advance 6m
+    given: [old-machine]
+    unavoidable: [outage]
   - id: cloud-init
     setup: |
-      PMX1# qm set 100 --ide2 vmdata:cloudinit && qm reboot 100
+      PMX1# qm set 100 --ide2 vmdata:cloudinit --protection 1 && qm reboot 100
       @ advance 6m
+    given: [protected]
+    goals: [{ id: protected, file-contains: { host: PMX1, path: /etc/pve/qemu-server/100.conf, text: 'protection: 1' } }]
     unavoidable: [outage]
   - id: stopped
     setup: &stop |
@@ -291,6 +317,20 @@ variants:
     goals: *rebuilt
   - { id: other-dataset, setup: PMX2# zfs create tank/backup }
   - { id: other-file, setup: PMX1# echo notes > /tank/notes.txt }
+  - id: files-beside-disks
+    start: { workload: { pools: [{ name: tank, vdevs: raidz1 sda sdb sdc }] } }
+    setup: |
+      PMX1# zfs create tank/guests && ssh PMX2 zfs create tank/guests && pvesm add zfspool vmdata --pool tank/guests
+      PMX1# qm create 100 --memory 512 --scsi0 vmdata:4 --start 1 && pvesr create-local-job 100-0 PMX2 --schedule '*/5'
+      PMX1# mkdir /tank/guests/share && echo notes > /tank/guests/share/notes.txt
+      @ advance 2m
+    values: { dataset: tank/guests, child: guests }
+    later:
+      goals: [{ id: kept, file-exists: { host: PMX1, path: /tank/guests/share/notes.txt } }]
+  - id: encrypted
+    setup: |
+      PMX1# echo correct-horse > /root/key
+      PMX1# zfs create -V 1G -o encryption=on -o keyformat=passphrase -o keylocation=file:///root/key tank/vm-100-disk-1
   - { id: unused-disk, setup: 'PMX1# qm set 100 --scsi1 vmdata:1 && qm set 100 --delete scsi1' }
   - { id: too-small, given: [too-small] }
   - id: failing-job

@@ -7,6 +7,7 @@ import { configLock } from '../../../simulator/guests/locks.ts';
 import { isInSnapshot } from '../../../simulator/guests/snapshots.ts';
 import { withUnused } from '../../../simulator/guests/vm-changes.ts';
 import { beginWriting, endWriting } from '../../../simulator/guests/written-data.ts';
+import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { mirrorLagBytes, mirrorVolume } from '../../../simulator/storage/mirror-volume.ts';
 import { openDisk } from '../../../simulator/storage/open-disk.ts';
@@ -49,6 +50,16 @@ function requireMovableDisk(process: Process, { vmid, key, storage, isSourceDele
   return disk;
 }
 
+/**
+ * QEMU opens an EFI disk with the size of the firmware's variables, but ZFS rounds a new volume up to 1 MiB. Only
+ * machine version 10.0, the default from Proxmox VE 9 on, can mirror the one to the other.
+ */
+function canMirrorEfiDisk(worker: Process, { vmid, storage }: Move): boolean {
+  if (requireStorage(worker, storage).type !== 'zfspool') return true;
+  const [, pinned = 10] = /-(\d+)\.\d/.exec(requireUnlocked(worker, VM, vmid).machine ?? '') ?? [];
+  return isPveAtLeast(worker.ctx.world.os[worker.host], '9') && Number(pinned) >= 10;
+}
+
 /** Switches the VM to the copy. A running VM continues writing there. */
 function switchDisk(
   worker: Process,
@@ -78,6 +89,10 @@ function* move(worker: Process, wanted: Move): ProgramRun {
   const source = openDisk(ctx.world, host, disk.volume);
   if (!source.ok) return fail(`storage migration failed: ${storageRefusalText(source.refusal)}`);
   worker.out(`create full clone of drive ${key} (${disk.volume})\n`);
+  if (key === 'efidisk0' && isRunning(worker, vmid) && !canMirrorEfiDisk(worker, wanted))
+    fail(
+      'storage migration failed: block job (mirror) error: drive-efidisk0: Source and target image have different sizes (io-status: ok)',
+    );
   const { sizeBytes } = source.value.volume;
   const mirrored = (copy: VolumeId) => ({ host, volume: disk.volume, target: host, copy });
   const copying = copyToNewVolume(worker, {

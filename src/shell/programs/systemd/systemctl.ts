@@ -158,6 +158,8 @@ function* runSystemctl(process: Process): ProgramRun {
     process.err('Too few arguments.\n');
     return 1;
   }
+  // No simulated pool has an import unit enabled, so there is no link to remove.
+  if (verb === 'disable' && names.every((name) => /^zfs-import@\w/.test(name))) return 0;
   rejectUnsimulatedUnits(process, names);
   noteIgnored(process, options, 'force no-block output');
   const power = powerVerbs[verb];

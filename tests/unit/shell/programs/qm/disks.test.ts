@@ -162,3 +162,15 @@ it('moves a TPM state only while the VM is off', () => {
   text('qm stop 100; qm disk move 100 tpmstate0 new');
   expect(text('qm config 100')).toContain('tpmstate0: new:');
 });
+
+it('moves the EFI disk of a running VM only from machine version 10.0 on', () => {
+  const { text } = vmLab();
+  text('zfs create tank/new; pvesm add zfspool new --pool tank/new');
+  text('qm create 100 --machine pc-q35-9.2+pve1 --efidisk0 local-zfs:1; qm start 100');
+  text('qm create 101 --machine pc-q35-10.0 --efidisk0 local-zfs:1; qm start 101');
+  expect(text('qm disk move 100 efidisk0 new')).toContain('Source and target image have different sizes');
+  expect(text('qm config 100')).toContain('efidisk0: local-zfs:');
+  text('qm stop 100; qm disk move 100 efidisk0 new; qm disk move 101 efidisk0 new');
+  expect(text('qm config 100')).toContain('efidisk0: new:');
+  expect(text('qm config 101')).toContain('efidisk0: new:');
+});
