@@ -53,7 +53,7 @@ names:
     hint: ZFS-Pool in den Einstellungen des Storage
   disk:
     label: Disk des Gasts
-    hint: Im Log, hinter dem Doppelpunkt
+    hint: Im Log, hinter dem Doppelpunkt oder dem letzten Schrägstrich
   pool:
     label: Pool auf dem Node des Gasts
     hint: Auf seiner Seite Disks → ZFS
@@ -78,7 +78,11 @@ names:
   rate:
     label: Drosselung
     hint: In Megabyte pro Sekunde
+  gib:
+    label: Größe des Volumes
+    hint: In GiB, aufgerundet
 variants:
+  container-grown: { label: 'Container, der seinem Replikat entwachsen ist' }
   two-disks: { label: 'Ein Gast mit zwei Disks' }
   quota: { label: 'Eine Quota auf dem Ziel' }
   pool-name: { label: 'Abweichende Pool-Namen' }

@@ -53,7 +53,7 @@ names:
     hint: ZFS Pool in the storage’s settings
   disk:
     label: Disk of the guest
-    hint: In the log, after the storage’s colon
+    hint: In the log, after the colon or the last slash
   pool:
     label: Pool on the guest’s node
     hint: On its page Disks → ZFS
@@ -78,7 +78,11 @@ names:
   rate:
     label: Rate limit
     hint: In megabytes per second
+  gib:
+    label: Size of the volume
+    hint: In GiB, rounded up
 variants:
+  container-grown: { label: 'A container that has outgrown its replica' }
   two-disks: { label: 'A guest with two disks' }
   quota: { label: 'A quota on the target' }
   pool-name: { label: 'Different pool names' }

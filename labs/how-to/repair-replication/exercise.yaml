@@ -60,6 +60,7 @@ guide:
     drive: { kind: word, format: drive, example: scsi1 }
     network: { kind: network, example: 10.10.20.0/24 }
     rate: { kind: number, example: 50 }
+    gib: { kind: number, example: 8 }
   conditions:
     synced: { replicated: { guest: '{guest}', to: '{replica}' } }
   steps:
@@ -74,6 +75,14 @@ guide:
         {node}# grep -E '^zfspool|^\s+pool ' /etc/pve/storage.cfg
     - id: free
       solution: '{replica}# pvesm free {storage}:{disk}'
+    - id: limits
+      solution: '{replica}# zfs get -r -t filesystem quota,refquota {pool}'
+    - id: raise-limit
+      solution: '{replica}# zfs set refquota={gib}G {dataset}/{disk}'
+    - id: release-limit
+      solution: |
+        @ until synced
+        {replica}# zfs inherit -S refquota {dataset}/{disk}
     - id: quota
       solution: '{replica}# zfs set quota=none {dataset}'
     - id: pool
@@ -111,7 +120,7 @@ guide:
         {node}# pvesh set /cluster/options --migration secure,network={network}
     - id: progress
       solution: |
-        {node}# grep 'total estimated size' /var/log/pve/replicate/{job}; tail -n 1 /var/log/pve/replicate/{job}
+        {node}# grep 'total estimated size' /var/log/pve/replicate/{job}; tail -n 2 /var/log/pve/replicate/{job}
     - id: rate
       solution: '{node}# pvesr update {job} --rate {rate}'
     - id: enable
@@ -128,6 +137,8 @@ guide:
     source-full: { in: cat, shows: cannot create snapshot.*out of space }
     full: { in: cat, shows: out of space }
     quota: { in: cat, shows: quota exceeded }
+    has-quota: { in: zfs get, shows: ' quota +\d' }
+    outgrown: { in: cat, shows: '/(subvol-\S+) space quota exceeded' }
     no-pool: { in: cat, shows: could not activate storage }
     restricted: { in: cat, shows: is not available on node }
     not-zfs: { in: cat, shows: missing replicate feature }
@@ -165,6 +176,18 @@ variants:
     setup: |
       PMX2# zfs set quota=$(zfs get -Hp -o value used tank) tank
       @ advance 12m
+  - id: container-grown
+    cluster: container
+    setup: |
+      @ until synced
+      PMX1# pct resize 100 rootfs 8G
+      PMX1# dd if=/dev/urandom of=/tank/subvol-100-disk-0/import bs=1M count=6000
+      @ advance 7m
+    later:
+      script: |
+        PMX1# pct resize 100 rootfs 10G
+        @ advance 6m
+        PMX2# zfs get -H -o value refquota tank/subvol-100-disk-0 | grep -x 10G
   - id: pool-name
     cluster: pair-qdevice
     setup: |
