@@ -26,10 +26,10 @@ jobs:
       options: --init --ipc=host
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run ${{ matrix.part }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: ${{ !cancelled() }}
         with:
           name: test-times-${{ strategy.job-index }}
@@ -40,6 +40,6 @@ jobs:
     container: node:24-bookworm
     timeout-minutes: 5
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       # The site's libraries are bundled, so they are development dependencies too.
       - run: npm audit --include dev --audit-level high
