@@ -117,6 +117,20 @@ async function expectWork(page: Page, sample: Sample) {
   for (const text of saved) expect(file).toContain(text);
 }
 
+async function expectGuideProgress(page: Page, { expected: { kept } }: Sample) {
+  for (const answer of kept.answers ?? []) {
+    const [question, option] = answer.split('=');
+    const line = option
+      ? page.locator(`#check-${question} [data-said="${option}"]`)
+      : page.locator('[data-said]', { hasText: answer });
+    await expect(line).toBeVisible();
+  }
+  if (!kept.ticked) return;
+  const ticked = page.locator('.guide-step[data-state="done"]');
+  await expect(ticked).toHaveCount(kept.ticked.length);
+  for (const id of kept.ticked) await expect(ticked.locator(`[id="${id}"]`)).toHaveCount(1);
+}
+
 /** Two answers of "A node is down" now quote what the reader sees. */
 const REWORDED_ANSWERS = {
   'Without quorum': 'No quorum or Quorate: No',
@@ -138,6 +152,7 @@ for (const { version, made, samples } of RELEASES.slice(1))
       await openSample(page, { clock: made, ...sample });
       if (sample.kind in BY_KIND) await BY_KIND[sample.kind](page, sample);
       else if (sample.id) await waitForWidget(page, sample.id);
+      await expectGuideProgress(page, sample);
       const read = async () => {
         if (sample.unfolds) await unfold(page);
         return readText(page);

@@ -59,7 +59,7 @@ for (const sample of samplesOf('run').filter(needsBrowser)) {
 
 test('every released link to an explorable finds it on its page', async ({ request }) => {
   for (const { id, link = '' } of LINKS.filter((sample) =>
-    ['explorable', 'figure'].includes(linkKind(sample)),
+    ['explorable', 'figure', 'game'].includes(linkKind(sample)),
   )) {
     const html = await (await request.get(currentAddress(link))).text();
     expect.soft(html.includes(` id="${id}"`), link).toBe(true);

@@ -1,4 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { type Fields, parseFragment, readPart } from '../../src/widgets/ui/frame/fragment.ts';
 
 type Texts = readonly string[];
@@ -20,6 +22,7 @@ export interface Sample {
     | 'run'
     | 'talk'
     | 'page'
+    | 'target'
     | 'work';
   readonly id?: string;
   readonly page?: string;
@@ -36,6 +39,16 @@ export interface Sample {
   /** A button that saves a file with the texts in `kept.saved`. */
   readonly saves?: string;
   readonly suspendData?: string;
+  /** The rule of a SCORM package, which must send `kept.reported` for the `suspendData`. */
+  readonly completion?: string;
+  /** A learner's IndexedDB database in an LMS. */
+  readonly database?: {
+    readonly name: string;
+    readonly store: string;
+    readonly entries: Fields;
+    readonly learner: string;
+    readonly packageId: string;
+  };
   readonly clock?: string;
   /** Buttons to press before the page is read. */
   readonly presses?: Texts;
@@ -44,6 +57,7 @@ export interface Sample {
   readonly expected: {
     readonly kept: {
       readonly read?: Texts;
+      readonly unread?: Texts;
       readonly goesOnAt?: Texts;
       /** `value|label` of form fields. */
       readonly chosen?: Texts;
@@ -68,11 +82,19 @@ export interface Sample {
       readonly counts?: Texts;
       readonly answer?: Texts;
       readonly verdict?: string;
+      /** A guide's answers: `question=option`, or the line that another check has folded to. */
+      readonly answers?: Texts;
+      /** The heading ids of the steps that are ticked off. */
+      readonly ticked?: Texts;
+      /** The id that the link leads to. */
+      readonly target?: string;
+      readonly reported?: { readonly status: string; readonly score: string };
     };
   };
 }
 
-const readFile = (name: string) => readFileSync(new URL(name, import.meta.url), 'utf8');
+const FOLDER = dirname(fileURLToPath(import.meta.url));
+const readFile = (name: string) => readFileSync(join(FOLDER, name), 'utf8');
 
 const readRelease = (version: string, commit: string) => {
   const { made, items }: { made: string; items: readonly Sample[] } = JSON.parse(readFile(`${commit}.json`));
@@ -87,10 +109,18 @@ export const RELEASES = [
   readRelease('0.4.0', 'a874982b'),
   readRelease('0.5.0', 'c0900f1a'),
   readRelease('0.6.0', '74f48532'),
+  readRelease('1.0.0', '2d456361'),
 ];
 
-export const [FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE, FOURTH_RELEASE, FIFTH_RELEASE, SIXTH_RELEASE] =
-  RELEASES.map(({ samples }) => samples);
+export const [
+  FIRST_RELEASE,
+  SECOND_RELEASE,
+  THIRD_RELEASE,
+  FOURTH_RELEASE,
+  FIFTH_RELEASE,
+  SIXTH_RELEASE,
+  SEVENTH_RELEASE,
+] = RELEASES.map(({ samples }) => samples);
 
 export const ALL_SAMPLES = RELEASES.flatMap(({ samples }) => samples);
 
@@ -99,7 +129,7 @@ export const readTrainerFile = (name: string) => readFile(`trainer-17908dc5/${na
 /** The path of each release's file of one kind, such as `routes`, from the repository's root. */
 export function releasedFiles(kind: string): readonly string[] {
   const pattern = new RegExp(`^${kind}(-[\\da-f]{8})?\\.(txt|json)$`);
-  const names = readdirSync(new URL('.', import.meta.url)).filter((name) => pattern.test(name));
+  const names = readdirSync(FOLDER).filter((name) => pattern.test(name));
   if (names.length === 0) throw new Error(`No release has a file '${kind}'.`);
   return names.map((name) => `tests/released/${name}`);
 }
@@ -143,6 +173,7 @@ export function linkKind(sample: Sample): string {
   const { link = '' } = sample;
   const widget = linkedWidget(sample) ?? '';
   if (link.includes('/embed/')) return widget === 'live-demo' ? 'embedded demo' : 'embedded';
+  if (widget === 'shop') return 'game';
   if (link.includes('#figure-')) return 'figure';
   if (link.includes('=bench:')) return 'bench';
   if (link.includes('=step:')) return 'demo step';
@@ -153,11 +184,20 @@ export function linkKind(sample: Sample): string {
   return /=(run|case|v):/.test(link) ? widget : 'explorable';
 }
 
-/** The browser opens all links of the last release, and of the others only the newest of each kind. */
-export const needsBrowser = (sample: Sample) =>
-  !LINKS.includes(sample) ||
-  RELEASES.at(-1)?.samples.includes(sample) ||
-  sample === LINKS.findLast((other) => linkKind(other) === linkKind(sample));
+/** Unit tests open every sample of 1.0.0. These also show that the page hands the data to the tested code. */
+const ALSO_IN_BROWSER = [
+  'guide: checks, answers and a tick',
+  'plan: remembered, with its progress',
+  'calculator: a month of 28 days',
+];
+
+/** Of the earlier releases' links, the browser opens only the newest of each kind. */
+export function needsBrowser(sample: Sample): boolean {
+  if (SEVENTH_RELEASE.includes(sample)) return ALSO_IN_BROWSER.includes(sample.name);
+  return (
+    !LINKS.includes(sample) || sample === LINKS.findLast((other) => linkKind(other) === linkKind(sample))
+  );
+}
 
 /** The widget's fields in the sample's link, or in what its tab had kept. */
 export function fieldsOf(sample: Sample): Fields {

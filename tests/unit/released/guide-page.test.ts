@@ -1,10 +1,13 @@
-/** A guide's page as it was written for 0.6.0: menus at the top, "Otherwise, stop" and numbered steps. */
+/** Guides' pages as they were written for 1.0.0, and for 0.6.0: with menus at the top, "Otherwise, stop" and numbered steps. */
 import { readFileSync } from 'node:fs';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { withGuideParts } from '../../../src/site/build/guide-source.ts';
 import { loadGuide } from '../../../src/site/how-to/files.ts';
 import { readPage } from '../../../src/site/how-to/read-page.ts';
+import { titlesOf } from '../../../src/site/how-to/stored-keys.ts';
+import { withVerifyText } from '../../../src/site/how-to/verify.ts';
 import { playMistakes, playVariant } from '../../../tools/exercise/matrix.ts';
+import { releasedEntries } from '../../released/samples.ts';
 
 const PAGE = readFileSync('tests/released/guide-page-74f48532.txt', 'utf8');
 
@@ -25,4 +28,22 @@ it.each([PAGE, PAGE.replaceAll('\n', '\r\n')])('asks in place, and its steps kee
     [...shown.matchAll(/<GuideStep number="(\d)">.*?<\/GuideStep>/gs)].map(([, number]) => number),
   ).toEqual([...'12345']);
   expect(readPage(shown).instructions.length).toBe(readPage(page).instructions.length + 1);
+});
+
+describe('the page of 1.0.0', () => {
+  const page = readFileSync('tests/released/guide-page-2d456361.txt', 'utf8');
+
+  it.each([
+    ['pair-qdevice', undefined],
+    ['two-links', 'two-links'],
+  ])('is still played on %s', (variant, stoppedBy) => {
+    const guide = { ...loadGuide('add-corosync-link'), ...readPage(withVerifyText(page, 'en')) };
+    expect(playVariant(guide, variant)).toMatchObject({ stoppedBy, problems: [] });
+  });
+
+  it('keeps its steps, and its checks before the final ones', () => {
+    const released = Object.fromEntries(releasedEntries('guide-positions'))['add-corosync-link'];
+    const { check, step } = titlesOf(page, 'en');
+    expect([check.slice(0, 4), step]).toEqual([released.check.slice(0, 4), released.step]);
+  });
 });

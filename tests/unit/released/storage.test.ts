@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest';
 import { unpackFile } from '../../../src/course/files/packed.ts';
 import { parseRecord } from '../../../src/course/record/format.ts';
+import { withSuccessors } from '../../../src/course/record/merged-lessons.ts';
 import { migrate } from '../../../src/course/record/migrate.ts';
 import { EMPTY_RECORD, readEntry, readSection } from '../../../src/course/record/record.ts';
 import { summarize, withSummary } from '../../../src/course/record/summary.ts';
-import { findLesson } from '../../../src/site/course/course-map.ts';
+import { CORE_LESSONS, findLesson } from '../../../src/site/course/course-map.ts';
+import { recordSuccessors } from '../../../src/site/course/merged-lessons.ts';
+import { improvedResultValues } from '../../../src/site/lms/result.ts';
 import { readBet, writeBet } from '../../../src/widgets/study/bet/model.ts';
-import { FIFTH_RELEASE, FOURTH_RELEASE, samplesOf } from '../../released/samples.ts';
+import { FIFTH_RELEASE, FOURTH_RELEASE, SEVENTH_RELEASE, samplesOf } from '../../released/samples.ts';
 
 const lessonAt = (path: string) => findLesson(path.slice(1, -1))?.lesson.id;
 
@@ -42,4 +45,26 @@ test('the packed SCORM summary of 0.4.0 is read and sent back whole', () => {
 test('the SCORM summary of 0.5.0 keeps its required lesson and the score of the closing quiz', () => {
   const { suspendData } = FIFTH_RELEASE.find((sample) => sample.suspendData);
   expect(JSON.parse(summarize(withSummary(EMPTY_RECORD, suspendData)))).toEqual(JSON.parse(suspendData));
+});
+
+test.each(SEVENTH_RELEASE.filter(({ kind }) => kind === 'progress'))(
+  '$name has read the same lessons',
+  ({ local, suspendData, expected: { kept } }) => {
+    const stored = suspendData
+      ? withSummary(EMPTY_RECORD, suspendData)
+      : parseRecord(local['quorate.record /']).record;
+    const record = withSuccessors(stored, recordSuccessors());
+    const isRead = (path: string) => readEntry(record, 'lessons', lessonAt(path)) === true;
+    expect([...kept.read, ...(kept.unread ?? [])].filter(isRead)).toEqual(kept.read);
+  },
+);
+
+test('the SCORM summary of 1.0.0 still passes the short course', () => {
+  const { suspendData, completion, expected } = SEVENTH_RELEASE.find((sample) => sample.completion);
+  const record = withSummary(EMPTY_RECORD, suspendData);
+  expect(JSON.parse(summarize(record))).toEqual(JSON.parse(suspendData));
+  expect(improvedResultValues(record, { completion, lessons: [CORE_LESSONS] }, () => '')).toMatchObject({
+    'cmi.core.lesson_status': expected.kept.reported.status,
+    'cmi.core.score.raw': expected.kept.reported.score,
+  });
 });

@@ -3,6 +3,7 @@ import { LEVEL_IDS } from '../../../src/course/models/expansion/levels.ts';
 import { presetDesigns } from '../../../src/course/models/pool-design/presets.ts';
 import { puzzles } from '../../../src/course/models/pool-planner/plan-request.ts';
 import { presets } from '../../../src/course/models/remove-check/case.ts';
+import { brokenParts, SAFEGUARDS } from '../../../src/course/models/shop-game/game.ts';
 import { presetDiagrams } from '../../../src/widgets/explorables/availability/block-builder/presets.ts';
 import { builderCodec as blockCodec } from '../../../src/widgets/explorables/availability/block-builder/settings.ts';
 import {
@@ -30,9 +31,19 @@ import { decodePool, encodePool } from '../../../src/widgets/explorables/zfs/poo
 import { codec as rebuildCodec } from '../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
 import { removeCodec } from '../../../src/widgets/explorables/zfs/remove-check/settings.ts';
 import { builderCodec } from '../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
+import { GAME_ANCHOR, GAME_CODEC } from '../../../src/widgets/figures/shop-game/link.ts';
+import { gameTexts } from '../../../src/widgets/figures/shop-game/texts.ts';
 import { trimPunctuation } from '../../../src/widgets/ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../src/widgets/ui/frame/useLinkedSettings.ts';
-import { fieldsOf, LINKS, linkedWidget, linkKind, samplesOf } from '../../released/samples.ts';
+import {
+  ALL_SAMPLES,
+  ANCHORS,
+  fieldsOf,
+  LINKS,
+  linkedWidget,
+  linkKind,
+  samplesOf,
+} from '../../released/samples.ts';
 
 const CODECS: readonly SettingsCodec<unknown>[] = [
   comparisonCodec('arena', presetSettings('F3')),
@@ -79,6 +90,26 @@ test.each(LINKS.filter((sample) => linkKind(sample).endsWith(' pool')))(
     const settings = fieldsOf({ ...sample, id: linkedWidget(sample) });
     expect(codec?.encode(codec.decode(settings))).toMatchObject(settings);
   },
+);
+
+test.each([
+  ['game: the copied link, with moves and safeguards', ['link1', 'pmx2']],
+  ['tour: the address of its game', ['lan2b', 'qcable', 'replication']],
+])('%s keeps its moves and safeguards', (name, broken) => {
+  const sample = LINKS.find((one) => one.name === name);
+  const fields = fieldsOf({ ...sample, id: GAME_CODEC.id });
+  const game = GAME_CODEC.decode(fields);
+  expect([sample.id, GAME_CODEC.encode(game)]).toEqual([GAME_ANCHOR, fields]);
+  expect(brokenParts(game).toSorted()).toEqual(broken);
+  const labelsOf = (safeguards) => safeguards.map((one) => gameTexts('en')(`safeguard.${one}`));
+  expect(labelsOf(SAFEGUARDS.filter((one) => !game.without.includes(one)))).toEqual(
+    sample.expected.kept.settings ?? labelsOf(SAFEGUARDS),
+  );
+});
+
+test.each(ALL_SAMPLES.filter(({ kind }) => kind === 'target'))(
+  '$name is among the anchors that the browser tests look for',
+  ({ link, expected }) => expect(ANCHORS.get(link.split('#')[0])).toContain(expected.kept.target),
 );
 
 test.each(['', '.', ',', ':', ').', '!?', '...', '>', '".', '“', ']'])(

@@ -49,14 +49,17 @@ test.each([MANUAL, ...releasedFiles('widget-example')])(
   },
 );
 
-test('the figure in the manual has a slider, and loses as many hours as it is set to', async () => {
-  const { default: Player, FIGURES } = await loadExample(FIGURE_MANUAL, FIGURE_FILE);
-  const html = render(<Player view="loss" lang="de" />);
-  expect(html).toMatch(/<input type="range"[^>]*aria-label="Alter des Backups"/);
-  expect(html).toMatch(/<ellipse.*<button[^>]*aria-label="sda zerstören"/);
-  const { result, handles } = frameOf(FIGURES.loss, withAction(FIGURES.loss.stills[0], 'break'));
-  expect([result, handles]).toEqual(['6 hours are lost.', []]);
-});
+test.each([FIGURE_MANUAL, 'tests/released/figure-example-2d456361.txt'])(
+  'the figure in %s has a slider, and loses as many hours as it is set to',
+  async (page) => {
+    const { default: Player, FIGURES } = await loadExample(page, FIGURE_FILE);
+    const html = render(<Player view="loss" lang="de" />);
+    expect(html).toMatch(/<input type="range"[^>]*aria-label="Alter des Backups"/);
+    expect(html).toMatch(/<ellipse.*<button[^>]*aria-label="sda zerstören"/);
+    const { result, handles } = frameOf(FIGURES.loss, withAction(FIGURES.loss.stills[0], 'break'));
+    expect([result, handles]).toEqual(['6 hours are lost.', []]);
+  },
+);
 
 test('the figure in the manual passes the formatter', () => {
   const input = docExample(FIGURE_MANUAL, FIGURE_FILE);
@@ -70,7 +73,7 @@ test('the figure in the manual passes the formatter', () => {
   expect(execFileSync(process.execPath, biome, { input, encoding: 'utf8' })).toBe(input);
 });
 
-test.each(releasedFiles('figure-example'))(
+test.each(['tests/released/figure-example-74f48532.txt'])(
   'the figure in %s offers its handle, and ends with the shop closed',
   async (page) => {
     const { default: Player, FIGURES } = await loadExample(

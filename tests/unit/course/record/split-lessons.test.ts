@@ -11,7 +11,7 @@ import { hasReadAll } from '../../../../src/course/record/standing.ts';
 import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
 import { CORE_LESSONS, COURSE, LESSONS, requiredWithLesson } from '../../../../src/site/course/course-map.ts';
 import { recordSuccessors } from '../../../../src/site/course/merged-lessons.ts';
-import { ALL_SAMPLES, FOURTH_RELEASE } from '../../../released/samples.ts';
+import { ALL_SAMPLES, FOURTH_RELEASE, SEVENTH_RELEASE } from '../../../released/samples.ts';
 import { course, HOUR, placementEntries, read, recordOf } from '../advice/learners.ts';
 
 const [ORIGIN, PART] = ['L7.1', 'L7.6'];
@@ -78,13 +78,15 @@ it.each([
   expect(hasPart(reading(record, ORIGIN))).toBe(false);
 });
 
-it('gives both halves to exactly those released samples that had read the lesson', () => {
-  const records = ALL_SAMPLES.flatMap(({ local = {}, file, suspendData }) => {
-    const text = local['quorate.record /'] ?? (file?.of === 'record' ? file.text : undefined);
-    if (text) return [parseRecord(text).record];
-    if (suspendData) return [withSummary(EMPTY_RECORD, suspendData)];
-    return local['quorate.progress'] ? [migrate(local).record] : [];
-  });
+it('gives both halves to exactly those samples up to 0.6.0 that had read the lesson', () => {
+  const records = ALL_SAMPLES.filter((sample) => !SEVENTH_RELEASE.includes(sample)).flatMap(
+    ({ local = {}, file, suspendData }) => {
+      const text = local['quorate.record /'] ?? (file?.of === 'record' ? file.text : undefined);
+      if (text) return [parseRecord(text).record];
+      if (suspendData) return [withSummary(EMPTY_RECORD, suspendData)];
+      return local['quorate.progress'] ? [migrate(local).record] : [];
+    },
+  );
   const hadRead = records.map((record) => readEntry(record, 'lessons', ORIGIN) === true);
   expect(new Set(hadRead)).toEqual(new Set([true, false]));
   expect(records.map(hasPart)).toEqual(hadRead);

@@ -25,7 +25,7 @@ import {
   readPart,
   shorten,
 } from '../../../../../../src/widgets/ui/frame/fragment.ts';
-import { fieldsOf, LINKS, SIXTH_RELEASE } from '../../../../../released/samples.ts';
+import { fieldsOf, LINKS, SEVENTH_RELEASE, SIXTH_RELEASE } from '../../../../../released/samples.ts';
 
 const { server } = calculatorPresets;
 const codec = toolCodec('calculator', server);
@@ -111,7 +111,9 @@ it.each(LINKS.filter(({ id }) => id === 'calculator'))(
     const opened = codec.decode(fieldsOf(sample));
     assert(opened);
     // Since 0.6.0, the tool leaves out the calculated field, and options that have their default.
-    const writer = SIXTH_RELEASE.includes(sample) ? codec : calculatorCodec('calculator', server);
+    const writer = [...SIXTH_RELEASE, ...SEVENTH_RELEASE].includes(sample)
+      ? codec
+      : calculatorCodec('calculator', server);
     expect(writer.encode(opened)).toEqual(fieldsOf(sample));
   },
 );
