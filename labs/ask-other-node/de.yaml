@@ -1,6 +1,6 @@
 title: Den Ausfall vom anderen Node aus klären
-intro: Wie in der Lektion führt Ihr Lesezeichen für `https://pmx1:8006` ins Leere, und die Anwender rufen an. Dieser Cluster hat nur zwei Nodes. Finden Sie heraus, was Sie von PMX2 aus noch sehen und tun können.
-onHardware: Dasselbe sehen Sie unter `https://pmx2:8006`. Legen Sie für jeden Node ein Lesezeichen an.
+intro: Wie in der Lektion führt Ihr Lesezeichen für `https://pmx1:8006` ins Leere, und seit über fünf Minuten rufen die Anwender an. Dieser Cluster hat nur zwei Nodes. Finden Sie heraus, was Sie von PMX2 aus noch sehen und tun können.
+onHardware: Dasselbe sehen Sie unter `https://pmx2:8006`. In den ersten fünf Minuten behalten die VMs eines ausgefallenen Nodes ihre grünen Pfeile und den Status `running`. Legen Sie für jeden Node ein Lesezeichen an.
 steps:
   who:
     title: Die VMs von PMX2 aus prüfen

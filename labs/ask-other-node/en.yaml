@@ -1,6 +1,6 @@
 title: Investigate an outage from the other node
-intro: As in the lesson, your bookmark for `https://pmx1:8006` fails, and users are calling. This cluster has only two nodes. Find out what you can still see and do from PMX2.
-onHardware: You see the same at `https://pmx2:8006`. Keep a bookmark for every node.
+intro: As in the lesson, your bookmark for `https://pmx1:8006` fails, and users have been calling for more than five minutes. This cluster has only two nodes. Find out what you can still see and do from PMX2.
+onHardware: You see the same at `https://pmx2:8006`. For the first five minutes, the VMs of a failed node keep their green arrows and the status `running`. Keep a bookmark for every node.
 steps:
   who:
     title: Check the VMs from PMX2

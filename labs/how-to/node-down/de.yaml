@@ -53,6 +53,6 @@ variants:
   stopped-guest: { label: 'Gast, den HA gestoppt hat' }
   moved-already: { label: 'Gast, den HA schon verschoben hat' }
   error-already: { label: 'Gast, den HA nicht starten konnte' }
-  still-starting: { label: 'Gast, dessen Start auf eine fehlende Disk wartet' }
+  still-starting: { label: 'Gast, den HA noch zu starten versucht' }
   lan-lost: { label: 'Node, der nur sein LAN verloren hat' }
   lan-stays-down: { label: 'LAN, das sich nicht bald reparieren lässt' }

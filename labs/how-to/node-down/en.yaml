@@ -53,6 +53,6 @@ variants:
   stopped-guest: { label: Guest that HA has stopped }
   moved-already: { label: Guest that HA has already moved }
   error-already: { label: Guest that HA could not start }
-  still-starting: { label: Guest whose start waits for a missing disk }
+  still-starting: { label: Guest that HA is still trying to start }
   lan-lost: { label: Node that has lost only its LAN }
   lan-stays-down: { label: LAN that cannot be repaired soon }

@@ -68,10 +68,6 @@ guide:
       solution: |
         {node}# systemctl enable --now pve-ha-lrm pve-ha-crm
         @ advance 4m
-    - id: attempts
-      solution: |
-        @ advance 15m
-        {node}# ha-manager status
     - id: start-guest
       solution: |
         {node}# ha-manager set {guest} --state started
@@ -84,13 +80,14 @@ guide:
       solution: '@ fault power-off {failed}'
     - id: verify
       solution: '{all}# qm list; pct list'
+  conditions:
+    moved: { file-exists: { host: PMX2, path: /etc/pve/nodes/PMX2/qemu-server/100.conf } }
   signs:
     answers: { in: ping, shows: bytes from }
     member: { in: pvecm nodes, shows: ' {failed}$' }
     ha-guest: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, (?!ignored|disabled|freeze)' }
     ha-moved: { in: ha-manager status, shows: '^service \w+:{guest} \((?!{failed},)\S+, start' }
-    ha-starting: &starting { in: ha-manager status, shows: '^service \w+:{guest} \((?!{failed},)\S+, starting' }
-    slow-start: *starting
+    ha-starting: { in: ha-manager status, shows: '^service \w+:{guest} \((?!{failed},)\S+, starting' }
     ha-stopped: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, stopped' }
     ha-error: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, error' }
     ha-off: { in: ha-manager status, shows: '^(?:master|lrm {node}) .*old timestamp' }
@@ -181,16 +178,16 @@ variants:
     cluster: trio-one-replica
     values: { holders: 'PMX1,PMX3' }
     setup: *late
-  # Each attempt to start the guest waits five minutes for the disk that has no replica.
+  # One disk has no replica. The simulated start fails at once, so the reader looks right after the move.
   - id: still-starting
     cluster: pair-qdevice
-    given: [dispensable, in-place]
+    given: [slow-start, dispensable, in-place]
     setup: |
       PMX1# qm set 100 --scsi1 vmdata:1,replicate=0
       @ advance 7m
       PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
       @ fault power-off PMX1
-      @ advance 4m
+      @ until moved
   - id: lan-lost
     cluster: pair-qdevice
     values: &plug { repair: '@ fault plug PMX1 eno1' }

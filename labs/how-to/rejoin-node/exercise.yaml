@@ -353,7 +353,9 @@ variants:
   - id: lan-lost
     cluster: pair-qdevice
     values: { node: PMX2, failed: PMX1, address: 192.0.2.11, failedLink: 10.10.10.11, repair: '@ fault plug PMX1 eno1' }
+    # The guest's port keeps the bridge up.
     setup: |
+      PMX1# qm set 100 --net0 virtio,bridge=vmbr0
       @ advance 2m
       @ fault unplug PMX1 eno1
       @ advance 1m

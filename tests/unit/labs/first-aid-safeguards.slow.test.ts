@@ -45,6 +45,7 @@ describe('without its safeguard', { timeout: 60_000 }, () => {
     ['rejoin-node', 'failed-over', 'if managed', /dead end/],
     ['rejoin-node', 'failed-over', 'if moved', /@unreplicated/],
     ['rejoin-node', 'broken-everywhere', 'play publish', /Timed out.*identical/],
+    ['rejoin-node', 'broken-everywhere', 'if wrong-file !any-quorate', /Timed out/],
     ['rejoin-node', 'no-status', 'play status-daemon', /Timed out.*pvestatd/],
     ['rejoin-node', 'lan-lost', 'if lan-down', /Timed out/],
     ['node-down', 'lan-lost', 'if member', /Timed out/],
@@ -55,6 +56,17 @@ describe('without its safeguard', { timeout: 60_000 }, () => {
     expect(playVariant(without(id, safeguard), variant).problems.join('\n')).toMatch(damage);
   });
 });
+
+it('a broken shared corosync.conf does not make the reader restart Corosync on a node with quorum', () => {
+  const failOnRestart = (step) => ({
+    ...step,
+    solution: step.solution.replace('{all}# systemctl restart corosync', '$& && false'),
+  });
+  const guide = loadGuide('rejoin-node');
+  const watched = { ...guide, guide: { ...guide.guide, steps: guide.guide.steps.map(failOnRestart) } };
+  expect(playVariant(watched, 'broken-shared-file').problems).toEqual([]);
+  expect(playVariant(watched, 'broken-everywhere').problems.join()).toContain('&& false');
+}, 60_000);
 
 it('the matrix reports a verdict that the simulator contradicts', () => {
   const guide = loadGuide('node-down');

@@ -2,26 +2,25 @@
 import { expect, it } from 'vitest';
 import { loadGuide } from '../../../src/site/how-to/files.ts';
 import { playVariant } from '../../../tools/exercise/matrix.ts';
+import { NAS_START } from '../simulator/storage/nas-start.ts';
 
 const HA_OFF = 'PMX2# systemctl disable --now pve-ha-lrm pve-ha-crm';
 const rule = (nodes: string) =>
   `PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes ${nodes} --strict 1`;
 const ISO = 'debian-13.1.0-amd64-netinst.iso';
-const insertFrom = (storage: string, path: string) => `PMX1# mkdir -p ${path}/template/iso
-PMX1# cp /var/lib/vz/template/iso/${ISO} ${path}/template/iso/
-PMX1# qm set 100 --ide2 ${storage}:iso/${ISO},media=cdrom`;
 const configured = (line: string) => `PMX1# echo '${line}' >> /etc/pve/qemu-server/100.conf`;
 /** The running VM has no CD drive, so the new one is a pending change. */
 const LOCAL_ISO = `PMX1# qm set 100 --ide2 local:iso/${ISO},media=cdrom`;
 const ISO_IN_DIRECTORY = `PMX1# pvesm add dir isos --path /srv/isos --content iso
-${insertFrom('isos', '/srv/isos')}`;
+PMX1# mkdir -p /srv/isos/template/iso; cp /var/lib/vz/template/iso/${ISO} /srv/isos/template/iso/
+PMX1# qm set 100 --ide2 isos:iso/${ISO},media=cdrom`;
 const EJECTED_ISO = `${configured(`ide2: local:iso/${ISO},media=cdrom`)}
 PMX1# qm snapshot 100 installed
 PMX1# qm set 100 --ide2 none,media=cdrom`;
 const BOOTED_ALONE = '@ fault power-off PMX2\n@ fault reset PMX1';
 
 /** Plays only the final check, or its first `count` instructions. The matrix fails over if it passes. */
-function verify(cluster: string, fault: string, count?: number) {
+function verify(cluster: string, fault: string, count?: number, start?: object) {
   const page = loadGuide('rejoin-node');
   const shared = page.instructions.find(({ kind }) => kind === 'verify');
   const { names, steps, signs } = page.guide;
@@ -31,7 +30,7 @@ function verify(cluster: string, fault: string, count?: number) {
       questions: [],
       instructions: [{ ...shared, checks: shared.checks.slice(0, count) }],
       guide: { names, steps, signs },
-      variants: [{ id: cluster, setup: `@ advance 2m\n${fault}\n@ advance 6m` }],
+      variants: [{ id: cluster, start, setup: `@ advance 2m\n${fault}\n@ advance 6m` }],
     },
     cluster,
   );
@@ -91,6 +90,13 @@ it.each([
   ['pair-qdevice', `PMX1# printf '[old]\\n' > /etc/pve/lxc/101.conf\n${LOCAL_ISO}`, 'local-parts'],
 ])('fails on %s after "%s"', (cluster, fault, sign) => {
   expect(verify(cluster, fault)).toMatchObject({ finding: expect.stringContaining(sign), problems: [] });
+});
+
+it('passes with an ISO image on shared storage', () => {
+  // Files on NFS are not simulated, so the image is in a VM that does not have to start.
+  const setup = `PMX1# echo 'ide2: nas:iso/${ISO},media=cdrom' > /etc/pve/qemu-server/105.conf`;
+  const result = verify('trio-two-replicas', setup, undefined, { cluster: NAS_START.cluster });
+  expect(result).toMatchObject({ finding: undefined, problems: [] });
 });
 
 it('a check of only votes and links passes with stopped HA services, and the failover then fails', () => {
