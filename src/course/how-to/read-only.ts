@@ -13,6 +13,7 @@ const READ_ONLY = [
   /^(zpool (status|list|get|history|add -n)|zfs (list|get|destroy -nv?))\b/,
   /^(corosync-(cfgtool -[sn]|quorumtool -s|qdevice-tool -s|qnetd-tool -[sl]|cmapctl -g))\b/,
   /^(systemctl (status|is-active|is-enabled)|proxmox-boot-tool status|sgdisk -p|smartctl -H|ceph (-s|health)|dpkg -l)\b/,
+  /^awk (?!.*(?:>|system|getline))/,
   /^corosync -t$/,
   /^ip (-\S+ )*(a|addr|address|link|route)( show\b|$)/,
 ];
