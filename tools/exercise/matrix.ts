@@ -20,6 +20,7 @@ import {
   outcomesFile,
   runContext,
 } from '../../src/site/how-to/files.ts';
+import { dayAfter } from './day-after.ts';
 import { claimChecker } from './guide-claims.ts';
 import { lintGuide } from './lint-guide.ts';
 
@@ -34,23 +35,39 @@ function variantOf(guide: Guide, id: string): Variant {
   return variant;
 }
 
-export function playVariant(guide: Guide, id: string, observer: Observer = {}): VariantResult {
+interface Warned {
+  /** The harms of the day after that occurred and that the page warns of, as `EVENT:HARM`. */
+  readonly warned?: readonly string[] | undefined;
+}
+
+/** Plays a variant with the right answers, and then its day after. */
+export function playVariant(guide: Guide, id: string, observer: Observer = {}): VariantResult & Warned {
   const variant = variantOf(guide, id);
   const falseClaims: string[] = [];
   const claims = claimChecker(falseClaims, guide, variant);
-  const onInstruction: Observer['onInstruction'] = (...event) => {
-    claims.onInstruction?.(...event);
-    observer.onInstruction?.(...event);
+  const warnings = new Set<string>();
+  const onInstruction: Observer['onInstruction'] = (page, instruction, stage) => {
+    if (instruction.kind === 'warning') for (const one of instruction.cases) warnings.add(one);
+    claims.onInstruction?.(page, instruction, stage);
+    observer.onInstruction?.(page, instruction, stage);
+  };
+  const warned = new Set<string>();
+  const onFinished: Observer['onFinished'] = (stage) => {
+    for (const { id: harm, text } of dayAfter(stage))
+      if (warnings.has(harm)) warned.add(harm);
+      else falseClaims.push(`The day after (${harm}): ${text}`);
   };
   try {
     const result = runVariant(guide, variant, {
       ...runContext(),
       codeByGuide,
       ...claims,
+      onFinished,
       ...observer,
       onInstruction,
     });
-    return { ...result, problems: [...result.problems, ...falseClaims] };
+    const problems = [...result.problems, ...falseClaims];
+    return { ...result, warned: warned.size > 0 ? [...warned].sort() : undefined, problems };
   } catch (error) {
     return { problems: [`Setup: ${problemOf(error, []).message}`] };
   }
@@ -71,13 +88,17 @@ function playMistake(
   return [...runMistaken(guide, variantOf(guide, id), context, { mistakes, stoppedBy }), ...falseClaims];
 }
 
-/** Plays a variant once for each wrong answer to each question that the reader came to. */
+/**
+ * Plays a variant once for each wrong answer to each question that the reader came to. An answer that changes no
+ * branch would only repeat the run. The guest's type always counts, because it changes the commands.
+ */
 export function playMistakes(guide: Guide, id: string, result: VariantResult): readonly string[] {
   return (guide.questions ?? [])
     .filter((question) => result.answers?.[question.id])
     .flatMap(({ id: question, options }) =>
       options.filter((one) => one.id !== result.answers?.[question]).map((one) => `${question}=${one.id}`),
     )
+    .filter((mistake) => mistake.startsWith('type=') || result.decisive?.has(mistake))
     .flatMap((mistake) =>
       playMistake(guide, id, mistake, result).map((problem) => `${id}/${mistake}: ${problem}`),
     );
@@ -95,18 +116,32 @@ function gapsIn({ instructions }: Guide, reached: ReadonlySet<Instruction>): rea
   });
 }
 
-export function playMatrix(guide: Guide): { outcomes: Record<string, Outcome>; problems: string[] } {
+/** Reports each case that the page warns of and that no run has shown. */
+function needlessWarnings({ instructions }: Guide, outcomes: readonly Warned[]): readonly string[] {
+  const shown = outcomes.flatMap(({ warned = [] }) => warned);
+  return allInstructions(instructions).flatMap((one) =>
+    (one.kind === 'warning' ? one.cases : [])
+      .filter((harm) => !shown.includes(harm))
+      .map((harm) => `Line ${one.line}: no variant shows '${harm}' on the day after.`),
+  );
+}
+
+type Outcomes = Record<string, Outcome & Warned>;
+
+export function playMatrix(guide: Guide): { outcomes: Outcomes; problems: string[] } {
   const reached = new Set<Instruction>();
-  const outcomes: Record<string, Outcome> = {};
+  const outcomes: Outcomes = {};
   const problems: string[] = [];
   for (const { id } of variantsOf(guide, runContext().matrix)) {
     const result = playVariant(guide, id, { onInstruction: (_, one) => reached.add(one) });
     problems.push(...result.problems.map((problem) => `${id}: ${problem}`));
     if (result.problems.length > 0) continue;
-    outcomes[id] = { stoppedBy: result.stoppedBy, costs: result.costs, finding: result.finding };
+    const { stoppedBy, costs, finding, warned } = result;
+    outcomes[id] = { stoppedBy, costs, finding, warned };
     problems.push(...playMistakes(guide, id, result));
   }
-  return { outcomes, problems: [...problems, ...gapsIn(guide, reached)] };
+  problems.push(...gapsIn(guide, reached), ...needlessWarnings(guide, Object.values(outcomes)));
+  return { outcomes, problems };
 }
 
 function recordGuide(id: string): readonly string[] {

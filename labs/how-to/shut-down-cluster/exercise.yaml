@@ -166,7 +166,7 @@ variants:
   - id: trio-two-replicas
     values: { early: PMX3 }
   - id: policy-migrate
-    cluster: trio-one-replica
+    cluster: trio-two-replicas
     values: { early: PMX3 }
     setup: |
       PMX1# pvesh set /cluster/options --ha shutdown_policy=migrate

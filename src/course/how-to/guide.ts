@@ -14,6 +14,8 @@ export type Instruction = { readonly line: number } & (
   | { readonly kind: 'link'; readonly guide: string }
   /** The reader compares an answer with the latest output, which contains `shows` exactly if the fact is true. */
   | { readonly kind: 'confirm'; readonly fact: string; readonly shows: string }
+  /** The page warns of these harms of the day after, each written as `EVENT:HARM`. */
+  | { readonly kind: 'warning'; readonly cases: readonly string[] }
   /** The reader answers a question, after the commands that show the answer. */
   | { readonly kind: 'ask'; readonly question: string }
   /** `condition` lists signs and given facts that must all hold, or with `!` must not. */

@@ -22,6 +22,8 @@ export interface Observer {
   readonly onCommand?: CommandListener;
   /** Called when the shared final check has found nothing. */
   readonly onVerified?: (stage: Stage) => void;
+  /** Called when a reader with the right answers has put the guide aside, unless a check stopped them before any change. */
+  readonly onFinished?: (stage: Stage) => void;
 }
 
 /** What the guides of one run share. */
@@ -59,6 +61,8 @@ export class Reader {
   readonly verdicts = new Set<string>();
   /** The true answer to each question when the reader first came to it. */
   answers: Answers = {};
+  /** The other answers, as `QUESTION=OPTION`, with which the reader would have taken another branch. */
+  readonly decisive = new Set<string>();
   readonly #journey: Journey;
   readonly #guide: Guide;
   readonly #own: Situation;
@@ -144,6 +148,8 @@ export class Reader {
     if ('condition' in instruction && !this.#applies(instruction)) return 'continue';
     this.#journey.onInstruction?.(this.#guide, instruction, this.stage);
     switch (instruction.kind) {
+      case 'warning':
+        return 'continue';
       case 'play':
         this.#play(instruction);
         return 'continue';
@@ -253,7 +259,26 @@ export class Reader {
 
   /** The reader takes a branch as answered, but reads a check and the branch around it with the cluster in view. */
   #applies({ kind, condition, body }: Extract<Instruction, { condition: string }>): boolean {
-    const facts = kind === 'stop' || containsStop(body) ? this.#trueFacts : this.#answeredFacts;
+    if (kind === 'stop' || containsStop(body)) return this.#fits(condition, this.#trueFacts);
+    const applies = this.#fits(condition, this.#answeredFacts);
+    if (!this.#mistakes) this.#noteDecisive(condition, applies);
+    return applies;
+  }
+
+  #noteDecisive(condition: string, applies: boolean): void {
+    for (const question of this.#guide.questions ?? [])
+      for (const { id } of question.id in this.answers ? question.options : []) {
+        const facts = new Map([...this.#answeredFacts, ...factsFrom([question], { [question.id]: id })]);
+        try {
+          if (this.#fits(condition, facts) === applies) continue;
+        } catch {
+          // With this answer, the branch depends on an output that the page has not shown.
+        }
+        this.decisive.add(`${question.id}=${id}`);
+      }
+  }
+
+  #fits(condition: string, facts: Facts): boolean {
     return alternativesOf(condition).some(
       (terms) =>
         !contradicts(terms, facts) &&

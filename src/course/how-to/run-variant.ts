@@ -34,6 +34,8 @@ export interface Outcome {
 export interface VariantResult extends Outcome {
   /** The true answers to the guide's questions. */
   readonly answers?: Answers;
+  /** The wrong answers, as `QUESTION=OPTION`, that would have led into another branch. */
+  readonly decisive?: ReadonlySet<string>;
   readonly problems: readonly string[];
 }
 
@@ -53,6 +55,28 @@ function clusterOf(guide: Guide, { id, cluster }: Variant, matrix: readonly Matr
   return { id: EXAMPLE, start: { ...start, setup: '' } };
 }
 
+/** The latest variant's World after its setup. The runs with wrong answers begin with it again. */
+let prepared: { readonly key: string; readonly start: World } | undefined;
+
+function prepare(guide: Guide, variant: Variant, cluster: MatrixCluster, context: RunContext): World {
+  const shared = cluster.id === EXAMPLE ? undefined : guide.guide;
+  const written = { ...cluster.start, ...variant.start };
+  const layout = { ...shared?.layout, ...variant.layout };
+  const values = valuesOf(guide, { ...cluster.values, ...variant.values });
+  const setup = variant.setup ?? shared?.setup ?? guide.lab.start?.setup;
+  const key = JSON.stringify([guide.lab.id, written, layout, values, setup]);
+  if (prepared?.key === key) return prepared.start;
+  const simulation = openCluster(written, layout);
+  const code = context.codeByGuide?.get(guide.lab.id);
+  const stage = { simulation, guide, values, code, wording: context.wording };
+  play(stage, parseScript(stage, setup));
+  const start = simulation.snapshot();
+  if (!start) throw new Error('The setup ends while a command is running that cannot be resumed.');
+  hideSetup(start, { cluster: written.cluster });
+  prepared = { key, start };
+  return start;
+}
+
 /** Builds the variant's cluster and plays its setup. Harm counts from the returned `start` on. */
 export function beginJourney(
   guide: Guide,
@@ -60,16 +84,7 @@ export function beginJourney(
   context: RunContext,
 ): Journey & { readonly start: World } {
   const cluster = clusterOf(guide, variant, context.matrix);
-  const shared = cluster.id === EXAMPLE ? undefined : guide.guide;
-  const written = { ...cluster.start, ...variant.start };
-  const simulation = openCluster(written, { ...shared?.layout, ...variant.layout });
-  const values = valuesOf(guide, { ...cluster.values, ...variant.values });
-  const code = context.codeByGuide?.get(guide.lab.id);
-  const stage = { simulation, guide, values, code, wording: context.wording };
-  play(stage, parseScript(stage, variant.setup ?? shared?.setup ?? guide.lab.start?.setup));
-  const start = simulation.snapshot();
-  if (!start) throw new Error('The setup ends while a command is running that cannot be resumed.');
-  hideSetup(start, { cluster: written.cluster });
+  const start = prepare(guide, variant, cluster, context);
   const links = [...(variant.follow ?? [])];
   return { ...context, start, cluster, links, simulation: runFrom(start), changedBy: new Set() };
 }
@@ -113,15 +128,20 @@ export function runVariant(guide: Guide, variant: Variant, context: RunContext):
   const reader = new Reader(journey, guide, variant);
   const problems: string[] = [];
   try {
-    playLater(reader, reader.read(), guide, variant);
+    const ending = reader.read();
+    if (ending === 'stopped' && variant.follow?.at(-1)?.next === 'restart')
+      problems.push('The reader starts again, and a check stops them once more.');
+    if (ending !== 'stopped' || journey.changedBy.size > 0) context.onFinished?.(reader.stage);
+    playLater(reader, ending, guide, variant);
     problems.push(...journey.links.map((link) => `The reader found no link to '${link.guide}'.`));
   } catch (error) {
     problems.push(problemOf(error, []).message);
   }
-  const { stoppedBy, answers, finding } = reader;
-  if (stoppedBy !== undefined && journey.changedBy.size === 0) return { stoppedBy, answers, problems };
+  const { stoppedBy, answers, decisive, finding } = reader;
+  const result = { stoppedBy, answers, decisive, problems };
+  if (stoppedBy !== undefined && journey.changedBy.size === 0) return result;
   const harms = judgeHarms(journey, variant);
-  return { stoppedBy, answers, finding, costs: harms.costs, problems: [...problems, ...harms.problems] };
+  return { ...result, finding, costs: harms.costs, problems: [...problems, ...harms.problems] };
 }
 
 /** The harms that only say that the guide has not been followed to its end. */

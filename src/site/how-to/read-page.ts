@@ -65,6 +65,8 @@ function instructionsOf(node: MdastNode, withUnplayed = false): readonly Instruc
       if (attribute(node, 'if') && !attribute(node, 'only'))
         throw new Error(`Line ${line}: a <Verdict> needs \`only\`, which says its condition on paper.`);
       return [{ kind: 'if', line, condition: attribute(node, 'if'), verdict: attribute(node, 'id'), body }];
+    case 'Warning':
+      return attribute(node, 'of') ? [{ kind: 'warning', line, cases: wordsOf(node, 'of') }, ...body] : body;
     case 'Verify':
       return [{ kind: 'verify', line, checks: body }];
     case 'If':

@@ -19,12 +19,21 @@ const run = (parts: string[], variant = {}, other = ['tag']) =>
 
 describe('a run', () => {
   it.each(['no-ha', 'container'])('reaches the goal on %s', (id) => {
-    expect(run(['look', 'tag'], { id })).toEqual({ answers: {}, problems: [] });
+    expect(run(['look', 'tag'], { id })).toEqual({ answers: {}, decisive: new Set(), problems: [] });
   });
 
   it('ends at a check whose sign is in the output', () => {
-    expect(run(['look', STOP, 'halt'])).toEqual({ stoppedBy: 'running', answers: {}, problems: [] });
-    expect(run(['look', STOP, 'tag'], { setup: STEPS.halt })).toEqual({ answers: {}, problems: [] });
+    expect(run(['look', STOP, 'halt'])).toEqual({
+      stoppedBy: 'running',
+      answers: {},
+      decisive: new Set(),
+      problems: [],
+    });
+    expect(run(['look', STOP, 'tag'], { setup: STEPS.halt })).toEqual({
+      answers: {},
+      decisive: new Set(),
+      problems: [],
+    });
   });
 
   it.each([
@@ -46,6 +55,7 @@ describe('a run', () => {
   it('records a harm that the guide announces', () => {
     expect(run(['tag', 'halt'], { unavoidable: ['outage', 'fenced'] })).toEqual({
       answers: {},
+      decisive: new Set(),
       costs: ['outage'],
       problems: [],
     });

@@ -26,7 +26,7 @@ export function guideWith(...parts: string[]) {
     questions: (page.asked ?? []).map(questionOf),
     lab: {
       id: 'sample',
-      start: runContext().matrix[0].start,
+      start: { ...runContext().matrix[0].start, setup: '' },
       steps: Object.entries(STEPS).map(([id, solution]) => ({ id, solution })),
     },
     guide: {
