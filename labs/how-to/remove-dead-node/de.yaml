@@ -23,11 +23,12 @@ steps:
       - "Auf PMX1: `pvesr delete 100-0 --keep` und `ha-manager rules set node-affinity web-nodes --nodes PMX1`"
   remove:
     title: Node und QDevice entfernen
-    task: Entfernen Sie PMX2 mit `pvecm delnode PMX2`. Führen Sie danach `pvecm qdevice remove` aus. Dieser Befehl bricht ab, solange ein Node des Clusters offline ist.
+    task: Entfernen Sie PMX2 mit `pvecm delnode PMX2`. Führen Sie danach `pvecm qdevice remove` aus. Dieser Befehl bricht ab, solange ein Node des Clusters offline ist. Stoppen und deaktivieren Sie zuletzt `corosync-qnetd` auf dem Host `zeuge`. Sonst könnte PMX2 über das LAN dessen Stimme bekommen und VM 100 ein zweites Mal starten.
     warnings:
       off: PMX2 muss ausgeschaltet bleiben. Setzen Sie den Schritt zurück.
     hints:
       - "Auf PMX1: `pvecm delnode PMX2` und `pvecm qdevice remove`"
+      - "Auf zeuge: `systemctl disable --now corosync-qnetd`"
     done: "`CS_ERR_NOT_EXIST` bedeutet nur, dass der Node schon aus war. PMX1 hat jetzt allein Quorum. Prüfen Sie das nach jedem Entfernen, denn es hebt ein `pvecm expected` auf."
   clean:
     title: Aufräumen
@@ -44,6 +45,9 @@ names:
   dead:
     label: Defekter Node
     hint: Sein Name unter Rechenzentrum → Cluster
+  witness:
+    label: QDevice-Host
+    hint: Wie im Prompt seiner Shell
   address:
     label: IP-Adresse des defekten Nodes
     hint: Die Adresse seiner Weboberfläche
@@ -94,6 +98,8 @@ variants:
     label: Zwei von drei Nodes defekt
   qdevice-dead:
     label: Node und QDevice defekt
+  died-during-run:
+    label: Node, der während einer Replikation ausgefallen ist
   two-of-four:
     label: Zwei von vier Nodes defekt, mit QDevice
   guest-in-error:

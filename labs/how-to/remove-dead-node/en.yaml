@@ -23,11 +23,12 @@ steps:
       - "On PMX1: `pvesr delete 100-0 --keep` and `ha-manager rules set node-affinity web-nodes --nodes PMX1`"
   remove:
     title: Remove the node and the QDevice
-    task: Remove PMX2 with `pvecm delnode PMX2`. Then run `pvecm qdevice remove`, which refuses to work while a node of the cluster is offline.
+    task: Remove PMX2 with `pvecm delnode PMX2`. Then run `pvecm qdevice remove`, which refuses to work while a node of the cluster is offline. Finally, stop and disable `corosync-qnetd` on the host `zeuge`. Otherwise PMX2 could get its vote over the LAN, and run VM 100 a second time.
     warnings:
       off: PMX2 must stay off. Reset the step.
     hints:
       - "On PMX1: `pvecm delnode PMX2` and `pvecm qdevice remove`"
+      - "On zeuge: `systemctl disable --now corosync-qnetd`"
     done: "`CS_ERR_NOT_EXIST` only means that the node was already off. PMX1 now has quorum on its own. Check this after every removal, because it ends an override with `pvecm expected`."
   clean:
     title: Clean up
@@ -44,6 +45,9 @@ names:
   dead:
     label: Dead node
     hint: Its name under Datacenter → Cluster
+  witness:
+    label: QDevice host
+    hint: As in its shell prompt
   address:
     label: IP address of the dead node
     hint: The address of its web interface
@@ -94,6 +98,8 @@ variants:
     label: Two of three nodes dead
   qdevice-dead:
     label: Dead node and dead QDevice
+  died-during-run:
+    label: Node that died during a replication run
   two-of-four:
     label: Two of four nodes dead, with a QDevice
   guest-in-error:

@@ -3,7 +3,7 @@ format: quorate-exercise
 version: 1
 id: remove-dead-node
 kind: lab
-revision: 4
+revision: 5
 lesson: L7.1
 needsNewest: true
 start:
@@ -50,6 +50,7 @@ steps:
       @ advance 10s
       {node}# pvecm qdevice remove
       @ until votes
+      {witness}# systemctl disable --now corosync-qnetd
       {node}# pvecm status
     goals:
       - id: removed
@@ -58,6 +59,8 @@ steps:
         expected-votes: { node: PMX1, count: 1 }
       - id: device
         not: { service-runs: { host: PMX1, unit: corosync-qdevice } }
+      - id: no-vote
+        not: { service-runs: { host: zeuge, unit: corosync-qnetd } }
     guards:
       - id: off
         powered-off: PMX2
@@ -83,6 +86,7 @@ guide:
   names:
     node: { kind: node, example: PMX1 }
     dead: { kind: node, example: PMX2, differsFrom: [node, allowed], role: failed }
+    witness: { kind: node, example: zeuge, differsFrom: [node], role: false }
     address: { kind: address, example: 192.0.2.12 }
     count: { kind: number, example: 1 }
     owner: { kind: node, example: PMX2, role: false }
@@ -92,7 +96,7 @@ guide:
     rule: { kind: rule, example: web-nodes, role: false }
     resources: { kind: resources, example: 'vm:100' }
     allowed: { kind: nodes, example: PMX1 }
-  values: { guest: 100 }
+  values: { guest: 100, pause: 2m }
   setup: |
     @ fault power-off {dead}
     @ advance 6m
@@ -125,6 +129,16 @@ guide:
     - id: remove-rule
       solution: |
         {node}# ha-manager rules remove {rule}
+    - id: jobs
+      solution: |
+        @ advance 1m
+        {node}# pvesr list
+    - id: hanging
+      solution: |
+        ? {all}# pgrep -af '^/usr/bin/ssh .*HostKeyAlias={dead} '
+        ? {all}# pkill -f '^/usr/bin/ssh .*HostKeyAlias={dead} '
+        @ advance 2m
+        {node}# pvesr list
     - id: jobs-gone
       solution: |
         @ advance 2m
@@ -145,16 +159,23 @@ guide:
     - id: start-ha
       solution: |
         {all}# systemctl start pve-ha-crm pve-ha-lrm
-    # The reader hesitates for longer than a watchdog would wait.
+    # By default, the reader hesitates for longer than a watchdog would wait.
     - id: override
       solution: |
         {all}# systemctl stop corosync-qdevice
-        @ advance 2m
+        @ advance {pause}
         {all}# corosync-cmapctl -s quorum.device.votes u32 0
         {node}# pvecm expected {count}
     - id: remove-device
       solution: |
         ? {node}# pvecm qdevice remove
+    - id: after-lock
+      solution: |
+        @ advance 2m
+        ? {node}# pvecm qdevice remove
+    - id: members
+      solution: |
+        {node}# grep online /etc/pve/.members
     - id: ha-status
       solution: |
         {node}# ha-manager status
@@ -167,6 +188,9 @@ guide:
     member: { in: pvecm nodes, shows: ' {dead}( \(local\))?$' }
     answers: { in: ping, shows: bytes from }
     blocked: { in: pvecm status, shows: '^Quorate: +No' }
+    locked: { in: pvecm qdevice remove, shows: got lock request timeout }
+    has-device: { in: grep -w device, shows: device }
+    offline: { in: grep online, shows: '"online": 0' }
     even: { in: pvecm status, shows: '^Nodes: +\d*[02468]$' }
     quorate: { in: ha-manager status, shows: '^quorum OK' }
     guests-left: { in: ls, shows: '(\d+)\.conf' }
@@ -289,11 +313,27 @@ variants:
     later: { script: '@ advance 6m' }
   - id: qdevice-dead
     cluster: pair-qdevice
-    setup: |
+    given: [witness-lost]
+    setup: &both-dead |
       @ fault power-off zeuge
       @ fault power-off PMX2
       @ advance 6m
     follow: *quorum
+  - id: qdevice-dead-no-pause
+    cluster: pair-qdevice
+    given: [witness-lost]
+    values: { pause: 1s }
+    setup: *both-dead
+    follow: *quorum
+  - id: died-during-run
+    cluster: no-ha
+    setup: |
+      PMX1# pvesr delete 100-0
+      @ advance 2m
+      PMX1# pvesr create-local-job 100-0 PMX2 --rate 1; pvesr schedule-now 100-0
+      @ advance 70s
+      @ fault power-off PMX2
+      @ advance 1m
   - id: replacement
     cluster: pair-qdevice
     layout: { hasOutsider: true }
@@ -315,11 +355,13 @@ variants:
       @ answer "continue connecting" yes
       @ fault power-off PMX1
       @ advance 6m
-    follow: [{ guide: back-up-and-restore, values: { node: PMX2, lost: PMX1 }, given: [node-lost], next: restart }]
+    follow:
+      - { guide: back-up-and-restore, values: { node: PMX2, lost: PMX1 }, given: [node-lost], next: restart }
+      - &second-guest { guide: start-from-replica, values: { guest: 150, job: 150-0 }, next: restart }
   - id: guest-with-replica
     cluster: no-ha
     values: { node: PMX2, dead: PMX1, address: 192.0.2.11 }
-    follow: [{ guide: start-from-replica, next: restart }]
+    follow: [{ guide: start-from-replica }, *second-guest]
   - id: expendable-guests
     cluster: pair-qdevice
     given: [expendable]
@@ -379,4 +421,6 @@ variants:
     later:
       script: '@ advance 6m'
       goals: [{ id: copied, replicated: { guest: 100, to: PMX2 } }]
-    follow: [{ guide: clear-ha-error, values: { node: PMX2, holders: 'PMX1,PMX3' }, given: [], next: restart }]
+    follow:
+      - { guide: clear-ha-error, values: { node: PMX2, holders: 'PMX1,PMX3' }, given: [], next: restart }
+      - *second-guest

@@ -101,6 +101,8 @@ guide:
         @ until voting
         {node}# pvecm status
       inShell: [pvecm status]
+    - id: enable
+      solution: '{witness}# systemctl enable corosync-qnetd'
     - id: login
       solution: |
         {witness}# systemctl reload ssh
@@ -200,4 +202,4 @@ variants:
       @ advance 5m
     follow:
       - { guide: start-without-quorum, given: [], next: continue }
-      - { guide: remove-dead-node }
+      - { guide: remove-dead-node, given: [witness-lost] }
