@@ -3,7 +3,7 @@ import { FILE_BYTES_MAX, type OtherKind, readRecordFile } from '../../../course/
 import { withImported } from '../../../course/record/import.ts';
 import { importChanges } from '../../../course/record/import-changes.ts';
 import { withSuccessors } from '../../../course/record/merged-lessons.ts';
-import type { LearnerRecord } from '../../../course/record/record.ts';
+import { type LearnerRecord, listEntries, recordOf } from '../../../course/record/record.ts';
 import { downloadRecord } from '../../ui/record/export.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import { successorsOfPage } from '../../ui/record/successors.ts';
@@ -15,6 +15,7 @@ type Failure =
   | 'empty'
   | 'seconds'
   | 'blank'
+  | 'earlierAttempt'
   | 'oversized'
   | 'unreadable'
   | 'unsaved'
@@ -62,7 +63,9 @@ export async function readImport(files: readonly File[]): Promise<PendingImport 
   if (read.kind === 'other-kind') return { code: 'otherKind', isError: true, found: read.found };
   if (files.length > 1) return { code: 'several', isError: true };
   if (read.kind !== 'found') return failure(read.kind);
-  if (importChanges(recordStore.record, read.record).kinds.length > 0) return read;
+  const record = recordOf(listEntries(read.record), window.quorateRestartedAt);
+  if (listEntries(record).length === 0) return failure('earlierAttempt');
+  if (importChanges(recordStore.record, record).kinds.length > 0) return { ...read, record };
   return read.damagedEntries > 0 ? failure('damaged') : { code: 'nothingNew' };
 }
 
