@@ -38,7 +38,9 @@ test.each([
     PMX1# corosync-cfgtool -R; journalctl -u corosync -n 2
     => Could not reload configuration
     => ${error}
-    ${expectVotes('PMX1', 2)}
+    @ advance 30s
+    PMX1# corosync-quorumtool -s
+    => Total votes:      2
     PMX1# systemctl restart corosync
     => Job for corosync.service failed`,
   );

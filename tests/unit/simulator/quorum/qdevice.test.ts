@@ -125,8 +125,8 @@ describe('corosync-qdevice', () => {
       undefined,
     ]);
     expect(viewOf(actor, 1).members.map(({ device }) => device?.hasVote)).toEqual([true, undefined]);
-    expect(viewOf(actor, 2).members.map(({ device }) => device)).toEqual([undefined, undefined]);
-    expect([viewOf(actor, 2).totalVotes, viewOf(actor, 2).device]).toEqual([2, undefined]);
+    expect(viewOf(actor, 2).members.map(({ device }) => device?.hasVote)).toEqual([true, undefined]);
+    expect(viewOf(actor, 2)).toMatchObject({ totalVotes: 2, device: { votes: 0, isRegistered: false } });
     expect(observe(actor, () => {}).journal('n2')).toEqual([]);
     observe(actor, start('n2', 'corosync-qdevice'), 20);
     expect(viewOf(actor, 1).members[1]?.device).toEqual({ isAlive: true, hasVote: false, masterWins: false });

@@ -125,9 +125,10 @@ describe('pvesh get', () => {
       { node: 'PMX1', status: 'online' },
       { node: 'PMX2', status: 'offline' },
     ]);
-    expect(json(stdout('pvesh get /cluster/resources --type vm --output-format json'))).toMatchObject([
-      { id: 'qemu/100', status: 'unknown' },
-    ]);
+    const guests = () => json(stdout('pvesh get /cluster/resources --type vm --output-format json'));
+    expect(guests()).toMatchObject([{ id: 'qemu/100', status: 'stopped' }]);
+    cluster.wait(300_000);
+    expect(guests()).toMatchObject([{ id: 'qemu/100', status: 'unknown' }]);
   });
 });
 
