@@ -498,5 +498,5 @@
     de: Was beweist ein Jahr ohne Ausfall über Ihren Failover?
     en: What does a year without an outage prove about your failover?
   back:
-    de: 'Nichts. Dass er funktioniert, zeigt erst ein Test: Ziehen Sie den Stecker und messen Sie Ausfallzeit und Datenverlust.'
-    en: 'Nothing. Only a test shows that it works: pull the plug, and measure the downtime and the data loss.'
+    de: 'Nichts. Dass er funktioniert, zeigt erst ein Test: Sichern und replizieren Sie alle Gäste, ziehen Sie den Stecker und messen Sie Ausfallzeit und Datenverlust.'
+    en: 'Nothing. Only a test shows that it works: back up and replicate all guests, pull the plug, and measure the downtime and the data loss.'
