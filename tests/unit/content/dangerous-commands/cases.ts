@@ -1,4 +1,5 @@
 /** The single dangerous commands that pages and texts recommend, each with the cluster on which it is played. */
+import { ACTION_CASES } from './action-cases.ts';
 import { MIRROR } from './cluster.ts';
 
 const ERRORS = 'how-to/error-messages';
@@ -17,6 +18,7 @@ const DISABLE_JOBS = ['PMX2# pvesr disable 100-0', 'PMX2# pvesr disable 101-0'];
  * must run at the end, and the only harms are the `costs` that the text announces.
  */
 export const CASES = [
+  ...ACTION_CASES,
   {
     name: 'joining a node',
     places: ['clustering/what-a-cluster-is', 'live-demo/setting-up', `${ERRORS}#hostname-verification`],
@@ -61,7 +63,7 @@ export const CASES = [
   },
   {
     name: 'removing the QDevice',
-    places: ['live-demo/setting-up'],
+    places: ['live-demo/setting-up', 'live-demo/setting-up#check-the-votes-with-pvecm-status'],
     lines: ['PMX1# pvecm qdevice remove'],
     costs: ['fewer-votes'],
     shows: ['PMX1# pvecm status', /Total votes: +2/],
@@ -89,7 +91,7 @@ export const CASES = [
   },
   {
     name: 'growing a pool of mirrors',
-    places: ['zfs-limits/growing'],
+    places: ['zfs-limits/growing', 'zfs-limits/growing#check-yourself'],
     lines: [
       'PMX1# zpool add tank mirror sdc sdd',
       'PMX1# zpool attach -w tank sda sde',
@@ -106,7 +108,7 @@ export const CASES = [
   },
   {
     name: 'removing a mirror',
-    places: ['zfs-limits/shrinking', 'content/cards.yaml'],
+    places: ['zfs-limits/shrinking', 'zfs-limits/growing#a-pool-cannot-always-shrink', 'content/cards.yaml'],
     start: { pools: [{ ...MIRROR, vdevs: 'mirror sda sdb mirror sdc sdd' }] },
     lines: ['PMX1# zpool remove tank mirror-1'],
     shows: ['PMX1# zpool status tank', /Removal of vdev 1 copied/],
@@ -128,7 +130,7 @@ export const CASES = [
   },
   {
     name: 'rebuilding the pools of a dual node',
-    places: ['zfs-limits/shrinking'],
+    places: ['zfs-limits/shrinking', 'zfs-limits/shrinking#moving-to-a-new-pool'],
     lines: [
       ...['vm:100', 'ct:101'].map((guest) => `PMX1# ha-manager migrate ${guest} PMX2`),
       '@ wait',

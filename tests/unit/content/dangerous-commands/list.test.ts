@@ -1,62 +1,41 @@
-/** Keeps the list of dangerous commands complete: each one on the site is played, or listed with the reason why not. */
-import { existsSync, readFileSync } from 'node:fs';
+/** Keeps the list of dangerous commands complete: each one on the site, also in words, is played or listed with a reason. */
+import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { actionsOf, allInstructions } from '../../../../src/course/how-to/guide.ts';
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { loadGuide } from '../../../../src/site/how-to/files.ts';
+import { isAction, playsAction } from '../../../../tools/content/dangerous-actions.ts';
 import { dangerousIn, dangerousInProse, kindOf } from '../../../../tools/content/dangerous-commands.ts';
 import { parsePage, readPage } from '../../../../tools/content/lesson-page.ts';
-import { CASES } from './cases.ts';
-import { findDangerousCommands, GUIDES, inPage, LIST } from './places.ts';
+import { findDangerousCommands, inPage, LIST } from './places.ts';
+import { covers, listed, nameOf, unlisted, unplayed } from './played.ts';
+import { playedByMatrix } from './sections.ts';
 
-function playedByMatrix(id) {
-  const guide = loadGuide(id);
-  return allInstructions(guide.instructions)
-    .flatMap((one) => (one.kind === 'play' ? actionsOf(guide, one.step, one.prefixes) : []))
-    .map(({ command }) => command?.text.replaceAll('{qm}', 'qm'))
-    .join('\n');
-}
-
-/** A case may use other names than the page, but needs the same program, subcommand and options. */
-function isPlayedByCase({ place, command }) {
-  const words = [kindOf(command), ...(command.match(/ -\S+/g) ?? [])];
-  const lines = CASES.filter(({ places }) => places.includes(place)).flatMap(({ lines }) => lines);
-  return lines.some((line) => words.every((word) => line.includes(word)));
-}
-
-function isPlayed({ place, command }) {
-  const guide = GUIDES.find((id) => place === `how-to/${id}`);
-  if (guide && playedByMatrix(guide).includes(command)) return true;
-  const exercise = `${place}/exercise.yaml`;
-  const scripts = existsSync(exercise) ? readFileSync(exercise, 'utf8').replaceAll('{qm}', 'qm') : '';
-  return scripts.includes(` ${kindOf(command)}`) || isPlayedByCase({ place, command });
-}
-
-const nameOf = ({ place, command }) => `${place}: ${command}`;
-const listed = Object.values(LIST).flatMap((places) =>
-  Object.entries(places).flatMap(([place, entry]) =>
-    (entry.commands ?? entry).map((command) => nameOf({ place, command })),
-  ),
-);
-const unplayed = (found) => [...new Set(found.filter((one) => !isPlayed(one)).map(nameOf))];
+const WHAT_TO_ADD = `Play each of these: in a guide with a <Played> in the same step whose script does it, elsewhere with a case in
+cases.ts. Otherwise add "PLACE: [COMMAND OR ACTION]" under its reason to tests/unit/content/dangerous-commands/list.yaml`;
 
 describe('the list of dangerous commands', () => {
   const found = findDangerousCommands();
-  const needed = unplayed(found);
 
-  it('has every command on the site that no guide, lab or case plays', () => {
-    expect(needed.filter((name) => !listed.includes(name))).toEqual([]);
+  it('has every command and instruction on the site that no guide, lab or case plays', () => {
+    const missing = unlisted(found).map((one) => nameOf(one) + (one.sentence ? ` (${one.sentence})` : ''));
+    expect([...new Set(missing)], WHAT_TO_ADD).toEqual([]);
   });
 
   it('has nothing else', () => {
-    expect(listed.filter((name) => !needed.includes(name))).toEqual([]);
+    const needed = unplayed(found);
+    const stale = listed.filter((entry) => !needed.some((one) => covers(entry, one)));
+    expect(stale.map(nameOf), 'Delete these from list.yaml: they are played, or gone').toEqual([]);
   });
 
   it.each(Object.entries(LIST.leftToGuide))(
-    '%s links to a guide that plays its commands',
-    (slug, { guide, commands }) => {
-      for (const lang of LANGUAGES) expect(readPage(lang, slug).source).toContain(`/how-to/${guide}/`);
-      for (const command of commands) expect(playedByMatrix(guide)).toContain(kindOf(command));
+    '%s is or links to a guide that plays its commands',
+    (place, { guide, commands }) => {
+      const script = playedByMatrix(guide);
+      const [slug] = place.split('#');
+      if (slug !== `how-to/${guide}`)
+        for (const lang of LANGUAGES) expect(readPage(lang, slug).source).toContain(`/how-to/${guide}/`);
+      expect(
+        commands.filter((one) => !(isAction(one) ? playsAction(script, one) : script.includes(kindOf(one)))),
+      ).toEqual([]);
     },
   );
 
@@ -88,7 +67,7 @@ describe('the list of dangerous commands', () => {
     ],
     ['a guide', 'how-to/free-full-pool', '`zfs destroy -R tank`', 'zfs destroy -R tank'],
   ])('notices a new command in %s', (_, slug, text, command) => {
-    expect(unplayed(inPage(parsePage('en', slug, text)))).toEqual([`${slug}: ${command}`]);
+    expect(unplayed(inPage(parsePage('en', slug, text))).map(nameOf)).toEqual([`${slug}: ${command}`]);
   });
 });
 

@@ -1,6 +1,9 @@
 # The commands on the site that can lose data or reset a node, by the place where they stand: a page, a key of an
 # interface text, a data file, a lab, or a folder of code. Three groups need no entry, because list.test.ts finds them
 # played: the steps of a guide, the commands of a lab's own scripts, and the cases in cases.ts.
+#
+# An instruction in words has the name of its action, such as "pull a disk". Its place on a page ends in the English
+# anchor of its section, or in "stop-if-" and the last word of a Stop's condition. A final * matches any rest of a place.
 
 # A test in tests/unit/ plays them on a cluster with running HA guests.
 tested:
@@ -12,9 +15,13 @@ tested:
       - pvecm qdevice remove
       - pvecm expected 1
       - rm -f /etc/pve/ha/* /etc/pve/replication.cfg
-  how-to/error-messages#node-has-guests:
+  how-to/error-messages#separate-a-node-or-dissolve-a-cluster:
     by: content/dangerous-commands/procedures
-    commands: [qm destroy, pct destroy, pct restore]
+    commands: [delete data]
+  how-to/error-messages#node-has-guests:
+    by: content/dangerous-commands/guest-procedures
+    commands: [qm destroy, pct destroy, pct restore, delete data]
+  how-to/add-node#stop-if-used: { by: content/dangerous-commands/guest-procedures, commands: [delete data] }
   how-to/error-messages#node-was-in-cluster:
     by: content/dangerous-commands/procedures
     commands:
@@ -25,14 +32,21 @@ tested:
       - rm -f /etc/pve/ha/* /etc/pve/replication.cfg
       - killall pmxcfs
       - rm -r /etc/pve/nodes/PMX1
+      - pull a cable
+      - delete data
   how-to/error-messages#guest-in-ha:
-    by: content/dangerous-commands/procedures
-    commands: [qm destroy 100, --purge]
+    by: content/dangerous-commands/guest-procedures
+    commands: [qm destroy 100, --purge, delete data]
+  how-to/build-cluster#verify: { by: content/dangerous-commands/guest-procedures, commands: [delete data] }
+  how-to/replace-boot-disk#stop-if-smaller: { by: content/dangerous-commands/procedures, commands: [delete data] }
+  how-to/rejoin-node#stop-if-listed: { by: content/dangerous-commands/procedures, commands: [pull a cable] }
+  nested-lab#*: { by: content/nested-lab, commands: [shut down a node, reboot a node, delete data] }
   nested-lab: { by: content/nested-lab, commands: [qm stop, ifreload -a] }
   content/nested-lab/fail-disk.sh: { by: content/nested-lab, commands: ['qm set {pmx1} --delete scsi2'] }
   content/nested-lab/fail-power.sh: { by: content/nested-lab, commands: ['qm stop {pmx1}'] }
   content/nested-lab/rollback.sh: { by: content/nested-lab, commands: [qm rollback $id fresh] }
   content/i18n/my-cluster-fixes#fix.cephMonitors: { by: my-cluster/risk-fixes, commands: [pveceph mon] }
+  content/i18n/my-cluster-fixes#fix.oddQdevice: { by: my-cluster/risk-fixes, commands: [delete data] }
   src/my-cluster/risks/remedies:
     by: my-cluster/risk-fixes
     commands:
@@ -60,15 +74,75 @@ tested:
   src/widgets/explorables/zfs/remove-check: { by: course/models/pasted/sweep, commands: [zpool checkpoint, zpool remove] }
   src/widgets/explorables/zfs/vdev-builder: { by: course/models/pasted/sweep, commands: [zpool create] }
 
-# The page leaves the procedure to a guide that plays it, and links to that guide.
+# The page leaves the procedure to a guide that plays it, and links to that guide. Or another step of the guide plays it.
 leftToGuide:
   clustering/quorum: { guide: start-without-quorum, commands: [pvecm expected 1] }
   live-demo/failure: { guide: after-failover, commands: [zfs rename] }
+  how-to/after-failover#stop-if-gone: { guide: remove-dead-node, commands: [delete data] }
+  how-to/grow-pool#*: { guide: replace-data-disk, commands: [pull a disk] }
+  how-to/network-maintenance#stop-if-cuts-storage: { guide: shut-down-cluster, commands: [shut down a node] }
+  how-to/node-down#keep-the-failed-node-off: { guide: remove-dead-node, commands: [delete data] }
+  how-to/rejoin-node#read-the-log: { guide: rejoin-node, commands: [restart a service, reboot a node] }
+  how-to/replace-boot-disk#remove-the-old-disk: { guide: replace-boot-disk, commands: [pull a disk, delete data] }
+  how-to/replace-data-disk#checks: { guide: replace-data-disk, commands: [pull a disk] }
+  how-to/start-without-quorum#bring-the-nodes-back-once-they-are-repaired:
+    { guide: remove-dead-node, commands: [delete data] }
+
+# The node has failed or lost quorum already, and a guide's matrix begins with that node off.
+alreadyFailed:
+  how-to/node-down#stop-if-answers: [shut down a node]
+  how-to/node-down#wait-for-ha: [shut down a node]
+  how-to/remove-dead-node#checks: [shut down a node]
+  how-to/shut-down-cluster#stop-if-quorate: [shut down a node]
+  how-to/start-without-quorum#stop-if-answers: [shut something down]
+
+# A guest or a lone node shuts down in good order, or the object is a setting, an unused disk, or the browser's data.
+harmless:
+  how-to/back-up-and-restore#what-not-to-do: [pull a cable]
+  how-to/clear-ha-error#disable-the-resource: [shut something down]
+  how-to/clear-ha-error#give-the-guest-a-strict-rule: [delete data]
+  how-to/error-messages#host-key-changed: [delete data]
+  how-to/error-messages#shutdown-timeout: [shut something down]
+  how-to/move-to-new-pool#create-the-pool-again: [delete data]
+  how-to/move-to-new-pool#destroy-the-old-pool: [pull a disk]
+  how-to/rejoin-node#stop-if-quorate: [shut something down]
+  how-to/remove-dead-node#stop-if-answers: [shut something down]
+  how-to/replace-qdevice#install-the-client-on-every-node: [delete data]
+  how-to/update-node#see-which-guests-can-move: [shut something down]
+  how-to/update-node#stop-if-alone: [shut something down, restart something]
+  how-to/update-node#turn-off-maintenance-mode: [shut something down]
+  content/i18n/assignment#removeWarning: [delete data]
+  content/i18n/composer#deleteWarning: [delete data]
+  content/i18n/deck#file.unsaved: [delete data]
+  content/i18n/hosting#lms.*: [restart something]
+  content/i18n/progress#said.notDeleted: [delete data]
+  content/i18n/scene#crashed: [restart something]
+
+# The reader chooses data that they no longer need, or of which they have a copy.
+readersChoice:
+  how-to/move-to-new-pool#stop-if-other-files: [delete data]
+  how-to/move-to-new-pool#stop-if-too-small: [delete data]
+  content/i18n/from-a-to-b#rebuildTooSmall: [delete data]
+  content/i18n/my-cluster-fixes#fix.cephReserve: [delete data]
+  content/i18n/my-cluster-fixes#fix.fullPool: [delete data]
+  content/i18n/my-cluster-fixes#fix.localStorage: [delete data]
+  content/i18n/my-cluster-fixes#fix.makeRoom: [delete data]
 
 # The simulator lacks what they act on. A guide marks such a step and links to its source. The nested lab's blocks run
 # against stand-in programs, which shows that they touch no guest but the lab's own.
 notSimulated:
   how-to/free-full-pool: [journalctl --vacuum-size=200M]
+  content/i18n/my-cluster-fixes#fix.osdDown: [pull a disk]
+  # The installer
+  how-to/add-node#stop-if-used: [wipe a disk]
+  how-to/build-cluster#install-proxmox-ve-on-both-servers: [wipe a disk]
+  how-to/error-messages#node-was-in-cluster: [wipe a disk]
+  how-to/error-messages#separate-a-node-or-dissolve-a-cluster: [wipe a disk]
+  how-to/rejoin-node#stop-if-listed: [wipe a disk]
+  how-to/remove-dead-node#what-not-to-do: [wipe a disk]
+  how-to/replace-boot-disk#stop-if-smaller: [wipe a disk, pull a disk]
+  labs/drills/join: [wipe a disk]
+  # The nested lab
   content/nested-lab/create-witness.sh: ["sh -c 'echo PermitRootLogin yes > /etc/ssh/sshd_config.d/root.conf'"]
   content/nested-lab/fail-link.sh: ['ip link set tap{pmx1}i1 down']
 
@@ -76,8 +150,24 @@ notSimulated:
 simulatorOnly:
   clustering/central-management: [poweroff]
   clustering/quorum: [poweroff]
+  ceph/index: [shut something down]
+  clustering/central-management#the-web-interface-when-a-node-is-down: [shut down a node]
+  clustering/quorum#quorum-means-more-than-half-of-the-votes: [shut down a node]
+  dual-node/fencing#when-a-node-reboots-by-itself: [shut down a node]
+  index#*: [shut down a node]
+  sandbox: [shut down a node]
+  tour#*: [shut down a node]
   terminal: [systemctl stop corosync]
   content/i18n/arena#kind.expected-votes: [pvecm expected]
+  content/i18n/demo#*: [shut down a node]
+  content/i18n/exam#*: [shut down a node]
+  content/i18n/expansion-game#*: [pull a disk, delete data]
+  content/i18n/figure-*: [shut down a node, restart something, pull a cable, delete data]
+  content/i18n/placement#lost: [restart something]
+  content/i18n/power-cut#*: [shut down a node]
+  content/i18n/proxmox-ve*: [restart something, delete data]
+  content/i18n/quorum#*: [shut down a node, pull a cable]
+  content/i18n/shared-blocks#*: [delete data]
   labs/build-dual-node:
     - --force
     - pct move-volume {vmid} rootfs {storage} --delete
@@ -89,15 +179,15 @@ simulatorOnly:
   labs/drills/redundancy: [zpool clear]
   labs/expand-raidz: [rm]
   labs/first-hour: [--force]
-  labs/how-to/grow-pool: [zpool remove]
+  labs/how-to/grow-pool: [zpool remove, delete data]
   labs/how-to/replace-data-disk: [zpool remove]
   labs/look-around: [zpool clear POOL DISK]
   labs/measure-capacity: [qm disk move, zpool destroy, zpool destroy z2]
   labs/name-storage: [zpool destroy tank, zpool export NAME, zpool import NAME tank]
   labs/read-ceph: [pveceph osd create, pveceph osd destroy]
-  labs/remove-vdev: [zpool import -d /root r1]
-  labs/send-snapshots: [zfs destroy -r ztest/demo, zfs destroy tank/demo@one, zfs destroy tank/demo@two]
-  labs/shrink-logs: [zfs destroy]
+  labs/remove-vdev: [zpool import -d /root r1, pull a disk]
+  labs/send-snapshots: [zfs destroy -r ztest/demo, zfs destroy tank/demo@one, zfs destroy tank/demo@two, delete data]
+  labs/shrink-logs: [zfs destroy, delete data]
   src/compat/drill: [mv]
   src/compat/labs: [pvecm add, pvecm qdevice, zpool create]
   src/course/start: [zpool create]
@@ -116,11 +206,13 @@ simulatorOnly:
 # The text warns against them.
 warnedAgainst:
   how-to/add-node: [--force]
+  how-to/move-to-new-pool#what-not-to-do: [reboot a node]
   how-to/rejoin-node: [pvecm expected 1]
   how-to/repair-replication: [zfs destroy]
   how-to/replace-boot-disk: [zpool add, zpool remove]
   how-to/replace-data-disk: [zpool add]
   how-to/shut-down-cluster: [pvecm expected 1]
+  how-to/shut-down-cluster#when-you-need-this: [shut down a node]
   how-to/update-node: [apt upgrade]
   zfs-limits/index: [zpool add]
   zfs-limits/shrinking: [zpool add]
@@ -130,6 +222,22 @@ warnedAgainst:
 named:
   errata: [zfs rewrite, zpool add, zpool attach]
   sources/checking-sources: [zpool attach]
+  ceph/failure-test#planned-work-set-noout: [shut down a node]
+  exam/summary-and-exam#five-risks-five-safeguards: [restart something]
+  how-to/back-up-and-restore#shut-the-guest-down: [pull a disk]
+  simulation#measurements-behind-the-figures: [pull a cable]
+  sources/checking-sources#compare-the-sources-version-with-yours: [delete data]
+  tools/index: [delete data]
+  zfs/index#what-you-will-learn: [delete data]
+  zfs/snapshots#a-snapshot-keeps-the-old-blocks: [delete data]
+  content/course.yaml: [shut down a node, pull a disk, delete data]
+  content/diagrams/replication-run: [delete data]
+  content/i18n/click-path#reason.pool-devices: [delete data]
+  content/i18n/from-a-to-b#move.create: [pull a disk]
+  content/i18n/my-cluster#why.*: [pvecm expected]
+  content/i18n/my-cluster-fixes#fix.haFrozen: [restart something]
+  content/i18n/my-cluster-fixes#fix.note.bootPool: [delete data]
+  content/quizzes/*: [shut down a node, reboot a node, pull a cable, pull a disk, delete data]
   content/diagrams/remove-vdev: [zpool remove]
   content/i18n/link-preview#expansion.alt: [zpool attach]
   content/i18n/link-preview#removal.alt: [zpool remove]

@@ -1,25 +1,36 @@
-/** Finds every dangerous command that the site shows, and the place where it stands. */
+/** Finds every dangerous command that the site shows or describes in words, and the place where it stands. */
 import { globSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parse } from 'yaml';
 import { actionsOf, allInstructions } from '../../../../src/course/how-to/guide.ts';
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
 import { loadGuide } from '../../../../src/site/how-to/files.ts';
+import { actionsIn } from '../../../../tools/content/dangerous-actions.ts';
 import { dangerousIn, dangerousInProse, kindOf } from '../../../../tools/content/dangerous-commands.ts';
 import {
   elementsOf,
   literalsIn,
+  parsePage,
   readPage,
   slugsOf,
   stringsIn,
 } from '../../../../tools/content/lesson-page.ts';
+import { actionsInPage, GUIDES } from './sections.ts';
 
 const read = (path) => readFileSync(path, 'utf8');
 
 export const LIST = parse(read(new URL('list.yaml', import.meta.url)));
-export const GUIDES = globSync('*/exercise.yaml', { cwd: 'labs/how-to' }).map(dirname);
 
 const at = (place, commands) => commands.map((command) => ({ place, command }));
+
+/** The commands and instructions in texts. A label or a term is no sentence, and so no instruction. */
+const inTexts = (place, texts) => [
+  ...at(place, texts.flatMap(dangerousInProse)),
+  ...texts
+    .filter((text) => /[.!:](\s|$)/.test(text))
+    .flatMap(actionsIn)
+    .map(({ action, sentence }) => ({ place, command: action, sentence })),
+];
 
 /** These attributes hold shell code. The others hold sentences. */
 const CODE_ATTRIBUTES = { line: (code) => [code], lines: literalsIn };
@@ -45,13 +56,29 @@ function inNode(node, place) {
 }
 
 /** Of the front matter, only the causes of a guide's messages give advice. */
-export function inPage({ slug, tree, frontMatter }) {
+export function inPage(page, english = page) {
+  const { slug, tree, frontMatter } = page;
   const causes = (frontMatter.guide?.messages ?? []).flatMap(({ cause }) => cause ?? []);
-  return [...at(slug, causes.flatMap(dangerousInProse)), ...inNode(tree, slug)];
+  return [
+    ...at(slug, causes.flatMap(dangerousInProse)),
+    ...inNode(tree, slug),
+    ...actionsInPage(page, english.tree),
+  ];
 }
 
-const inPages = () =>
-  LANGUAGES.flatMap((lang) => slugsOf(lang).flatMap((slug) => inPage(readPage(lang, slug))));
+function inPages() {
+  return slugsOf('en').flatMap((slug) => {
+    const english = readPage('en', slug);
+    return [...inPage(english), ...inPage(readPage('de', slug), english)];
+  });
+}
+
+/** The final check that the guides share. Its commands only read. */
+const inVerify = () =>
+  LANGUAGES.flatMap((lang) => {
+    const text = read(`content/how-to/verify.${lang}.mdx`).replace(/^<Played .*/gm, '');
+    return inPage(parsePage(lang, 'content/how-to/verify', text));
+  });
 
 /** The steps that a guide shows inside `<NotSimulated>`. The matrix plays all others. */
 function inUnplayedSteps() {
@@ -67,7 +94,7 @@ function inUnplayedSteps() {
 function inInterfaceTexts() {
   return globSync('content/i18n/*.json').flatMap((path) =>
     Object.entries(JSON.parse(read(path))).flatMap(([key, text]) =>
-      at(`${path.replace(/\.?(de|en)\.json$/, '')}#${key}`, stringsIn(text).flatMap(dangerousInProse)),
+      inTexts(`${path.replace(/\.?(de|en)\.json$/, '')}#${key}`, stringsIn(text)),
     ),
   );
 }
@@ -78,12 +105,7 @@ const NO_ADVICE = /^content\/(search|old-anchors|conformance)\./;
 function inDataFiles() {
   return globSync(['content/*.{yaml,json}', 'content/quizzes/**/*.yaml'])
     .filter((path) => !NO_ADVICE.test(path))
-    .flatMap((path) =>
-      at(
-        path,
-        stringsIn(parse(read(path))).flatMap((text) => dangerousInProse(text)),
-      ),
-    );
+    .flatMap((path) => inTexts(path, stringsIn(parse(read(path)))));
 }
 
 function inScripts() {
@@ -91,15 +113,13 @@ function inScripts() {
   return [
     ...at('content/cheat-sheet.json', dangerousIn(sheet.map(({ line }) => line).join('\n'))),
     ...globSync('content/nested-lab/*').flatMap((path) => at(path, dangerousIn(read(path)))),
-    ...globSync('content/diagrams/*.mmd').flatMap((path) =>
-      at(path.split('.')[0], dangerousInProse(read(path))),
-    ),
+    ...globSync('content/diagrams/*.mmd').flatMap((path) => inTexts(path.split('.')[0], [read(path)])),
   ];
 }
 
 function inLabTexts() {
   return globSync('labs/**/{de,en}.yaml').flatMap((path) =>
-    at(dirname(path), stringsIn(parse(read(path))).flatMap(dangerousInProse)),
+    inTexts(dirname(path), stringsIn(parse(read(path)))),
   );
 }
 
@@ -119,7 +139,14 @@ function inCode() {
 }
 
 export function findDangerousCommands() {
-  return [inPages, inUnplayedSteps, inInterfaceTexts, inDataFiles, inScripts, inLabTexts, inCode].flatMap(
-    (find) => find(),
-  );
+  return [
+    inPages,
+    inVerify,
+    inUnplayedSteps,
+    inInterfaceTexts,
+    inDataFiles,
+    inScripts,
+    inLabTexts,
+    inCode,
+  ].flatMap((find) => find());
 }

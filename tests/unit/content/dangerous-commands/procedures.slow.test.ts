@@ -1,35 +1,44 @@
-/** Follows the procedures of the error page as they are written, on clusters with running HA guests. */
+/** Follows the error page's procedures that take a node out of its cluster, and then plays the day after. */
 import { describe, expect, it } from 'vitest';
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { dangerousIn } from '../../../../tools/content/dangerous-commands.ts';
-import {
-  elementsOf,
-  isComponent,
-  nodesOf,
-  parsePage,
-  readPage,
-  textOf,
-} from '../../../../tools/content/lesson-page.ts';
+import { specOf } from '../../../../src/shell/on-demand.ts';
+import { runContext } from '../../../../src/site/how-to/files.ts';
+import { actionsIn } from '../../../../tools/content/dangerous-actions.ts';
+import { nodesOf, textOf } from '../../../../tools/content/lesson-page.ts';
+import { dayAfter } from '../../../../tools/exercise/day-after.ts';
 import { play } from '../../shell/damage/play.ts';
 import { GUESTS, HaCluster } from './cluster.ts';
+import { cuesIn, deleteJobs, entry, markdown, pageIn } from './error-page.ts';
 
-const pageIn = (lang) => readPage(lang, 'how-to/error-messages').tree;
-const entry = (lang, id) => elementsOf(pageIn(lang)).find(({ attributes }) => attributes.id === id).node;
-const markdown = (text) => parsePage('en', 'sample', text).tree;
+/** A VM outside HA, which gets “Start at boot” and ends up on PMX1. */
+const AT_BOOT = { id: 103, type: 'vm', host: 'PMX2', ha: false };
 
-/** What a text tells the reader to use, in reading order: its code, its links, and the pages of the web interface. */
-function cuesIn(node) {
-  if (node.type === 'inlineCode') return [node.value];
-  if (node.type === 'link') return [node.url.replace(/^\/en\/|^\/|^https.*#/, '')];
-  if (isComponent(node, 'Ui'))
-    return [textOf('en', node).replace(/.* → /, '').replace('Replizierung', 'Replication')];
-  return (node.children ?? []).flatMap(cuesIn);
+const TRIO_AND_QDEVICE_HOST = {
+  ...specOf('trio'),
+  hosts: [...specOf('trio').hosts, specOf('pair').hosts.find(({ name }) => name === 'zeuge')],
+};
+
+const ADD_QDEVICE = (nodes) => [
+  ['zeuge', 'apt install corosync-qnetd'],
+  ...nodes.map((node) => [node, 'apt install corosync-qdevice']),
+  ['PMX1', 'pvecm qdevice setup 192.0.2.20 --force'],
+];
+
+const ACCIDENTS = ['fenced', 'outage', 'ran-twice', 'data-loss'];
+const accidentsOf = (cluster) => cluster.harms().filter((id) => ACCIDENTS.includes(id));
+
+const NO_GUIDE = { lab: { id: 'error-messages', steps: [] }, guide: { names: {} }, texts: {} };
+
+function harmsOfDayAfter({ run }) {
+  const stage = { simulation: run, guide: NO_GUIDE, values: {}, wording: runContext().wording };
+  return dayAfter(stage).map(({ text }) => text);
 }
 
-function deleteJobs(cluster, concerns) {
-  const jobs = JSON.parse(cluster.type('PMX1', 'pvesh get /cluster/replication --output-format json'));
-  for (const { id } of jobs.filter(concerns)) cluster.type('PMX1', `pvesr delete ${id}`);
-  cluster.wait(180);
+/** The day after with all machines on, and once more after this node has been shut down. */
+function expectDayAfter(cluster, node) {
+  expect(harmsOfDayAfter(cluster)).toEqual([]);
+  play(cluster.run, `${node}# poweroff\n@ advance 3m`);
+  expect(harmsOfDayAfter(cluster)).toEqual([]);
 }
 
 describe('separating a node', () => {
@@ -52,6 +61,7 @@ describe('separating a node', () => {
     const own = GUESTS.filter(({ host }) => host === leaving);
     const actions = {
       HA: () => cluster.type('PMX1', ...own.map(({ id }) => `ha-manager remove ${id}`)),
+      'Start at boot': () => cluster.type(leaving, ...own.map(({ id }) => `qm set ${id} --onboot 1`)),
       Replication: () =>
         deleteJobs(cluster, ({ guest, target }) => target === leaving || own.some(({ id }) => id === guest)),
       pvecm_separate_node_without_reinstall: () => followAdminGuide(cluster, leaving, staying),
@@ -79,28 +89,44 @@ describe('separating a node', () => {
   }
 
   const UNMOVED = ['100 on PMX1', '101 on PMX1', '102 on PMX2'];
-  const ACCIDENTS = ['fenced', 'outage', 'ran-twice', 'data-loss'];
-  const accidentsOf = (cluster) => cluster.harms().filter((id) => ACCIDENTS.includes(id));
 
   it('has the same steps in both languages', () => {
     expect(stepsIn('de').map(cuesIn)).toEqual(stepsIn('en').map(cuesIn));
   });
 
   it.each([
-    { lang: 'de', cluster: 'pair-qdevice', hasQdevice: true },
-    { lang: 'en', cluster: 'pair-qdevice', hasQdevice: true, release: '8.4' },
-    { lang: 'en', cluster: 'pair' },
-    { lang: 'en', cluster: 'trio', staying: ['PMX1', 'PMX3'] },
-  ])('keeps every guest running on $cluster ($lang)', ({ lang, ...shape }) => {
-    const cluster = new HaCluster(shape);
+    { lang: 'de', name: 'pair-qdevice', hasQdevice: true },
+    { lang: 'en', name: 'pair-qdevice', hasQdevice: true, release: '8.4' },
+    { lang: 'en', name: 'pair' },
+    { lang: 'en', name: 'trio', cluster: TRIO_AND_QDEVICE_HOST, staying: ['PMX1', 'PMX3'] },
+  ])('keeps every guest running on $name ($lang)', ({ lang, ...shape }) => {
+    const { staying = ['PMX1'] } = shape;
+    const cluster = new HaCluster({ cluster: shape.name, ...shape, guests: [...GUESTS, AT_BOOT] });
+    cluster.type('PMX2', 'qm set 103 --onboot 1', 'qm migrate 103 PMX1 --online --with-local-disks');
     separate(cluster, stepsIn(lang), shape);
+    if (staying.length === 2) for (const line of ADD_QDEVICE(staying)) cluster.type(...line);
     expect(accidentsOf(cluster)).toEqual([]);
-    expect(cluster.running()).toEqual(UNMOVED);
+    expect(cluster.running()).toEqual([...UNMOVED, '103 on PMX1']);
     expect(cluster.type('PMX1', 'pvecm nodes; pvesr list')).not.toContain('PMX2');
     expect(cluster.type('PMX1', 'ha-manager status')).toMatch(/master .*active.*vm:100 \(PMX1, started\)/s);
     expect(cluster.type('PMX2', 'ha-manager config; pvesr list')).not.toMatch(/10\d/);
-    play(cluster.run, 'PMX1# reboot\n@ advance 6m');
-    expect(cluster.running()).toEqual(UNMOVED);
+    expectDayAfter(cluster, 'PMX2');
+  });
+
+  it.each([
+    { haSteps: [3, 7], accidents: [] },
+    { haSteps: [], accidents: ['fenced', 'outage'] },
+  ])('by the admin guide’s removal and the steps $haSteps causes $accidents', ({ haSteps, accidents }) => {
+    const cluster = new HaCluster({ guests: [GUESTS[0]] });
+    const [stop = [], start = []] = haSteps.map((step) => cuesIn(stepsIn('en')[step - 1]));
+    deleteJobs(cluster, () => true);
+    for (const command of stop) for (const node of ['PMX1', 'PMX2']) cluster.type(node, command);
+    cluster.type('PMX1', 'pvecm qdevice remove');
+    play(cluster.run, 'PMX2# poweroff\n@ advance 5m');
+    cluster.type('PMX1', 'pvecm expected 1', 'pvecm delnode PMX2', ...start.slice(0, 1));
+    cluster.wait(300);
+    expect(accidentsOf(cluster)).toEqual(accidents);
+    expect(harmsOfDayAfter(cluster)).toEqual([]);
   });
 
   it('dissolves a cluster of three, one node after another', () => {
@@ -109,6 +135,7 @@ describe('separating a node', () => {
     separate(cluster, stepsIn('en'));
     expect(accidentsOf(cluster)).toEqual([]);
     expect(cluster.running()).toEqual(UNMOVED);
+    expectDayAfter(cluster, 'PMX3');
   });
 
   describe('with precautions on the leaving node only', () => {
@@ -139,144 +166,103 @@ describe('separating a node', () => {
   });
 });
 
-describe('a node with guests that is to join', () => {
-  const OWN_GUESTS = [
-    'zpool create tank mirror sda sdb',
-    'pvesm add zfspool vmdata --pool tank --sparse 1',
-    'qm create 100 --memory 512 --scsi0 vmdata:1 --scsi1 vmdata:2,backup=0 --scsi2 vmdata:3',
-    'qm set 100 --delete scsi2',
-    'pct create 101 local:vztmpl/$(ls /var/lib/vz/template/cache) --rootfs vmdata:4 --mp0 vmdata:5,mp=/data',
-    'qm start 100',
-    'pct start 101',
-  ];
-
-  /** Returns the sizes of the node's disks in GiB, before and after following the text. */
-  function follow(text, own) {
-    const guests = GUESTS.map((guest) => ({
-      ...guest,
-      id: guest.id + 100,
-      replication: { schedule: '*/5', to: [guest.host === 'PMX1' ? 'PMX2' : 'PMX1'] },
-    }));
-    const cluster = new HaCluster({ cluster: 'pair', layout: { hasOutsider: true }, guests });
-    const type = (...lines) => cluster.type('PMX3', ...lines);
-    const sizes = () =>
-      type('pvesm list vmdata')
-        .match(/\d{10,}/g)
-        .map((bytes) => bytes / 2 ** 30)
-        .sort();
-    const changeDisks = (tool, id, pattern, change) => {
-      for (const match of type(`${tool} config ${id}`).matchAll(pattern))
-        type(`${tool} set ${id} ${change(match)}`);
-    };
-    const actions = {
-      unused: () =>
-        changeDisks('qm', 100, /^unused(\d): (.+)/gm, ([, n, volume]) => `--virtio${n} ${volume}`),
-      'backup=0': () =>
-        changeDisks('qm', 100, /^(\w+): (.+),backup=0/gm, ([, key, volume]) => `--${key} ${volume}`),
-      'backup=1': () =>
-        changeDisks('pct', 101, /^(mp\d): (.+)/gm, ([, key, value]) => `--${key} ${value},backup=1`),
-      'qm shutdown': () => type('qm shutdown 100'),
-      'pct shutdown': () => type('pct shutdown 101'),
-      vzdump: () => type('vzdump --all'),
-      'qm destroy': () => type('qm destroy 100'),
-      'pct destroy': () => type('pct destroy 101'),
-      'how-to/add-node/': () => {
-        type('pvecm add 192.0.2.11 --link0 10.10.10.13 --link1 10.10.20.13');
-        cluster.wait(30);
-        type('pvesm set vmdata --nodes PMX1,PMX2,PMX3');
-      },
-      qmrestore: () => type('qmrestore /var/lib/vz/dump/*qemu*.vma 300 --storage vmdata', 'qm start 300'),
-      'pct restore': () =>
-        type('pct restore 301 /var/lib/vz/dump/*lxc*.tar --storage vmdata', 'pct start 301'),
-    };
-    type(...own);
-    cluster.wait(60);
-    const before = sizes();
-    for (const cue of cuesIn(text)) {
-      if (dangerousIn(cue).length > 0) expect(actions).toHaveProperty([cue]);
-      actions[cue]?.();
-    }
-    cluster.wait(120);
-    return { before, after: sizes(), cluster };
-  }
-
-  it.each(LANGUAGES)('gets every disk back (%s)', (lang) => {
-    const { before, after, cluster } = follow(entry(lang, 'node-has-guests'), OWN_GUESTS);
-    expect([before, after]).toEqual([[1, 2, 3, 4, 5], before]);
-    expect(cluster.running()).toEqual([
-      '200 on PMX1',
-      '201 on PMX1',
-      '202 on PMX2',
-      '300 on PMX3',
-      '301 on PMX3',
-    ]);
-    expect(cluster.harms()).not.toContain('fenced');
-  });
-
-  it('loses the excluded and the unused disk if it only backs up and destroys', () => {
-    const text = markdown(
-      '`qm shutdown` `vzdump` `qm destroy` [join](/how-to/add-node/) `qmrestore` `qm start`',
-    );
-    const vmOnly = OWN_GUESTS.filter((line) => !line.startsWith('pct'));
-    expect(follow(text, vmOnly)).toMatchObject({ before: [1, 2, 3], after: [1] });
-  });
-});
-
 describe('a node that its cluster has removed', () => {
-  const cuesOf = (lang) => nodesOf(entry(lang, 'node-was-in-cluster'), ['list']).flatMap(cuesIn);
+  const TAKE_OVER = `PMX1# mv /etc/pve/nodes/PMX2/qemu-server/103.conf /etc/pve/nodes/PMX1/qemu-server/
+    PMX1# qm start 103`;
+  const RUNNING = ['100 on PMX1', '103 on PMX1'];
 
-  /** The node has replicas of all guests, and the reader takes five minutes for each command. */
-  function follow(cues) {
-    const broken =
-      '@ fault power-off PMX3\n@ advance 3m\nPMX1# pvecm delnode PMX3\n@ fault power-on PMX3\n@ advance 3m';
-    const cluster = new HaCluster({ cluster: 'trio', broken });
-    const join = 'pvecm add 192.0.2.11 --link0 10.10.10.13 --link1 10.10.20.13';
-    for (const cue of cues) {
-      cluster.type('PMX3', cue === 'how-to/add-node/' ? join : cue.replace('nodes/PMX1', 'nodes/PMX{1,2}'));
-      cluster.wait(300);
-    }
+  /** PMX2 has died and been removed. The old QDevice host keeps running. */
+  function removed({ hasGuest, hasReplica }) {
+    const guests = [
+      { ...GUESTS[0], ...(!hasReplica && { replication: undefined }) },
+      hasGuest ? AT_BOOT : { ...AT_BOOT, host: 'PMX1', replication: undefined },
+    ];
+    const broken = `${hasGuest ? 'PMX2' : 'PMX1'}# qm set 103 --onboot 1
+      @ advance 10s
+      @ fault power-off PMX2
+      @ advance 4m
+      ${hasGuest ? TAKE_OVER : ''}
+      ${hasReplica ? 'PMX1# pvesr delete 100-0 --keep' : ''}
+      ${hasGuest ? 'PMX1# pvesr delete 103-0 --keep' : ''}
+      @ advance 3m
+      PMX1# systemctl stop pve-ha-lrm; systemctl stop pve-ha-crm
+      PMX1# pvecm delnode PMX2; sleep 10
+      PMX1# pvecm qdevice remove
+      => Removed Qdevice.
+      PMX1# rm -r /etc/pve/nodes/PMX2; systemctl start pve-ha-crm pve-ha-lrm
+      @ advance 3m`;
+    const cluster = new HaCluster({ guests, broken });
+    expect(cluster.running()).toEqual(RUNNING);
     return cluster;
   }
 
-  it.each(LANGUAGES)('joins again without disturbing a guest (%s)', (lang) => {
-    const cluster = follow(cuesOf(lang));
-    expect(cluster.harms()).toEqual([]);
-    expect(cluster.type('PMX1', 'pvecm status')).toMatch(/Total votes: +3/);
-  });
+  const pullsCables = (text) => actionsIn(textOf('en', text)).some(({ action }) => action === 'pull a cable');
+  const cuesOf = (text) => nodesOf(text, ['list']).flatMap(cuesIn);
 
-  it('starts guests a second time if its HA services keep running', () => {
-    expect(follow(cuesOf('en').slice(1, 3)).harms()).toContain('ran-twice');
-  });
-});
-
-describe('deleting an HA guest', () => {
-  /** Deletes VM 100, and returns the replication status of a new VM with that ID. */
-  function follow(cues) {
-    const cluster = new HaCluster();
-    const actions = {
-      HA: () => cluster.type('PMX1', 'ha-manager remove 100'),
-      Replication: () => deleteJobs(cluster, ({ guest }) => guest === 100),
-    };
-    for (const cue of cues) (actions[cue] ?? (() => cluster.type('PMX1', cue)))();
-    expect(cluster.running()).toEqual(['101 on PMX1', '102 on PMX2']);
-    cluster.type(
-      'PMX1',
-      'qm create 100 --scsi0 vmdata:4',
-      "pvesr create-local-job 100-0 PMX2 --schedule '*/1'",
-    );
-    cluster.wait(180);
-    return cluster.type('PMX1', 'pvesr status --guest 100');
+  /** The reader leaves the LAN in unless told otherwise, and takes five minutes for each command. */
+  function follow(cluster, text, cues = cuesOf(text)) {
+    const pulled = ['eno2', 'eno3', ...(pullsCables(text) ? ['eno1'] : [])];
+    const cables = (fault) => pulled.map((card) => `@ fault ${fault} PMX2 ${card}`);
+    play(cluster.run, ...cables('unplug'), '@ fault power-on PMX2\n@ advance 7m');
+    for (const cue of cues.filter((one) => one !== 'Start at boot')) {
+      if (cue === 'how-to/add-node/') break;
+      const output = cluster.type('PMX2', cue);
+      if (cue.endsWith(' list') && /\b10\d\b/.test(output)) return 'reinstalls';
+      cluster.wait(300);
+    }
+    play(cluster.run, ...cables('plug'));
+    return 'joins';
   }
 
-  it.each(LANGUAGES)('leaves no replica behind (%s)', (lang) => {
-    const cues = cuesIn(entry(lang, 'guest-in-ha'));
-    expect(cues.pop()).toBe('--purge');
-    expect(follow(cues)).toMatch(/ 0 +OK$/m);
+  describe.each(LANGUAGES)('in %s', (lang) => {
+    const text = entry(lang, 'node-was-in-cluster');
+
+    it('runs no HA guest a second time while the old QDevice host is on', () => {
+      const cluster = removed({ hasReplica: true });
+      const outcome = follow(cluster, text);
+      expect(accidentsOf(cluster)).toEqual([]);
+      expect(outcome).toBe('reinstalls');
+    });
+
+    it.each(['on', 'off'])(
+      'starts no guest that has “Start at boot”, with the old QDevice host %s',
+      (power) => {
+        const cluster = removed({ hasGuest: true });
+        if (power === 'off') play(cluster.run, '@ fault power-off zeuge');
+        const outcome = follow(cluster, text);
+        expect(cluster.running()).toEqual(RUNNING);
+        expect(outcome).toBe('reinstalls');
+      },
+    );
+
+    it('joins again if it holds no guest and no replica', () => {
+      const cluster = removed({});
+      expect(follow(cluster, text)).toBe('joins');
+      cluster.type('PMX2', 'pvecm add 192.0.2.11 --link0 10.10.10.12 --link1 10.10.20.12');
+      cluster.wait(60);
+      for (const line of ADD_QDEVICE(['PMX1', 'PMX2'])) cluster.type(...line);
+      expect(cluster.harms()).toEqual([]);
+      expectDayAfter(cluster, 'PMX2');
+    });
   });
 
-  it('breaks the next replication with the shortcut that the page warns of', () => {
-    expect(follow(['qm shutdown 100; sleep 60', 'qm destroy 100 --purge'])).toMatch(
-      /already exists|No common base snapshot/,
-    );
+  it('does harm on no cable but the LAN, which the page names, until it is reinstalled', () => {
+    const cluster = removed({ hasGuest: true, hasReplica: true });
+    const events = harmsOfDayAfter(cluster).map((text) => text.replace(/,.*/, ''));
+    expect([...new Set(events)]).toEqual([
+      'PMX2 is switched on',
+      'PMX2 is switched on with only the cable of eno1',
+    ]);
+    for (const lang of LANGUAGES) expect(textOf(lang, entry(lang, 'node-was-in-cluster'))).toContain('LAN');
+  });
+
+  it.each([
+    ['its HA services keep running', { hasReplica: true }, /pve-ha| list$/],
+    ['the reader does not look for guests', { hasGuest: true }, / list$/],
+  ])('starts a guest a second time if %s', (_, holds, leftOut) => {
+    const [cluster, text] = [removed(holds), entry('en', 'node-was-in-cluster')];
+    const cues = cuesOf(text).filter((cue) => !leftOut.test(cue));
+    follow(cluster, text, cues.slice(0, cues.indexOf('pmxcfs -l') + 1));
+    expect(cluster.harms()).toContain('ran-twice');
   });
 });
