@@ -305,7 +305,9 @@ variants:
   - id: gone
     cluster: pair-qdevice
     given: [gone]
-    follow: [{ guide: remove-dead-node, values: { node: PMX2, dead: PMX1, address: 192.0.2.11 } }]
+    follow:
+      - { guide: remove-dead-node, values: { node: PMX2, dead: PMX1, address: 192.0.2.11 } }
+      - { guide: start-from-replica, values: { guest: 150, job: 150-0 }, next: restart }
   - id: cloud-init
     cluster: zfs-root
     start: &cloud-init { setup: 'PMX1# qm set 100 --ide2 local-zfs:cloudinit' }

@@ -40,6 +40,7 @@ names:
     label: ID des Gasts
     hint: Die Zahl vor seinem Namen im Baum
 variants:
+  stays-off: { label: 'Node, der aus bleibt' }
   starts-again: { label: 'Node, der sich wieder einschalten lässt' }
   held-by-rule: { label: 'HA-Gast, den eine Regel auf dem ausgefallenen Node hält' }
   lost-with-backup: { label: 'Verlorener Node, dessen Gast nur ein Backup hat' }

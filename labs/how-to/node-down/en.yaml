@@ -40,6 +40,7 @@ names:
     label: Guest ID
     hint: The number before its name in the tree
 variants:
+  stays-off: { label: Node that stays off }
   starts-again: { label: Node that can be switched on again }
   held-by-rule: { label: HA guest that a rule keeps on the failed node }
   lost-with-backup: { label: Lost node whose guest has only a backup }

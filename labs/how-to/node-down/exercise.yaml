@@ -155,6 +155,7 @@ variants:
       @ fault power-off PMX1
       @ advance 5m
     later: *done
+  - { id: stays-off, cluster: pair-qdevice, given: [stays-off], later: *done }
   - id: held-by-rule
     cluster: pair-qdevice
     start: { setup: 'PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1 --strict 1' }
@@ -204,6 +205,7 @@ variants:
   - id: lost-with-backup
     cluster: no-ha
     given: [no-copy, node-lost, gone]
+    follow: [{ guide: start-from-replica, values: { guest: 150, job: 150-0 }, next: restart }]
     setup: |
       PMX1# pvesr delete 100-0
       @ advance 3m

@@ -216,7 +216,9 @@ variants:
         - { id: original, snapshot-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0, name: unreplicated } }
   - id: node-beyond-repair
     cluster: no-ha
-    follow: [{ guide: remove-dead-node, values: { node: PMX2, dead: PMX1, address: 192.0.2.11, allowed: PMX2 }, next: end }]
+    follow:
+      - { guide: remove-dead-node, values: { node: PMX2, dead: PMX1, address: 192.0.2.11, allowed: PMX2 }, next: end }
+      - { guide: start-from-replica, values: { guest: 150, job: 150-0 }, next: restart }
   - id: backup-only
     cluster: no-ha
     setup: |

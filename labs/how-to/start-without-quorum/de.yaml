@@ -42,6 +42,8 @@ names:
     label: Zu startender Gast
     hint: Seine ID aus der Liste oben
 variants:
+  stays-off: { label: 'Node, der aus bleibt' }
+  stays-off-with-qdevice: { label: 'Node und QDevice, die aus bleiben' }
   four-nodes:
     label: Ausfall von zwei der vier Nodes
   service-stopped:

@@ -42,6 +42,8 @@ names:
     label: Guest to start
     hint: Its ID from the list above
 variants:
+  stays-off: { label: Node that stays off }
+  stays-off-with-qdevice: { label: Node and QDevice that stay off }
   four-nodes:
     label: Two of four nodes down
   service-stopped:

@@ -184,7 +184,14 @@ variants:
     cluster: pair-qdevice
     values: { votes: 1 }
     given: [lost]
-    follow: [{ guide: remove-dead-node }]
+    follow: [{ guide: remove-dead-node, given: [witness-lost] }]
+  # The override stays in force. The guest was on the node that stays off.
+  - id: stays-off
+    cluster: pair
+    given: []
+    values: &alone { node: PMX2, failed: PMX1, address: 192.0.2.11, votes: 1 }
+    unavoidable: [data-loss]
+  - { id: stays-off-with-qdevice, cluster: pair-qdevice, given: [], values: *alone, unavoidable: [data-loss] }
   - id: qdevice-lost
     cluster: pair-qdevice
     setup: |
