@@ -14,7 +14,7 @@ const SCRIPTS = {
   'delete data': /(?<![\w-])(rm|destroy|-*delete|delnode|delsnapshot|remove|detach|rollback|pvesm free)\b/,
 } as const;
 
-export type Action = keyof typeof SCRIPTS;
+type Action = keyof typeof SCRIPTS;
 
 export const isAction = (name: string): name is Action => Object.hasOwn(SCRIPTS, name);
 export const playsAction = (script: string, action: Action): boolean => SCRIPTS[action].test(script);
@@ -136,7 +136,7 @@ const VERBS: readonly Verb[] = [
 ];
 
 /** What stands before an English instruction: the start of a clause, or a phrase such as “you have to”. */
-const LEAD_IN = String.raw`(?:^|[,:;(–] ?|\b(?:and|or|you (?:must|should|can|may|will|have to|need to)|(?:sure|safer|best|better|time) to) )(?:(?:please|first|also|just|now|then|so|but|instead|otherwise|next|afterwards|always|\w+ly) )*`;
+const LEAD_IN = String.raw`(?:^|[,:;(–] ?|\b(?:and|or|you (?:(?:will|may|then|also) )?(?:must|should|can|may|will|have to|need to)|(?:remember|sure|safer|best|better|time) to) )(?:(?:please|first|also|just|now|then|so|but|instead|otherwise|next|later|afterwards|after that|in th(?:at|is) case|always|\w+ly) )*`;
 /** Before these, the word is a noun, or the instruction is a prohibition. */
 const NO_INSTRUCTION = String.raw`(?![\w’'-]| (?:of|is|are|was|takes|itself|themselves|by itself|no|nothing|neither)\b)`;
 

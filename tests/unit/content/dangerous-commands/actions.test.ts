@@ -11,7 +11,8 @@ describe.each([
   [
     'shut down a node',
     'Before you open the case, shut the second server down.',
-    'Now power off PMX2.',
+    'In that case power off PMX2.',
+    'For the swap, you will need to shut down the host.',
     'Switch both nodes off for the night.',
     'You have to **shut down** the guests, and then the node.',
     'Pull the plug on it.',

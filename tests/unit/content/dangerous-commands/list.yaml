@@ -82,8 +82,8 @@ leftToGuide:
   how-to/grow-pool#*: { guide: replace-data-disk, commands: [pull a disk] }
   how-to/network-maintenance#stop-if-cuts-storage: { guide: shut-down-cluster, commands: [shut down a node] }
   how-to/node-down#keep-the-failed-node-off: { guide: remove-dead-node, commands: [delete data] }
-  how-to/rejoin-node#read-the-log: { guide: rejoin-node, commands: [restart a service, reboot a node] }
-  how-to/replace-boot-disk#remove-the-old-disk: { guide: replace-boot-disk, commands: [pull a disk, delete data] }
+  how-to/rejoin-node#read-the-log: { guide: rejoin-node, commands: [restart a service] }
+  how-to/replace-boot-disk#remove-the-old-disk: { guide: replace-boot-disk, commands: [pull a disk] }
   how-to/replace-data-disk#checks: { guide: replace-data-disk, commands: [pull a disk] }
   how-to/start-without-quorum#bring-the-nodes-back-once-they-are-repaired:
     { guide: remove-dead-node, commands: [delete data] }
@@ -95,6 +95,7 @@ alreadyFailed:
   how-to/remove-dead-node#checks: [shut down a node]
   how-to/shut-down-cluster#stop-if-quorate: [shut down a node]
   how-to/start-without-quorum#stop-if-answers: [shut something down]
+  how-to/start-without-quorum#lower-the-expected-votes: [shut down a node]
 
 # A guest or a lone node shuts down in good order, or the object is a setting, an unused disk, or the browser's data.
 harmless:
@@ -107,6 +108,7 @@ harmless:
   how-to/move-to-new-pool#destroy-the-old-pool: [pull a disk]
   how-to/rejoin-node#stop-if-quorate: [shut something down]
   how-to/remove-dead-node#stop-if-answers: [shut something down]
+  how-to/replace-boot-disk#remove-the-old-disk: [delete data]
   how-to/replace-qdevice#install-the-client-on-every-node: [delete data]
   how-to/update-node#see-which-guests-can-move: [shut something down]
   how-to/update-node#stop-if-alone: [shut something down, restart something]
@@ -132,6 +134,7 @@ readersChoice:
 # against stand-in programs, which shows that they touch no guest but the lab's own.
 notSimulated:
   how-to/free-full-pool: [journalctl --vacuum-size=200M]
+  how-to/rejoin-node#read-the-log: [reboot a node]
   content/i18n/my-cluster-fixes#fix.osdDown: [pull a disk]
   # The installer
   how-to/add-node#stop-if-used: [wipe a disk]
