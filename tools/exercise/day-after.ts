@@ -129,8 +129,9 @@ function eventsAfter(world: World): readonly Event[] {
     .filter(({ name, role }) => role !== 'storage' && isUp(world, name))
     .map(({ name }) => ({ text: `${name} reboots`, script: `${name}# reboot` }));
   const off = hosts.map(({ name }) => name).filter((host) => isOff(world, host));
+  const isDegraded = nodesOf(world).some((node) => off.includes(node) && !isRemoved(world, node));
   return [
-    { id: 'reboot', parts: reboots, waitMs: REBOOT_MS },
+    { id: isDegraded ? 'degraded-reboot' : 'reboot', parts: reboots, waitMs: REBOOT_MS },
     ...off.flatMap((host) => returnsOf(world, isRemoved(world, host) ? 'removed' : 'return', [host])),
     ...(off.length > 1 ? returnsOf(world, 'together', off) : []),
   ];

@@ -50,12 +50,12 @@ describe('the day after', () => {
   });
 
   it.each([
-    ['pair', OVERRIDE, 'reboot:no-quorum'],
+    ['pair', OVERRIDE, 'degraded-reboot:no-quorum'],
     ['pair-qdevice', 'zeuge# systemctl disable corosync-qnetd', 'reboot:fewer-votes'],
     ['no-ha', 'PMX1# systemctl mask pve-guests', 'reboot:stays-down'],
     [
       'pair-qdevice',
-      'PMX1# pvesh set /cluster/options --ha shutdown_policy=failover\nPMX1# systemctl disable corosync',
+      'PMX1# pvesh set /cluster/options --ha shutdown_policy=failover\nPMX1# systemctl mask corosync',
       'reboot:data-loss',
     ],
     [
@@ -74,12 +74,12 @@ describe('the day after', () => {
 
   it('accepts a harm only if the reader has passed a warning of exactly that case', () => {
     const warning = (of: string) => `<Warning of="${of}">Do not reboot.</Warning>`;
-    expect(play('pair', OVERRIDE, warning('reboot:no-quorum'))).toMatchObject({
+    expect(play('pair', OVERRIDE, warning('degraded-reboot:no-quorum'))).toMatchObject({
       problems: [],
-      warned: ['reboot:no-quorum'],
+      warned: ['degraded-reboot:no-quorum'],
     });
     expect(play('pair', OVERRIDE, warning('return:no-quorum')).problems).toHaveLength(1);
-    const hidden = `<If is="container">\n\n${warning('reboot:no-quorum')}\n\n</If>`;
+    const hidden = `<If is="container">\n\n${warning('degraded-reboot:no-quorum')}\n\n</If>`;
     expect(play('pair', OVERRIDE, hidden).problems).toHaveLength(1);
   });
 

@@ -50,7 +50,6 @@ describe('without its safeguard', () => {
       /only the cable of eno1, and guest 100 runs twice/,
     ],
     ['remove-dead-node', 'qdevice-dead-no-pause', 'if locked', /reboots, and PMX1 has no quorum/],
-    ['remove-dead-node', 'died-during-run', 'if jobs', /Timed out.*replication\.cfg/],
     ['repair-replication', 'no-ssh-before-failover', 'stop never-synced', /@unreplicated/],
     ['start-from-replica', 'trio-two-replicas', 'each jobs', /@unreplicated/],
     ['start-from-replica', 'moved-to-lvm-thin', 'stop skipped', /qm start 100' exited/],
@@ -87,6 +86,21 @@ it.each([
     },
   });
   expect(found).toContain(`\t${file}\n`);
+});
+
+it('a job that hangs on the dead node leaves the list only once its ssh process is ended', () => {
+  const lastList = (guide) => {
+    let list = '';
+    playVariant(guide, 'died-during-run', {
+      onCommand: (_, command) => (output) => {
+        if (command.text === 'pvesr list') list = output;
+      },
+    });
+    return list;
+  };
+  const guide = loadGuide('remove-dead-node');
+  expect(lastList(guide)).not.toContain('100-0');
+  expect(lastList({ ...guide, instructions: without(guide.instructions, 'if jobs') })).toContain('100-0');
 });
 
 it('a wrong answer about the QDevice ends in fencing only without its comparison', {
