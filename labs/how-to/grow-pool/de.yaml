@@ -60,5 +60,5 @@ variants:
   used-disk: { label: 'Neue Disk, die nicht leer ist' }
   raidz-and-single-disk: { label: Eine einzelne Disk neben einem RAIDZ }
   single-disk: { label: Zusätzliche Disks für einen Pool ohne Redundanz }
-  no-bay: { label: Kein freier Schacht }
+  no-bay: { label: Weder freier Schacht noch Hot-Swap }
   degraded: { label: Beeinträchtigter Pool }

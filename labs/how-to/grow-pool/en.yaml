@@ -60,5 +60,5 @@ variants:
   used-disk: { label: A new disk that is not empty }
   raidz-and-single-disk: { label: A single disk beside a RAIDZ }
   single-disk: { label: Adding disks to a pool without redundancy }
-  no-bay: { label: No free disk bay }
+  no-bay: { label: No free bay and no hot swap }
   degraded: { label: A degraded pool }

@@ -142,15 +142,12 @@ variants:
       @ fault pull-disk PMX1 sdc
       @ fault pull-disk PMX1 sdd
     follow:
-      - { guide: replace-data-disk, given: [no-bay], values: { old: sdb } }
+      - { guide: replace-data-disk, given: [no-bay, no-hot-swap], values: { old: sdb } }
       - guide: replace-data-disk
-        given: [no-bay]
+        given: [no-bay, no-hot-swap]
         values: { old: sda, oldDevice: sda, new: ata-SSD960-104, newDevice: sdd }
     later: &reboot
-      script: |
-        PMX1# ha-manager migrate vm:100 PMX2
-        @ until moved
-        ? PMX1# reboot
+      script: '? PMX1# reboot'
       goals:
         - id: moved
           ha-started: { guest: vm:100, node: PMX2 }
@@ -163,9 +160,9 @@ variants:
     layout: { largeDisks: [sdc, sdd] }
     setup: *not-installed
     follow:
-      - { guide: replace-boot-disk, given: [no-bay, grow] }
+      - { guide: replace-boot-disk, given: [no-bay, no-hot-swap, grow] }
       - guide: replace-boot-disk
-        given: [no-bay, grow]
+        given: [no-bay, no-hot-swap, grow]
         values: { old: ata-SSD960-101-part3, oldDevice: sda, healthy: ata-SSD960-103, new: ata-SSD960-104, newDevice: sdd }
     later: *reboot
   - id: free-first

@@ -87,9 +87,11 @@ guide:
         @ fault plug-disk {node} {newDevice}
     - id: ha
       solution: '{node}# ha-manager status'
-    # Unlike maintenance mode, this needs no HA rule, and also protects a guest that is stopped or cannot migrate.
+    # Unlike maintenance mode, this needs no HA rule, and also protects a guest that cannot migrate.
     - id: ignore
       solution: '{node}# ha-manager set {guest} --state ignored'
+    - id: disable
+      solution: '{node}# ha-manager set {guest} --state disabled'
     - id: running
       solution: |
         {node}# qm list
@@ -130,6 +132,8 @@ guide:
     off: { powered-off: '{node}' }
   signs:
     ha-guests: { in: ha-manager status, shows: '^service \w+:(\d+) \({node}, (?:started|stopped)' }
+    ha-started: { in: ha-manager status, shows: '^service \w+:(\d+) \({node}, started' }
+    ha-stopped: { in: ha-manager status, shows: '^service \w+:(\d+) \({node}, stopped' }
     noted-state: { in: ha-manager status, shows: '^service \w+:{guest} \({node}, (\w+)' }
     running-vms: { in: qm list, shows: '^ *(\d+) .* running ' }
     running-containers: { in: pct list, shows: '^(\d+) +running ' }
@@ -185,6 +189,13 @@ variants:
           - { id: 100, type: vm, name: web, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/15' }, ha: true }
           - { id: 101, type: ct, name: wiki, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/15' } }
           - { id: 102, type: vm, name: db, host: PMX2, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/15' }, ha: true }
+          - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1 }
+    setup: |
+      PMX1# qm create 103 --memory 512 --scsi0 vmdata:1 --onboot 1 && ha-manager add vm:103 --state stopped
+      PMX1# pvesr create-local-job 103-0 PMX2
+      @ fault disk-errors {node} {oldDevice} 100 100
+      {node}# zpool scrub -w {pool}
+      @ advance 2m
     given: [no-bay, no-hot-swap]
     values: *nvme
     unavoidable: [outage]
@@ -193,6 +204,7 @@ variants:
       - { id: protected, all: [{ ha-started: 100 }, { watchdog-armed: PMX2 }] }
       - { id: vm-stayed-up, not: { guest-went-down: 100 } }
       - { id: container, guest-runs: 101 }
+      - { id: still-stopped, ha-resource: { guest: vm:103, state: stopped } }
   - id: grub
     setup: |
       PMX1# proxmox-boot-tool init /dev/sda2 grub
