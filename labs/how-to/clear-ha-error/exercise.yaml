@@ -177,7 +177,7 @@ variants:
         PMX1# pvesr create-local-job 100-1 PMX2
     values: { node: PMX2, holders: 'PMX1,PMX3', rule: home }
     setup: *failure
-    unavoidable: *costs
+    unavoidable: [data-loss, unreplicated, fewer-replicas]
     later: *returns
   # Without the strict rule, HA would choose PMX2 again when it has to move the guest.
   - id: node-back

@@ -155,7 +155,7 @@ variants:
       @ fault power-off PMX1
       @ advance 5m
     later: *done
-  - { id: stays-off, cluster: pair-qdevice, given: [stays-off], later: *done }
+  - { id: stays-off, cluster: pair-qdevice, given: [stays-off], unavoidable: [data-loss], later: *done }
   - id: held-by-rule
     cluster: pair-qdevice
     start: { setup: 'PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1 --strict 1' }
@@ -232,7 +232,8 @@ variants:
     cluster: pair
     given: [node-runs]
     values: { repair: "@ fault plug PMX1 eno1\n@ fault plug PMX1 eno2\n@ fault plug PMX1 eno3" }
-    start: &no-ha { setup: 'PMX1# ha-manager remove vm:100' }
+    # A reader who cuts the power answers again for each further guest, which a run cannot repeat.
+    start: { setup: 'PMX1# ha-manager remove vm:100; qm migrate 150 PMX2 --online --with-local-disks' }
     setup: |
       @ advance 12m
       @ fault unplug PMX1 eno1
@@ -251,7 +252,7 @@ variants:
   - id: guests-answer
     cluster: pair
     given: [guests-answer]
-    start: *no-ha
+    start: { setup: 'PMX1# ha-manager remove vm:100' }
     setup: |
       @ advance 12m
       @ fault partition PMX1 PMX2
