@@ -33,6 +33,8 @@ function verify(cluster: string, fault: string, count?: number, start?: object) 
       variants: [{ id: cluster, start, setup: `@ advance 2m\n${fault}\n@ advance 6m` }],
     },
     cluster,
+    // The faults are left in place on purpose, so there is no day after.
+    { onFinished: () => {} },
   );
 }
 
