@@ -46,7 +46,7 @@ size:
 qdevice:
   label: { de: Hat der Cluster ein QDevice?, en: Does the cluster have a QDevice? }
   hint:
-    de: Dann nennt die letzte Zeile von `pvecm status` ein `Qdevice` mit mindestens 1 Stimme oder endet auf `(votes 1)`. Sonst ist sie nur ein Rest.
+    de: Dann nennt die letzte Zeile von `pvecm status` ein `Qdevice` mit mindestens 1 Stimme oder endet auf `(votes 1)`. Jede andere Zeile `Qdevice` ist nur ein Überbleibsel.
     en: If it does, the last line of `pvecm status` shows a `Qdevice` with at least 1 vote, or ends in `(votes 1)`. Any other such line is only a leftover.
   isShared: true
   options:

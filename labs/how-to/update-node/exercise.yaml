@@ -286,6 +286,7 @@ variants:
         guests:
           - { id: 100, type: ct, name: dns1, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/5', to: [PMX2] }, ha: true }
           - { id: 102, type: vm, name: dns2, host: PMX2, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/5', to: [PMX1] }, ha: true }
+      setup: ''
     values: { type: ct, replica: PMX2, resources: 'ct:100,vm:102' }
     setup: |
       PMX1# ha-manager rules add resource-affinity apart --resources ct:100,vm:102 --affinity negative

@@ -15,7 +15,7 @@ export const RISK_KINDS = {
   haNoMaster: { severity: 'critical', page: 'dual-node/fencing' },
   haError: { severity: 'critical', page: 'how-to/clear-ha-error' },
   haRecovery: { severity: 'critical', page: 'dual-node/fencing' },
-  missingVotes: { severity: 'critical', page: 'clustering/quorum' },
+  missingVotes: { severity: 'critical', page: 'how-to/node-down' },
   failedDisk: { severity: 'critical', page: 'how-to/replace-data-disk' },
   unhealthyPool: { severity: 'critical', page: 'how-to/replace-data-disk' },
   osdDown: { severity: 'critical', page: 'ceph/failure-test' },
