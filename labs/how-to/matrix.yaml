@@ -8,7 +8,7 @@
       pools: [{ name: tank, vdevs: mirror sda sdb, storage: vmdata }]
       guests:
         - { id: 100, type: vm, name: web, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/5', to: [PMX2] }, ha: true }
-        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/5', to: [PMX2] } }
+        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/15', to: [PMX2] } }
     setup: |
       PMX1# qm set 100 --onboot 1
       PMX1# qm set 150 --onboot 1
@@ -21,7 +21,7 @@
       pools: [{ name: tank, vdevs: mirror sda sdb, storage: vmdata }]
       guests:
         - { id: 100, type: vm, name: web, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/5', to: [PMX2] }, ha: true }
-        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/5', to: [PMX2] } }
+        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/15', to: [PMX2] } }
     setup: |
       PMX1# qm set 100 --onboot 1
       PMX1# qm set 150 --onboot 1
@@ -35,7 +35,7 @@
       pools: [{ name: tank, vdevs: mirror sda sdb, storage: vmdata }]
       guests:
         - { id: 100, type: vm, name: web, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/5', to: [PMX3] }, ha: true }
-        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/5', to: [PMX3] } }
+        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/15', to: [PMX3] } }
     setup: |
       PMX1# qm set 100 --onboot 1
       PMX1# qm set 150 --onboot 1
@@ -48,7 +48,7 @@
       pools: [{ name: tank, vdevs: mirror sda sdb, storage: vmdata }]
       guests:
         - { id: 100, type: vm, name: web, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/5' }, ha: true }
-        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/5' } }
+        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/15' } }
     setup: |
       PMX1# qm set 100 --onboot 1
       PMX1# qm set 150 --onboot 1
@@ -60,7 +60,7 @@
     workload:
       guests:
         - { id: 100, type: vm, name: web, memoryMib: 512, storage: local-zfs, diskGib: 4, replication: { schedule: '*/5', to: [PMX2] }, ha: true }
-        - { id: 150, type: vm, name: files, memoryMib: 512, storage: local-zfs, diskGib: 1, replication: { schedule: '*/5', to: [PMX2] } }
+        - { id: 150, type: vm, name: files, memoryMib: 512, storage: local-zfs, diskGib: 1, replication: { schedule: '*/15', to: [PMX2] } }
     setup: |
       PMX1# qm set 100 --onboot 1
       PMX1# qm set 150 --onboot 1
@@ -74,7 +74,7 @@
       pools: [{ name: tank, vdevs: mirror sda sdb, storage: vmdata }]
       guests:
         - { id: 100, type: ct, name: web, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/5', to: [PMX2] }, ha: true }
-        - { id: 150, type: ct, name: files, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/5', to: [PMX2] } }
+        - { id: 150, type: ct, name: files, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/15', to: [PMX2] } }
     setup: |
       PMX1# pct set 100 --onboot 1
       PMX1# pct set 150 --onboot 1
@@ -87,7 +87,7 @@
       pools: [{ name: tank, vdevs: mirror sda sdb, storage: vmdata }]
       guests:
         - { id: 100, type: vm, name: web, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/5', to: [PMX2] } }
-        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/5', to: [PMX2] } }
+        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/15', to: [PMX2] } }
     setup: |
       PMX1# qm set 100 --onboot 1
       PMX1# qm set 150 --onboot 1
@@ -100,7 +100,7 @@
       pools: [{ name: tank, vdevs: mirror sda sdb, storage: vmdata }]
       guests:
         - { id: 100, type: vm, name: web, host: PMX2, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/5' }, ha: true }
-        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/5' } }
+        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/15' } }
     setup: |
       PMX2# qm set 100 --onboot 1
       PMX1# qm set 150 --onboot 1
@@ -117,7 +117,7 @@
       pools: [{ name: tank, vdevs: mirror sda sdb, storage: vmdata }]
       guests:
         - { id: 100, type: vm, name: web, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/5', to: [PMX2] }, ha: true }
-        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/5', to: [PMX2] } }
+        - { id: 150, type: vm, name: files, memoryMib: 512, storage: vmdata, diskGib: 1, replication: { schedule: '*/15', to: [PMX2] } }
     release: 8.4
     setup: |
       PMX1# qm set 100 --onboot 1

@@ -15,6 +15,7 @@ import type { Follow, GuideValues } from './schema.ts';
 import { mergeGoals, play, type Stage } from './stage.ts';
 import { valuesOf } from './template.ts';
 import { answerFor, trueAnswer } from './true-answers.ts';
+import { WrongAnswers } from './wrong-answers.ts';
 
 export interface Observer {
   /** Called for each instruction that the reader carries out. */
@@ -61,8 +62,7 @@ export class Reader {
   readonly verdicts = new Set<string>();
   /** The true answer to each question when the reader first came to it. */
   answers: Answers = {};
-  /** The other answers, as `QUESTION=OPTION`, with which the reader would have taken another branch. */
-  readonly decisive = new Set<string>();
+  readonly wrongAnswers = new WrongAnswers();
   readonly #journey: Journey;
   readonly #guide: Guide;
   readonly #own: Situation;
@@ -130,6 +130,7 @@ export class Reader {
       : trueAnswer(question, this.#journey.simulation.world, this.#given);
     const truth = { [question.id]: option };
     this.answers = { ...truth, ...this.answers };
+    this.wrongAnswers.add(question);
     this.#trueFacts = new Map([...this.#trueFacts, ...factsFrom([question], truth)]);
     const answered = factsFrom([question], { ...truth, ...this.#mistakes });
     this.#answeredFacts = new Map([...this.#answeredFacts, ...answered]);
@@ -193,6 +194,7 @@ export class Reader {
     const isShown = this.#console.latestOutput.replace(/ +/g, ' ').includes(shows);
     if (isShown !== this.#trueFacts.get(fact))
       throw new Error(`The text '${shows}' in the output does not tell whether '${fact}' holds.`);
+    this.wrongAnswers.correct(fact, isShown);
     if (isShown !== this.#answeredFacts.get(fact)) this.#answeredFacts = this.#trueFacts;
   }
 
@@ -258,24 +260,12 @@ export class Reader {
   }
 
   /** The reader takes a branch as answered, but reads a check and the branch around it with the cluster in view. */
-  #applies({ kind, condition, body }: Extract<Instruction, { condition: string }>): boolean {
+  #applies({ kind, condition, verdict = '', body }: Extract<Instruction, { condition: string }>): boolean {
     if (kind === 'stop' || containsStop(body)) return this.#fits(condition, this.#trueFacts);
-    const applies = this.#fits(condition, this.#answeredFacts);
-    if (!this.#mistakes) this.#noteDecisive(condition, applies);
-    return applies;
-  }
-
-  #noteDecisive(condition: string, applies: boolean): void {
-    for (const question of this.#guide.questions ?? [])
-      for (const { id } of question.id in this.answers ? question.options : []) {
-        const facts = new Map([...this.#answeredFacts, ...factsFrom([question], { [question.id]: id })]);
-        try {
-          if (this.#fits(condition, facts) === applies) continue;
-        } catch {
-          // With this answer, the branch depends on an output that the page has not shown.
-        }
-        this.decisive.add(`${question.id}=${id}`);
-      }
+    const fits = (facts: Facts): boolean => this.#fits(condition, facts);
+    const hasEffect = body.length > 0 || this.#guide.guide.verdicts?.[verdict]?.givesUp;
+    if (hasEffect && !this.#mistakes) this.wrongAnswers.tryBranch(this.#answeredFacts, fits);
+    return fits(this.#answeredFacts);
   }
 
   #fits(condition: string, facts: Facts): boolean {

@@ -137,8 +137,8 @@ export function runVariant(guide: Guide, variant: Variant, context: RunContext):
   } catch (error) {
     problems.push(problemOf(error, []).message);
   }
-  const { stoppedBy, answers, decisive, finding } = reader;
-  const result = { stoppedBy, answers, decisive, problems };
+  const { stoppedBy, answers, wrongAnswers, finding } = reader;
+  const result = { stoppedBy, answers, decisive: wrongAnswers.decisive, problems };
   if (stoppedBy !== undefined && journey.changedBy.size === 0) return result;
   const harms = judgeHarms(journey, variant);
   return { ...result, finding, costs: harms.costs, problems: [...problems, ...harms.problems] };

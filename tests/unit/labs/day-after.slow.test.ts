@@ -1,7 +1,7 @@
 /** The matrix plays what follows a guide: reboots, and the return of the machines that it has left off. */
 import { describe, expect, it } from 'vitest';
 import { secondsSinceSync } from '../../../src/course/exercise/facts/cluster.ts';
-import { beginJourney, runMistaken } from '../../../src/course/how-to/run-variant.ts';
+import { beginJourney, runMistaken, variantsOf } from '../../../src/course/how-to/run-variant.ts';
 import { guestConfig } from '../../../src/simulator/guests/config.ts';
 import { resourcesOf } from '../../../src/simulator/ha/live/resources.ts';
 import { loadGuide, runContext } from '../../../src/site/how-to/files.ts';
@@ -90,14 +90,15 @@ describe('the day after', () => {
   });
 });
 
-it('a wrong answer that the matrix skips leads to the same commands as the right one', () => {
-  const guide = loadGuide('update-node');
+it.each(['update-node', 'add-node'])('%s types the same commands after each skipped answer', (slug) => {
+  const guide = loadGuide(slug);
   const recorder = (typed: string[]) => ({
     onCommand: (_, { host, text }) => {
       typed.push(`${host}# ${text}`);
       return () => {};
     },
   });
+  const variant = variantsOf(guide, runContext().matrix).find(({ id }) => id === 'pair-qdevice');
   const right: string[] = [];
   const { answers, decisive } = playVariant(guide, 'pair-qdevice', recorder(right));
   const wrong = guide.questions
@@ -105,11 +106,11 @@ it('a wrong answer that the matrix skips leads to the same commands as the right
     .flatMap(({ id, options }) => options.filter((one) => one.id !== answers[id]).map((one) => [id, one.id]));
   const skipped = wrong.filter(([id, option]) => !decisive.has(`${id}=${option}`));
   expect(skipped.length).toBeGreaterThan(0);
-  expect(decisive).toContain('qdevice=no');
+  expect(decisive).toContain('release=8');
   for (const [id, option] of skipped) {
     const typed: string[] = [];
     const context = { ...runContext(), ...recorder(typed) };
-    runMistaken(guide, { id: 'pair-qdevice' }, context, { mistakes: { [id]: option } });
+    runMistaken(guide, variant, context, { mistakes: { [id]: option } });
     expect(typed).toEqual(right);
   }
 });

@@ -107,9 +107,9 @@ it('a wrong answer about the QDevice ends in fencing only without its comparison
   timeout: 60_000,
 }, () => {
   const guide = loadGuide('update-node');
-  const result = playVariant(guide, 'pair');
   const instructions = guide.instructions.filter(({ condition }) => condition !== 'two-nodes');
-  expect(playMistakes({ ...guide, instructions }, 'pair', result).join()).toMatch(
+  const unchecked = { ...guide, instructions };
+  expect(playMistakes(unchecked, 'pair', playVariant(unchecked, 'pair')).join()).toMatch(
     /qdevice=yes: Harm 'fenced'/,
   );
 });
