@@ -27,8 +27,7 @@ steps:
     warnings:
       off: PMX2 muss ausgeschaltet bleiben. Setzen Sie den Schritt zurück.
     hints:
-      - "Auf PMX1: `pvecm delnode PMX2` und `pvecm qdevice remove`"
-      - "Auf zeuge: `systemctl disable --now corosync-qnetd`"
+      - "Auf PMX1: `pvecm delnode PMX2` und `pvecm qdevice remove`. Auf zeuge: `systemctl disable --now corosync-qnetd`"
     done: "`CS_ERR_NOT_EXIST` bedeutet nur, dass der Node schon aus war. PMX1 hat jetzt allein Quorum. Prüfen Sie das nach jedem Entfernen, denn es hebt ein `pvecm expected` auf."
   clean:
     title: Aufräumen

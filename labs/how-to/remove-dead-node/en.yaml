@@ -27,8 +27,7 @@ steps:
     warnings:
       off: PMX2 must stay off. Reset the step.
     hints:
-      - "On PMX1: `pvecm delnode PMX2` and `pvecm qdevice remove`"
-      - "On zeuge: `systemctl disable --now corosync-qnetd`"
+      - "On PMX1: `pvecm delnode PMX2` and `pvecm qdevice remove`. On zeuge: `systemctl disable --now corosync-qnetd`"
     done: "`CS_ERR_NOT_EXIST` only means that the node was already off. PMX1 now has quorum on its own. Check this after every removal, because it ends an override with `pvecm expected`."
   clean:
     title: Clean up

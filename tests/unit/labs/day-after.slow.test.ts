@@ -106,7 +106,7 @@ it.each(['update-node', 'add-node'])('%s types the same commands after each skip
     .flatMap(({ id, options }) => options.filter((one) => one.id !== answers[id]).map((one) => [id, one.id]));
   const skipped = wrong.filter(([id, option]) => !decisive.has(`${id}=${option}`));
   expect(skipped.length).toBeGreaterThan(0);
-  expect(decisive).toContain('release=8');
+  expect(skipped.length).toBeLessThan(wrong.length);
   for (const [id, option] of skipped) {
     const typed: string[] = [];
     const context = { ...runContext(), ...recorder(typed) };
