@@ -122,7 +122,7 @@ test('the short way after a failover has three steps, and the final check passes
     /^Nothing stands/,
   ]);
   await expect(result).toHaveText('That node can take over no guest.');
-  await answer(page, [/^Change: Is HA ready/, /^All of that/]);
+  await answer(page, [/^Change: Is HA ready/, /^Yes, all of this/]);
   await expect(result).toHaveText('The cluster is ready for the next failover.');
   await expectNoViolations(page);
 });
