@@ -63,6 +63,8 @@ const variant = fields({
   start: z.optional(z.partial(start.def.innerType)),
   ...situation,
   follow: z.optional(z.array(follow)),
+  /** Whether this is a usual path like the example's, on which the guide is entered again after each change. */
+  isUsual: z.optional(z.boolean()),
 });
 
 export const nameSchema = fields({
