@@ -15,14 +15,52 @@ export function excerpt(output: string, patterns: readonly RegExp[]): string {
 
 const shortened = (text: string): string => (text.length > LINE_END_MAX ? ` ${GAP}` : text);
 
+/** A table's heading: capitals, as in `zfs list` and `lsblk`, or the first word of another program's. */
+const HEADING =
+  /^\s*(?:(?:[A-Z][A-Z:%-]+ +)+[A-Z%-]+ *$|(?:JobID|Name|Volid|VMID|Nodeid|Filesystem) +[A-Z\d])/;
+
+/** Lines that are each split so that every second piece is a match. */
+export interface Deciding {
+  readonly isTable: boolean;
+  readonly lines: readonly (readonly string[])[];
+}
+
+/** Leaves one space between the columns of a table. */
+function narrowed(rows: readonly string[]): readonly string[] {
+  const isBlank = (at: number) => rows.every((row) => !row.charAt(at).trim());
+  return rows.map((row) =>
+    row.replace(/\s/g, (_, at) => (isBlank(at) && isBlank(at - 1) ? '' : ' ')).trimEnd(),
+  );
+}
+
 /**
- * The distinct lines of an output that contain the pattern, with their columns closed up to fit a phone. Each is split so
- * that every second piece is a match.
+ * The lines of an output that contain the pattern, in which one space stands for any gap. The rows of a table keep
+ * their heading and columns. Other lines are closed up to fit a phone, and are not repeated.
  */
-export function decidingLines(output: string, pattern: string): readonly (readonly string[])[] {
-  const lines = new Set(output.split('\n').map((line) => line.trim().replace(/\s+/g, ' ')));
-  return [...lines]
-    .map((line) => line.split(new RegExp(`(${pattern})`)))
-    .filter(({ length }) => length > 1)
-    .map((pieces) => pieces.with(-1, shortened(pieces.at(-1) ?? '')));
+export function decidingLines(output: string, pattern: string): readonly Deciding[] {
+  const split = (line: string) =>
+    line
+      .trim()
+      .replace(/\s+/g, ' ')
+      .split(new RegExp(`(${pattern})`));
+  const matches = (line: string) => split(line).length > 1;
+  const spaced = (row: string) => {
+    const [indent, ...gaps] = row.match(/^ *| +/g) ?? [];
+    return split(row).map((piece, at) => (at ? '' : indent) + piece.replace(/ /g, () => gaps.shift() ?? ' '));
+  };
+  const blocks: [string, ...string[]][] = [];
+  for (const line of output.split('\n')) {
+    const last = blocks.at(-1);
+    if (last && HEADING.test(last[0]) && line.trim() && !HEADING.test(line)) last.push(line);
+    else blocks.push([line]);
+  }
+  const found = blocks
+    .filter((block) => block.some(matches))
+    .map(([first, ...rows]): Deciding => {
+      if (HEADING.test(first))
+        return { isTable: true, lines: narrowed([first, ...rows.filter(matches)]).map(spaced) };
+      const pieces = split(first);
+      return { isTable: false, lines: [pieces.with(-1, shortened(pieces.at(-1) ?? ''))] };
+    });
+  return [...new Map(found.map((one) => [one.lines.join(), one])).values()];
 }

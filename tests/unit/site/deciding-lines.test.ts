@@ -1,0 +1,111 @@
+/** What a guide shows of an output with `mark`. The outputs are those of the real programs. */
+import { expect, it } from 'vitest';
+import { decidingLines } from '../../../src/site/how-to/excerpt.ts';
+
+/** Matches stand in brackets, which take no room on the page. Rows of a table begin with `|`. */
+const shown = (output: string, pattern: string) =>
+  decidingLines(output, pattern).flatMap(({ isTable, lines }) =>
+    lines.map(
+      (pieces) => (isTable ? '|' : '') + pieces.map((one, at) => (at % 2 ? `[${one}]` : one)).join(''),
+    ),
+  );
+
+const STORAGES = `Name          Type     Status     Total (KiB)      Used (KiB) Available (KiB)        %
+local          dir     active       264212084        29204544        77186368   11.05%
+vmdata     zfspool     active       943718456              56       943718400    0.00%
+`;
+
+it('keeps the heading over the matching rows, with one space between the columns', () => {
+  expect(shown(STORAGES, '(?<=zfspool )active')).toEqual([
+    '|Name      Type Status Total (KiB) Used (KiB) Available (KiB)     %',
+    '|vmdata zfspool [active]   943718456         56       943718400 0.00%',
+  ]);
+});
+
+it('marks a match that spans columns', () => {
+  expect(shown(STORAGES, 'local dir')[1]).toMatch(/^\|\[local {2}dir\] active/);
+});
+
+it('keeps the columns of pvesr status', () => {
+  const output = `JobID      Enabled    Target                           LastSync             NextSync   Duration  FailCount State
+100-0      Yes        local/PMX2            2027-01-02_06:05:01  2027-01-02_06:10:00  24.026369          0 OK
+`;
+  expect(shown(output, 'Yes|OK$')).toEqual([
+    '|JobID Enabled Target                LastSync            NextSync  Duration FailCount State',
+    '|100-0 [Yes]     local/PMX2 2027-01-02_06:05:01 2027-01-02_06:10:00 24.026369         0 [OK]',
+  ]);
+});
+
+it('keeps the tree of zpool status, and closes up the lines around it', () => {
+  const output = `  pool: single
+ state: ONLINE
+config:
+
+\tNAME          STATE     READ WRITE CKSUM
+\tsingle        ONLINE       0     0     0
+\t  mirror-0    ONLINE       0     0     0
+\t    virtio-E  ONLINE       0     0     0
+\t    virtio-F  ONLINE       0     0     0
+
+errors: No known data errors
+`;
+  expect(shown(output, '(?<=state: )ONLINE|mirror-0|virtio-F|No known')).toEqual([
+    'state: [ONLINE]',
+    '|NAME         STATE  READ WRITE CKSUM',
+    '|  [mirror-0]   ONLINE    0     0     0',
+    '|    [virtio-F] ONLINE    0     0     0',
+    'errors: [No known] data errors',
+  ]);
+});
+
+it('keeps an empty cell of lsblk empty', () => {
+  const output = `NAME   FSTYPE      SIZE
+vdj                  1G
+├─vdj1 zfs_member 1014M
+└─vdj9               8M
+`;
+  expect(shown(output, 'FSTYPE|^vdj|zfs_member')).toEqual([
+    '|NAME   [FSTYPE]      SIZE',
+    '|[vdj]                  1G',
+    '|├─vdj1 [zfs_member] 1014M',
+  ]);
+});
+
+it.each([
+  [
+    'NAME   SIZE    CAP    HEALTH\nwide  2.75G     0%    ONLINE',
+    '\\d+%',
+    ['|NAME  SIZE CAP HEALTH', '|wide 2.75G  [0%] ONLINE'],
+  ],
+  [
+    '      VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID       \n       101 files                running    128                1.00 268       ',
+    'running',
+    ['|VMID NAME  STATUS  MEM(MB) BOOTDISK(GB) PID', '| 101 files [running] 128             1.00 268'],
+  ],
+  [
+    'Membership information\n----------------------\n    Nodeid      Votes    Qdevice Name\n         1          1         NR PMX1 (local)\n         2          1  NA,NV,NMW PMX2',
+    'NR',
+    ['|Nodeid Votes Qdevice Name', '|     1     1      [NR] PMX1 (local)'],
+  ],
+  [
+    'Filesystem      Size  Used Avail Use% Mounted on\n/dev/vda        252G   28G   74G  28% /',
+    '\\d+%',
+    ['|Filesystem Size Used Avail Use% Mounted on', '|/dev/vda   252G  28G   74G  [28%] /'],
+  ],
+])('finds the table in %j', (output, pattern, expected) => {
+  expect(shown(output, pattern)).toEqual(expected);
+});
+
+it('leaves out a table without a match', () => {
+  expect(shown(STORAGES, 'inactive')).toEqual([]);
+});
+
+it('closes up other lines, shows each once and cuts a long end', () => {
+  const output = `Name:             pve-cluster\nLINK ID 0 udp\nTotal votes:      3\nTotal votes:      3\nerror: ${'x'.repeat(70)}`;
+  expect(shown(output, 'pve-cluster|LINK ID \\d|votes: \\d|error:')).toEqual([
+    'Name: [pve-cluster]',
+    '[LINK ID 0] udp',
+    'Total [votes: 3]',
+    '[error:] […]',
+  ]);
+});
