@@ -59,12 +59,12 @@ guide:
   names:
     first: { kind: node, example: PMX1, role: node, taken: [localhost] }
     second: { kind: node, example: PMX2, differsFrom: [first], role: false, taken: [localhost] }
-    witness: { kind: node, example: zeuge, differsFrom: [first, second], role: false }
+    witness: { kind: node, example: zeuge, differsFrom: [first, second], role: false, taken: [localhost] }
     firstLan: { kind: address, example: 192.0.2.11 }
-    secondLan: { kind: address, example: 192.0.2.12, differsFrom: [firstLan] }
-    witnessLan: { kind: address, example: 192.0.2.20, differsFrom: [firstLan, secondLan] }
-    domain: { kind: word, format: host, example: example.net }
-    gateway: { kind: address, example: 192.0.2.1, differsFrom: [firstLan, secondLan] }
+    secondLan: { kind: address, example: 192.0.2.12, differsFrom: [firstLan], versionOf: firstLan }
+    witnessLan: { kind: address, example: 192.0.2.20, differsFrom: [firstLan, secondLan], versionOf: firstLan }
+    domain: { kind: word, format: domain, example: example.net }
+    gateway: { kind: address, format: gateway, example: 192.0.2.1, differsFrom: [firstLan, secondLan], versionOf: firstLan }
     dns: { kind: address, example: 192.0.2.1, differsFrom: [firstLan, secondLan] }
     first0: { kind: address, example: 10.10.10.11, cable: link0 }
     second0: { kind: address, example: 10.10.10.12, cable: link0, differsFrom: [first0] }
@@ -77,7 +77,7 @@ guide:
     copyPort: { kind: interface, example: eno4, differsFrom: [port0, port1] }
     copyNetwork: { kind: network, example: 10.10.30.0/24, cable: copy }
     cluster: { kind: cluster, example: pve-cluster }
-    pool: { kind: pool, example: tank, role: false, taken: [rpool] }
+    pool: { kind: pool, format: new-pool, example: tank, role: false, taken: [rpool] }
     disk1: { kind: disk, example: nvme-A }
     disk2: { kind: disk, example: nvme-B }
     disk3: { kind: disk, example: nvme-C }

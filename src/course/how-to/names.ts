@@ -8,10 +8,14 @@ export const NAME_KINDS = [
 
 export type NameKind = (typeof NAME_KINDS)[number];
 
+const DISK_FORMATS = ['drive', 'spare-drive', 'cd-drive', 'guest-disk'] as const;
 /** Other rules than those of a name's kind. They are not kinds, because the kind of a released name must not change. */
-export const WORD_FORMATS = ['drive', 'spare-drive', 'cd-drive', 'guest-disk', 'host'] as const;
+export const WORD_FORMATS = [...DISK_FORMATS, 'host', 'gateway', 'domain', 'new-pool'] as const;
 
 export type WordFormat = (typeof WORD_FORMATS)[number];
+
+/** A field with one of these formats refuses a VM's example for a container. */
+export const CT_EXAMPLES: Readonly<Record<string, string>> = { drive: 'rootfs', 'spare-drive': 'mp0' };
 
 /** The placeholders that follow from whether the guest is a VM or a container. */
 export const GUEST_WORDS = {
@@ -48,6 +52,8 @@ export interface NameRule {
   readonly ofGuest?: boolean | undefined;
   /** Addresses on the same direct cable share a subnet that no other address of the page is in. */
   readonly cable?: string | undefined;
+  /** The name of an address whose IP version this one must have. */
+  readonly versionOf?: string | undefined;
   /** The names that exist already. */
   readonly taken?: readonly string[] | undefined;
   /** What the name means across guides, if not its id. With `false`, it stays in its guide. */

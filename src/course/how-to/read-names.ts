@@ -1,26 +1,14 @@
 /** Tidies and validates the names that a reader types or pastes. */
 import type { GuestType, NameKind, NameRules, WordFormat } from './names.ts';
-import { isIpv4, isIpv6, subnetOf } from './subnets.ts';
+import { bitsOf, isIpv4, isIpv6, prefixOf, within } from './subnets.ts';
 
 /** A kind or format as the problem means that the text breaks its rule. */
 type Problem =
   | NameKind
   | WordFormat
-  | 'essentialDrive'
-  | 'vmDrive'
-  | 'ctDrive'
-  | 'hyphen'
-  | 'dots'
-  | 'kernelName'
-  | 'partition'
-  | 'range'
-  | 'reserved'
-  | 'same'
-  | 'taken'
-  | 'noHost'
-  | 'otherSubnet'
-  | 'sameSubnet'
-  | 'otherGuest';
+  | ('essentialDrive' | 'vmDrive' | 'ctDrive' | 'kernelName' | 'partition' | 'range' | 'reserved')
+  | ('hyphen' | 'dots' | 'same' | 'taken' | 'otherGuest')
+  | ('noHost' | 'linkLocal' | 'otherVersion' | 'otherSubnet' | 'sameSubnet' | 'outside' | 'overlap');
 
 /** An empty field has neither a value nor a problem. */
 export interface Reading {
@@ -33,7 +21,7 @@ export interface Reading {
 interface Format {
   readonly tidy?: (text: string) => string;
   readonly valid: Pick<RegExp, 'test'>;
-  readonly mistakes?: readonly (readonly [RegExp, Problem])[];
+  readonly mistakes?: readonly (readonly [Format['valid'], Problem])[];
 }
 
 const NODE = /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/i;
@@ -62,9 +50,16 @@ const DRIVE: Format = {
   valid: { test: (text) => [VM_DRIVE, CT_DRIVE, /^unused\d+$/].some((keys) => keys.test(text)) },
 };
 
+/** Unspecified, loopback, multicast and reserved addresses. `0::/8` also has the IPv4 addresses written as IPv6. */
+const NO_HOST = [within('0.0.0.0/8', '127.0.0.0/8', '224.0.0.0/3', '0::/8', 'ff00::/8'), 'noHost'] as const;
+/** The first address of a /24 or /64, and the last of a /24. */
+const SUBNET_EDGE = /^4.{24}(0+|1+)$|^6.{64}0+$/;
+const POOL = /^[a-z][\w.: -]*$/i;
+
 const ADDRESS: Format = {
   tidy: (text) => text.replace(/\/\d{1,3}$/, '').replace(/^\[(.*)\]$/, '$1'),
   valid: { test: (text) => isIpv4(text) || isIpv6(text) },
+  mistakes: [NO_HOST, [within('169.254.0.0/16', 'fe80::/10'), 'linkLocal']],
 };
 
 /** The last label begins with a letter, so that a mistyped address is not taken for a name. */
@@ -81,10 +76,8 @@ const FORMATS: Readonly<Record<NameKind | WordFormat, Format>> = {
     tidy: (text) => text.replace(GUEST_PREFIX, '').replace(/\s*\([^()]*\)$/, ''),
     valid: /^[1-9]\d{2,8}$/,
   },
-  pool: {
-    valid: /^[a-z][\w.: -]*$/i,
-    mistakes: [[/^(mirror|raidz\d?|draid\d?|spare|log)(-\d+)?$/, 'reserved']],
-  },
+  pool: { valid: POOL, mistakes: [[/^(mirror|raidz\d?|draid\d?|spare|log)(-\d+)?$/, 'reserved']] },
+  'new-pool': { valid: POOL, mistakes: [[/^(mirror|raidz|draid|spare|log$)/, 'new-pool']] },
   dataset: { tidy: (text) => text.replace(/^\/dev\/zvol\//, ''), valid: /^[a-z][\w.: -]*(\/[\w.: -]+)*$/i },
   storage: { tidy: (text) => text.replace(/\s*\([^()]*\)$/, ''), valid: /^[a-z][\w.-]*[a-z\d]$/i },
   disk: {
@@ -109,7 +102,10 @@ const FORMATS: Readonly<Record<NameKind | WordFormat, Format>> = {
   },
   address: ADDRESS,
   host: { ...ADDRESS, valid: { test: (text) => ADDRESS.valid.test(text) || isDnsName(text) } },
-  network: { tidy: (text) => text.replace(/^\[(.*)\]/, '$1'), valid: { test: isNetwork } },
+  // An IPv6 router is often known by its link-local address alone.
+  gateway: { ...ADDRESS, mistakes: [NO_HOST] },
+  domain: { valid: { test: isDnsName } },
+  network: { ...ADDRESS, tidy: (text) => text.replace(/^\[(.*)\]/, '$1'), valid: { test: isNetwork } },
   interface: { tidy: (text) => text.replace(/(@\w+)?:?$/, ''), valid: /^[a-z][\w.-]{1,14}$/i },
   number: { tidy: (text) => text.replace(/^0+(?=\d)/, ''), valid: /^\d{1,15}$/ },
   volume: { valid: /^[a-z][\w.-]*[a-z\d]:[^\s\p{C}][^\p{C}]*$/iu },
@@ -168,11 +164,12 @@ function mustDiffer(rules: NameRules, a: string, b: string): boolean {
   return Boolean(rules[a]?.differsFrom?.includes(b) || rules[b]?.differsFrom?.includes(a));
 }
 
-/** What a value stands for: each node of a list, and the disk of a partition. udev lists an NVMe disk also with `_1`. */
+/** What a value stands for: an address, each node of a list, or the disk of a partition. udev lists an NVMe disk also with `_1`. */
 function thingsIn(kind: NameKind, { value }: Reading): readonly string[] {
   if (value === undefined) return [];
   if (kind === 'disk' || kind === 'vdev')
     return [value.replace(PARTITION, '').replace(/^(nvme-.*)_1$/, '$1')];
+  if (kind === 'address') return [bitsOf(value) || value.toLowerCase()];
   if (kind !== 'node' && kind !== 'nodes') return [value];
   return value.split(',').map((node) => node.replace(PRIORITY, '').toLowerCase());
 }
@@ -182,24 +179,21 @@ interface Field {
   readonly reading: Reading;
 }
 
-/** The conflict of an address with the plan of the direct cables, if it has one. */
-function cableProblem(
-  rules: NameRules,
-  { name, reading }: Field,
-  fields: readonly Field[],
-): Reading | undefined {
-  const { cable, kind } = rules[name] ?? {};
-  const subnet = subnetOf(reading.value);
-  if (!subnet) return undefined;
-  if (cable && kind === 'address' && /\.(0|255)$|^(0|127|22[4-9]|2[3-5]\d)\./.test(reading.value ?? ''))
-    return { problem: 'noHost' };
-  for (const other of fields) {
-    const [otherCable, otherSubnet] = [rules[other.name]?.cable, subnetOf(other.reading.value)];
-    if (!otherSubnet || !(cable || otherCable)) continue;
-    if (cable === otherCable && subnet !== otherSubnet) return { problem: 'otherSubnet', other: other.name };
-    if (cable !== otherCable && subnet === otherSubnet) return { problem: 'sameSubnet', other: other.name };
+/** What is wrong with an address or network beside another one, if anything. */
+function conflictOf(rules: NameRules, one: Field, other: Field): Problem | undefined {
+  const [rule, otherRule] = [rules[one.name], rules[other.name]];
+  const [prefix, otherPrefix] = [prefixOf(one.reading.value), prefixOf(other.reading.value)];
+  if (!prefix || !otherPrefix || one.name === other.name) return undefined;
+  if (rule?.versionOf === other.name && prefix[0] !== otherPrefix[0]) return 'otherVersion';
+  if (!rule?.cable && !otherRule?.cable) return undefined;
+  const isSameCable = rule?.cable === otherRule?.cable;
+  if (otherRule?.kind === 'network') return undefined;
+  if (rule?.kind === 'network') {
+    if (isSameCable === bitsOf(other.reading.value).startsWith(prefix)) return undefined;
+    return isSameCable ? 'outside' : 'overlap';
   }
-  return undefined;
+  if (isSameCable === (prefix === otherPrefix)) return undefined;
+  return isSameCable ? 'otherSubnet' : 'sameSubnet';
 }
 
 /**
@@ -222,12 +216,18 @@ export function readNames(
       const key = (rules[name]?.format && reading.value) ?? '';
       if (typed.type === 'ct' && VM_DRIVE.test(key)) return [name, { problem: 'vmDrive' }];
       if (typed.type === 'vm' && CT_DRIVE.test(key)) return [name, { problem: 'ctDrive' }];
-      if (rules[name]?.taken?.includes(reading.value ?? '')) return [name, { problem: 'taken' }];
+      if (rules[name]?.taken?.some((one) => one === reading.value || things.includes(one)))
+        return [name, { problem: 'taken' }];
       const twin = fields.find(
         (other) => mustDiffer(rules, name, other.name) && other.things.some((one) => things.includes(one)),
       );
       if (twin) return [name, { problem: 'same', other: twin.name }];
-      return [name, cableProblem(rules, { name, reading }, fields) ?? reading];
+      if (rules[name]?.cable && SUBNET_EDGE.test(bitsOf(reading.value))) return [name, { problem: 'noHost' }];
+      for (const other of fields) {
+        const problem = conflictOf(rules, { name, reading }, other);
+        if (problem) return [name, { problem, other: other.name }];
+      }
+      return [name, reading];
     }),
   );
 }

@@ -75,6 +75,7 @@ export const nameSchema = fields({
   differsFrom: z.optional(z.array(placeholder)),
   ofGuest: z.optional(z.boolean()),
   cable: z.optional(id),
+  versionOf: z.optional(placeholder),
   taken: z.optional(z.array(z.string())),
   role: z.optional(z.union([id, z.literal(false)])),
 });

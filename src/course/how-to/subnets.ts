@@ -10,12 +10,23 @@ export function isIpv6(text: string): boolean {
   return halves.length === 1 ? groups.length === 8 : halves.length === 2 && groups.length < 8;
 }
 
-/** A key for the /24 or, with IPv6, the /64 that an address is in. Undefined for any other text. */
-export function subnetOf(text = ''): string | undefined {
-  const address = text.replace(/\/\d+$/, '');
-  if (isIpv4(address)) return address.replace(/\d+$/, '');
-  if (!isIpv6(address)) return undefined;
-  const [head = [], tail = []] = address.split('::').map((half) => (half ? half.split(':') : []));
-  const groups = [...head, ...Array<string>(8 - head.length - tail.length).fill('0'), ...tail];
-  return String(groups.slice(0, 4).map((group) => Number.parseInt(group, 16)));
+/** The IP version, followed by the address's bits, so that all its spellings are equal. Empty for any other text. */
+export function bitsOf(address = ''): string {
+  const binary = (parts: string[], radix: number, width: number): string =>
+    parts.map((part) => Number.parseInt(part, radix).toString(2).padStart(width, '0')).join('');
+  if (isIpv4(address)) return `4${binary(address.split('.'), 10, 8)}`;
+  if (!isIpv6(address)) return '';
+  const [head = '', tail = ''] = address.split('::').map((half) => binary(half.match(/\w+/g) ?? [], 16, 16));
+  return `6${head.padEnd(128 - tail.length, '0')}${tail}`;
 }
+
+/** What `bitsOf` begins with for each address in a network. Without a prefix length, that is a /24 or a /64. */
+export function prefixOf(network = ''): string {
+  const [address = '', length = isIpv4(address) ? 24 : 64] = network.split('/');
+  return bitsOf(address).slice(0, 1 + Number(length));
+}
+
+/** A test for an address or network that begins in one of the networks. */
+export const within = (...networks: string[]): Pick<RegExp, 'test'> => ({
+  test: (text) => networks.some((network) => bitsOf(text.split('/')[0]).startsWith(prefixOf(network))),
+});

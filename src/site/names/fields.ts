@@ -29,9 +29,9 @@ export function formSetup(fields: readonly NameField[], questions: readonly Ques
   ];
   return {
     rules: Object.fromEntries(
-      fields.map(({ name, kind, format, differsFrom, ofGuest, cable, taken }) => [
+      fields.map(({ name, kind, format, differsFrom, ofGuest, cable, versionOf, taken }) => [
         name,
-        { kind, format, differsFrom, ofGuest, cable, taken },
+        { kind, format, differsFrom, ofGuest, cable, versionOf, taken },
       ]),
     ),
     questions: questions.map(({ id, options }) => ({

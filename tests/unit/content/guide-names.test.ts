@@ -1,30 +1,67 @@
 /** The form of each guide must accept the names with which the guide is played. */
-import { globSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { CT_EXAMPLES } from '../../../src/course/how-to/names.ts';
 import { readName, readNames } from '../../../src/course/how-to/read-names.ts';
 import { valuesOf } from '../../../src/course/how-to/template.ts';
 import { GUIDES_FOLDER, loadGuide } from '../../../src/site/how-to/files.ts';
 
-it.each(globSync('*/exercise.yaml', { cwd: GUIDES_FOLDER }).map(dirname))(
-  'the form of %s accepts the names of its runs',
-  (id) => {
-    const page = loadGuide(id);
-    const rules = Object.entries(page.guide.names);
-    const readings = readNames(
-      page.guide.names,
-      Object.fromEntries(rules.map(([name, { example }]) => [name, String(example)])),
-    );
-    for (const [name, { kind, format, example, differsFrom = [] }] of rules) {
-      expect(readings.get(name), name).toEqual({ value: String(example) });
-      expect([...readings.keys()]).toEqual(expect.arrayContaining(differsFrom));
-      for (const variant of page.variants ?? []) {
-        const value = String(valuesOf(page, variant.values)[name]);
-        expect(readName(format ?? kind, value), `${variant.id}: ${name}`).toEqual({ value });
-      }
+const GUIDES = globSync('*/exercise.yaml', { cwd: GUIDES_FOLDER }).map(dirname);
+
+it.each(GUIDES)('the form of %s accepts the names of its runs', (id) => {
+  const page = loadGuide(id);
+  const rules = Object.entries(page.guide.names);
+  const readings = readNames(
+    page.guide.names,
+    Object.fromEntries(rules.map(([name, { example }]) => [name, String(example)])),
+  );
+  for (const [name, { kind, format, example, differsFrom = [] }] of rules) {
+    expect(readings.get(name), name).toEqual({ value: String(example) });
+    expect([...readings.keys()]).toEqual(expect.arrayContaining(differsFrom));
+    for (const variant of page.variants ?? []) {
+      const value = String(valuesOf(page, variant.values)[name]);
+      expect(readName(format ?? kind, value), `${variant.id}: ${name}`).toEqual({ value });
     }
+  }
+});
+
+it.each(GUIDES.flatMap((id) => ['vm', 'ct'].map((type) => [id, type])))(
+  'each field of %s accepts the example that it shows for a %s',
+  (id, type) => {
+    const { names } = loadGuide(id).guide;
+    const examples = Object.entries(names)
+      // A container has no CD drive.
+      .filter(([, { format }]) => type === 'vm' || format !== 'cd-drive')
+      .map(([name, { example, format }]) => [
+        name,
+        (type === 'ct' && CT_EXAMPLES[format]) || String(example),
+      ]);
+    const readings = readNames(names, { ...Object.fromEntries(examples), type });
+    for (const [name, value] of examples) expect(readings.get(name), name).toEqual({ value });
   },
 );
+
+it.each([
+  ['127.0.0.1', 'noHost'],
+  ['127.255.0.9', 'noHost'],
+  ['0.0.0.0', 'noHost'],
+  ['224.0.0.1', 'noHost'],
+  ['255.255.255.255', 'noHost'],
+  ['::1', 'noHost'],
+  ['0::0', 'noHost'],
+  ['::ffff:7f00:1', 'noHost'],
+  ['FF02::1', 'noHost'],
+  ['169.254.10.1', 'linkLocal'],
+  ['fe80::1', 'linkLocal'],
+  ['febf::1', 'linkLocal'],
+  ...['1.0.0.1', '126.0.0.1', '128.0.0.1', '169.255.0.1', '223.0.0.1', 'fd00::1'].map((one) => [
+    one,
+    undefined,
+  ]),
+])('the address %s of a machine has the problem %s', (address, problem) => {
+  for (const kind of ['address', 'host']) expect(readName(kind, address).problem, kind).toBe(problem);
+});
 
 it.each([
   ['replace-boot-disk', 'healthy', 'new'],
@@ -44,7 +81,6 @@ describe('the plan of the build guide', () => {
     [{ first0: '172.16.2.1', second0: '172.16.1.2' }, 'otherSubnet'],
     [{ first1: '10.0.1.1', second1: 'fd00::2' }, 'otherSubnet'],
     [{ firstCopy: 'fd00:0:0:1::1', secondCopy: 'fd00:0:0:2::1' }, 'otherSubnet'],
-    [{ secondCopy: '10.0.3.2', copyNetwork: '10.0.4.0/24' }, 'otherSubnet'],
     [{ first0: '10.0.1.1', first1: '10.0.1.2' }, 'sameSubnet'],
     [{ second1: '192.168.1.9', firstLan: '192.168.1.5' }, 'sameSubnet'],
     [{ first0: '10.0.1.1', witnessLan: '10.0.1.20' }, 'sameSubnet'],
@@ -53,6 +89,18 @@ describe('the plan of the build guide', () => {
     [{ first0: '10.0.1.0' }, 'noHost'],
     [{ first0: '10.0.1.255' }, 'noHost'],
     [{ first0: '127.0.0.1' }, 'noHost'],
+    [{ first0: 'fd00:10::' }, 'noHost'],
+    [{ first0: 'fd00:10::1', second0: 'FD00:10::1' }, 'same'],
+    [{ firstLan: '2001:db8::1', secondLan: '2001:0db8:0:0:0:0:0:1' }, 'same'],
+    [{ firstLan: '2001:db8::1', gateway: '2001:DB8:0::1' }, 'same'],
+    [{ secondLan: '192.168.1.5', gateway: '192.168.1.5' }, 'same'],
+    [{ gateway: '127.0.0.1', dns: '0.0.0.0', nas: '::1', copyNetwork: '224.0.0.0/24' }, 'noHost'],
+    [{ gateway: 'router' }, 'gateway'],
+    [{ domain: '192.0.2.9' }, 'domain'],
+    [{ domain: 'fd00::9' }, 'domain'],
+    ...['mirror1', 'raidzpool', 'draid', 'spare-disks', 'log', '1tank'].map((pool) => [{ pool }, 'new-pool']),
+    [{ first: 'LocalHost' }, 'taken'],
+    [{ witness: 'localhost' }, 'taken'],
     [{ pool: 'rpool' }, 'taken'],
     [{ storage: 'local-zfs' }, 'taken'],
     [{ storage: 'backup' }, 'taken'],
@@ -62,7 +110,47 @@ describe('the plan of the build guide', () => {
     for (const name of Object.keys(typed)) expect(read(typed).get(name), name).toMatchObject({ problem });
   });
 
+  const PLAN = {
+    firstLan: '10.9.0.11',
+    first1: '10.10.20.11',
+    firstCopy: '10.10.30.11',
+    secondCopy: '10.10.30.12',
+  };
+
   it.each([
+    ['copyNetwork', '10.10.30.0/16', 'overlap', 'first1'],
+    ['copyNetwork', '10.0.0.0/8', 'overlap', 'firstLan'],
+    ['copyNetwork', '10.10.30.0/30', 'outside', 'firstCopy'],
+    ['copyNetwork', '10.10.30.8/30', 'outside', 'secondCopy'],
+    ['copyNetwork', '10.10.30.128/25', 'outside', 'firstCopy'],
+    ['copyNetwork', '10.10.40.0/24', 'outside', 'firstCopy'],
+    ['copyNetwork', 'a0a:1e00::/24', 'outside', 'firstCopy'],
+    ['secondLan', '2001:db8::12', 'otherVersion', 'firstLan'],
+    ['witnessLan', '2001:db8::20', 'otherVersion', 'firstLan'],
+    ['gateway', 'fe80::1', 'otherVersion', 'firstLan'],
+  ])('refuses %s %s, and keeps the rest of the plan', (name, value, problem, other) => {
+    const readings = read({ ...PLAN, [name]: value });
+    expect(readings.get(name)).toEqual({ problem, other });
+    for (const [kept, value] of Object.entries(PLAN)) expect(readings.get(kept)).toEqual({ value });
+  });
+
+  it.each(['2d456361', '74f48532'])('accepts the plan that release %s stored', (release) => {
+    const sample = readFileSync(`tests/released/${release}.json`, 'utf8');
+    const plan = new URLSearchParams(/build-cluster\/[ \w]*": "([^"]*firstLan=[^"]*)"/.exec(sample)[1]);
+    const filled = [...read(Object.fromEntries(plan))].filter(([name]) => plan.has(name));
+    expect(filled.length).toBeGreaterThan(15);
+    for (const [name, reading] of filled) expect(reading, name).toEqual({ value: plan.get(name) });
+  });
+
+  it.each([
+    ...['10.10.30.0/24', '10.10.30.11/24', '10.10.30.8/29', '10.10.30.0/23'].map((copyNetwork) => ({
+      ...PLAN,
+      copyNetwork,
+    })),
+    { firstLan: '2001:db8::11', gateway: 'fe80::1' },
+    { firstLan: '10.1.0.255', secondLan: '10.1.1.0', gateway: '10.1.0.1', witnessLan: '10.1.0.1' },
+    { pool: 'logs', domain: 'lan' },
+    { pool: 'ssd-mirror', domain: '47.example' },
     { first0: 'fd00:0:0:1::1', second0: 'FD00::1:0:0:0:2', first1: 'fd00:0:0:2::1' },
     { firstLan: '10.1.0.5', secondLan: '10.1.3.5', witnessLan: '10.1.0.9', nas: '10.1.0.9' },
     { nas: 'nas01.example.net' },
