@@ -1,4 +1,5 @@
 # The commands and signs of the final check that guides share. Its text is in content/how-to/.
+# No command has a placeholder, because the guides have no field in common.
 steps:
   - id: verify-votes
     solution: |
@@ -9,20 +10,19 @@ steps:
     solution: '? {all}# corosync-cfgtool -s'
   - id: verify-lan
     solution: |
-      ? {any}# grep -oP '"ip": "\K[^"]+' /etc/pve/.members | xargs -n 1 ping -c 2
+      ? {all}# ip route | head -n 1 | cut -d' ' -f3 | xargs -n 1 ping -c 2
   - id: verify-ha
     solution: |
-      {all}# systemctl is-active pve-ha-lrm pve-ha-crm watchdog-mux
       {any}# ha-manager status
+      {all}# systemctl is-active pve-ha-lrm pve-ha-crm watchdog-mux
   - id: verify-jobs
     solution: |
       {all}# pvesr status
       ? {all}# pvesm status
-  # Each file is read up to its first snapshot. Pending changes count, because the start after a failover applies them.
   - id: verify-places
     solution: |
-      {any}# grep -hs . /etc/pve/ha/rules.cfg /etc/pve/ha/groups.cfg
-      {any}# awk '/^\[/ && !/PENDING|:pending/ {f=FILENAME} f!=FILENAME && /replicate=0|:iso|:snippets| local(-lvm)?:|: \/|^hostpci|^usb/ {print FILENAME, $0}' /etc/pve/nodes/*/*/*.conf
+      {any}# cat /etc/pve/ha/*.cfg
+      {any}# tail -n +1 /etc/pve/nodes/*/*/*.conf
 signs:
   # A node of a pair that has not seen its peer since it booted expects only its own vote and that of the QDevice.
   vote-missing:
@@ -30,7 +30,7 @@ signs:
     shows: '^Expected votes: +(\d+)\n.*\nTotal votes: +(?!\1$)\d|^Nodes: +1\n[^]*^Flags: .*Qdevice|Cannot init|ipcc_send|undefined value'
   enough-votes: { in: pvecm status, shows: '^Expected votes: +(?:[3-9]|\d\d)' }
   link-down: { in: corosync-cfgtool -s, shows: disconnected }
-  lan-lost: { in: grep -oP, shows: 100% packet loss }
+  lan-lost: { in: ip route | head, shows: '100% packet loss|^ping: ' }
   ha-unit-off: { in: systemctl is-active pve-ha, shows: '^(?:inactive|failed)' }
   ha-silent: { in: ha-manager status, shows: '^lrm .*old timestamp' }
   ha-paused: { in: ha-manager status, shows: 'maintenance|disarm|, freeze\)' }
@@ -45,10 +45,13 @@ signs:
   has-job-there: { in: pvesr status, shows: '^{guest}-\d+ +Yes +local/{target} ' }
   # A strict rule for the guest that does not name the target, and one that names a single node.
   kept-away:
-    in: grep -hs .
+    in: cat /etc/pve/ha/*
     shows: '^node-affinity: .*(?=(?:\n\t.*)*\n\tresources .*:{guest}\b)(?=(?:\n\t.*)*\n\tstrict 1)(?!(?:\n\t.*)*\n\t(?:disable|nodes .*\b{target}\b))'
   held:
-    in: grep -hs .
+    in: cat /etc/pve/ha/*
     shows: '^(?:node-affinity|group): .*(?=(?:\n\t.*)*\n\t(?:strict|restricted) 1)(?=(?:\n\t.*)*\n\tnodes [^,\n]+$)(?!(?:\n\t.*)*\n\tdisable)|affinity negative'
   unshared-storages: { in: pvesm status, shows: '^(?!Name )(\S+) +(?!(?:nfs|cifs|cephfs) +active)\w' }
-  local-parts: { in: awk, shows: '\.conf (?:(?!.*:(?:iso|snippets)/)|.*[ =]{store}:(?:iso|snippets)/)' }
+  # Each file is read up to its first snapshot. Pending changes count, because the start after a failover applies them.
+  local-parts:
+    in: tail -n +1 /etc/pve/nodes
+    shows: '(?:^==> .*\n|(?<![^]))(?:(?!==> |\[(?!PENDING|pve:pending)).*\n)*?(?:hostpci|usb|.*(?:replicate=0| local(?:-lvm)?:|: /|[ =]{store}:(?:iso|snippets)/))'
