@@ -11,6 +11,7 @@ add-corosync-link:
     7: verify-ha
     8: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    9: ~
   step:
     0: disarm-ha
     1: stop-ha-services
@@ -33,6 +34,7 @@ add-node:
     10: verify-ha
     11: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    12: ~
   step:
     0: remove-qdevice
     1: join-cluster
@@ -44,13 +46,14 @@ add-node:
 after-failover:
   check:
     1: where-guest-now
-    2: will-failed-node
+    2: ~
     4: verify-votes
     5: verify-links
     6: verify-lan
     7: verify-ha
     8: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    9: ~
   step:
     0: disable-replication-jobs
     1: make-ha-ignore
@@ -88,6 +91,7 @@ build-cluster:
     5: verify-ha
     6: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    7: ~
   step:
     0: install-proxmox-ve
     1: install-debian-third
@@ -124,6 +128,7 @@ change-corosync-address:
     7: verify-ha
     8: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    9: ~
   step:
     0: disarm-ha
     1: stop-ha-services
@@ -196,6 +201,8 @@ move-to-new-pool:
     12: verify-ha
     13: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    1: ~
+    14: ~
   step:
     0: back-up-guests
     1: create-new-pool
@@ -218,6 +225,8 @@ move-to-new-pool:
     18: replicate-guests-new
     19: hand-guests-back
     20: repeat-second-node
+    10: ~
+    15: ~
 network-maintenance:
   check:
     2: verify-votes
@@ -226,6 +235,7 @@ network-maintenance:
     5: verify-ha
     6: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    7: ~
   step:
     0: take-one-vm
     1: hand-guest-back
@@ -261,10 +271,11 @@ rejoin-node:
     7: verify-ha
     8: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    9: ~
   step:
     0: protect-guests-failed
     1: repair-lan
-    2: read-log
+    2: ~
     3: compare-corosync-conf
     4: check-corosync-addresses
     5: ping-each-corosync
@@ -282,6 +293,7 @@ remove-dead-node:
     8: verify-ha
     9: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    10: ~
   step:
     0: take-lost-guests
     1: delete-replication-jobs
@@ -302,6 +314,7 @@ repair-replication:
     6: verify-ha
     7: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    8: ~
   step:
     0: rename-replica-target
     1: make-room
@@ -314,7 +327,7 @@ repair-replication:
 replace-boot-disk:
   check:
     0: how-old-disk
-    1: proxmox-boot-tool
+    1: ~
     2: healthy-disk-usual
     3: new-disk-at
     5: another-disk-hold
@@ -347,6 +360,7 @@ replace-qdevice:
     5: verify-ha
     6: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    7: ~
   step:
     0: start-client-nodes
     1: make-qdevice-host
@@ -377,6 +391,7 @@ shut-down-cluster:
     6: verify-ha
     7: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    8: ~
   step:
     0: note-running-guests
     1: shut-down-guests
@@ -408,6 +423,7 @@ start-without-quorum:
     7: verify-ha
     8: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    9: ~
   step:
     0: remove-qdevice-vote
     1: lower-expected-votes
@@ -427,7 +443,7 @@ unlock-guest:
     5: start-guest
 update-node:
   check:
-    0: all-nodes-votes
+    0: ~
     1: node-replication-jobs
     6: ceph-healthy
     7: ha-rules-fit
@@ -437,6 +453,7 @@ update-node:
     11: verify-ha
     12: verify-jobs
     'Can every HA guest start where HA would send it?': verify-places
+    13: ~
   step:
     0: see-which-guests
     1: give-each-replicated

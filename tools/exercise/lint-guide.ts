@@ -1,24 +1,21 @@
 /** Finds what would let a guide's page differ from what the matrix plays. */
-import {
-  actionsOf,
-  allInstructions,
-  beginsWith,
-  containsStop,
-  type Instruction,
-  withVerify,
-} from '../../src/course/how-to/guide.ts';
+import { actionsOf, beginsWith } from '../../src/course/how-to/guide.ts';
 import { EXAMPLE_NAME, GUEST_WORDS } from '../../src/course/how-to/names.ts';
 import {
-  type Answers,
-  factsDecidedBy,
-  factsFrom,
-  isConfirmed,
-  isRuledOut,
-  termsOf,
-} from '../../src/course/how-to/questions.ts';
+  allInstructions,
+  carriedAnswer,
+  checksOf,
+  type Instruction,
+  passingAnswers,
+  stepsOf,
+  withVerify,
+} from '../../src/course/how-to/outline.ts';
+import { factsDecidedBy, termsOf } from '../../src/course/how-to/questions.ts';
 import { variantsOf } from '../../src/course/how-to/run-variant.ts';
+import { guideState } from '../../src/course/how-to/state.ts';
 import { fillText, valuesOf } from '../../src/course/how-to/template.ts';
-import { type loadGuide, runContext } from '../../src/site/how-to/files.ts';
+import { answerSets } from '../../src/site/how-to/cases.ts';
+import { loadGuide, runContext } from '../../src/site/how-to/files.ts';
 
 type Guide = ReturnType<typeof loadGuide>;
 
@@ -67,7 +64,12 @@ function* conditionProblems(guide: Guide): Generator<string> {
   const sources = [guide.guide, ...runContext().matrix, ...(guide.variants ?? [])];
   const signs = Object.keys(guide.guide.signs ?? {});
   const asked = guide.questions.flatMap(factsDecidedBy);
-  const known = [...signs, ...asked, ...sources.flatMap(({ given = [] }) => given)];
+  const known = [
+    ...signs,
+    ...asked,
+    ...sources.flatMap(({ given = [] }) => given),
+    ...stepsOf(guide).map(({ key }) => key.replace('step:', 'done-')),
+  ];
   const placed = allInstructions(guide.instructions).map((one) => one.kind === 'ask' && one.question);
   for (const name of guide.questions.filter(({ id }) => !placed.includes(id)).flatMap(factsDecidedBy))
     if (signs.includes(name)) yield `'${name}' is a sign, so its question needs an <Ask> with the command.`;
@@ -79,56 +81,69 @@ function* conditionProblems(guide: Guide): Generator<string> {
         yield `Line ${one.line}: '${name}' is neither a sign nor an answer, nor given in a variant.`;
 }
 
-/** Finds each check that reads the output of a command that an answer can hide. */
+/** Finds each check that reads the output of a command that an answer can hide without hiding the check. */
 function* hiddenEvidenceProblems(guide: Guide): Generator<string> {
   const asked = guide.questions.flatMap(factsDecidedBy);
-  const canHide = (one: Instruction): boolean =>
-    one.kind === 'if' &&
-    !containsStop(one.body) &&
-    termsOf(one.condition).some(([name]) => asked.includes(name));
   const all = allInstructions(guide.instructions);
-  const hidden = new Set(allInstructions(all.filter(canHide)));
-  const commands: string[] = [];
-  for (const one of all) {
-    if (one.kind === 'play' && !hidden.has(one))
-      commands.push(
-        ...actionsOf(guide, one.step, one.prefixes).flatMap(({ command }) => command?.text ?? []),
-      );
-    for (const [name] of one.kind === 'stop' ? termsOf(one.condition) : []) {
+  const hidable = all
+    .filter((one) => one.kind === 'if' && termsOf(one.condition).some(([name]) => asked.includes(name)))
+    .map((one) => allInstructions([one]));
+  for (const [at, stop] of all.entries()) {
+    if (stop.kind !== 'stop') continue;
+    const commands = all
+      .slice(0, at)
+      .filter((one) => hidable.every((branch) => !branch.includes(one) || branch.includes(stop)))
+      .flatMap((one) => (one.kind === 'play' ? actionsOf(guide, one.step, one.prefixes) : []))
+      .flatMap(({ command }) => command?.text ?? []);
+    for (const [name] of termsOf(stop.condition)) {
       const sign = guide.guide.signs?.[name];
       if (sign && !commands.some((command) => beginsWith(guide, command, sign.in)))
-        yield `Line ${one.line}: no command shows '${name}' whatever the answers are.`;
+        yield `Line ${stop.line}: no command shows '${name}' whatever the answers are.`;
     }
   }
 }
 
-/** Every way to answer the questions that the page shows, in their order. */
-function answerSets(guide: Guide, block: readonly Instruction[], answers: Answers): readonly Answers[] {
-  return block.reduce<readonly Answers[]>(
-    (sets, one) =>
-      sets.flatMap((set) => {
-        if (one.kind === 'if' && !isRuledOut(one.condition, factsFrom(guide.questions, set)))
-          return answerSets(guide, one.body, set);
-        const question = guide.questions.find(({ id }) => one.kind === 'ask' && id === one.question);
-        return question?.options.map(({ id }) => ({ ...set, [question.id]: id })) ?? [set];
-      }),
-    [answers],
-  );
-}
-
 /** A page with verdicts has exactly one for each set of answers, and its exercise says what each one with an id claims. */
 function* verdictProblems(guide: Guide): Generator<string> {
+  const page = { ...guide, instructions: guide.shown };
   const verdicts = allInstructions(guide.shown).flatMap((one) =>
     one.kind === 'if' && 'verdict' in one ? one : [],
   );
   for (const { line, verdict = '' } of verdicts)
     if (verdict && !guide.guide.verdicts?.[verdict]?.goals)
       yield `Line ${line}: 'verdicts.${verdict}' has no goals.`;
-  for (const answers of verdicts.length > 0 ? answerSets(guide, guide.shown, {}) : []) {
-    const facts = factsFrom(guide.questions, answers);
-    const given = verdicts.filter(({ condition }) => isConfirmed(condition, facts));
+  for (const answers of verdicts.length > 0 ? answerSets(page) : []) {
+    const { parts } = guideState(page, answers);
+    const given = verdicts.filter(({ key }) => parts.get(key) === 'confirmed');
     if (given.length !== 1) yield `${given.length} verdicts follow the answers ${JSON.stringify(answers)}.`;
   }
+}
+
+/** Finds ids that stand twice, and references to a step, name or answer that does not exist. */
+function* referenceProblems(guide: Guide): Generator<string> {
+  const page = { ...guide, instructions: guide.shown };
+  const items = [...checksOf(page), ...stepsOf(page)];
+  const keys = items.map(({ key }) => key);
+  for (const [at, { key, line, about }] of items.entries()) {
+    if (keys.indexOf(key) !== at) yield `Line ${line}: the id of '${key}' stands twice.`;
+    if (about && about !== 'guest' && !(about in guide.guide.names))
+      yield `Line ${line}: there is no name '${about}'.`;
+  }
+  for (const one of allInstructions(guide.shown)) {
+    const step = (one.kind === 'ask' && one.guards) || (one.kind === 'stop' && one.resumesAt);
+    if (step && !keys.includes(step)) yield `Line ${one.line}: there is no '${step}'.`;
+  }
+  for (const check of checksOf(page))
+    for (const source of check.from ?? []) {
+      const other = loadGuide(source.guide);
+      const origin = checksOf(other).find(({ key }) => [source.check, `check:${source.check}`].includes(key));
+      const offered = origin ? passingAnswers(other, origin) : [];
+      const taken = source.answer ? offered.filter((answer) => answer === source.answer) : offered;
+      if (!taken.some((answer) => carriedAnswer(page, check, source, answer)))
+        yield `Line ${check.line}: no answer to '${source.guide}/${source.check}' fits this check.`;
+      if (check.guards)
+        yield `Line ${check.line}: a check that guards a step takes no answer from another guide.`;
+    }
 }
 
 function* labelProblems(guide: Guide, lang: string): Generator<string> {
@@ -141,7 +156,9 @@ function* labelProblems(guide: Guide, lang: string): Generator<string> {
 }
 
 const outline = (instructions: readonly Instruction[]): string =>
-  JSON.stringify(instructions, (key, value: unknown) => (key === 'line' ? undefined : value));
+  JSON.stringify(instructions, (key, value: unknown) =>
+    key === 'line' || String(value).startsWith('line:') ? undefined : value,
+  );
 
 export function lintGuide(pages: Readonly<Record<'de' | 'en', Guide>>): readonly string[] {
   const problems = Object.entries(pages).flatMap(([lang, guide]) =>
@@ -151,6 +168,7 @@ export function lintGuide(pages: Readonly<Record<'de' | 'en', Guide>>): readonly
       ...conditionProblems(guide),
       ...hiddenEvidenceProblems(guide),
       ...verdictProblems(guide),
+      ...referenceProblems(guide),
       ...labelProblems(guide, lang),
     ].map((problem) => `${lang}: ${problem}`),
   );

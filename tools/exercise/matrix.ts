@@ -2,9 +2,11 @@
 import { globSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { problemOf } from '../../src/course/exercise/problem.ts';
-import { allInstructions, type Guide, type Instruction } from '../../src/course/how-to/guide.ts';
+import type { Guide } from '../../src/course/how-to/guide.ts';
+import { allInstructions, type Instruction } from '../../src/course/how-to/outline.ts';
 import type { Observer } from '../../src/course/how-to/reader.ts';
 import {
+  EXAMPLE,
   type Outcome,
   runMistaken,
   runVariant,
@@ -20,9 +22,11 @@ import {
   outcomesFile,
   runContext,
 } from '../../src/site/how-to/files.ts';
+import { playCarried } from './carried-answers.ts';
 import { dayAfter } from './day-after.ts';
 import { claimChecker } from './guide-claims.ts';
 import { lintGuide } from './lint-guide.ts';
+import { playReentries } from './reentry.ts';
 
 const codeByGuide = await loadGuideCode();
 
@@ -85,7 +89,7 @@ function playMistake(
   const falseClaims: string[] = [];
   const context = { ...runContext(), codeByGuide, ...claimChecker(falseClaims, guide), ...observer };
   const mistakes = { [question]: option };
-  return [...runMistaken(guide, variantOf(guide, id), context, { mistakes, stoppedBy }), ...falseClaims];
+  return [...runMistaken(guide, { ...variantOf(guide, id), mistakes }, context, stoppedBy), ...falseClaims];
 }
 
 /**
@@ -132,13 +136,18 @@ export function playMatrix(guide: Guide): { outcomes: Outcomes; problems: string
   const reached = new Set<Instruction>();
   const outcomes: Outcomes = {};
   const problems: string[] = [];
-  for (const { id } of variantsOf(guide, runContext().matrix)) {
-    const result = playVariant(guide, id, { onInstruction: (_, one) => reached.add(one) });
+  const context = { ...runContext(), codeByGuide };
+  const onInstruction: Observer['onInstruction'] = (_, one) => reached.add(one);
+  for (const variant of variantsOf(guide, context.matrix)) {
+    const { id } = variant;
+    const result = playVariant(guide, id, { onInstruction });
     problems.push(...result.problems.map((problem) => `${id}: ${problem}`));
     if (result.problems.length > 0) continue;
     const { stoppedBy, costs, finding, warned } = result;
     outcomes[id] = { stoppedBy, costs, finding, warned };
-    problems.push(...playMistakes(guide, id, result));
+    problems.push(...playMistakes(guide, id, result), ...playCarried(guide, variant, context, result));
+    if (id === EXAMPLE || variant.isUsual)
+      problems.push(...playReentries(guide, variant, context, { onInstruction }));
   }
   problems.push(...gapsIn(guide, reached), ...needlessWarnings(guide, Object.values(outcomes)));
   return { outcomes, problems };
@@ -163,10 +172,19 @@ const printTranscript: Observer['onCommand'] = (_, { host, text }) => {
 function printRun(guide: Guide, variant: string, mistake: string | undefined): readonly string[] {
   const observer = { onCommand: printTranscript };
   if (!mistake) return playVariant(guide, variant, observer).problems;
+  const context = { ...runContext(), codeByGuide };
+  if (mistake.startsWith('after:'))
+    return playReentries(
+      guide,
+      variantOf(guide, variant),
+      context,
+      observer,
+      mistake.replace('after', 'step'),
+    );
   return playMistake(guide, variant, mistake, playVariant(guide, variant), observer);
 }
 
-/** Plays each `GUIDE` and records its outcomes, or prints the transcript of a `GUIDE/VARIANT[/QUESTION=OPTION]`. */
+/** Plays each `GUIDE` and records its outcomes, or prints the transcript of a `GUIDE/VARIANT[/QUESTION=OPTION|/after:STEP]`. */
 export function runMatrixCommand(names: readonly string[]): void {
   const startMs = performance.now();
   const problems = (names.length > 0 ? names : guideIds()).flatMap((name) => {

@@ -56,6 +56,15 @@ export class GuideConsole {
     if (action.command) this.#seen.push({ command: action.command.text, output });
   }
 
+  /** In a step that is done already: types the command only if it reads, and whether or not it fails by now. */
+  look(action: Action, stage: Stage): void {
+    const { command } = action;
+    if (!command) return;
+    if (isReadOnly(fillText(command.text, stage.values)))
+      this.act({ ...action, script: `? ${command.host}# ${command.text}` }, stage);
+    else this.#seen.push({ command: command.text, output: '' });
+  }
+
   /** What a sign finds in the latest output of its command: each match, or its first group. */
   matches(name: string, { guide, values }: Stage): readonly string[] {
     const sign = guide.guide.signs?.[name];

@@ -1,7 +1,8 @@
 /** Decides at which command of a guide the reader enters each name. */
 import { placeholdersIn } from './fill-command.ts';
-import { actionsOf, type Guide, type Instruction } from './guide.ts';
+import { actionsOf, type Guide } from './guide.ts';
 import { fieldNameOf } from './names.ts';
+import type { Instruction } from './outline.ts';
 
 /** The names whose fields stand at a command, by `placeOf`. */
 export type FieldPlaces = ReadonlyMap<string, readonly string[]>;
@@ -9,7 +10,7 @@ export type FieldPlaces = ReadonlyMap<string, readonly string[]>;
 export const placeOf = (line: number, actionKey: string): string => `${line} ${actionKey}`;
 
 /**
- * A field stands at the first command that needs its name. If that is in a branch or loop, which the reader may skip, the
+ * A field stands at the first command that needs its name. If that is in a check, branch or loop, which the reader may not see, the
  * field returns at the next such command outside it. A loop asks for its own name again. A command's host needs no
  * field, and neither do the names that are entered `elsewhere`.
  */
@@ -22,7 +23,7 @@ export function fieldPlaces(
   const visit = (block: readonly Instruction[], entered: Set<string>): void => {
     for (const one of block) {
       if ('body' in one) {
-        const own = new Set(entered);
+        const own = one.kind === 'step' ? entered : new Set(entered);
         if (one.kind === 'each') own.delete(one.name);
         visit(one.body, own);
       }

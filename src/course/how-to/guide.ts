@@ -1,46 +1,10 @@
 /** A guide as the runner sees it: its exercise, and what its page tells the reader to do. */
 import type { ExerciseFile, StepFile } from '../exercise/schema.ts';
-import type { Question } from './questions.ts';
+import { allInstructions, type Outline } from './outline.ts';
 import { isReadOnly } from './read-only.ts';
 import { fillText, type GuideTemplate, valuesOf } from './template.ts';
 
-export type Instruction = { readonly line: number } & (
-  | {
-      readonly kind: 'play';
-      readonly step: string;
-      readonly prefixes?: readonly string[] | undefined;
-      readonly isQuiet?: boolean;
-    }
-  | { readonly kind: 'link'; readonly guide: string }
-  /** The reader compares an answer with the latest output, which contains `shows` exactly if the fact is true. */
-  | { readonly kind: 'confirm'; readonly fact: string; readonly shows: string }
-  /** The page warns of these harms of the day after, each written as `EVENT:HARM`. */
-  | { readonly kind: 'warning'; readonly cases: readonly string[] }
-  /** The reader answers a question, after the commands that show the answer. */
-  | { readonly kind: 'ask'; readonly question: string }
-  /** `condition` lists signs and given facts that must all hold, or with `!` must not. */
-  | {
-      readonly kind: 'if' | 'stop';
-      readonly condition: string;
-      /** The id of a branch that tells the reader what to do now. */
-      readonly verdict?: string;
-      readonly body: readonly Instruction[];
-    }
-  /** The shared final check. The first Stop that applies is its finding, and the guide goes on. */
-  | { readonly kind: 'verify'; readonly checks: readonly Instruction[] }
-  /** Repeats the body with `name` set to each match of a sign. */
-  | {
-      readonly kind: 'each';
-      readonly name: string;
-      readonly sign: string;
-      readonly body: readonly Instruction[];
-    }
-);
-
-export interface Guide extends GuideTemplate {
-  readonly instructions: readonly Instruction[];
-  readonly questions?: readonly Question[];
-}
+export interface Guide extends GuideTemplate, Outline {}
 
 /** A command with its placeholders, and the answers, waits and faults that belong to it. */
 export interface Action {
@@ -52,17 +16,6 @@ export interface Action {
 }
 
 const COMMAND = /^\??\s*([\w{][\w.}-]*)#\s?(.*)$/;
-
-export const allInstructions = (instructions: readonly Instruction[]): readonly Instruction[] =>
-  instructions.flatMap((one) => [one, ...('body' in one ? allInstructions(one.body) : [])]);
-
-/** Like `allInstructions`, with those of the shared final check. */
-export const withVerify = (instructions: readonly Instruction[]): readonly Instruction[] =>
-  allInstructions(instructions).flatMap((one) => (one.kind === 'verify' ? allInstructions(one.checks) : one));
-
-/** An answer may be wrong, so it never hides a branch that contains a check. */
-export const containsStop = (body: readonly Instruction[]): boolean =>
-  allInstructions(body).some(({ kind }) => kind === 'stop');
 
 /** Splits a solution before each command but the first. */
 function splitSolution(step: Action['step'], solution: string): readonly Action[] {

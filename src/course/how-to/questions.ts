@@ -1,8 +1,8 @@
-/** The questions that a guide asks once, and the branches that the answers rule out. The page and the matrix share this. */
+/** The questions that a guide asks once, and the conditions that their answers decide. */
 
 export interface Question {
   readonly id: string;
-  /** Whether the answer carries over to the other guides in the tab. */
+  /** Whether the answer carries over to the other guides. */
   readonly isShared?: boolean | undefined;
   /** An option makes its `facts` true, and those that only the other options have false. */
   readonly options: readonly { readonly id: string; readonly facts?: readonly string[] | undefined }[];
@@ -46,13 +46,8 @@ export const isRuledOut = (condition: string, facts: Facts): boolean =>
 export const isConfirmed = (condition: string, facts: Facts): boolean =>
   alternativesOf(condition).some((terms) => terms.every(([name, isTrue]) => facts.get(name) === isTrue));
 
-/** The options of a question for which the terms can hold. Empty if they do not depend on it. */
-export function fittingOptions<Asked extends Question>(
-  question: Asked,
-  terms: readonly Term[],
-): readonly Asked['options'][number][] {
-  const fitting = question.options.filter(
-    ({ id }) => !contradicts(terms, factsFrom([question], { [question.id]: id })),
+/** Whether the condition holds as far as it is about the facts that questions decide, which are those `asked`. */
+export const isSettled = (condition: string, facts: Facts, asked: readonly string[]): boolean =>
+  alternativesOf(condition).some((terms) =>
+    terms.every(([name, isTrue]) => !asked.includes(name) || facts.get(name) === isTrue),
   );
-  return fitting.length < question.options.length ? fitting : [];
-}

@@ -1,25 +1,18 @@
-/** Follows a guide's page from top to bottom, and decides each branch from the answers and the output that a reader would see. */
+/** A simulated reader: answers a guide's checks from the cluster, and does what the guide's state then shows. */
 import type { ExerciseCode } from '../exercise/exercise.ts';
 import { type CommandListener, GuideConsole } from './console.ts';
-import { actionsOf, allInstructions, containsStop, type Guide, type Instruction, leadsOn } from './guide.ts';
-import {
-  type Answers,
-  alternativesOf,
-  contradicts,
-  type Facts,
-  factsDecidedBy,
-  factsFrom,
-  type Question,
-} from './questions.ts';
+import { actionsOf, type Guide, leadsOn } from './guide.ts';
+import { DONE, type Instruction, type Step, type Stop } from './outline.ts';
+import type { Answers } from './questions.ts';
+import { ReaderAnswers } from './reader-answers.ts';
 import type { Follow, GuideValues } from './schema.ts';
 import { mergeGoals, play, type Stage } from './stage.ts';
 import { valuesOf } from './template.ts';
-import { answerFor, trueAnswer } from './true-answers.ts';
-import { WrongAnswers } from './wrong-answers.ts';
 
 export interface Observer {
   /** Called for each instruction that the reader carries out. */
   readonly onInstruction?: (guide: Guide, instruction: Instruction, stage: Stage) => void;
+  readonly onStepDone?: (guide: Guide, step: Step, stage: Stage) => void;
   readonly onCommand?: CommandListener;
   /** Called when the shared final check has found nothing. */
   readonly onVerified?: (stage: Stage) => void;
@@ -39,9 +32,14 @@ export interface Journey extends Pick<Stage, 'simulation' | 'wording'>, Observer
   readonly changedBy: Set<Guide>;
 }
 
-interface Situation extends Pick<Follow, 'values' | 'given' | 'goals'> {
+export interface Situation extends Pick<Follow, 'values' | 'given' | 'goals'> {
   /** The answers that the reader gets wrong. */
   readonly mistakes?: Answers;
+  /** The answers that come from another guide, so that the reader does not look whether one of their Stops applies. */
+  readonly carried?: Answers;
+  /** The keys of the steps that were done before. The reader leaves out their changes if `skipsDone` is set. */
+  readonly done?: readonly string[];
+  readonly skipsDone?: boolean;
 }
 
 export type Ending = 'done' | 'left' | 'stopped';
@@ -60,16 +58,12 @@ export class Reader {
   finding: string | undefined;
   /** The ids of the verdicts that the reader was given. */
   readonly verdicts = new Set<string>();
-  /** The true answer to each question when the reader first came to it. */
-  answers: Answers = {};
-  readonly wrongAnswers = new WrongAnswers();
+  readonly answers: ReaderAnswers;
   readonly #journey: Journey;
   readonly #guide: Guide;
   readonly #own: Situation;
   readonly #given: readonly string[];
-  #mistakes: Answers | undefined;
-  #trueFacts: Facts = new Map();
-  #answeredFacts: Facts = new Map();
+  #isInDoneStep = false;
   readonly #console: GuideConsole;
   #loopValues: GuideValues = {};
   #isVerifying = false;
@@ -80,16 +74,22 @@ export class Reader {
     this.#journey = journey;
     this.#guide = guide;
     this.#own = own;
-    this.#mistakes = own.mistakes;
     const { type } = { ...guide.guide.values, ...journey.cluster.values, ...own.values };
-    const given = [...(journey.cluster.given ?? []), ...(own.given ?? guide.guide.given ?? [])];
+    const done = own.done?.map((key) => key.replace('step:', 'done-')) ?? [];
+    const given = [...(journey.cluster.given ?? []), ...(own.given ?? guide.guide.given ?? []), ...done];
     this.#given = type === 'ct' ? [...given, 'container'] : given.filter((fact) => fact !== 'container');
     this.#console = new GuideConsole(journey.onCommand);
+    const holds = (name: string): boolean =>
+      name in (guide.guide.signs ?? {})
+        ? this.#console.matches(name, this.stage).length > 0
+        : this.#given.includes(name);
+    const around = { world: () => journey.simulation.world, given: this.#given, holds };
+    this.answers = new ReaderAnswers(guide, around, own.mistakes, own.carried);
   }
 
   get stage(): Stage {
     const { simulation, wording, cluster, codeByGuide } = this.#journey;
-    const type = this.#mistakes?.type;
+    const type = this.answers.mistakes?.type;
     const own = { ...this.#own.values, ...(type && { type }) };
     const values = valuesOf(this.#guide, { ...cluster.values, ...own, ...this.#loopValues });
     return { simulation, wording, values, guide: this.#guide, code: codeByGuide?.get(this.#guide.lab.id) };
@@ -101,39 +101,13 @@ export class Reader {
    */
   read(): Ending {
     this.#hasBegun = false;
-    this.#answerAtOnce();
+    // Another guide may have changed the cluster, so a reader who starts again also answers again.
+    this.answers.begin();
     const next = this.#readAll(this.#guide.instructions, false);
     if (next === 'restart') return this.read();
     if (next !== 'continue') return next === 'end' ? 'left' : next;
     play(this.stage, [], mergeGoals(this.#guide.guide.goals, this.#own.goals));
     return 'done';
-  }
-
-  /**
-   * Answers the questions that have no place of their own on the page. Another guide may have changed the cluster, so a
-   * reader who starts again also answers again.
-   */
-  #answerAtOnce(): void {
-    const { questions = [], instructions } = this.#guide;
-    const placed = allInstructions(instructions).map((one) => one.kind === 'ask' && one.question);
-    this.#trueFacts = new Map();
-    this.#answeredFacts = new Map();
-    for (const question of questions) if (!placed.includes(question.id)) this.#answer(question);
-  }
-
-  /** If signs decide a question, its true answer is the one that the page's command has just shown. */
-  #answer(question: Question | undefined): void {
-    if (!question) return;
-    const { signs = {} } = this.#guide.guide;
-    const option = factsDecidedBy(question).some((fact) => fact in signs)
-      ? answerFor(question, (fact) => this.#holds(fact))
-      : trueAnswer(question, this.#journey.simulation.world, this.#given);
-    const truth = { [question.id]: option };
-    this.answers = { ...truth, ...this.answers };
-    this.wrongAnswers.add(question);
-    this.#trueFacts = new Map([...this.#trueFacts, ...factsFrom([question], truth)]);
-    const answered = factsFrom([question], { ...truth, ...this.#mistakes });
-    this.#answeredFacts = new Map([...this.#answeredFacts, ...answered]);
   }
 
   #readAll(instructions: readonly Instruction[], isInStop: boolean): Next {
@@ -145,8 +119,9 @@ export class Reader {
   }
 
   #readOne(instruction: Instruction, isInStop: boolean): Next {
-    if (instruction.kind === 'link') return this.#follow(instruction, isInStop);
-    if ('condition' in instruction && !this.#applies(instruction)) return 'continue';
+    if (instruction.kind === 'link')
+      return this.#isInDoneStep ? 'continue' : this.#follow(instruction, isInStop);
+    if ('key' in instruction && !this.answers.follows(instruction)) return 'continue';
     this.#journey.onInstruction?.(this.#guide, instruction, this.stage);
     switch (instruction.kind) {
       case 'warning':
@@ -154,9 +129,13 @@ export class Reader {
       case 'play':
         this.#play(instruction);
         return 'continue';
-      case 'ask':
-        this.#answer(this.#guide.questions?.find(({ id }) => id === instruction.question));
-        return 'continue';
+      case 'ask': {
+        const next = this.#readAll(instruction.body, isInStop);
+        if (next === 'continue') this.answers.answer(instruction);
+        return next;
+      }
+      case 'step':
+        return this.#step(instruction, isInStop);
       case 'verify':
         this.#verify(instruction.checks);
         return 'continue';
@@ -169,14 +148,27 @@ export class Reader {
         if (instruction.verdict) this.verdicts.add(instruction.verdict);
         return this.#readAll(instruction.body, isInStop);
       case 'stop':
-        return this.#stop(instruction.condition, instruction.body);
+        return this.#stop(instruction);
     }
+  }
+
+  #step(step: Step, isInStop: boolean): Next {
+    if (this.answers.state.isPending)
+      throw new Error(`Line ${step.line}: the reader's answers give no verdict.`);
+    this.#isInDoneStep = Boolean(this.#own.skipsDone && this.#own.done?.includes(step.key));
+    const next = this.#readAll(step.body, isInStop);
+    this.#isInDoneStep = false;
+    this.answers.press({ [step.key]: DONE });
+    this.#journey.onStepDone?.(this.#guide, step, this.stage);
+    return next;
   }
 
   #play({ step, prefixes }: Extract<Instruction, { kind: 'play' }>): void {
     this.#hasBegun = true;
     try {
-      for (const action of actionsOf(this.#guide, step, prefixes)) this.#console.act(action, this.stage);
+      for (const action of actionsOf(this.#guide, step, prefixes))
+        if (this.#isInDoneStep) this.#console.look(action, this.stage);
+        else this.#console.act(action, this.stage);
     } finally {
       if (this.#console.firstChange) this.#journey.changedBy.add(this.#guide);
     }
@@ -189,16 +181,15 @@ export class Reader {
     this.#isVerifying = false;
   }
 
-  /** A reader whose answer does not fit the output corrects it. */
   #confirm({ fact, shows }: Extract<Instruction, { kind: 'confirm' }>): void {
-    const isShown = this.#console.latestOutput.replace(/ +/g, ' ').includes(shows);
-    if (isShown !== this.#trueFacts.get(fact))
-      throw new Error(`The text '${shows}' in the output does not tell whether '${fact}' holds.`);
-    this.wrongAnswers.correct(fact, isShown);
-    if (isShown !== this.#answeredFacts.get(fact)) this.#answeredFacts = this.#trueFacts;
+    if (!this.#isInDoneStep)
+      this.answers.confirm(fact, this.#console.latestOutput.replace(/ +/g, ' ').includes(shows));
   }
 
-  #stop(condition: string, body: readonly Instruction[]): Next {
+  #stop(stop: Stop): Next {
+    const { condition, body, resumesAt } = stop;
+    this.answers.choose(stop);
+    if (resumesAt) return this.#readAll(body, false);
     if (this.#isVerifying) {
       this.finding = condition;
       return 'stopped';
@@ -247,8 +238,8 @@ export class Reader {
     this.#journey.changedBy.add(this.#guide);
     const stoppedBy = this.#visit(link, { values: this.stage.values, given: [...this.#given] });
     if (stoppedBy === undefined) return 'continue';
-    if (!this.#mistakes) throw deadEnd(link, stoppedBy);
-    this.#mistakes = undefined;
+    if (!this.answers.mistakes) throw deadEnd(link, stoppedBy);
+    this.answers.mistakes = undefined;
     return 'restart';
   }
 
@@ -257,27 +248,5 @@ export class Reader {
     this.#journey.onInstruction?.(this.#guide, link, this.stage);
     const other = new Reader(this.#journey, this.#journey.loadGuide(link.guide), situation);
     return other.read() === 'stopped' ? other.stoppedBy : undefined;
-  }
-
-  /** The reader takes a branch as answered, but reads a check and the branch around it with the cluster in view. */
-  #applies({ kind, condition, verdict = '', body }: Extract<Instruction, { condition: string }>): boolean {
-    if (kind === 'stop' || containsStop(body)) return this.#fits(condition, this.#trueFacts);
-    const fits = (facts: Facts): boolean => this.#fits(condition, facts);
-    const hasEffect = body.length > 0 || this.#guide.guide.verdicts?.[verdict]?.givesUp;
-    if (hasEffect && !this.#mistakes) this.wrongAnswers.tryBranch(this.#answeredFacts, fits);
-    return fits(this.#answeredFacts);
-  }
-
-  #fits(condition: string, facts: Facts): boolean {
-    return alternativesOf(condition).some(
-      (terms) =>
-        !contradicts(terms, facts) &&
-        terms.every(([name, isTrue]) => (facts.get(name) ?? this.#holds(name)) === isTrue),
-    );
-  }
-
-  #holds(name: string): boolean {
-    const isSign = name in (this.#guide.guide.signs ?? {});
-    return isSign ? this.#console.matches(name, this.stage).length > 0 : this.#given.includes(name);
   }
 }

@@ -10,7 +10,7 @@ import { hideSetup } from '../start/hide-setup.ts';
 import { openCluster } from './clusters.ts';
 import type { Guide } from './guide.ts';
 import type { Answers } from './questions.ts';
-import { type Ending, type Journey, type Observer, Reader } from './reader.ts';
+import { type Ending, type Journey, type Observer, Reader, type Situation } from './reader.ts';
 import type { MatrixCluster, Variant } from './schema.ts';
 import { mergeGoals, parseScript, play } from './stage.ts';
 import { fillTemplate, valuesOf } from './template.ts';
@@ -20,6 +20,8 @@ export const EXAMPLE = 'example';
 
 export interface RunContext extends Pick<Journey, 'wording' | 'loadGuide' | 'codeByGuide'>, Observer {
   readonly matrix: readonly MatrixCluster[];
+  /** The World in which the reader opens the guide, instead of the one after the variant's setup. */
+  readonly start?: World;
 }
 
 export interface Outcome {
@@ -84,7 +86,7 @@ export function beginJourney(
   context: RunContext,
 ): Journey & { readonly start: World } {
   const cluster = clusterOf(guide, variant, context.matrix);
-  const start = prepare(guide, variant, cluster, context);
+  const start = context.start ?? prepare(guide, variant, cluster, context);
   const links = [...(variant.follow ?? [])];
   return { ...context, start, cluster, links, simulation: runFrom(start), changedBy: new Set() };
 }
@@ -123,7 +125,7 @@ function judgeHarms(
 }
 
 /** @throws Error when the variant's setup fails. */
-export function runVariant(guide: Guide, variant: Variant, context: RunContext): VariantResult {
+export function runVariant(guide: Guide, variant: Variant & Situation, context: RunContext): VariantResult {
   const journey = beginJourney(guide, variant, context);
   const reader = new Reader(journey, guide, variant);
   const problems: string[] = [];
@@ -137,8 +139,8 @@ export function runVariant(guide: Guide, variant: Variant, context: RunContext):
   } catch (error) {
     problems.push(problemOf(error, []).message);
   }
-  const { stoppedBy, answers, wrongAnswers, finding } = reader;
-  const result = { stoppedBy, answers, decisive: wrongAnswers.decisive, problems };
+  const { stoppedBy, answers, finding } = reader;
+  const result = { stoppedBy, answers: answers.first, decisive: answers.wrong.decisive, problems };
   if (stoppedBy !== undefined && journey.changedBy.size === 0) return result;
   const harms = judgeHarms(journey, variant);
   return { ...result, finding, costs: harms.costs, problems: [...problems, ...harms.problems] };
@@ -148,17 +150,17 @@ export function runVariant(guide: Guide, variant: Variant, context: RunContext):
 const UNFINISHED = ['unprotected', 'unreplicated'];
 
 /**
- * Plays a variant with wrong answers. The reader may get stuck at a command that fails or at a missed goal, because
- * both can be seen. Harm, and getting past the check that stops the run with the right answers, are problems.
+ * Plays a variant with wrong answers, or a second time. The reader may get stuck at a command that fails or at a missed goal, because
+ * both can be seen. Harm is a problem, and so is passing the check that stops the right run, if the page still shows it.
  */
 export function runMistaken(
   guide: Guide,
-  variant: Variant,
+  variant: Variant & Situation,
   context: RunContext,
-  { mistakes, stoppedBy }: Pick<Outcome, 'stoppedBy'> & { readonly mistakes: Answers },
+  stoppedBy?: string,
 ): readonly string[] {
   const journey = beginJourney(guide, variant, context);
-  const reader = new Reader(journey, guide, { ...variant, mistakes });
+  const reader = new Reader(journey, guide, variant);
   const problems: string[] = [];
   let ending: Ending | undefined;
   try {
@@ -168,6 +170,7 @@ export function runMistaken(
     if (ending) problems.push(problemOf(error, []).message);
   }
   if (journey.changedBy.size === 0) return [];
-  if (stoppedBy && !reader.stoppedBy) problems.push(`The reader gets past the check '${stoppedBy}'.`);
+  if (stoppedBy && !reader.stoppedBy && !reader.answers.hides(stoppedBy))
+    problems.push(`The reader gets past the check '${stoppedBy}'.`);
   return [...problems, ...judgeHarms(journey, variant, ending ? [] : UNFINISHED).problems];
 }

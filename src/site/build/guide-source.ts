@@ -1,4 +1,4 @@
-/** Turns the source of a how-to guide into what the page shows: steps get their frame, and checks their answers. */
+/** Turns the source of a how-to guide into what the page shows: steps get their frame, checks their answers, and all parts their keys. */
 import { type MdastNode, mdxToMdast } from 'satteri';
 import type { Lang } from '../../i18n/language.ts';
 import {
@@ -10,19 +10,20 @@ import {
   lineOf,
   wordsOf,
 } from '../how-to/mdx-nodes.ts';
+import { blocksOfStep, partKeys, sectionsOf } from '../how-to/page-parts.ts';
+import { guideTexts } from '../how-to/texts.ts';
 import { withVerifyText } from '../how-to/verify.ts';
 import { withPlayedLines } from './played-lines.ts';
 
 const endOf = (node: MdastNode): number => node.position?.end.line ?? 0;
-const hasHeading = (node: MdastNode): boolean => descendantsOf(node).some(({ type }) => type === 'heading');
 
-/** The answers of the Stops between an `<Ask>` and the next one. */
+/** The answers of the Stops and Resumes between an `<Ask>` and the next one. */
 function stopsAfter(ask: MdastNode, nodes: readonly MdastNode[]): readonly object[] {
   const rest = nodes.slice(nodes.indexOf(ask) + 1);
   const end = rest.findIndex((node) => componentOf(node) === 'Ask');
   return rest
     .slice(0, end < 0 ? undefined : end)
-    .filter((node) => componentOf(node) === 'Stop' && attribute(node, 'answer'))
+    .filter((node) => attribute(node, 'answer'))
     .map((node) => ({ value: attribute(node, 'if'), label: attribute(node, 'answer') }));
 }
 
@@ -31,42 +32,48 @@ export function withGuideParts(source: string, lang: Lang): string {
   const mdx = withPlayedLines(withVerifyText(source, lang));
   const root = mdxToMdast(mdx);
   const nodes = descendantsOf(root);
+  const keys = partKeys(root);
   const rows = mdx.split('\n');
   const edit = (line: number, change: (row: string) => string): void => {
     rows[line - 1] = change(rows[line - 1] ?? '');
   };
 
-  function frameStep(heading: MdastNode, rest: readonly MdastNode[]): void {
-    const next = rest.findIndex(hasHeading);
-    const last = rest.at(next < 0 ? -1 : next - 1);
+  /** Several elements of a kind in one row get their props in their order. */
+  function addProps(node: MdastNode, props: string): void {
+    const tag = new RegExp(`<${componentOf(node)}(?! part=)(?=[\\s/>]|$)`);
+    edit(lineOf(node), (row) => row.replace(tag, (start) => `${start} ${props}`));
+  }
+
+  function frameStep(heading: MdastNode, key: string): void {
+    const siblings = nodes.map(childrenOf).find((children) => children.includes(heading)) ?? [];
+    const [, guard] = [...keys.checks].find(([ask]) => `step:${attribute(ask, 'guards')}` === key) ?? [];
+    const link = `<a href="#check-${guard?.replace('check:', '')}">${guideTexts(lang)('guard')}</a>`;
+    const note = guard
+      ? `\n\n<p class="guide-guard" data-guard="${guard}" data-pagefind-ignore hidden>${link}</p>`
+      : '';
     edit(lineOf(heading), (row) => {
-      const [, number = '', title = ''] = /### (?:(\d+)\. )?(.*)/.exec(row) ?? [];
+      const [, number = '', title = ''] =
+        /### (?:(\d+)\. )?(.*)/.exec(row.replace(/ *\{\/\*.*\*\/\}/, '')) ?? [];
       const words = number ? `<span class="sr-only">${number}. </span>${title}` : title;
-      return `<GuideStep number="${number}">\n\n### ${words}`;
+      return `<GuideStep part="${key}" number="${number}">\n\n### ${words}${note}`;
     });
-    edit(endOf(next === 0 ? heading : (last ?? heading)), (row) => `${row}\n\n</GuideStep>\n`);
+    edit(endOf(blocksOfStep(heading, siblings).at(-1) ?? heading), (row) => `${row}\n\n</GuideStep>\n`);
   }
 
-  function visit(block: readonly MdastNode[]): void {
-    for (const [index, node] of block.entries()) {
-      if (isHeading(node, 3)) frameStep(node, block.slice(index + 1));
-      if (componentOf(node) !== 'Ask') {
-        visit(childrenOf(node));
-        continue;
-      }
-      const props = `stops={${JSON.stringify(stopsAfter(node, nodes))}}`;
-      edit(lineOf(node), (row) => row.replace('<Ask', () => `<Ask ${props}`));
-    }
-  }
-
-  const blocks = childrenOf(root);
-  const [, checks, steps, , warnings] = blocks.filter((node) => isHeading(node, 2));
+  const [, checks, steps] = sectionsOf(root);
   if (!checks || !steps) return mdx;
-  visit(blocks.slice(blocks.indexOf(checks), warnings && blocks.indexOf(warnings)));
+  for (const [node, key] of keys.others)
+    if (isHeading(node, 3)) frameStep(node, key);
+    else addProps(node, `part="${key}"${keys.checks.has(node) ? ` check="${keys.checks.get(node)}"` : ''}`);
+  for (const [node, key] of keys.checks)
+    if (componentOf(node) === 'Ask')
+      addProps(node, `part="${key}" stops={${JSON.stringify(stopsAfter(node, nodes))}}`);
   const asked = nodes
     .filter((node) => componentOf(node) === 'Overview')
     .flatMap((node) => wordsOf(node, 'ask'));
-  edit(lineOf(checks), (row) => [row, ...asked.map((id) => `<Ask question="${id}" />`)].join('\n\n'));
+  edit(lineOf(checks), (row) =>
+    [row, ...asked.map((id) => `<Ask part="${id}" question="${id}" />`)].join('\n\n'),
+  );
   edit(lineOf(steps), (row) => `<GuideCases />\n\n${row}`);
   return rows.join('\n');
 }

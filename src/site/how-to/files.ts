@@ -4,8 +4,9 @@ import { dirname, join } from 'node:path';
 import type { ExerciseCode } from '../../course/exercise/exercise.ts';
 import { readYaml } from '../../course/exercise/read.ts';
 import { placeholdersIn } from '../../course/how-to/fill-command.ts';
-import { actionsOf, type Guide, guideOfLab, withVerify } from '../../course/how-to/guide.ts';
+import { actionsOf, type Guide, guideOfLab } from '../../course/how-to/guide.ts';
 import { isGuestWord } from '../../course/how-to/names.ts';
+import { withVerify } from '../../course/how-to/outline.ts';
 import type { Outcome, RunContext } from '../../course/how-to/run-variant.ts';
 import {
   matrixSchema,

@@ -1,6 +1,6 @@
 /** Reads from a guide's MDX what it tells the reader to do. */
 import { type MdastNode, mdxToMdast } from 'satteri';
-import type { Instruction } from '../../course/how-to/guide.ts';
+import { allInstructions, type Instruction, type Source } from '../../course/how-to/outline.ts';
 import {
   attribute,
   childrenOf,
@@ -11,20 +11,19 @@ import {
   wordsOf,
 } from './mdx-nodes.ts';
 import { MESSAGES_SLUG } from './messages.ts';
-
-/** The fifth section, "What not to do", holds no instructions. */
-const WARNINGS_SECTION = 4;
+import { blocksOfStep, type PartKeys, partKeys, procedureOf, settingOf } from './page-parts.ts';
 
 export interface GuidePage {
   readonly instructions: readonly Instruction[];
   /** The `<Played>` elements inside `<NotSimulated>`, which are shown but not run. */
   readonly unplayed: readonly Instruction[];
-  /** The whole page, with each `<NotSimulated>` as a branch. */
+  /** The whole page, with the content of each `<NotSimulated>` in a branch. */
   readonly shown: readonly Instruction[];
   /** The ids of the page's questions. */
   readonly asked: readonly string[];
   /** The names that have their place outside the commands: in the plan, or as a question of `<Overview>`. */
   readonly planned: readonly string[];
+  readonly hasPlan: boolean;
   /** The inline code of the instructions' prose. */
   readonly code: readonly { readonly text: string; readonly line: number }[];
 }
@@ -36,12 +35,46 @@ function prefixesOf(node: MdastNode): readonly string[] | undefined {
     : undefined;
 }
 
-function instructionsOf(node: MdastNode, withUnplayed = false): readonly Instruction[] {
+/** Reads `node-down/quorum=no`, and for a question also `node-down/member` and `node-down/silent=pass:no`. */
+function sourceOf(text: string): Source {
+  const [, guide, check, answer, means] =
+    /^([\w-]+)\/([\w-]+)(?:=([\w.-]+)(?::([\w.-]+))?)?$/.exec(text) ?? [];
+  if (!guide || !check) throw new Error(`'${text}' is no answer of another guide. Write GUIDE/CHECK=ANSWER.`);
+  return { guide, check, answer, means };
+}
+
+const stepKey = (node: MdastNode, name: string): string | undefined =>
+  attribute(node, name) ? `step:${attribute(node, name)}` : undefined;
+
+interface Reading {
+  readonly keys: PartKeys;
+  readonly withUnplayed?: boolean;
+}
+
+function instructionsIn(blocks: readonly MdastNode[], reading: Reading): readonly Instruction[] {
+  const inSteps = new Set<MdastNode>();
+  return blocks.flatMap((node) => {
+    if (inSteps.has(node)) return [];
+    const key = isHeading(node, 3) && reading.keys.others.get(node);
+    if (!key) return instructionsOf(node, reading);
+    const own = blocksOfStep(node, blocks);
+    for (const block of own) inSteps.add(block);
+    const isConditional = own.length > 0 && own.every((block) => componentOf(block) === 'If');
+    const body = instructionsIn(own, reading);
+    return { kind: 'step', line: lineOf(node), key, about: settingOf(node, 'about'), isConditional, body };
+  });
+}
+
+function instructionsOf(node: MdastNode, reading: Reading): readonly Instruction[] {
   const line = lineOf(node);
   const guide = node.type === 'link' && /^(?:\/\w\w)?\/how-to\/([\w-]+)/.exec(node.url)?.[1];
   // The error messages lie among the guides, but have no steps to follow.
   if (guide && `how-to/${guide}` !== MESSAGES_SLUG) return [{ kind: 'link', line, guide }];
-  const body = childrenOf(node).flatMap((child) => instructionsOf(child, withUnplayed));
+  const body = instructionsIn(childrenOf(node), reading);
+  const part = { line, key: reading.keys.others.get(node) ?? '', body };
+  const check = { kind: 'ask', line, key: reading.keys.checks.get(node) ?? '', body: [] } as const;
+  const optional = (name: string): string | undefined => attribute(node, name) || undefined;
+  const condition = attribute(node, 'if');
   switch (componentOf(node)) {
     case 'Played':
       return [
@@ -55,30 +88,44 @@ function instructionsOf(node: MdastNode, withUnplayed = false): readonly Instruc
       ];
     case 'Confirm':
       return [{ kind: 'confirm', line, fact: attribute(node, 'fact'), shows: attribute(node, 'shows') }];
+    case 'Overview':
+      return wordsOf(node, 'ask').map((question) => ({ ...check, key: question, question }));
     case 'Ask':
       return [
-        // An answered check folds away with its fields, like a branch.
-        ...(withUnplayed ? [{ kind: 'if', line, condition: '', body } as const] : body),
-        ...wordsOf(node, 'question').map((question) => ({ kind: 'ask', line, question }) as const),
+        {
+          ...check,
+          question: optional('question'),
+          from: wordsOf(node, 'from').map(sourceOf),
+          guards: stepKey(node, 'guards'),
+          about: optional('about'),
+          body,
+        },
       ];
     case 'Verdict':
-      if (attribute(node, 'if') && !attribute(node, 'only'))
+      if (condition && !attribute(node, 'only'))
         throw new Error(`Line ${line}: a <Verdict> needs \`only\`, which says its condition on paper.`);
-      return [{ kind: 'if', line, condition: attribute(node, 'if'), verdict: attribute(node, 'id'), body }];
+      return [{ kind: 'if', ...part, condition, verdict: attribute(node, 'id') }];
     case 'Warning':
       return attribute(node, 'of') ? [{ kind: 'warning', line, cases: wordsOf(node, 'of') }, ...body] : body;
     case 'Verify':
       return [{ kind: 'verify', line, checks: body }];
     case 'If':
-      return [{ kind: 'if', line, condition: attribute(node, 'is'), body }];
+      return [{ kind: 'if', ...part, condition: attribute(node, 'is') }];
     case 'Stop':
       if (!descendantsOf(node).some(({ type }) => type === 'link'))
         throw new Error(`Line ${line}: a <Stop> needs a link that says where to go instead.`);
-      return [{ kind: 'stop', line, condition: attribute(node, 'if'), body }];
+      return [
+        ...(check.key ? [check] : []),
+        { kind: 'stop', ...part, condition, standsAlone: !optional('answer') || undefined },
+      ];
+    case 'Resume':
+      if (!optional('at')) throw new Error(`Line ${line}: a <Resume> needs \`at\`, the id of a step.`);
+      return [{ kind: 'stop', ...part, condition, resumesAt: stepKey(node, 'at') }];
     case 'ForEach':
       return [{ kind: 'each', line, name: attribute(node, 'name'), sign: attribute(node, 'in'), body }];
     case 'NotSimulated':
-      return withUnplayed ? [{ kind: 'if', line, condition: '', body }] : [];
+      if (reading.withUnplayed) return [{ kind: 'if', ...part, key: `line:${line}`, condition: '' }];
+      return allInstructions(body).flatMap((one) => (one.kind === 'step' ? { ...one, body: [] } : []));
     default:
       return body;
   }
@@ -93,19 +140,18 @@ function codeOf(node: MdastNode): GuidePage['code'] {
 }
 
 export function readPage(mdx: string): GuidePage {
-  const blocks = childrenOf(mdxToMdast(mdx));
-  const headings = blocks.flatMap((node, index) => (isHeading(node, 2) ? [index] : []));
-  const read = blocks.slice(0, headings[WARNINGS_SECTION]);
+  const root = mdxToMdast(mdx);
+  const read = procedureOf(root);
+  const keys = partKeys(root);
   const elements = (name: string) => read.flatMap(descendantsOf).filter((node) => componentOf(node) === name);
   const listed = (element: string, name: string) => elements(element).flatMap((node) => wordsOf(node, name));
   return {
-    instructions: read.flatMap((node) => instructionsOf(node)),
-    unplayed: elements('NotSimulated')
-      .flatMap(childrenOf)
-      .flatMap((node) => instructionsOf(node)),
-    shown: read.flatMap((node) => instructionsOf(node, true)),
+    instructions: instructionsIn(read, { keys }),
+    unplayed: elements('NotSimulated').flatMap((node) => instructionsIn(childrenOf(node), { keys })),
+    shown: instructionsIn(read, { keys, withUnplayed: true }),
     asked: [...listed('Overview', 'ask'), ...listed('Ask', 'question')],
     planned: [...listed('Overview', 'ask'), ...listed('Fields', 'names')],
+    hasPlan: elements('Plan').length > 0,
     code: read.flatMap(codeOf),
   };
 }

@@ -1,6 +1,7 @@
 /** Describes a page's fields for the reader's names. */
 import * as z from 'zod/mini';
-import { type NameRule, type NameRules, sharedKeyOf } from '../../course/how-to/names.ts';
+import type { IncidentPage } from '../../course/how-to/incident.ts';
+import { type NameRule, sharedKeyOf } from '../../course/how-to/names.ts';
 import type { Question } from '../../course/how-to/questions.ts';
 import { type GuideFile, nameSchema } from '../../course/how-to/schema.ts';
 import { LANGUAGES, type Lang } from '../../i18n/language.ts';
@@ -13,29 +14,31 @@ export interface NameField extends NameRule {
 }
 
 /** What the page's script needs to know. */
-export interface FormSetup {
-  readonly rules: NameRules;
+export interface FormSetup extends IncidentPage {
   readonly questions: readonly Question[];
-  /** For each name and question that carries over to other guides, the key that they have in common. */
-  readonly sharedKeys: Readonly<Record<string, string>>;
-  /** The keys of a guide's checks and steps in the page's order. Default: their positions. */
-  readonly storedKeys?: Readonly<Record<'check' | 'step', readonly string[]>> | undefined;
+  /** Today's key for each check and step, by the one that earlier releases stored. */
+  readonly formerKeys: Readonly<Record<string, string>>;
+  /** The ids of a guide's headings "Checks" and "What not to do". */
+  readonly sections?: { readonly checks: string | undefined; readonly closing: string | undefined };
 }
 
+/** The setup of a page that has only names. */
 export function formSetup(fields: readonly NameField[], questions: readonly Question[]): FormSetup {
-  const keys = [
-    ...fields.map((field) => [field.name, sharedKeyOf(field.name, field)]),
-    ...questions.map(({ id, isShared }) => [id, isShared && id]),
-  ];
+  const keys = [...fields.map((field) => [field.name, sharedKeyOf(field.name, field)]), ['type', 'type']];
   return {
+    id: '',
+    keeps: 'names',
+    instructions: [],
+    formerKeys: {},
     rules: Object.fromEntries(
       fields.map(({ name, kind, format, differsFrom, ofGuest, cable, versionOf, taken }) => [
         name,
         { kind, format, differsFrom, ofGuest, cable, versionOf, taken },
       ]),
     ),
-    questions: questions.map(({ id, options }) => ({
+    questions: questions.map(({ id, isShared, options }) => ({
       id,
+      isShared,
       options: options.map((option) => ({ id: option.id, facts: option.facts })),
     })),
     sharedKeys: Object.fromEntries(keys.filter(([, key]) => key)),

@@ -1,154 +1,144 @@
-/** Holds what the reader has typed, and shows it in the fields and placeholders of the page. */
-import { markOf, type OwnNames, shellWords, wordFor } from '../../course/how-to/fill-command.ts';
-import { fieldNameOf, isGuestWord } from '../../course/how-to/names.ts';
+/** Holds the reader's names, answers and ticks for one page, and tells the page when they change. */
+import type { OwnNames } from '../../course/how-to/fill-command.ts';
+import {
+  type Clock,
+  type Entries,
+  itemsOf,
+  namesOf,
+  type View,
+  viewOf,
+  withContinued,
+  withProgressFixed,
+  withValues,
+} from '../../course/how-to/incident.ts';
+import { isGuestWord } from '../../course/how-to/names.ts';
+import type { Answers } from '../../course/how-to/questions.ts';
 import { guestTypeIn, ownerTypeIn, type Reading, readNames } from '../../course/how-to/read-names.ts';
-import { toLang } from '../../i18n/language.ts';
-import { inRootLanguage } from '../../widgets/ui/frame/page-path.ts';
-import { guideTexts } from '../how-to/texts.ts';
-import { Entries } from './entries.ts';
+import { removeEarlier, takeOverEarlier } from './earlier-entries.ts';
 import type { FormSetup } from './fields.ts';
+import { EntryStore } from './store.ts';
 
-export type Control = HTMLInputElement | HTMLSelectElement;
+type Change = (entries: Entries, clock: Clock) => Entries;
 
-export const CONTROLS = '.name-field .input';
-export const NAMES_CHANGED = 'names-changed';
-export const text = guideTexts(toLang(document.documentElement.lang));
-
-export const all = <Found extends HTMLElement>(selector: string, root: ParentNode = document): Found[] => [
-  ...root.querySelectorAll<Found>(selector),
-];
-
-export const labelOf = (name = ''): string =>
-  document.querySelector(`[data-field="${fieldNameOf(name)}"] label`)?.textContent ?? name;
-
-export function announce(message: string): void {
-  document.querySelector('.names-status')?.replaceChildren(message);
-}
-
-function showWord(slot: HTMLElement, word: string | undefined): void {
-  slot.textContent = word ?? slot.dataset.label ?? markOf(slot.dataset.name ?? '');
-  slot.toggleAttribute('data-open', word === undefined);
-}
+const emptied = (keys: readonly string[]): Answers => Object.fromEntries(keys.map((key) => [key, '']));
 
 export class NameForm implements OwnNames {
   readonly setup: FormSetup;
-  readonly entries: Entries;
-  #readings: ReadonlyMap<string, Reading> = new Map();
+  readonly store: EntryStore;
+  view: View;
+  readings: ReadonlyMap<string, Reading> = new Map();
+  readonly #path: string;
+  readonly #listeners: (() => void)[] = [];
+  #seenAt = Date.now();
 
-  constructor(setup: FormSetup) {
+  /** @param path The page's path, which is the same in every language. */
+  constructor(setup: FormSetup, path: string) {
     this.setup = setup;
-    this.entries = new Entries(inRootLanguage(location.pathname), setup.sharedKeys);
+    this.#path = path;
+    this.store = new EntryStore(path, setup.keeps);
+    takeOverEarlier(this.store, setup, path);
+    this.view = this.#read();
   }
 
   get type(): OwnNames['type'] {
-    return this.entries.values.type === 'ct' ? 'ct' : 'vm';
+    return this.view.values.type === 'ct' ? 'ct' : 'vm';
   }
 
   valueFor(name: string): string | undefined {
-    return this.#readings.get(name)?.value;
+    return this.readings.get(name)?.value;
   }
 
   /** Commands show a VM's words until the type is chosen, but they are not copied. */
   isMissing(name: string): boolean {
-    return isGuestWord(name) ? !this.entries.values.type : this.valueFor(name) === undefined;
-  }
-
-  /** Empty if the field is valid or empty. */
-  issueOf(name: string): string {
-    const { problem, other } = this.#readings.get(name) ?? {};
-    return problem ? text(`invalid.${problem}`, { other: labelOf(other) }) : '';
-  }
-
-  /** Loads the saved names. What was `typed` before the script arrived takes precedence. */
-  restore(typed: readonly Control[] = []): void {
-    this.entries.load();
-    for (const control of typed) this.#take(control);
-    this.#update();
-    this.showIssues();
-  }
-
-  enter(control: Control): void {
-    this.#take(control);
-    this.#update();
-  }
-
-  keyAt(kind: 'check' | 'step', position: number): string {
-    return this.setup.storedKeys?.[kind][position] ?? `${kind}:${position}`;
-  }
-
-  /** The reader's answer to a check, or their tick. Empty if there is none. */
-  entry(key: string): string {
-    const { values, isSetAside } = this.entries;
-    return isSetAside ? '' : (values[key] ?? '');
+    return isGuestWord(name) ? !this.view.values.type : this.valueFor(name) === undefined;
   }
 
   isCarried(key: string): boolean {
-    return this.entries.isFromOtherPage(key);
+    return (this.view.entries[key]?.from ?? this.setup.id) !== this.setup.id;
   }
 
-  /** A new answer replaces those that were set aside. Without one, they count again. */
-  answer(key?: string, value = ''): void {
-    if (key && this.entries.isSetAside) this.clear('answers');
-    if (key) this.entries.set(key, value);
-    this.entries.noteAnswer();
-    this.#update();
+  /** Calls the listener now and after each change. */
+  subscribe(listener: () => void): void {
+    this.#listeners.push(listener);
+    listener();
   }
 
-  clear(what: 'all' | 'answers' | 'names' = 'all'): void {
-    if (what === 'all') this.entries.clear();
-    for (const key of what === 'all' ? [] : Object.keys(this.entries.values))
-      if (key in this.setup.rules === (what === 'names')) this.entries.set(key, '');
-    if (what === 'answers') this.entries.isSetAside = false;
-    this.#update();
+  /** Reads what other tabs have stored. For a reader who `hasReturned` to the page, time has passed too. */
+  reload(hasReturned = false): void {
+    if (hasReturned) this.#seenAt = Date.now();
+    this.#change();
   }
 
-  /** Empties all names but these, the ticks and the checks. It keeps the answers to the questions. */
-  startOver(names: Readonly<Record<string, string | undefined>>): void {
-    for (const key of new Set([...Object.keys(this.setup.rules), ...Object.keys(this.entries.values)]))
-      if (!this.setup.questions.some(({ id }) => id === key)) this.entries.set(key, names[key] ?? '');
-    this.#update();
-  }
-
-  showIssues(controls: readonly Control[] = all<Control>(CONTROLS)): void {
-    for (const control of controls) {
-      const issue = this.issueOf(control.name);
-      control.setAttribute('aria-invalid', String(issue !== ''));
-      const note = this.entries.isFromOtherPage(control.name) ? text('names.carried') : '';
-      document.getElementById(`${control.id}-issue`)?.replaceChildren(issue || note);
-    }
-  }
-
-  #take({ name, value }: Control): void {
-    this.entries.set(name, value);
+  /** Takes a name as it is typed. One such as `CT 105` also tells the guest's type. */
+  enter(name: string, value: string): void {
     const { kind, ofGuest } = this.setup.rules[name] ?? {};
     const type = kind === 'guest' ? guestTypeIn(value) : ofGuest && ownerTypeIn(value);
-    if (type && document.getElementById('name-type')) this.entries.set('type', type);
+    const values = { [name]: value, ...(type && { type }) };
+    this.#change((entries, clock) => withValues(this.setup, entries, values, clock));
   }
 
-  #update(): void {
-    const { values } = this.entries;
-    this.#readings = readNames(this.setup.rules, values);
-    const controls = all<Control>(CONTROLS);
-    for (const control of controls) {
-      const value = values[control.name] ?? '';
-      if (control.value !== value) control.value = value;
-    }
-    this.showIssues(controls.filter(({ name }) => !this.issueOf(name)));
-    this.#fillPlaceholders();
-    for (const field of all('.name-field')) {
-      const value = this.valueFor(field.dataset.field ?? '');
-      field.querySelector('.name-value')?.replaceChildren(value ?? '');
-    }
-    document.dispatchEvent(new Event(NAMES_CHANGED));
+  /** Sets answers and ticks; an empty value takes one back. Without any, it says that a name is complete. */
+  answer(values: Answers = {}): void {
+    this.#change(
+      (entries, clock) => withValues(this.setup, entries, values, clock),
+      (entries, clock) => withProgressFixed(this.setup, entries, clock),
+    );
   }
 
-  #fillPlaceholders(): void {
-    for (const slot of all('var[data-name]:not([data-template] *)'))
-      showWord(slot, wordFor(slot.dataset.name ?? '', this));
-    for (const command of all('[data-template]')) {
-      const words = shellWords(command.dataset.template ?? '', this);
-      for (const [index, slot] of all('var', command).entries()) showWord(slot, words[index]);
+  continueEarlier(): void {
+    this.#change((entries, clock) => withContinued(this.setup, entries, clock));
+  }
+
+  /** Reopens the checks and steps about a name, and empties the fields that describe it, with those in `others`. */
+  repeatFor(about: string, others: readonly string[] = []): void {
+    const ofGuest = namesOf(this.setup).filter((name) => name === 'type' || this.setup.rules[name]?.ofGuest);
+    const items = itemsOf(this.setup).filter((item) => item.about === about);
+    const keys = [about, ...others, ...(about === 'guest' ? ofGuest : []), ...items.map(({ key }) => key)];
+    this.answer(emptied(keys));
+  }
+
+  /** Begins the guide again with only these names. The answers that describe the cluster stay. */
+  startOver(names: Answers): void {
+    const items = itemsOf(this.setup).map(({ key }) => key);
+    const lasting = this.setup.questions.filter(({ isShared }) => isShared).map(({ id }) => id);
+    const keys = [...namesOf(this.setup), ...items].filter((key) => !lasting.includes(key));
+    this.answer({ ...emptied(keys), ...names });
+  }
+
+  clearNames(): void {
+    this.answer(emptied(namesOf(this.setup)));
+  }
+
+  /** Deletes the incident, or only the progress of a plan, which outlasts it. Returns a function that undoes this. */
+  startAgain(): () => void {
+    const { entries } = this.store;
+    const progress = itemsOf(this.setup).map(({ key }) => key);
+    const { values } = this.view;
+    if (this.setup.keeps === 'plan') {
+      this.answer(emptied(progress));
+      return () => this.answer(Object.fromEntries(progress.map((key) => [key, values[key] ?? ''])));
     }
-    for (const part of all('[data-vm-only]')) part.hidden = this.type === 'ct';
+    removeEarlier(this.#path);
+    this.store.clear();
+    this.#change();
+    return () => this.#change((newer) => ({ ...entries, ...newer }));
+  }
+
+  remember(isWanted: boolean): void {
+    this.store.remember(isWanted);
+    for (const listener of this.#listeners) listener();
+  }
+
+  #change(...changes: readonly Change[]): void {
+    const clock = { seenAt: this.#seenAt, now: Date.now() };
+    this.store.update(...changes.map((change) => (entries: Entries) => change(entries, clock)));
+    this.view = this.#read();
+    for (const listener of this.#listeners) listener();
+  }
+
+  #read(): View {
+    const view = viewOf(this.setup, this.store.entries, this.#seenAt);
+    this.readings = readNames(this.setup.rules, view.values);
+    return view;
   }
 }

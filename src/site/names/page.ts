@@ -2,14 +2,20 @@
 import { fillCommand, placeholdersIn } from '../../course/how-to/fill-command.ts';
 import { fieldNameOf } from '../../course/how-to/names.ts';
 import { copyText } from '../../widgets/ui/frame/copy-text.ts';
-import { all, announce, CONTROLS, type Control, labelOf, NameForm, text } from './form.ts';
+import { inRootLanguage } from '../../widgets/ui/frame/page-path.ts';
+import { all, announce } from './dom.ts';
+import { CONTROLS, type Control, drawIssues, drawNames, issueOf, labelOf, text } from './draw.ts';
+import { NameForm } from './form.ts';
 import { closePanel, openPanel, showMessage } from './panel.ts';
 
 /** Most names are invalid while half typed, so their message waits for a pause. The commands never wait. */
 const PAUSE_MS = 700;
 const COPIED_MS = 2000;
 
-export const form = new NameForm(JSON.parse(all('.names')[0]?.dataset.setup ?? '{}'));
+export const form = new NameForm(
+  JSON.parse(all('.names')[0]?.dataset.setup ?? '{}'),
+  inRootLanguage(location.pathname),
+);
 let pause: number | undefined;
 
 const isMissing = (name: string): boolean => form.isMissing(name);
@@ -21,7 +27,7 @@ async function copy(row: HTMLElement, button: HTMLElement): Promise<void> {
   const missing = [...new Set(placeholdersIn(template).map(fieldNameOf))]
     .filter(isMissing)
     .sort((a, b) => order.indexOf(a) - order.indexOf(b));
-  form.showIssues();
+  drawIssues(form);
   if (missing.length > 0)
     return openPanel(row, missing, text('copy.missing', { names: missing.map(labelOf).join(', ') }));
   closePanel(row);
@@ -45,12 +51,12 @@ function returnToCommand(row: HTMLElement): void {
 
 /** Stays in an invalid field. Otherwise goes to the next one that lacks a name, or back to the command. */
 function confirmField(row: HTMLElement, control: Control): void {
-  form.showIssues();
+  drawIssues(form);
   // The panel has the names that came earlier on the page, so it comes before the command's own fields.
   const inPanel = all<Control>(`.names-panel ${CONTROLS}`, row);
   const controls = [...new Set([...inPanel, ...all<Control>(CONTROLS, row)])];
   const next = controls.slice(controls.indexOf(control) + 1).find(({ name }) => isMissing(name));
-  if (form.issueOf(control.name)) announce(form.issueOf(control.name));
+  if (issueOf(form, control.name)) announce(issueOf(form, control.name));
   else if (next) next.focus();
   else returnToCommand(row);
 }
@@ -75,11 +81,11 @@ function onKey(row: HTMLElement, event: KeyboardEvent): void {
 function onInput({ target }: Event): void {
   const control = all<Control>(CONTROLS).find((one) => one === target);
   if (!control) return;
-  form.enter(control);
+  form.enter(control.name, control.value);
   clearTimeout(pause);
   pause = window.setTimeout(() => {
-    form.showIssues();
-    if (document.activeElement === control) announce(form.issueOf(control.name));
+    drawIssues(form);
+    if (document.activeElement === control) announce(issueOf(form, control.name));
   }, PAUSE_MS);
 }
 
@@ -98,9 +104,14 @@ for (const [index, command] of all('.own-command').entries()) {
   first?.setAttribute('tabindex', '0');
 }
 document.addEventListener('input', onInput);
-all('.names-clear')[0]?.addEventListener('click', () =>
-  form.clear(all('.guide-plan').length > 0 ? 'names' : 'all'),
+document.addEventListener(
+  'change',
+  ({ target }) => target instanceof Element && target.matches(CONTROLS) && form.answer(),
 );
-form.restore(all<Control>(CONTROLS).filter(({ value }) => value !== ''));
+all('.names-clear')[0]?.addEventListener('click', () => form.clearNames());
+// What was typed before the script arrived takes precedence.
+for (const { name, value } of all<Control>(CONTROLS)) if (value !== '') form.enter(name, value);
+form.subscribe(() => drawNames(form));
+drawIssues(form);
 // After Back, the browser shows the page as it was, but another guide may have changed a name since.
-addEventListener('pageshow', ({ persisted }) => persisted && form.restore());
+addEventListener('pageshow', ({ persisted }) => persisted && form.reload(true));

@@ -1,6 +1,7 @@
 /** Repeats a command's fields right below it, so that the reader does not lose their place in the guide. */
 import { fieldNameOf } from '../../course/how-to/names.ts';
-import { all, announce, CONTROLS, type Control, text } from './form.ts';
+import { all, announce } from './dom.ts';
+import { CONTROLS, type Control, text } from './draw.ts';
 
 function create(tag: string, className: string, ...children: (Node | string)[]): HTMLElement {
   const element = Object.assign(document.createElement(tag), { className });

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { withGuideParts } from '../../../src/site/build/guide-source.ts';
 import { loadGuide } from '../../../src/site/how-to/files.ts';
 import { readPage } from '../../../src/site/how-to/read-page.ts';
-import { titlesOf } from '../../../src/site/how-to/stored-keys.ts';
+import { formerKeysOf } from '../../../src/site/how-to/setup.ts';
 import { withVerifyText } from '../../../src/site/how-to/verify.ts';
 import { playMistakes, playVariant } from '../../../tools/exercise/matrix.ts';
 import { releasedEntries } from '../../released/samples.ts';
@@ -23,11 +23,13 @@ it.each([
 
 it.each([PAGE, PAGE.replaceAll('\n', '\r\n')])('asks in place, and its steps keep their numbers', (page) => {
   const shown = withGuideParts(page, 'en');
-  expect(shown).toMatch(/## Checks\s+<Ask question="qdevice" \/>/);
+  expect(shown).toMatch(/## Checks\s+<Ask part="qdevice" question="qdevice" \/>/);
   expect(
-    [...shown.matchAll(/<GuideStep number="(\d)">.*?<\/GuideStep>/gs)].map(([, number]) => number),
+    [...shown.matchAll(/<GuideStep part="step:\d" number="(\d)">.*?<\/GuideStep>/gs)].map(
+      ([, number]) => number,
+    ),
   ).toEqual([...'12345']);
-  expect(readPage(shown).instructions.length).toBe(readPage(page).instructions.length + 1);
+  expect(shown.match(/(?<=<Stop part="part:\d+" check=")[^"]+/g)).toEqual(['check:1', 'check:2', 'check:3']);
 });
 
 describe('the page of 1.0.0', () => {
@@ -43,7 +45,13 @@ describe('the page of 1.0.0', () => {
 
   it('keeps its steps, and its checks before the final ones', () => {
     const released = Object.fromEntries(releasedEntries('guide-positions'))['add-corosync-link'];
-    const { check, step } = titlesOf(page, 'en');
-    expect([check.slice(0, 4), step]).toEqual([released.check.slice(0, 4), released.step]);
+    const former = formerKeysOf('own-guide', readPage(withVerifyText(page, 'en')));
+    for (const position of released.step.keys()) expect(former[`step:${position}`]).toBe(`step:${position}`);
+    expect([0, 2, 3, 4].map((position) => former[`check:${position}`])).toEqual([
+      'check:0',
+      'check:2',
+      'release',
+      'check:verify-votes',
+    ]);
   });
 });

@@ -1,109 +1,93 @@
-/** The script of a how-to guide. It takes the reader's answers and ticks, and shows the case that they lead to. */
-import { factsDecidedBy, factsFrom } from '../../../course/how-to/questions.ts';
-import { all, announce, NAMES_CHANGED, text } from '../../names/form.ts';
+/** The script of a how-to guide. It takes the reader's answers and ticks, and has the state drawn that they lead to. */
+import { checksOf, DONE } from '../../../course/how-to/outline.ts';
+import { guideState, nextPart } from '../../../course/how-to/state.ts';
+import { all, setText } from '../../names/dom.ts';
+import { text } from '../../names/draw.ts';
 import { form } from '../../names/page.ts';
 import { markCurrentSection } from '../../page/on-this-page.ts';
-import { applies, markBranches, RULED_OUT, showBranches } from './branches.ts';
-import { CHECKS, keyOfCheck, showChecks } from './checks.ts';
-import { leadOn, remainingSteps } from './lead-on.ts';
-import { offerNextNode } from './next-node.ts';
-import { foldChecks } from './other-checks.ts';
-import { offerPlanControls } from './plan.ts';
-import { keyOfStep, STEPS, showSteps } from './steps.ts';
+import { guideDrawer, partAt, titleOf, type Unfolded } from './draw.ts';
+import { leadOn } from './lead-on.ts';
+import { drawEarlier, showAlert, watchStorage } from './notices.ts';
+import { focusOn, offerRepeats } from './repeat.ts';
 
 /** A step can be very short, so it is current only near the top of the window. */
 const READING_LINE = 0.16;
 
-const [notice] = all('.guide-earlier');
-/** The final checks that the reader has opened ahead of their turn. */
-const opened = new Set<Element>();
-let showsAll = false;
+const unfolded: Unfolded = { showsAll: false, checks: new Set() };
+const draw = guideDrawer(form, unfolded);
+let state = guideState(form.setup, form.view.values);
+let undo: (() => void) | undefined;
 
 function show(): void {
-  const { questions } = form.setup;
-  const facts = factsFrom(questions, Object.fromEntries(questions.map(({ id }) => [id, form.entry(id)])));
-  markBranches(facts, questions.flatMap(factsDecidedBy));
-  foldChecks(questions, facts);
-  showChecks(facts, opened);
-  showBranches(showsAll);
-  showSteps(showsAll);
-  const verdicts = all('.guide-verdict:is([data-verdict], [data-way]):not(.guide-verify *)');
-  const isPending = verdicts.some(({ dataset }) => 'verdict' in dataset) && !verdicts.some(applies);
-  all('.guide-pending')[0]?.toggleAttribute('hidden', !isPending);
-  all('.guide-all')[0]?.replaceChildren(text(showsAll ? 'cases.own' : 'cases.all'));
-  if (notice && !form.entries.isSetAside && notice.hasAttribute('data-set-aside')) notice.hidden = true;
+  state = guideState(form.setup, form.view.values);
+  draw(state);
+  setText(all('.guide-all')[0], text(unfolded.showsAll ? 'cases.own' : 'cases.all'));
 }
 
-function showAll(isWanted: boolean): void {
-  showsAll = isWanted;
-  show();
+function returnToChecks(): void {
+  drawEarlier(form);
+  focusOn(document.getElementById(form.setup.sections?.checks ?? ''));
 }
 
-/** A later visit never uses earlier answers silently. */
-function showNotice(): void {
-  const keys = [...CHECKS.map(keyOfCheck), ...STEPS.map(keyOfStep)];
-  const { values, isSetAside, answeredAt } = form.entries;
-  if (!notice) return;
-  notice.hidden = !keys.some((key) => values[key] && !form.isCarried(key));
-  notice.toggleAttribute('data-set-aside', isSetAside);
-  const time = answeredAt?.toLocaleString(document.documentElement.lang, {
-    dateStyle: 'medium',
-    timeStyle: 'short',
-  });
-  notice.firstElementChild?.replaceChildren(
-    isSetAside ? text('earlier.old', { time: time ?? '' }) : text('earlier'),
-  );
-}
-
-function returnToChecks(message: string): void {
-  const heading = all('.sl-markdown-content h2')[1];
-  if (notice) notice.hidden = true;
-  heading?.setAttribute('tabindex', '-1');
-  heading?.focus();
-  announce(message);
+function pressInItem(button: HTMLButtonElement, item: HTMLElement): void {
+  const [before, key = ''] = [state, item.dataset.part];
+  if (button.matches('.guide-answers > *, .guide-tick > *')) {
+    if (!form.store.isUnsaved) showAlert('');
+    form.answer({ [key]: button.value || DONE });
+    leadOn(item, form.setup, before, state);
+  } else if (button.matches('.guide-change, .guide-unfold')) {
+    unfolded.checks.add(key);
+    form.answer({ [key]: '' });
+    if (item.matches('.guide-step')) focusOn(all('h3', item)[0]);
+    else all('.guide-answers > button', item)[0]?.focus();
+  }
 }
 
 function press(button: HTMLButtonElement): void {
   const item = button.closest<HTMLElement>('.guide-item');
-  const stepsBefore = remainingSteps();
-  if (item && button.matches('.guide-answers > *')) {
-    form.answer(keyOfCheck(item), button.value);
-    leadOn(item, stepsBefore);
-  } else if (item && button.matches('.guide-change')) {
-    opened.add(item);
-    form.answer(keyOfCheck(item), '');
-    all('.guide-answers > button', item)[0]?.focus();
-  } else if (item && button.matches('.guide-tick > *')) {
-    const isDone = item.dataset.state !== 'done';
-    form.answer(keyOfStep(item), isDone ? 'done' : '');
-    if (isDone) leadOn(item, stepsBefore);
-  } else if (button.matches('.guide-all')) {
-    showAll(!showsAll);
+  if (item) pressInItem(button, item);
+  else if (button.matches('.guide-all')) {
+    unfolded.showsAll = !unfolded.showsAll;
+    show();
     button.scrollIntoView({ block: 'nearest', behavior: 'instant' });
   } else if (button.matches('.guide-continue')) {
-    form.answer();
-    returnToChecks(text('earlier'));
+    form.continueEarlier();
+    drawEarlier(form);
+    focusOn(partAt(nextPart(form.setup, state))?.querySelector<HTMLElement>('.guide-title, h3'));
   } else if (button.matches('.guide-restart')) {
-    showsAll = false;
-    opened.clear();
-    // A plan outlasts the attempts to follow it.
-    form.clear(all('.guide-plan').length > 0 ? 'answers' : 'all');
-    returnToChecks(text('restarted'));
-  }
+    unfolded.showsAll = false;
+    unfolded.checks.clear();
+    undo = form.startAgain();
+    returnToChecks();
+    showAlert(text(form.setup.keeps === 'plan' ? 'plan.restarted' : 'restarted'), true);
+  } else if (button.matches('.guide-alert button')) {
+    showAlert('');
+    if (!button.matches('.guide-undo')) return;
+    undo?.();
+    returnToChecks();
+  } else if (button.matches('.plan-print')) print();
 }
 
-/** Opens whatever hides the target of a link or a search. */
-function reveal(target: Element | null): void {
-  const check = target?.closest<HTMLElement>('.guide-check[data-state="waiting"]');
-  if (check) opened.add(check);
-  if (check || target?.closest(`[${RULED_OUT}]`)) showAll(showsAll || !check);
+/** Opens whatever hides the target of a link or a search. Returns whether anything did. */
+function reveal(target: Element | null): boolean {
+  const hidden = target?.closest('[hidden="until-found"]');
+  const check = hidden?.matches('.guide-body') && hidden.parentElement?.dataset.part;
+  if (check) unfolded.checks.add(check);
+  else if (hidden) unfolded.showsAll = true;
+  show();
+  return Boolean(hidden);
 }
 
 function revealLinked(): void {
   const target = document.querySelector(':target');
-  const wasHidden = target?.closest('[hidden]');
-  reveal(target);
-  if (wasHidden) target?.scrollIntoView();
+  if (reveal(target)) target?.scrollIntoView();
+}
+
+/** A guide that another has led to opens at its first open question. */
+function skipCarried(): void {
+  const answered = checksOf(form.setup).filter(({ key }) => form.view.values[key]);
+  if (!location.hash && answered.length > 0 && answered.every(({ key }) => form.isCarried(key)))
+    partAt(nextPart(form.setup, state))?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
 }
 
 document.addEventListener('click', ({ target, detail }) => {
@@ -113,17 +97,29 @@ document.addEventListener('click', ({ target, detail }) => {
 });
 document.addEventListener('beforematch', ({ target }) => target instanceof Element && reveal(target));
 addEventListener('hashchange', revealLinked);
-addEventListener('pageshow', ({ persisted }) => persisted && showNotice());
-document.addEventListener(NAMES_CHANGED, show);
-offerPlanControls(form);
-for (const button of all('.guide-next')) offerNextNode(button, form, returnToChecks);
-form.restore();
-showNotice();
+addEventListener('pageshow', ({ persisted }) => persisted && drawEarlier(form));
+// A phone keeps a tab open overnight.
+document.addEventListener('visibilitychange', () => {
+  const asideBefore = Object.keys(form.view.setAside).length;
+  if (!document.hidden) form.reload(true);
+  if (Object.keys(form.view.setAside).length <= asideBefore) return;
+  drawEarlier(form);
+  focusOn(all('.guide-earlier')[0]);
+});
+for (const button of all('.guide-said > button, .guide-tick > button'))
+  button.ariaLabel = `${button.textContent.trim()}: ${titleOf(button.closest('.guide-item') ?? undefined)}`;
+form.subscribe(show);
+watchStorage(form);
+offerRepeats(form, () => state);
+drawEarlier(form);
 revealLinked();
+skipCarried();
 
 const links = all<HTMLAnchorElement>('.guide-outline a');
 addEventListener('scroll', () => markCurrentSection(links, READING_LINE), { passive: true });
 
+// Paper needs whole addresses.
+document.documentElement.style.setProperty('--host', JSON.stringify(location.host));
 // The style sheet does this too, but only in browsers that know `::details-content`.
 addEventListener('beforeprint', () => {
   const folded = all<HTMLDetailsElement>('.sl-markdown-content details:not([open])');

@@ -1,37 +1,44 @@
 /** After an answer or a tick: brings what comes next into view, and tells a screen reader what has changed. */
-import { all, announce, text } from '../../names/form.ts';
-import { applies } from './branches.ts';
-import { scopeOf, titleOf } from './checks.ts';
-import { isLeftToDo, STEPS } from './steps.ts';
+import { type Outline, stepsOf } from '../../../course/how-to/outline.ts';
+import { type GuideState, nextPart } from '../../../course/how-to/state.ts';
+import { all, announce } from '../../names/dom.ts';
+import { text } from '../../names/draw.ts';
+import { partAt, titleOf } from './draw.ts';
 
-const NEXT = '.guide-verdict:is([data-way], [data-verdict]), .guide-item[data-state="open"]';
-
-export const remainingSteps = (): string => STEPS.filter(isLeftToDo).map(titleOf).join('; ');
+const remainingSteps = (outline: Outline, { parts }: GuideState): string =>
+  stepsOf(outline)
+    .filter(({ key }) => parts.get(key) === 'open')
+    .map(({ key }) => titleOf(partAt(key)))
+    .join('; ');
 
 const wordsOf = (verdict: Element): string =>
-  all(':scope > :not(.guide-only)', verdict)
+  all(':scope > :not(.guide-only, .guide-paper)', verdict)
     .map((part) => part.innerText.replace(/[^.?!:]$/, '$&:'))
     .join(' ');
 
-/** Moves the focus to the button in the line that `item` has folded to. */
-export function leadOn(item: HTMLElement, stepsBefore: string): void {
-  const next = all(NEXT).find(
-    (part) => applies(part) && item.compareDocumentPosition(part) === Node.DOCUMENT_POSITION_FOLLOWING,
-  );
-  all('.guide-change, .guide-tick > button', item)[0]?.focus({ preventScroll: true });
+/** Moves the focus to the button in the line that `item` has folded to. That keeps a screen reader's position. */
+export function leadOn(item: HTMLElement, outline: Outline, before: GuideState, state: GuideState): void {
+  const isStep = item.matches('.guide-step');
+  const next = partAt(nextPart(outline, state, item.dataset.part));
+  all(':scope > .guide-said > .guide-change', item)[0]?.focus({ preventScroll: true });
   item.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+  const isVerdict = next?.matches('.guide-verdict') ?? false;
   // Text between two items must not be scrolled past unread.
   const isFar =
     next && next.getBoundingClientRect().top - item.getBoundingClientRect().bottom > innerHeight / 2;
-  if (!isFar || next.matches('.guide-verdict'))
-    next?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
-  const isVerdict = next?.matches('.guide-verdict') ?? false;
-  const steps = remainingSteps();
-  const namesSteps =
-    steps &&
-    !scopeOf(item) &&
-    item.matches('.guide-check') &&
-    (isVerdict || (steps !== stepsBefore && !all('.guide-pending:not([hidden])')[0]));
-  const first = next && (isVerdict ? wordsOf(next) : text('next', { title: titleOf(next) }));
-  announce([first, namesSteps && text('remaining', { steps })].filter(Boolean).join(' '));
+  if (!isFar || isVerdict) next?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+
+  const steps = remainingSteps(outline, state);
+  const hasNewSteps = isVerdict || (steps !== remainingSteps(outline, before) && !state.isPending);
+  const isLastStep = isStep && (!next || next.closest('.guide-verify'));
+  const title = isLastStep ? text('verify') : titleOf(next);
+  announce(
+    [
+      isStep && text('ticked', { title: titleOf(item) }),
+      next && isVerdict ? wordsOf(next) : title && text('next', { title }),
+      steps && !isStep && hasNewSteps && !item.closest('.guide-verify') && text('remaining', { steps }),
+    ]
+      .filter(Boolean)
+      .join(' '),
+  );
 }

@@ -81,6 +81,7 @@ export function deleteAll(): Outcome {
   try {
     for (const key of Object.keys(sessionStorage))
       if (key.startsWith('quorate-kept ')) sessionStorage.removeItem(key);
+    localStorage.removeItem('quorate-incident');
   } catch {
     // If storage is blocked, there is nothing to delete.
   }

@@ -1,0 +1,137 @@
+/** What a guide's page consists of. The build reads it from the MDX, for the page's script and for the matrix. */
+import type { Question } from './questions.ts';
+
+/** An answer in another guide that answers a check: `answer` there means `means` here. Without both, it is the same. */
+export interface Source {
+  readonly guide: string;
+  readonly check: string;
+  readonly answer?: string | undefined;
+  readonly means?: string | undefined;
+}
+
+interface Part {
+  readonly line: number;
+  /** Identifies the part on the page. The answer to a check and the tick of a step are stored under it. */
+  readonly key: string;
+  readonly body: readonly Instruction[];
+}
+
+/** Its answers are the options of its `question`, or else `PASS`, and the conditions of the Stops that follow it. */
+export interface Check extends Part {
+  readonly kind: 'ask';
+  readonly question?: string | undefined;
+  readonly from?: readonly Source[] | undefined;
+  /** The key of the harmful step for which this is the last safeguard. */
+  readonly guards?: string | undefined;
+  /** The name, such as `guest`, for whose value the answer holds. */
+  readonly about?: string | undefined;
+}
+
+export interface Step extends Part {
+  readonly kind: 'step';
+  readonly about?: string | undefined;
+  /** Whether all of its text stands in branches. */
+  readonly isConditional?: boolean | undefined;
+}
+
+/** `condition` lists signs and facts that must all hold, or with `!` must not. */
+export interface Branch extends Part {
+  readonly kind: 'if';
+  readonly condition: string;
+  /** Set, even if empty, for a branch that tells the reader what to do now: its id under `verdicts`. */
+  readonly verdict?: string;
+}
+
+/** The answer to the check above it that ends the guide, or that leads to a later step. */
+export interface Stop extends Part {
+  readonly kind: 'stop';
+  readonly condition: string;
+  /** The key of the step at which the reader goes on. */
+  readonly resumesAt?: string | undefined;
+  /** Written without an `<Ask>`, as up to 0.6.0. No answer hides it, and its text may lead back into the steps. */
+  readonly standsAlone?: boolean | undefined;
+}
+
+export type Instruction =
+  | Check
+  | Step
+  | Branch
+  | Stop
+  | ({ readonly line: number } & (
+      | {
+          readonly kind: 'play';
+          readonly step: string;
+          readonly prefixes?: readonly string[] | undefined;
+          readonly isQuiet?: boolean;
+        }
+      | { readonly kind: 'link'; readonly guide: string }
+      /** The reader compares an answer with the latest output, which contains `shows` exactly if the fact is true. */
+      | { readonly kind: 'confirm'; readonly fact: string; readonly shows: string }
+      /** The page warns of these harms of the day after, each written as `EVENT:HARM`. */
+      | { readonly kind: 'warning'; readonly cases: readonly string[] }
+      /** The shared final check. The first Stop that applies is its finding, and the guide goes on. */
+      | { readonly kind: 'verify'; readonly checks: readonly Instruction[] }
+      /** Repeats the body with `name` set to each match of a sign. */
+      | {
+          readonly kind: 'each';
+          readonly name: string;
+          readonly sign: string;
+          readonly body: readonly Instruction[];
+        }
+    ));
+
+export interface Outline {
+  readonly instructions: readonly Instruction[];
+  readonly questions?: readonly Question[];
+}
+
+/** The answer with which the reader passes a check that is no question. */
+export const PASS = 'pass';
+/** The value of a step's tick. */
+export const DONE = 'done';
+
+export const allInstructions = (instructions: readonly Instruction[]): readonly Instruction[] =>
+  instructions.flatMap((one) => [one, ...('body' in one ? allInstructions(one.body) : [])]);
+
+/** Like `allInstructions`, with those of the shared final check. */
+export const withVerify = (instructions: readonly Instruction[]): readonly Instruction[] =>
+  allInstructions(instructions).flatMap((one) => (one.kind === 'verify' ? allInstructions(one.checks) : one));
+
+export const checksOf = ({ instructions }: Outline): readonly Check[] =>
+  withVerify(instructions).filter((one) => one.kind === 'ask');
+
+export const stepsOf = ({ instructions }: Outline): readonly Step[] =>
+  allInstructions(instructions).filter((one) => one.kind === 'step');
+
+export const questionOfCheck = ({ questions }: Outline, check: Check): Question | undefined =>
+  questions?.find(({ id }) => id === check.question);
+
+/** The answers with which the reader goes on to the next check. */
+export const passingAnswers = (outline: Outline, check: Check): readonly string[] =>
+  questionOfCheck(outline, check)?.options.map(({ id }) => id) ?? [PASS];
+
+/** The Stops between a check and the next one. */
+export function stopsOf({ instructions }: Outline, check: Check): readonly Stop[] {
+  const all = withVerify(instructions);
+  const rest = all.slice(all.indexOf(check) + 1);
+  const end = rest.findIndex(({ kind }) => kind === 'ask');
+  return rest.slice(0, end < 0 ? undefined : end).filter((one) => one.kind === 'stop');
+}
+
+/** A Stop in a branch that has no `<Ask>` in that branch. The reader sees its answer even if the branch is hidden. */
+export function outerStopIn(body: readonly Instruction[]): Stop | undefined {
+  const all = allInstructions(body).filter((one) => one.kind === 'ask' || one.kind === 'stop');
+  return all.filter((one) => one.kind === 'stop').find((stop) => stop.standsAlone || stop === all[0]);
+}
+
+/** What an answer in another guide means for a check. It never ends the guide, so undefined unless it passes. */
+export function carriedAnswer(
+  outline: Outline,
+  check: Check,
+  source: Source,
+  given: string,
+): string | undefined {
+  if (source.answer && source.answer !== given) return undefined;
+  const answer = source.means ?? (check.question ? given : PASS);
+  return passingAnswers(outline, check).includes(answer) ? answer : undefined;
+}

@@ -1,0 +1,190 @@
+/** Computes what a guide shows for the reader's answers and ticks. The page, its printout and the matrix all use this. */
+import {
+  allInstructions,
+  type Branch,
+  type Check,
+  checksOf,
+  type Instruction,
+  type Outline,
+  passingAnswers,
+  questionOfCheck,
+  type Step,
+  type Stop,
+  stopsOf,
+  withVerify,
+} from './outline.ts';
+import {
+  type Answers,
+  type Facts,
+  factsDecidedBy,
+  factsFrom,
+  isConfirmed,
+  isRuledOut,
+  isSettled,
+  termsOf,
+} from './questions.ts';
+
+/**
+ * - Any part: `ruled-out` if it does not belong to the reader's case.
+ * - A check: `open`, `done`, `stopped`, or `waiting` for an earlier one of the final checks.
+ * - A step: `open`, `done`, or `skipped` if the answers leave nothing of it.
+ * - A branch: `confirmed` by the answers, `settled` if only what the reader sees still decides, or else `open`.
+ * - A verdict or Stop: `confirmed` when it is given. A verdict is `waiting` as long as it may still be.
+ */
+export type PartState =
+  | 'ruled-out'
+  | 'open'
+  | 'waiting'
+  | 'done'
+  | 'stopped'
+  | 'skipped'
+  | 'settled'
+  | 'confirmed';
+
+export interface GuideState {
+  /** The state of each check, step, branch, verdict and Stop by its key, in the page's order. */
+  readonly parts: ReadonlyMap<string, PartState>;
+  /** What the answers to the checks of the reader's case say. */
+  readonly facts: Facts;
+  /** The key of the Stop that ends the guide. */
+  readonly endsAt: string | undefined;
+  /** Whether the guide has a verdict that the answers do not give yet. */
+  readonly isPending: boolean;
+}
+
+const isVerdict = (one: Instruction): boolean => one.kind === 'if' && one.verdict !== undefined;
+
+/** What a reader who resumes at a step leaves out: all before it, except the questions that the rest depends on. */
+function partsBefore(outline: Outline, step: string): ReadonlySet<Instruction> {
+  const all = allInstructions(outline.instructions);
+  const start = all.findIndex((one) => one.kind === 'step' && one.key === step);
+  const kept = new Set(all.slice(start));
+  const needed = new Set<string>();
+  // Backwards, so that a part comes after its content and after the branches that depend on it.
+  for (const one of all.toReversed()) {
+    const question = one.kind === 'ask' && questionOfCheck(outline, one);
+    if (question && factsDecidedBy(question).some((fact) => needed.has(fact))) kept.add(one);
+    if ('body' in one && one.body.some((child) => kept.has(child))) kept.add(one);
+    if (!kept.has(one)) continue;
+    if (one.kind === 'confirm') needed.add(one.fact);
+    if (one.kind === 'if') for (const [fact] of termsOf(one.condition)) needed.add(fact);
+  }
+  return new Set(all.filter((one) => !kept.has(one)));
+}
+
+/** Goes through the page once, from top to bottom. */
+class Pass {
+  readonly parts = new Map<string, PartState>();
+  facts: Facts;
+  endsAt: string | undefined;
+  isDecided = false;
+  readonly #outline: Outline;
+  readonly #progress: Answers;
+  /** The answer to the latest check, if that check is one of the reader's case. */
+  #answer: string | undefined;
+  #hasOpenCheck = false;
+  #isVerifying = false;
+  #leftOut: ReadonlySet<Instruction> = new Set();
+
+  constructor(outline: Outline, progress: Answers) {
+    this.#outline = outline;
+    this.#progress = progress;
+    const placed = checksOf(outline).map(({ question }) => question);
+    this.facts = factsFrom(outline.questions?.filter(({ id }) => !placed.includes(id)) ?? [], progress);
+  }
+
+  visit(block: readonly Instruction[], isShown: boolean): void {
+    for (const one of block) {
+      const applies = isShown && this.endsAt === undefined && !this.#leftOut.has(one);
+      if (one.kind === 'ask') this.#check(one, applies);
+      else if (one.kind === 'stop') this.#stop(one);
+      else if (one.kind === 'step') this.#step(one, applies);
+      else if (one.kind === 'each') this.visit(one.body, applies);
+      else if (one.kind === 'verify') this.#verify(one.checks, applies);
+      else if (one.kind === 'if' && isVerdict(one)) this.#verdict(one, applies);
+      else if (one.kind === 'if') this.#branch(one, applies);
+    }
+  }
+
+  #check(check: Check, applies: boolean): void {
+    const answer = applies ? this.#progress[check.key] : undefined;
+    const stop = stopsOf(this.#outline, check).find(({ condition }) => condition === answer);
+    const question = questionOfCheck(this.#outline, check);
+    let state: PartState = this.#isVerifying && this.#hasOpenCheck ? 'waiting' : 'open';
+    if (answer && passingAnswers(this.#outline, check).includes(answer)) state = 'done';
+    else if (stop) state = stop.resumesAt ? 'done' : 'stopped';
+    this.parts.set(check.key, applies ? state : 'ruled-out');
+    this.visit(check.body, applies);
+    this.#answer = answer;
+    if (applies && state !== 'done') this.#hasOpenCheck = true;
+    if (applies && question) this.facts = new Map([...this.facts, ...factsFrom([question], this.#progress)]);
+  }
+
+  /** Its answer is a button of its check, so the branches around it do not matter. */
+  #stop({ key, condition, body, resumesAt, standsAlone }: Stop): void {
+    const isGiven = this.#answer === condition;
+    this.parts.set(key, isGiven ? 'confirmed' : 'ruled-out');
+    this.visit(body, isGiven);
+    if (!isGiven || this.#isVerifying) return;
+    this.isDecided = true;
+    if (resumesAt) this.#leftOut = partsBefore(this.#outline, resumesAt);
+    else if (!standsAlone) this.endsAt ??= key;
+  }
+
+  /** A verdict waits for every check above it, so that an answer from another guide cannot skip a safeguard. */
+  #verdict({ key, condition, body }: Branch, applies: boolean): void {
+    const isGiven = applies && !this.#hasOpenCheck && isConfirmed(condition, this.facts);
+    const isPossible = applies && !isRuledOut(condition, this.facts);
+    this.parts.set(key, isGiven ? 'confirmed' : isPossible ? 'waiting' : 'ruled-out');
+    this.visit(body, isGiven);
+    if (isGiven && !this.#isVerifying) this.isDecided = true;
+  }
+
+  #branch({ key, condition, body }: Branch, applies: boolean): void {
+    const stops = allInstructions(body).filter((one) => one.kind === 'stop');
+    const isHidden = isRuledOut(condition, this.facts) && !stops.some(({ standsAlone }) => standsAlone);
+    const asked = this.#outline.questions?.flatMap(factsDecidedBy) ?? [];
+    let state: PartState = isSettled(condition, this.facts, asked) ? 'settled' : 'open';
+    if (isConfirmed(condition, this.facts)) state = 'confirmed';
+    this.parts.set(key, applies && !isHidden ? state : 'ruled-out');
+    this.visit(body, applies && !isHidden);
+    if (stops.some((stop) => this.parts.get(stop.key) === 'confirmed')) this.parts.set(key, 'confirmed');
+  }
+
+  #step({ key, body, isConditional }: Step, applies: boolean): void {
+    this.parts.set(key, !applies ? 'ruled-out' : this.#progress[key] ? 'done' : 'open');
+    this.visit(body, applies);
+    const isEmpty = body.every((one) => 'key' in one && this.parts.get(one.key) === 'ruled-out');
+    if (applies && isConditional && isEmpty) this.parts.set(key, 'skipped');
+  }
+
+  /** The final check has a verdict of its own, which waits only for its own checks. */
+  #verify(checks: readonly Instruction[], applies: boolean): void {
+    this.#isVerifying = true;
+    this.#hasOpenCheck = false;
+    this.visit(checks, applies);
+    this.#isVerifying = false;
+  }
+}
+
+/** @param progress The reader's answers and ticks by their keys. One that the guide does not offer counts as none. */
+export function guideState(outline: Outline, progress: Answers): GuideState {
+  const pass = new Pass(outline, progress);
+  pass.visit(outline.instructions, true);
+  const { parts, facts, endsAt, isDecided } = pass;
+  return {
+    parts,
+    facts,
+    endsAt,
+    isPending: !isDecided && allInstructions(outline.instructions).some(isVerdict),
+  };
+}
+
+/** The first open check or step, or given verdict, below the part with this key. Without a key, the first of all. */
+export function nextPart(outline: Outline, { parts }: GuideState, key?: string): string | undefined {
+  const all = withVerify(outline.instructions).filter((one) => 'key' in one);
+  return all.slice(all.findIndex((one) => one.key === key) + 1).find((one) => {
+    if (one.kind === 'ask' || one.kind === 'step') return parts.get(one.key) === 'open';
+    return (one.kind === 'stop' || isVerdict(one)) && parts.get(one.key) === 'confirmed';
+  })?.key;
+}

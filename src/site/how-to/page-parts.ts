@@ -1,0 +1,60 @@
+/** Finds the checks, steps and branches in a guide's MDX and gives each its key, for the outline and the page alike. */
+import type { MdastNode } from 'satteri';
+import { attribute, childrenOf, componentOf, descendantsOf, isHeading, wordsOf } from './mdx-nodes.ts';
+
+/** The fifth section, "What not to do", holds no instructions. */
+const WARNINGS_SECTION = 4;
+const KEYED = ['If', 'Verdict', 'Stop', 'Resume'];
+
+export const sectionsOf = (root: MdastNode): readonly MdastNode[] =>
+  childrenOf(root).filter((node) => isHeading(node, 2));
+
+/** The blocks that the reader follows. */
+export function procedureOf(root: MdastNode): readonly MdastNode[] {
+  const blocks = childrenOf(root);
+  const warnings = sectionsOf(root)[WARNINGS_SECTION];
+  return blocks.slice(0, warnings && blocks.indexOf(warnings));
+}
+
+/** The blocks of the step with this heading: its siblings up to the next one that is or contains a heading. */
+export function blocksOfStep(heading: MdastNode, siblings: readonly MdastNode[]): readonly MdastNode[] {
+  const rest = siblings.slice(siblings.indexOf(heading) + 1);
+  const end = rest.findIndex((node) => descendantsOf(node).some(({ type }) => type === 'heading'));
+  return rest.slice(0, end < 0 ? undefined : end);
+}
+
+/** Reads a setting from the comment in a step's heading, which holds for example `id: start, about: guest`. */
+export function settingOf(heading: MdastNode, name: 'id' | 'about'): string | undefined {
+  const comment = childrenOf(heading).find(({ type }) => type === 'mdxTextExpression');
+  return comment && 'value' in comment
+    ? new RegExp(`\\b${name}: ([\\w-]+)`).exec(comment.value)?.[1]
+    : undefined;
+}
+
+export interface PartKeys {
+  /** Of each `<Ask>`, and of each `<Stop expect>`, which is a check too. */
+  readonly checks: ReadonlyMap<MdastNode, string>;
+  /** Of each step's heading, and of the other elements. */
+  readonly others: ReadonlyMap<MdastNode, string>;
+}
+
+/** A check or step without an id has its position instead, as in 1.0.0. */
+export function partKeys(root: MdastNode): PartKeys {
+  const nodes = procedureOf(root).flatMap(descendantsOf);
+  const first = nodes.flatMap((node) =>
+    componentOf(node) === 'Overview' ? wordsOf(node, 'ask') : [],
+  ).length;
+  const checks = nodes
+    .filter((node) => componentOf(node) === 'Ask' || attribute(node, 'expect'))
+    .map(
+      (node, at) =>
+        [node, attribute(node, 'question') || `check:${attribute(node, 'id') || first + at}`] as const,
+    );
+  const steps = nodes
+    .filter((node) => isHeading(node, 3))
+    .map((node, at) => [node, `step:${settingOf(node, 'id') ?? at}`] as const);
+  const elements = nodes
+    .filter((node) => KEYED.includes(componentOf(node)))
+    .map((node, at) => [node, `part:${at}`] as const);
+  return { checks: new Map(checks), others: new Map([...steps, ...elements]) };
+}

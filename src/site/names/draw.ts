@@ -1,0 +1,57 @@
+/** Shows the reader's names in the fields and placeholders of the page. */
+import { markOf, shellWords, wordFor } from '../../course/how-to/fill-command.ts';
+import { fieldNameOf } from '../../course/how-to/names.ts';
+import { toLang } from '../../i18n/language.ts';
+import { guideTexts } from '../how-to/texts.ts';
+import { all, setAttribute, setText, showAll } from './dom.ts';
+import type { NameForm } from './form.ts';
+
+export type Control = HTMLInputElement | HTMLSelectElement;
+
+export const CONTROLS = '.name-field .input';
+export const text = guideTexts(toLang(document.documentElement.lang));
+
+export const labelOf = (name = ''): string =>
+  document.querySelector(`[data-field="${fieldNameOf(name)}"] label`)?.textContent ?? name;
+
+/** Empty if the field is valid or empty. */
+export function issueOf(form: NameForm, name: string): string {
+  const { problem, other } = form.readings.get(name) ?? {};
+  return problem ? text(`invalid.${problem}`, { other: labelOf(other) }) : '';
+}
+
+export function drawIssues(form: NameForm, controls: readonly Control[] = all<Control>(CONTROLS)): void {
+  for (const control of controls) {
+    const issue = issueOf(form, control.name);
+    setAttribute(control, 'aria-invalid', String(issue !== ''));
+    const note = form.isCarried(control.name) ? text('names.carried') : '';
+    setText(document.getElementById(`${control.id}-issue`), issue || note);
+  }
+}
+
+function drawWord(slot: HTMLElement, word: string | undefined): void {
+  setText(slot, word ?? slot.dataset.label ?? markOf(slot.dataset.name ?? ''));
+  slot.toggleAttribute('data-open', word === undefined);
+}
+
+/** Leaves out new messages, because most names are invalid while half typed. */
+export function drawNames(form: NameForm): void {
+  const controls = all<Control>(CONTROLS);
+  for (const control of controls) {
+    const value = form.view.values[control.name] ?? '';
+    if (control.value !== value) control.value = value;
+  }
+  drawIssues(
+    form,
+    controls.filter(({ name }) => !issueOf(form, name)),
+  );
+  for (const slot of all('var[data-name]:not([data-template] *)'))
+    drawWord(slot, wordFor(slot.dataset.name ?? '', form));
+  for (const command of all('[data-template]')) {
+    const words = shellWords(command.dataset.template ?? '', form);
+    for (const [index, slot] of all('var', command).entries()) drawWord(slot, words[index]);
+  }
+  showAll('[data-vm-only]', form.type !== 'ct');
+  for (const field of all('.name-field'))
+    setText(field.querySelector('.name-value'), form.valueFor(field.dataset.field ?? '') ?? '');
+}

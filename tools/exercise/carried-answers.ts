@@ -1,0 +1,50 @@
+/** Plays a guide with answers from other guides that may no longer be true, because the cluster has changed since. */
+import type { Guide } from '../../src/course/how-to/guide.ts';
+import {
+  type Check,
+  carriedAnswer,
+  checksOf,
+  passingAnswers,
+  questionOfCheck,
+  stopsOf,
+} from '../../src/course/how-to/outline.ts';
+import type { Answers } from '../../src/course/how-to/questions.ts';
+import { type RunContext, runMistaken, type VariantResult } from '../../src/course/how-to/run-variant.ts';
+import type { Variant } from '../../src/course/how-to/schema.ts';
+
+/** The answers with which a check can arrive. Wrong ones to a shared question are among the single wrong answers. */
+function possibleAnswers(guide: Guide, check: Check, truth: string | undefined): readonly string[] {
+  const carried = (check.from ?? []).flatMap((source) =>
+    (source.answer ? [source.answer] : passingAnswers(guide, check)).flatMap(
+      (answer) => carriedAnswer(guide, check, source, answer) ?? [],
+    ),
+  );
+  const isShared = questionOfCheck(guide, check)?.isShared && !check.guards;
+  return [...new Set([...carried, ...(isShared && truth ? [truth] : [])])];
+}
+
+/** Returns the harm of each combination that leads the reader another way than the true answers do. */
+export function playCarried(
+  guide: Guide,
+  variant: Variant,
+  context: RunContext,
+  { answers = {}, stoppedBy }: VariantResult,
+): readonly string[] {
+  let combinations: readonly Answers[] = [{}];
+  let hidesStop = false;
+  for (const check of checksOf(guide)) {
+    const possible = possibleAnswers(guide, check, answers[check.key]);
+    if (possible.length === 0) continue;
+    combinations = combinations.flatMap((others) => possible.map((one) => ({ ...others, [check.key]: one })));
+    hidesStop ||= stopsOf(guide, check).some(({ condition }) => condition === stoppedBy);
+  }
+  const isWrong = (carried: Answers): boolean =>
+    Object.entries(carried).some(([key, answer]) => key in answers && answers[key] !== answer);
+  return combinations
+    .filter((carried) => hidesStop || isWrong(carried))
+    .flatMap((carried) =>
+      runMistaken(guide, { ...variant, carried }, context).map(
+        (problem) => `${variant.id}, with ${JSON.stringify(carried)} from another guide: ${problem}`,
+      ),
+    );
+}
