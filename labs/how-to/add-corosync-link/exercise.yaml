@@ -88,6 +88,10 @@ guide:
       solution: |
         {node}# corosync-cfgtool -s
       show: ['^LINK', addr, connected]
+    - id: ha-state
+      solution: |
+        {node}# ha-manager status
+        {all}# systemctl is-active pve-ha-lrm
     - id: connected
       solution: |
         @ until redundant
@@ -136,6 +140,8 @@ guide:
   signs:
     all-votes: { in: pvecm status, shows: 'Expected votes: +(\d+)\n.*\nTotal votes: +\1\b' }
     two-links: { in: corosync-cfgtool -s, shows: 'LINK ID[^]*LINK ID' }
+    disarmed: { in: ha-manager status, shows: '^fencing disarmed' }
+    ha-stopped: { in: systemctl is-active, shows: '^inactive' }
     unreachable: { in: ping, shows: ' [1-9][\d.]*% packet loss' }
   conditions:
     ha-off:
@@ -177,6 +183,7 @@ variants:
       thirdNodeKeys: '\u001710.10.10.13\r\u0005\r    ring1_addr: 10.10.20.13'
   - id: trio-two-replicas
     values: *trio
+  - { id: release-8-4, isUsual: true }
   - id: higher-version
     cluster: pair-qdevice
     values: { nextVersion: 40 }
@@ -197,13 +204,16 @@ variants:
       @ advance 3m
     follow:
       - guide: remove-dead-node
-        values: { dead: PMX3, address: 192.0.2.13, count: 2 }
+        values: { node: PMX1, dead: PMX3, address: 192.0.2.13, count: 2 }
   - id: node-outside
     cluster: no-ha
     setup: |
       PMX2# systemctl stop corosync
       @ advance 1m
-    follow: [{ guide: rejoin-node, goals: [{ id: links, links-connected: { node: PMX2, count: 1 } }] }]
+    follow:
+      - guide: rejoin-node
+        values: { node: PMX1, failed: PMX2, peer: 192.0.2.11, address: 192.0.2.12, link: 10.10.10.11, failedLink: 10.10.10.12 }
+        goals: [{ id: links, links-connected: { node: PMX2, count: 1 } }]
   - id: qdevice-lost
     cluster: pair-qdevice
     setup: |

@@ -101,9 +101,15 @@ guide:
         @ until redundant
         {all}# corosync-cfgtool -n
       show: ['LINK:']
-    - id: other-uses
+    - id: configured
       solution: |
-        {node}# grep -swF {old} /etc/hosts /etc/pve/ceph.conf
+        {node}# grep _addr /etc/pve/corosync.conf
+    - id: ceph
+      solution: |
+        {node}# grep -swF {old} /etc/pve/ceph.conf
+    - id: in-hosts
+      solution: |
+        {node}# grep -wF -e {old} -e {new} /etc/hosts
     - id: hosts
       solution: |
         {node}# nano /etc/hosts
@@ -161,8 +167,12 @@ guide:
     spare-link:
       in: corosync-cfgtool -s
       shows: 'addr\s+= (?!{old}$).*\n\s+status:\n(?:\s+nodeid:.*\s(?:localhost|connected)\n)+(?!\s+nodeid)'
-    ceph-address: { in: grep -swF, shows: '^/etc/pve/ceph.conf' }
-    management: { in: grep -swF, shows: '^/etc/hosts' }
+    listed: { in: grep _addr, shows: '_addr: {new}$' }
+    moved:
+      in: corosync-cfgtool -s
+      shows: 'addr\s+= {new}\n\s+status:\n(?:\s+nodeid:.*\s(?:localhost|connected)\n)+(?!\s+nodeid)'
+    ceph-address: { in: grep -swF, shows: '{old}' }
+    management: { in: grep -wF, shows: '^\S' }
   conditions:
     ha-off:
       any:
@@ -204,7 +214,9 @@ variants:
     setup: |
       PMX1# sed -i 's/config_version: .*/config_version: 39/' /etc/pve/corosync.conf
       @ advance 10s
+  - { id: release-8-4, isUsual: true }
   - id: management-address
+    isUsual: true
     layout: { hasSingleLink: true }
     values: { old: 192.0.2.12, new: 192.0.2.32, port: vmbr0, nextVersion: 5 }
     setup: |
@@ -237,14 +249,16 @@ variants:
       @ advance 3m
     follow:
       - guide: remove-dead-node
-        values: { dead: PMX3, address: 192.0.2.13, count: 2 }
+        values: { node: PMX1, dead: PMX3, address: 192.0.2.13, count: 2 }
   - id: node-outside
     cluster: no-ha
     setup: |
       PMX2# systemctl stop corosync
       @ advance 1m
     values: { node: PMX1 }
-    follow: [{ guide: rejoin-node }]
+    follow:
+      - guide: rejoin-node
+        values: { node: PMX1, failed: PMX2, peer: 192.0.2.11, address: 192.0.2.12, link: 10.10.10.11, failedLink: 10.10.10.12 }
   - id: qdevice-lost
     cluster: pair-qdevice
     setup: |

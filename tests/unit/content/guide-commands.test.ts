@@ -35,7 +35,7 @@ const PAGES: readonly Page[] = [
 const IPV6_USES = [
   /(?<=^scp .*)'\[fd00::1\]'(?=:\/)/g,
   /(?<=\bping -c \d+ (-I \S+ )?)fd00::1(?=;|$)/g,
-  /(?<=^pvecm (add|qdevice setup) | --link\d | --server |^ssh-keygen -R |^grep -swF |^ssh .* root@)fd00::1(?= |$)/g,
+  /(?<=^pvecm (add|qdevice setup) | --link\d | --server |^ssh-keygen -R |^grep -swF |^grep -wF (-e \S+ )?-e |^ssh .* root@)fd00::1(?= |$)/g,
 ];
 
 function unknownAddressUses({ names, templates }: Page): readonly string[] {
