@@ -59,3 +59,5 @@ variants:
   removal-failed: { label: 'Neues QDevice nach gescheitertem Entfernen' }
   finish-removal: { label: 'Mittendrin gescheitertes Entfernen' }
   removal: { label: 'Entfernen' }
+  fresh-debian: { label: 'Ein Host, der das root-Passwort ablehnt' }
+  nothing-to-repair: { label: 'Eine Reparatur ohne QDevice' }

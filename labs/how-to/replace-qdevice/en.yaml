@@ -59,3 +59,5 @@ variants:
   removal-failed: { label: 'A new QDevice after a failed removal' }
   finish-removal: { label: 'A removal that failed halfway' }
   removal: { label: 'A removal' }
+  fresh-debian: { label: 'A host that refuses root’s password' }
+  nothing-to-repair: { label: 'A repair without a QDevice' }

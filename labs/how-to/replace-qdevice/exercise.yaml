@@ -70,6 +70,11 @@ guide:
     - id: members
       solution: |
         {node}# grep online /etc/pve/.members
+    - id: configured
+      solution: |
+        {node}# grep -w device /etc/pve/corosync.conf
+        {node}# pvecm status
+      inShell: [pvecm status]
     - id: revive
       solution: |
         @ fault power-on {witness}
@@ -105,10 +110,17 @@ guide:
       solution: '{witness}# systemctl enable corosync-qnetd'
     - id: login
       solution: |
+        {witness}# echo 'PermitRootLogin yes' > /etc/ssh/sshd_config.d/root.conf
+        {witness}# systemctl reload ssh
+    - id: lock
+      solution: |
+        {witness}# rm -f /etc/ssh/sshd_config.d/root.conf
         {witness}# systemctl reload ssh
     - id: nodes
       solution: |
         {all}# apt install -y corosync-qdevice
+    - id: forget-key
+      solution: |
         ? {node}# ssh-keygen -R {address}
     - id: set-up
       solution: |
@@ -126,7 +138,9 @@ guide:
     leftover: { in: pvecm status, shows: ' 0 +Qdevice( \(votes 0\))?$' }
     old-certificates: { in: pvecm qdevice setup, shows: store already initialised }
     service-failed: { in: systemctl is-active corosync, shows: '^failed' }
-    odd: { in: pvecm status, shows: '^Nodes: +\d*[13579]$' }
+    configured: { in: grep -w device, shows: device }
+    # The whole output is some pairs of lines, and one more.
+    odd: { in: grep online, shows: '(?<![^])(?:.+\n.+\n)*.+\n(?![^])' }
   goals:
     - id: voting
       qdevice-votes: '{node}'
@@ -146,7 +160,17 @@ variants:
   - { id: trio-one-replica, setup: '' }
   - { id: trio-two-replicas, setup: '' }
   - { id: four-nodes, start: { cluster: 4-nodes-qdevice } }
+  - id: fresh-debian
+    isUsual: true
+    setup: |
+      zeuge# apt purge -y corosync-qnetd
+      zeuge# sed -i '/^PermitRootLogin/d' /etc/ssh/sshd_config && systemctl reload ssh
+      @ advance 1m
+    goals:
+      - { id: locked, not: { file-exists: { host: zeuge, path: /etc/ssh/sshd_config.d/root.conf } } }
+  - { id: nothing-to-repair, cluster: pair, given: [intact], setup: '' }
   - id: service-stopped
+    isUsual: true
     given: [intact]
     setup: |
       zeuge# systemctl disable --now corosync-qnetd
@@ -201,5 +225,5 @@ variants:
       @ fault power-off PMX2
       @ advance 5m
     follow:
-      - { guide: start-without-quorum, given: [], next: continue }
-      - { guide: remove-dead-node, given: [witness-lost] }
+      - { guide: start-without-quorum, values: { node: PMX1, failed: PMX2, address: 192.0.2.12 }, given: [], next: continue }
+      - { guide: remove-dead-node, values: { node: PMX1, dead: PMX2, address: 192.0.2.12 }, given: [witness-lost] }

@@ -100,11 +100,7 @@ export const ROUTES: readonly Route[] = [
   { drill: 'third-vote-1', ...QDEVICE, given: ['intact'] },
   { drill: 'third-vote-2', ...QDEVICE },
   { drill: 'third-vote-3', ...QDEVICE },
-  {
-    drill: 'third-vote-4',
-    ...QDEVICE,
-    before: "{qdevice}# sed -i 's/^PermitRootLogin.*/PermitRootLogin yes/' /etc/ssh/sshd_config",
-  },
+  { drill: 'third-vote-4', ...QDEVICE },
   {
     drill: 'reboot-1',
     guide: 'add-corosync-link',
