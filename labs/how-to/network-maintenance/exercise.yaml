@@ -161,7 +161,8 @@ guide:
         - not: { ha-resource: 100 }
         - all: [{ ha-started: 100 }, { watchdog-armed: PMX1 }]
 variants:
-  - { id: one-guest, given: [one-guest] }
+  - { id: release-8-4, isUsual: true }
+  - { id: one-guest, given: [one-guest], isUsual: true }
   - id: one-link
     layout: { hasSingleLink: true }
   - id: all-networks
