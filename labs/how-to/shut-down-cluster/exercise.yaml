@@ -73,13 +73,14 @@ guide:
     node: { kind: node, example: PMX1 }
     guest: { kind: guest, example: 100 }
   # `early` is the host that starts first: the QDevice host, or a node where there is none.
-  values: { nodes: [PMX1, PMX2], votes: 3, early: zeuge }
+  # `unlisted` is a guest that was off before, and so is not on the reader's list.
+  values: { nodes: [PMX1, PMX2], votes: 3, early: zeuge, unlisted: none }
   unavoidable: [outage]
   steps:
     - id: votes
       solution: |
         {node}# pvecm status
-      show: ['Quorate:', 'Total votes:']
+      show: ['Quorate:']
       inShell: [pvecm status]
     - id: ceph
       solution: |
@@ -123,7 +124,7 @@ guide:
         @ fault power-on PMX1
         @ until up complete
         {node}# pvecm status
-      show: ['Quorate:', 'Total votes:']
+      show: ['Quorate:', 'Expected votes:', 'Total votes:']
       inShell: [pvecm status]
     - id: start-guest
       solution: |
@@ -131,7 +132,8 @@ guide:
   signs:
     quorate: { in: pvecm status, shows: 'Quorate: +Yes' }
     running: { in: qm list, shows: '^ *(\d+) .*\brunning ' }
-    ceph-ok: { in: ceph health, shows: HEALTH_OK }
+    to-start: { in: qm list, shows: '^ *(?!{unlisted}\b)(\d+) .*\bstopped ' }
+    ceph-ok: { in: ceph health, shows: 'HEALTH_OK|^HEALTH_WARN noout flag\(s\) set$' }
   conditions:
     stopped:
       not: { guest-process: '{guest}' }
@@ -160,6 +162,7 @@ guide:
       not: { replication-fails: '{guest}' }
 variants:
   - id: pair
+    isUsual: true
     values: { early: PMX2 }
   - id: trio-one-replica
     values: { early: PMX3 }
@@ -172,6 +175,7 @@ variants:
       PMX1# pvesh set /cluster/options --ha shutdown_policy=migrate
   - id: more-guests
     cluster: pair-qdevice
+    values: { unlisted: 102 }
     setup: |
       PMX1# qm create 1000 --memory 512 --scsi0 vmdata:1 --onboot 1 --start 1
       PMX1# qm create 102 --memory 512 --scsi0 vmdata:1
@@ -215,6 +219,7 @@ variants:
       @ fault power-off PMX2
       @ advance 1m
   - id: ceph
+    isUsual: true
     start: { cluster: trio-ceph, workload: {} }
     values: { nodes: [PMX1, PMX2, PMX3], early: PMX3 }
     setup: |
