@@ -445,7 +445,7 @@ update-node:
   check:
     0: ~
     1: node-replication-jobs
-    6: ceph-healthy
+    6: ~
     7: ha-rules-fit
     8: verify-votes
     9: verify-links

@@ -107,10 +107,14 @@ ha:
       facts: [ha-guest, ha-error]
       label: { de: '`error`', en: '`error`' }
       says: { de: HA konnte den Gast nicht starten., en: HA could not start the guest. }
+    - id: freeze
+      facts: [ha-frozen]
+      label: { de: '`freeze`', en: '`freeze`' }
+      says: { de: HA hält den Gast fest., en: HA holds the guest back. }
     - id: 'no'
       label:
-        de: Er fehlt in der Liste oder ist `ignored`, `disabled` oder `freeze`
-        en: It is not listed, or is `ignored`, `disabled` or `freeze`
+        de: Er fehlt in der Liste oder ist `ignored` oder `disabled`
+        en: It is not listed, or is `ignored` or `disabled`
       says: { de: HA kümmert sich nicht um den Gast., en: HA does not look after the guest. }
 
 member:
@@ -135,14 +139,41 @@ lan:
       label: { de: Er antwortet nicht, en: It does not answer }
       says: { de: Der Node antwortet nicht im LAN., en: The node does not answer on the LAN. }
 
+ceph-health:
+  label: { de: 'Läuft Ceph auf den Nodes, und ist es intakt?', en: 'Does Ceph run on the nodes, and is it healthy?' }
+  options:
+    - id: none
+      label: { de: Es gibt kein Ceph, en: There is no Ceph }
+      says: { de: Auf den Nodes läuft kein Ceph., en: Ceph does not run on the nodes. }
+    - id: healthy
+      facts: [ceph]
+      label:
+        de: '`HEALTH_OK` oder nur die Warnung `noout flag(s) set`'
+        en: '`HEALTH_OK`, or only the warning `noout flag(s) set`'
+      says: { de: Ceph ist intakt., en: Ceph is healthy. }
+
+votes:
+  label: { de: Welche Stimmen hat der Cluster?, en: Which votes does the cluster have? }
+  options:
+    - id: qdevice
+      label: { de: '3 von 3: zwei Nodes und ein QDevice', en: '3 of 3: two nodes and a QDevice' }
+      says: { de: Beide Nodes und das QDevice sind da., en: Both nodes and the QDevice are present. }
+    - id: pair
+      facts: [two-votes]
+      label: { de: '2 von 2: zwei Nodes', en: '2 of 2: two nodes' }
+      says: { de: 'Beide Nodes sind da, es gibt kein QDevice.', en: 'Both nodes are present, and there is no QDevice.' }
+    - id: more
+      facts: [three-nodes]
+      label: { de: 'Alle, von drei oder mehr Nodes', en: 'All, from three or more nodes' }
+      says: { de: Drei oder mehr Nodes und alle Stimmen sind da., en: Three or more nodes and all votes are present. }
+
 lock:
   label: { de: 'Welche Sperre hat der Gast?', en: 'Which lock does the guest have?' }
   options:
-    - id: other
-      label: { de: '`backup`, `clone` oder eine andere', en: '`backup`, `clone` or another' }
-      says:
-        de: Die Sperre stammt von einem Backup oder einem anderen Task.
-        en: The lock is from a backup or another task.
+    - id: backup
+      facts: [backup-lock]
+      label: { de: '`backup` oder `clone`', en: '`backup` or `clone`' }
+      says: { de: Die Sperre stammt von einem Backup oder Klon., en: The lock is from a backup or a clone. }
     - id: snapshot
       facts: [snapshot-lock]
       label: { de: '`snapshot` oder `snapshot-delete`', en: '`snapshot` or `snapshot-delete`' }
@@ -157,6 +188,11 @@ lock:
       says:
         de: Die Sperre stammt von einer Wiederherstellung oder einem Rollback.
         en: The lock is from a restore or rollback.
+    - id: other
+      label: { de: Eine andere, en: Another one }
+      says:
+        de: Die Sperre stammt von einem anderen Task.
+        en: The lock is from another task.
 
 ha-hold:
   label: { de: 'Was zeigt HA für den Gast?', en: 'What does HA show for the guest?' }
@@ -193,15 +229,15 @@ whereabouts:
   options:
     - id: here
       facts: [here]
-      label: { de: Auf meinem Node, en: On my node }
-      says: { de: Der Gast liegt auf Ihrem Node., en: The guest is on your node. }
+      label: { de: Auf einem laufenden Node (grüner Haken), en: On a running node (green tick) }
+      says: { de: Der Gast liegt auf einem laufenden Node., en: The guest is on a running node. }
     - id: elsewhere
       facts: [elsewhere]
-      label: { de: Auf einem anderen Node, en: On another node }
-      says: { de: Der Gast liegt auf einem anderen Node., en: The guest is on another node. }
+      label: { de: Auf einem ausgefallenen Node, en: On a node that is down }
+      says: { de: Der Node des Gasts ist ausgefallen., en: The guest’s node is down. }
     - id: deleted
-      label: { de: 'Nirgends, er wurde gelöscht', en: 'Nowhere, it has been deleted' }
-      says: { de: Der Gast wurde gelöscht., en: The guest has been deleted. }
+      label: { de: 'Nirgends, er fehlt im Baum', en: 'Nowhere, it is not in the tree' }
+      says: { de: Der Gast fehlt im Baum., en: The guest is not in the tree. }
 
 vdevs:
   label: { de: 'Woraus besteht der Pool?', en: 'What does the pool consist of?' }
@@ -278,6 +314,17 @@ power:
       label: { de: 'Ich weiß es nicht, oder er hängt', en: 'I cannot tell, or it hangs' }
       says: { de: Der Node läuft vielleicht noch., en: The node may still be running. }
 
+qdevice-back:
+  label: { de: Lässt sich das QDevice zurückholen?, en: Can you bring the QDevice back? }
+  options:
+    - id: 'yes'
+      facts: [qdevice-returns]
+      label: { de: 'Ja, oder ich habe es noch nicht versucht', en: 'Yes, or I have not tried yet' }
+      says: { de: Sie holen das QDevice zurück., en: You bring the QDevice back. }
+    - id: 'no'
+      label: { de: 'Nein, oder das Quorum fehlt trotzdem', en: 'No, or there is still no quorum with it' }
+      says: { de: Das QDevice gibt keine Stimme., en: The QDevice gives no vote. }
+
 rescue:
   label: { de: Brauchen Sie die Daten seit der letzten Replikation?, en: Do you need the data since the last replication? }
   options:
@@ -288,6 +335,34 @@ rescue:
     - id: 'yes'
       label: { de: 'Ja, oder ich weiß es noch nicht', en: 'Yes, or I do not know yet' }
       says: { de: Sie behalten die letzten Daten., en: You keep the latest data. }
+
+returned:
+  label: { de: Läuft der ausgefallene Node wieder?, en: Is the failed node running again? }
+  options:
+    - id: 'no'
+      label: { de: 'Noch nicht, aber er kommt zurück', en: 'Not yet, but it will return' }
+      says: { de: Der ausgefallene Node ist noch nicht zurück., en: The failed node is not back yet. }
+    - id: 'yes'
+      facts: [returned]
+      label: { de: 'Ja: grüner Haken oder gelistet', en: 'Yes: green tick, or listed' }
+      says: { de: Der ausgefallene Node läuft wieder., en: The failed node is running again. }
+
+corosync-log:
+  label: { de: Was meldet Corosync auf dem betroffenen Node?, en: What does Corosync report on the affected node? }
+  options:
+    - id: file
+      facts: [bad-file]
+      label:
+        de: '`Received config version`, `parser error`, `parse error` oder `authkey`'
+        en: '`Received config version`, `parser error`, `parse error` or `authkey`'
+      says: { de: Eine Datei von Corosync ist veraltet oder beschädigt., en: One of Corosync’s files is outdated or damaged. }
+    - id: stopped
+      facts: [only-stopped]
+      label: { de: '`exiting normally` am Ende, ohne Fehler', en: '`exiting normally` at the end, and no error' }
+      says: { de: Corosync wurde gestoppt., en: Corosync was stopped. }
+    - id: other
+      label: { de: '`has no active links` oder etwas anderes', en: '`has no active links`, or something else' }
+      says: { de: Schlüssel oder Netzwerk können die Ursache sein., en: The key or the network may be the cause. }
 
 system:
   label: { de: Aus welcher Art von Gast retten Sie Dateien?, en: What kind of guest do you rescue files from? }
@@ -330,6 +405,12 @@ last-sync:
         de: 'Ein Strich, aber dieser Gast lief nie auf dem Ziel, oder sein Original ist umbenannt'
         en: 'A dash, but that guest never ran on the target, or I have renamed its original'
       says: { de: Auf dem Ziel ist nichts zu retten., en: The target holds nothing to rescue. }
+    - id: no-job
+      facts: [nothing-to-rescue]
+      label:
+        de: 'Der Job lässt sich nicht anlegen, und sein Gast lief nie auf dem Ziel'
+        en: 'I cannot create the job, and its guest never ran on the target'
+      says: { de: Der Job lässt sich nicht anlegen., en: The job cannot be created. }
 
 disk-fault:
   label: { de: 'Muss die Disk getauscht werden?', en: 'Does the disk have to be replaced?' }
@@ -349,23 +430,38 @@ space:
   options:
     - id: files
       facts: [files]
-      label: { de: 'Dateien, etwa ISO-Images, Backups oder Logs', en: 'Files, such as ISO images, backups or logs' }
+      label: { de: 'Dateien (`USEDDS`), etwa ISO-Images, Backups oder Logs', en: 'Files (`USEDDS`), such as ISO images, backups or logs' }
       says: { de: Dateien sind entbehrlich., en: Files can go. }
     - id: reservation
       facts: [reservation]
-      label: { de: Eine Reservierung, en: A reservation }
+      label: { de: 'Eine Reservierung, also leerer Platz (`…RESERV`)', en: 'A reservation, which is empty space (`…RESERV`)' }
       says: { de: Eine Reservierung ist entbehrlich., en: A reservation can go. }
     - id: snapshot
       facts: [snapshot]
-      label: { de: Snapshots, en: Snapshots }
+      label: { de: Snapshots (`USEDSNAP`), en: Snapshots (`USEDSNAP`) }
       says: { de: Snapshots sind entbehrlich., en: Snapshots can go. }
+    - id: no-snapshot
+      facts: [files, reservation]
+      label: { de: Dateien und eine Reservierung, en: Files and a reservation }
+      says: { de: Dateien und eine Reservierung sind entbehrlich., en: Files and a reservation can go. }
     - id: several
       facts: [files, reservation, snapshot]
-      label: { de: Mehreres davon, en: Several of these }
-      says: { de: Mehreres ist entbehrlich., en: Several things can go. }
+      label: { de: Snapshots und noch etwas davon, en: Snapshots and another of these }
+      says: { de: Snapshots und anderes sind entbehrlich., en: Snapshots and other things can go. }
     - id: nothing
       label: { de: Nichts, en: Nothing }
       says: { de: Nichts ist entbehrlich., en: Nothing can go. }
+
+snapshot-owner:
+  label: { de: 'Gehört das Dataset einem Gast?', en: 'Does the dataset belong to a guest?' }
+  options:
+    - id: guest
+      facts: [guest-disk]
+      label: { de: 'Ja, ein Gast dieses Nodes nutzt die Disk', en: 'Yes, a guest on this node uses the disk' }
+      says: { de: Ein Gast dieses Nodes nutzt die Disk., en: A guest on this node uses the disk. }
+    - id: other
+      label: { de: 'Nein, sein Name hat keine Gast-ID', en: 'No, its name has no guest ID' }
+      says: { de: Das Dataset gehört keinem Gast., en: The dataset belongs to no guest. }
 
 pause:
   label: { de: 'Was betrifft Ihre Arbeit?', en: 'What does your work affect?' }
@@ -417,16 +513,27 @@ ports:
       label: { de: Zwei oder drei, en: Two or three }
       says: { de: Jeder Server hat zwei oder drei Ports., en: Each server has two or three ports. }
 
+loader:
+  label: { de: Mit welchem Bootloader sind die Disks eingerichtet?, en: Which boot loader are the disks configured with? }
+  options:
+    - id: uefi
+      label: { de: Nur mit `uefi`, en: Only with `uefi` }
+      says: { de: Die Disks sind mit `uefi` eingerichtet., en: The disks are configured with `uefi`. }
+    - id: grub
+      facts: [grub]
+      label: { de: Mindestens eine mit `grub`, en: At least one with `grub` }
+      says: { de: Eine Disk ist mit `grub` eingerichtet., en: A disk is configured with `grub`. }
+
 bay:
   label: { de: Ist ein Schacht für die neue Disk frei?, en: Is a bay free for the new disk? }
   isShared: true
   options:
     - id: free
-      label: { de: Einer ist frei, en: One is free }
+      label: { de: 'Ja, die neue Disk passt neben die alte', en: 'Yes, the new disk fits beside the old one' }
       says: { de: Ein Schacht ist frei., en: A bay is free. }
     - id: none
       facts: [no-bay]
-      label: { de: Keiner ist frei, en: None is free }
+      label: { de: 'Nein, sie braucht den Schacht der alten', en: 'No, it needs the old disk’s bay' }
       says: { de: Kein Schacht ist frei., en: No bay is free. }
 
 restore:
@@ -437,12 +544,16 @@ restore:
       label: { de: Nur sichern, en: Only back up }
       says: { de: Sie sichern nur., en: You only back up. }
     - id: here
-      label: { de: Wiederherstellen, en: Restore on its node }
+      label: { de: Auf seinem Node wiederherstellen, en: Restore on its node }
       says: { de: Sie stellen den Gast auf seinem Node wieder her., en: You restore the guest on its node. }
     - id: lost
       facts: [node-lost]
       label: { de: Nach Node-Ausfall retten, en: Restore after node loss }
       says: { de: Sie retten den Gast nach einem Node-Ausfall., en: You restore the guest after the loss of its node. }
+    - id: copy
+      facts: [new-id]
+      label: { de: Als Kopie unter neuer ID wiederherstellen, en: Restore a copy under a new ID }
+      says: { de: Sie stellen eine Kopie unter neuer ID wieder her., en: You restore a copy under a new ID. }
 
 growth:
   label: { de: Wie soll der Pool wachsen?, en: How should the pool grow? }
@@ -456,21 +567,21 @@ growth:
       says: { de: Sie wechseln auf größere Disks., en: You swap to larger disks. }
 
 full:
-  label: { de: Was ist voll?, en: What is full? }
+  label: { de: Wo ist der Platz ausgegangen?, en: What has run out of space? }
   options:
     - id: data
-      label: { de: Ein Daten-Pool, en: A data pool }
-      says: { de: Ein Daten-Pool ist voll., en: A data pool is full. }
+      label: { de: In einem Daten-Pool, en: A data pool }
+      says: { de: Ein Daten-Pool ist vollgelaufen., en: A data pool has filled up. }
     - id: system
       facts: [system-full]
-      label: { de: rpool oder die System-Disk, en: rpool or the system disk }
-      says: { de: Die System-Disk ist voll., en: The system disk is full. }
+      label: { de: In rpool oder auf der System-Disk, en: rpool or the system disk }
+      says: { de: Die System-Disk ist vollgelaufen., en: The system disk has filled up. }
 
 move:
   label: { de: Passen die Disks des neuen Pools neben die alten?, en: Do the new pool’s disks fit beside the old ones? }
   options:
     - id: beside
-      label: { de: 'Ja, es sind genug Schächte frei', en: 'Yes, enough bays are free' }
+      label: { de: 'Ja, oder sie sind schon daneben eingebaut', en: 'Yes, or they are already installed there' }
       says: { de: Der neue Pool passt neben den alten., en: The new pool fits beside the old one. }
     - id: rebuild
       facts: [rebuild]

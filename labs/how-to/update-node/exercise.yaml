@@ -91,7 +91,8 @@ guide:
     copies: { kind: nodes, example: 'PMX1,PMX2' }
     rule: { kind: rule, example: apart, role: false }
     resources: { kind: resources, example: 'vm:100,vm:102' }
-  values: { nodes: [PMX1, PMX2], votes: 3, type: vm, resource: '{type}:{guest}' }
+  # `resident` is a guest that ran on the target node before, and that the reader therefore leaves there.
+  values: { nodes: [PMX1, PMX2], votes: 3, type: vm, resource: '{type}:{guest}', resident: 102 }
   # No run begins with the lab's HA rule: the page has to create one where it is needed.
   setup: ''
   steps:
@@ -102,7 +103,7 @@ guide:
       inShell: [pvecm status]
     - id: ceph
       solution: |
-        {node}# ceph health
+        ? {replica}# ceph health
         {node}# ceph osd set noout
         {node}# ceph osd unset noout
         @ until ceph-healthy
@@ -165,12 +166,20 @@ guide:
     - id: start-ha
       solution: |
         {replica}# systemctl start pve-ha-crm pve-ha-lrm
+    - id: moved
+      solution: |
+        {replica}# qm list
+        {replica}# pct list
     - id: return-vm
       solution: |
         {replica}# qm migrate {guest} {node} --online --with-local-disks
     - id: return-container
       solution: |
         {replica}# pct migrate {ct} {node} --restart
+    - id: settled
+      solution: |
+        @ advance 2m
+        {node}# ha-manager status
     - id: end-maintenance
       solution: |
         {node}# ha-manager crm-command node-maintenance disable {node}
@@ -183,9 +192,12 @@ guide:
   signs:
     alone: { in: pvecm status, shows: 'Expected votes: +1$|part of a cluster\?' }
     all-votes: { in: pvecm status, shows: 'Expected votes: +(\d+)\n.*\nTotal votes: +\1\b' }
+    two-votes: { in: pvecm status, shows: 'Expected votes: +2$' }
+    three-nodes: { in: pvecm status, shows: '^Nodes: +([3-9]|\d\d)' }
     replicated: { in: pvesr status, shows: '^(\d+)-\d+ ' }
     job-fails: { in: pvesr status, shows: '^\d+-\d+(?: +\S+){5} +[1-9]' }
-    ceph-ok: { in: ceph health, shows: HEALTH_OK }
+    ceph: { in: ceph health, shows: '^HEALTH_' }
+    ceph-ok: { in: ceph health, shows: 'HEALTH_OK|^HEALTH_WARN noout flag\(s\) set$|ObjectNotFound|not found' }
     ha: { in: ha-manager status, shows: '^service ' }
     managed: { in: ha-manager status, shows: '^service \w+:{guest} ' }
     has-rule: { in: grep, shows: '^node-affinity:.*(?:\n\t.*)*\n\tresources .*:{guest}\b' }
@@ -199,6 +211,8 @@ guide:
       shows: '^(?:node-affinity|group): (\S+)(?!(?:\n\t.*)*\n\tdisable)(?=(?:\n\t.*)*\n\t(?:strict|restricted) 1)(?:\n\t.*)*\n\tnodes {node}(?::\d+)?$'
     running-vms: { in: qm list, shows: '^ *(\d+) .* running ' }
     running-containers: { in: pct list, shows: '^(\d+) +running ' }
+    moved-vms: { in: qm list, shows: '^ *(?!{resident}\b)(\d+) .* running ' }
+    moved-containers: { in: pct list, shows: '^(?!{resident}\b)(\d+) +running ' }
   conditions:
     moved:
       all:
@@ -244,6 +258,7 @@ variants:
         guest-runs: { guest: '{ct}', node: '{node}' }
       - id: vm-stayed-up
         not: { guest-went-down: '{guest}' }
+  - { id: pair, isUsual: true }
   - id: container
     unavoidable: [outage]
   - id: trio-one-replica
@@ -266,6 +281,7 @@ variants:
     setup: |
       PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1
   - id: keep-apart
+    given: [rule-disabled]
     cluster: pair-qdevice
     setup: |
       PMX2# qm create 102 --memory 512 --scsi0 vmdata:1 --start 1
@@ -279,6 +295,7 @@ variants:
       - { id: enabled, not: { file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: disable } } }
   # PMX3 is free, but has no replica.
   - id: keep-apart-trio
+    given: [rule-disabled]
     cluster: trio-one-replica
     start:
       workload:
@@ -295,13 +312,16 @@ variants:
     goals: *apart-again
   - id: pinned
     cluster: pair-qdevice
-    values: { resources: 'vm:100' }
+    given: [unpinned]
+    values: &home { rule: home, resources: 'vm:100' }
     setup: &pin |
       PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1 --strict 1
     goals: &pinned-again
       - { id: rule, not: { file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: '{replica}' } } }
-  - { id: pinned-trio, cluster: trio-one-replica, values: { resources: 'vm:100' }, setup: *pin, goals: *pinned-again }
+  - { id: pinned-trio, cluster: trio-one-replica, given: [unpinned], values: *home, setup: *pin, goals: *pinned-again }
   - id: pinned-8-4
+    given: [unpinned, in-group]
+    values: *home
     cluster: release-8-4
     setup: |
       PMX1# ha-manager groupadd home --nodes PMX1 --restricted 1
@@ -322,6 +342,7 @@ variants:
       - id: still-stopped
         not: { guest-process: 102 }
   - id: ceph
+    isUsual: true
     start: { cluster: trio-ceph, workload: {} }
     values: { nodes: [PMX1, PMX2, PMX3] }
     setup: |
@@ -345,7 +366,7 @@ variants:
       @ advance 3m
     follow:
       - guide: remove-dead-node
-        values: { dead: PMX3, address: 192.0.2.13, count: 2 }
+        values: { node: PMX1, allowed: PMX1, dead: PMX3, address: 192.0.2.13, count: 2 }
   - id: qdevice-lost
     cluster: pair-qdevice
     setup: |
