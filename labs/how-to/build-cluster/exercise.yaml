@@ -421,4 +421,6 @@ variants:
       PMX1# qm create 100 --scsi0 vmdata:4 && qm start 100
       PMX1# pvecm create pve-cluster --link0 10.10.10.11 --link1 10.10.20.11
       @ advance 1m
-    follow: [{ guide: add-node }]
+    follow:
+      - guide: add-node
+        values: { node: PMX1, address: 192.0.2.11, new: PMX2, link0: 10.10.10.12, link1: 10.10.20.12, nodes: PMX1, allowed: PMX1 }
