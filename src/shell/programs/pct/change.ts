@@ -14,7 +14,6 @@ import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { awaitLock, holdLock } from '../../pve-cli/file-lock.ts';
-import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -35,6 +34,7 @@ import { purgeReferences, requireUnreferenced } from '../guest/references.ts';
 import { isRunning, stopLocalGuest } from '../guest/start-stop.ts';
 import { unlockCommand } from '../guest/unlock.ts';
 import { volumesWithVmid } from '../qm/destroy.ts';
+import { freeVolumes } from '../qm/free-volumes.ts';
 import { allocateMounts, makeMountDirectories } from './mounts.ts';
 import { containerOptions, normaliseSettings } from './settings.ts';
 
@@ -44,11 +44,11 @@ const REQUIRED = ['memory', 'ostype', 'rootfs'];
  * Deletes a setting. A mount point's volume becomes an unused disk; an unused disk is destroyed unless a snapshot
  * needs it.
  */
-function deleteSetting(process: Process, { config, snapshots }: GuestConfigFile, gone: string): GuestConfig {
-  const { [gone]: text = '', ...kept } = config;
+function deleteSetting(process: Process, file: GuestConfigFile, gone: string): GuestConfig {
+  const { [gone]: text = '', ...kept } = file.config;
   const { volume } = parseDiskEntry(gone, text);
-  const isRemoved = /^unused\d+$/.test(gone) && text !== '' && !isInSnapshot({ snapshots }, volume);
-  if (isRemoved) valueOrFail(freeVolume(process.ctx, process.host, volume));
+  const isRemoved = /^unused\d+$/.test(gone) && text !== '' && !isInSnapshot(file, volume);
+  if (isRemoved) freeVolumes(process, file, [volume]);
   return /^mp\d+$/.test(gone) && volume.includes(':') ? withUnused(kept, volume).config : kept;
 }
 
