@@ -42,6 +42,9 @@ names:
 variants:
   stays-off: { label: 'Node, der aus bleibt' }
   starts-again: { label: 'Node, der sich wieder einschalten lässt' }
+  qdevice-returns: { label: 'QDevice, das sich wieder einschalten lässt' }
+  qdevice-returns-no-ha: { label: 'QDevice, das sich wieder einschalten lässt (ohne HA)' }
+  qdevice-stays-down: { label: 'Ausfall von Node und QDevice' }
   held-by-rule: { label: 'HA-Gast, den eine Regel auf dem ausgefallenen Node hält' }
   lost-with-backup: { label: 'Verlorener Node, dessen Gast nur ein Backup hat' }
   out-of-reach: { label: 'Node, der nicht nachweislich aus ist' }

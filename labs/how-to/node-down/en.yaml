@@ -42,6 +42,9 @@ names:
 variants:
   stays-off: { label: Node that stays off }
   starts-again: { label: Node that can be switched on again }
+  qdevice-returns: { label: 'QDevice that can be switched on again' }
+  qdevice-returns-no-ha: { label: 'QDevice that can be switched on again (no HA)' }
+  qdevice-stays-down: { label: 'Node and QDevice down' }
   held-by-rule: { label: HA guest that a rule keeps on the failed node }
   lost-with-backup: { label: Lost node whose guest has only a backup }
   out-of-reach: { label: Node whose power you cannot check }

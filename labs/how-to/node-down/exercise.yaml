@@ -58,6 +58,13 @@ guide:
   steps:
     - id: members
       solution: '{node}# pvecm nodes'
+    - id: device
+      solution: '{node}# grep host: /etc/pve/corosync.conf'
+    - id: revive
+      solution: |
+        @ fault power-on zeuge
+        @ advance 2m
+        {node}# ha-manager status
     # The LAN is repaired while the node is off.
     - id: give-up
       solution: |
@@ -89,6 +96,7 @@ guide:
     ha-moved: { in: ha-manager status, shows: '^service \w+:{guest} \((?!{failed},)\S+, start' }
     ha-starting: { in: ha-manager status, shows: '^service \w+:{guest} \((?!{failed},)\S+, starting' }
     ha-stopped: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, stopped' }
+    ha-frozen: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, freeze' }
     ha-error: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, error' }
     ha-off: { in: ha-manager status, shows: '^(?:master|lrm {node}) .*old timestamp' }
     error: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, error' }
@@ -125,6 +133,11 @@ guide:
       script: '@ advance 10m'
       goals: [*away]
     by-hand-unsure: *nothing-starts
+    qdevice:
+      script: |
+        @ fault power-on zeuge
+        @ advance 2m
+      goals: [{ id: quorate, quorate: '{node}' }]
     no-quorum: *nothing-starts
     no-quorum-unsure: *nothing-starts
   unavoidable: [data-loss]
@@ -155,6 +168,25 @@ variants:
       @ fault power-off PMX1
       @ advance 5m
     later: *done
+  - { id: no-ha, isUsual: true }
+  - id: qdevice-returns
+    cluster: pair-qdevice
+    given: [qdevice-returns]
+    isUsual: true
+    setup: &both |
+      @ advance 2m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault power-off zeuge
+      @ fault power-off PMX1
+      @ advance 4m
+  - { id: qdevice-returns-no-ha, cluster: no-ha, given: [qdevice-returns], setup: *both }
+  - id: qdevice-stays-down
+    cluster: no-ha
+    given: [vote-removed]
+    isUsual: true
+    setup: *both
+    later:
+      goals: [{ id: votes, total-votes: { node: PMX2, count: 3 } }]
   - { id: stays-off, cluster: pair-qdevice, given: [stays-off], unavoidable: [data-loss], later: *done }
   - id: held-by-rule
     cluster: pair-qdevice

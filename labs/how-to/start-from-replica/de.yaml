@@ -46,8 +46,13 @@ names:
     hint: JobID in der Liste der Jobs, eine nach der anderen
   spare:
     label: Entbehrliche Disk
-    hint: Vor dem ersten Doppelpunkt in der Liste der Disks. Nie die System-Disk, meist scsi0
+    hint: Vor dem ersten Doppelpunkt in der Konfiguration des Gasts. Nie die System-Disk, meist scsi0
+  unused:
+    label: Nummer der unbenutzten Disk
+    hint: Die Zahl nach „unused“ in der Zeile, die die abgehängte Disk nennt
 variants:
+  node-came-back: { label: 'Ein Node, der inzwischen zurück ist' }
+  node-came-back-cut-off: { label: 'Ein Node, der ohne Netzwerk wieder gestartet ist' }
   node-runs: { label: 'Ein Node, der noch läuft' }
   with-ha: { label: 'Ein Gast mit HA' }
   skipped-disk: { label: 'Eine Disk ohne Replikat' }

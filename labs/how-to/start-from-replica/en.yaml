@@ -46,8 +46,13 @@ names:
     hint: JobID in the list of jobs, one after the other
   spare:
     label: Disk to detach
-    hint: Before the first colon in the list of disks. Never the system disk, which is usually scsi0
+    hint: Before the first colon in the guest’s configuration. Never the system disk, which is usually scsi0
+  unused:
+    label: Number of the unused disk
+    hint: The number after “unused” in the line that names the detached disk
 variants:
+  node-came-back: { label: 'A node that has come back in the meantime' }
+  node-came-back-cut-off: { label: 'A node that has come back without its network' }
   node-runs: { label: 'A node that is still running' }
   with-ha: { label: 'A guest with HA' }
   skipped-disk: { label: 'A disk without a replica' }

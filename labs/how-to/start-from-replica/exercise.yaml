@@ -53,6 +53,7 @@ guide:
     guest: { kind: guest, example: 100 }
     job: { kind: job, example: 100-0, ofGuest: true }
     spare: { kind: word, format: spare-drive, example: scsi1 }
+    unused: { kind: number, example: 0 }
   values: { dataset: tank }
   steps:
     - id: members
@@ -69,14 +70,19 @@ guide:
         @ advance 30s
     - id: unlock
       solution: '{replica}# {qm} unlock {guest}'
-    # `set --delete` would keep the missing disk as `unused`, on which every replication job then fails.
+    - id: place
+      solution: '{replica}# qm list; pct list'
     - id: detach
+      solution: '{replica}# {qm} set {guest} --delete {spare}'
+    - id: forget
       solution: |
-        {replica}# sed -i '/^{spare}:/d' /etc/pve/{configs}/{guest}.conf
+        {replica}# {qm} config {guest}
+        {replica}# {qm} set {guest} --delete unused{unused}
+    # The star finds the configuration before and after it has been moved.
     - id: disks
-      solution: |
-        {replica}# grep -E '^(lock|rootfs|(mp|scsi|virtio|sata|ide|efidisk|tpmstate)[0-9]+):' /etc/pve/nodes/{failed}/{configs}/{guest}.conf | grep -v media=cdrom
-        ? {replica}# zfs list -t snapshot -o name,creation | grep -e -{guest}-disk
+      solution: '{replica}# cat /etc/pve/nodes/*/{configs}/{guest}.conf'
+    - id: copies
+      solution: '? {replica}# zfs list -t snapshot -o name,creation | grep replicate_{guest}-'
     - id: jobs
       solution: |
         {replica}# pvesr list
@@ -87,9 +93,10 @@ guide:
     quorate: { in: ha-manager status, shows: '^quorum OK' }
     managed: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (?!ignored|disabled|freeze|recovery)' }
     stuck: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (freeze|recovery)' }
-    disks: { in: grep, shows: '^(?!lock)\w+: (?:[^,\s]*[:/])?([^,\s]+)' }
-    skipped: { in: grep, shows: 'replicate=0|: local(-lvm)?:' }
-    locked: { in: grep, shows: '^lock: backup' }
+    moved: { in: qm list, shows: '^ *{guest} ' }
+    disks: { in: cat, shows: '^(?:rootfs|(?:mp|scsi|virtio|sata|ide|efidisk|tpmstate)\d+): (?!.*media=cdrom)(?:[^,\s]*[:/])?([^,\s]+)' }
+    skipped: { in: cat, shows: '^(?!unused|.*media=cdrom).*(?:replicate=0|: local(?:-lvm)?:)' }
+    locked: { in: cat, shows: '^lock: backup' }
     copy: { in: zfs list, shows: '/{disk}@__replicate_' }
     jobs: { in: pvesr list, shows: '^{guest}-\d+' }
     other-jobs: { in: pvesr status, shows: '^({guest}-\d+) +No +local/(?!{failed} )' }
@@ -115,11 +122,31 @@ variants:
   - id: example
     setup: *failure
   - id: trio-two-replicas
+    isUsual: true
     goals:
       - { id: second-copy, replicated: { guest: 100, to: PMX2 } }
   - id: node-runs
     cluster: no-ha
     setup: '@ advance 1m'
+  - id: node-came-back
+    cluster: no-ha
+    setup: |
+      @ advance 7m
+      @ fault power-off PMX1
+      @ advance 5m
+      @ fault power-on PMX1
+      @ advance 3m
+  # The node has started again without reaching the cluster.
+  - id: node-came-back-cut-off
+    cluster: no-ha
+    given: [cut-off]
+    setup: |
+      @ advance 7m
+      @ fault power-off PMX1
+      @ advance 5m
+      @ fault partition PMX1 PMX2,zeuge
+      @ fault power-on PMX1
+      @ advance 3m
   - id: node-outside
     cluster: no-ha
     given: [cut-off]
@@ -135,10 +162,14 @@ variants:
     cluster: pair-qdevice
     setup: |
       @ advance 2m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
       @ fault power-off PMX1
       @ advance 20s
     unavoidable: [data-loss]
     follow: [{ guide: after-failover }]
+    later: &rescued
+      goals:
+        - { id: original, snapshot-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0, name: unreplicated } }
   - id: skipped-disk
     cluster: no-ha
     setup: |
@@ -150,6 +181,7 @@ variants:
     cluster: trio-two-replicas
     start: { setup: 'PMX1# qm set 100 --scsi1 vmdata:1,replicate=0' }
     given: [dispensable]
+    isUsual: true
     goals:
       - { id: second-copy, replicated-again: 100 }
     later:
@@ -211,9 +243,7 @@ variants:
   - id: way-back
     cluster: trio-two-replicas
     follow: [{ guide: after-failover }]
-    later:
-      goals:
-        - { id: original, snapshot-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0, name: unreplicated } }
+    later: *rescued
   - id: node-beyond-repair
     cluster: no-ha
     follow:
@@ -236,6 +266,7 @@ variants:
     follow:
       - { guide: start-without-quorum, values: { node: PMX2, failed: PMX1, address: 192.0.2.11 }, given: [], next: restart }
   - id: held-by-rule
+    isUsual: true
     unavoidable: [unprotected]
     cluster: pair-qdevice
     setup: |

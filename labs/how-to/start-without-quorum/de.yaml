@@ -1,33 +1,33 @@
 title: Gäste ohne Quorum starten
-intro: Nach einem Stromausfall ist nur PMX1 wieder gestartet. Der Cluster hat kein QDevice, und VM 100 wird sofort gebraucht.
+intro: Nach einem Stromausfall ist nur PMX2 wieder gestartet. Der Cluster hat kein QDevice, und VM 100 wird sofort gebraucht.
 steps:
   check:
     title: Die fehlende Stimme finden
-    task: Prüfen Sie auf PMX1 die Stimmen mit `pvecm status` und pingen Sie PMX2 unter 192.0.2.12 an.
+    task: Prüfen Sie auf PMX2 die Stimmen mit `pvecm status` und pingen Sie PMX1 unter 192.0.2.11 an.
     hints:
-      - "Auf PMX1: `pvecm status` und `ping -c 2 192.0.2.12`"
+      - "Auf PMX2: `pvecm status` und `ping -c 2 192.0.2.11`"
     questions:
       proof:
-        question: Was beweist, dass auf PMX2 keine Gäste laufen?
+        question: Was beweist, dass auf PMX1 keine Gäste laufen?
         options:
           ping: Der Node antwortet nicht auf den Ping.
           status: Der Node fehlt in `pvecm status`.
           power: Sie haben gesehen, dass er ausgeschaltet ist.
-        why: Von PMX1 aus sieht ein gestörtes Netzwerk genauso aus wie ein ausgefallener Node. Sehen Sie vor Ort oder über die Fernwartung nach.
+        why: Von PMX2 aus sieht ein gestörtes Netzwerk genauso aus wie ein ausgefallener Node. Sehen Sie vor Ort oder über die Fernwartung nach.
   start:
     title: Die erwarteten Stimmen senken
-    task: PMX2 ist sicher ausgeschaltet. Führen Sie auf PMX1 `pvecm expected 1` aus und starten Sie VM 100.
+    task: PMX1 ist sicher ausgeschaltet. Führen Sie auf PMX2 `pvecm expected 1` aus und starten Sie VM 100.
     warnings:
-      off: In dieser Übung lässt sich PMX2 noch nicht reparieren. Setzen Sie den Schritt zurück und lassen Sie den Node ausgeschaltet.
+      off: In dieser Übung lässt sich PMX1 noch nicht reparieren. Setzen Sie den Schritt zurück und lassen Sie den Node ausgeschaltet.
     hints:
-      - "Auf PMX1: `pvecm expected 1` und `qm start 100`"
-    done: Sie haben den Schutz durch das Quorum aufgehoben. PMX2 darf jetzt nicht ohne Verbindung zu PMX1 laufen.
+      - "Auf PMX2: `pvecm expected 1` und `qm start 100`"
+    done: Sie haben den Schutz durch das Quorum aufgehoben. PMX1 darf jetzt nicht ohne Verbindung zu PMX2 laufen.
   return:
     title: Den Node zurückholen
-    task: PMX2 ist repariert und verkabelt. Schalten Sie den Node ein und prüfen Sie die erwarteten Stimmen.
+    task: PMX1 ist repariert und verkabelt. Schalten Sie den Node ein und prüfen Sie die erwarteten Stimmen.
     hints:
-      - "Schalten Sie PMX2 ein. Auf PMX1: `pvecm status`"
-    done: Die erwarteten Stimmen sind von selbst gestiegen, als PMX2 hinzukam.
+      - "Schalten Sie PMX1 ein. Auf PMX2: `pvecm status`"
+    done: Die erwarteten Stimmen sind von selbst gestiegen, als PMX1 hinzukam.
 names:
   node:
     label: Laufender Node
@@ -44,6 +44,9 @@ names:
 variants:
   stays-off: { label: 'Node, der aus bleibt' }
   stays-off-with-qdevice: { label: 'Node und QDevice, die aus bleiben' }
+  qdevice-came-back: { label: 'QDevice, das inzwischen zurück ist' }
+  node-came-back: { label: 'Node, der inzwischen zurück ist' }
+  qdevice-returns: { label: 'QDevice, das sich wieder einschalten lässt' }
   four-nodes:
     label: Ausfall von zwei der vier Nodes
   service-stopped:

@@ -1,33 +1,33 @@
 title: Start guests without quorum
-intro: After a power cut, only PMX1 has come back. The cluster has no QDevice, and VM 100 is needed now.
+intro: After a power cut, only PMX2 has come back. The cluster has no QDevice, and VM 100 is needed now.
 steps:
   check:
     title: Find the missing vote
-    task: Check the votes on PMX1 with `pvecm status`, and ping PMX2 at 192.0.2.12.
+    task: Check the votes on PMX2 with `pvecm status`, and ping PMX1 at 192.0.2.11.
     hints:
-      - "On PMX1: `pvecm status` and `ping -c 2 192.0.2.12`"
+      - "On PMX2: `pvecm status` and `ping -c 2 192.0.2.11`"
     questions:
       proof:
-        question: What proves that PMX2 is not running any guests?
+        question: What proves that PMX1 is not running any guests?
         options:
           ping: It does not answer the ping.
           status: It is missing from `pvecm status`.
           power: You have seen that its power is off.
-        why: From PMX1, a broken network looks exactly like a failed node. Check on site or through remote management.
+        why: From PMX2, a broken network looks exactly like a failed node. Check on site or through remote management.
   start:
     title: Lower the expected votes
-    task: PMX2 is definitely off. Run `pvecm expected 1` on PMX1 and start VM 100.
+    task: PMX1 is definitely off. Run `pvecm expected 1` on PMX2 and start VM 100.
     warnings:
-      off: In this exercise PMX2 cannot be repaired yet. Reset the step and leave it off.
+      off: In this exercise PMX1 cannot be repaired yet. Reset the step and leave it off.
     hints:
-      - "On PMX1: `pvecm expected 1` and `qm start 100`"
-    done: You have overridden the quorum safeguard. PMX2 must not run without a connection to PMX1 now.
+      - "On PMX2: `pvecm expected 1` and `qm start 100`"
+    done: You have overridden the quorum safeguard. PMX1 must not run without a connection to PMX2 now.
   return:
     title: Bring the node back
-    task: PMX2 is repaired and cabled. Switch it on and check the expected votes.
+    task: PMX1 is repaired and cabled. Switch it on and check the expected votes.
     hints:
-      - "Switch PMX2 on. On PMX1: `pvecm status`"
-    done: The expected votes rose by themselves when PMX2 joined.
+      - "Switch PMX1 on. On PMX2: `pvecm status`"
+    done: The expected votes rose by themselves when PMX1 joined.
 names:
   node:
     label: Running node
@@ -44,6 +44,9 @@ names:
 variants:
   stays-off: { label: Node that stays off }
   stays-off-with-qdevice: { label: Node and QDevice that stay off }
+  qdevice-came-back: { label: 'QDevice that has come back in the meantime' }
+  node-came-back: { label: 'Node that has come back in the meantime' }
+  qdevice-returns: { label: 'QDevice that can be switched on again' }
   four-nodes:
     label: Two of four nodes down
   service-stopped:

@@ -1,14 +1,16 @@
 /** Shows that the matrix notices when a guide for an outage loses one of its safeguards. */
 import { describe, expect, it } from 'vitest';
 import { leadsOn } from '../../../src/course/how-to/guide.ts';
-import { loadGuide } from '../../../src/site/how-to/files.ts';
+import { checksOf } from '../../../src/course/how-to/outline.ts';
+import { runVariant } from '../../../src/course/how-to/run-variant.ts';
+import { loadGuide, runContext } from '../../../src/site/how-to/files.ts';
 import { guideIds, playMistakes, playVariant } from '../../../tools/exercise/matrix.ts';
 
-/** The guide without the elements of one kind that have this condition or step. */
+/** The guide without the elements of one kind that have this condition, step or key. */
 function without(id: string, safeguard: string) {
   const strip = (instructions) =>
     instructions
-      .filter((one) => `${one.kind} ${one.condition ?? one.step}` !== safeguard)
+      .filter((one) => `${one.kind} ${one.condition ?? one.step ?? one.key}` !== safeguard)
       .map((one) => (one.body ? { ...one, body: strip(one.body) } : one));
   const guide = loadGuide(id);
   return { ...guide, instructions: strip(guide.instructions) };
@@ -36,10 +38,42 @@ describe('a reader who takes a running node for dead', { timeout: 60_000 }, () =
   });
 });
 
+describe('a reader who comes from "A node is down"', { timeout: 60_000 }, () => {
+  it.each([
+    ['start-without-quorum', ['qdevice', 'check:every-missing-node']],
+    ['start-from-replica', ['check:failed-node-off', 'size', 'replicas']],
+  ])('brings along the answer to every check of %s but %j', (id, open) => {
+    const own = checksOf(loadGuide(id)).filter(({ key, from }) => !from?.length && !key.includes('verify'));
+    expect(own.map(({ key }) => key)).toEqual(open);
+  });
+
+  it.each([
+    ['has-quorum', '!still-blocked'],
+    ['no-corosync', '!still-blocked'],
+    ['broken-links', 'unconfirmed'],
+  ])('is stopped before the override on %s, although those answers are out of date', (id, stop) => {
+    const guide = loadGuide('start-without-quorum');
+    const carried = {
+      'check:running-node-quorum': 'pass',
+      'qdevice-back': 'no',
+      'check:missing-node-answer': 'pass',
+    };
+    const variant = { ...guide.variants.find((one) => one.id === id), follow: [], carried };
+    expect(runVariant(guide, variant, runContext())).toMatchObject({ stoppedBy: stop, problems: [] });
+  });
+});
+
 describe('without its safeguard', { timeout: 60_000 }, () => {
   it.each([
     ['node-down', 'out-of-reach', 'play cut-power', /Harm 'ran-twice'/],
-    ['node-down', 'pair', 'if !member !node-runs !can-start no-quorum', /dead end|Timed out/],
+    ['node-down', 'pair', 'step step:override-quorum', /dead end|Timed out/],
+    ['node-down', 'qdevice-returns', 'play revive', /dead end|Timed out/],
+    ['node-down', 'qdevice-stays-down', 'if vote-removed', /Harm 'dead-vote'/],
+    ['start-without-quorum', 'qdevice-returns', 'play revive', /Timed out|exited/],
+    ['start-without-quorum', 'pair-qdevice', 'play override', /Timed out|exited/],
+    ['start-without-quorum', 'node-came-back', 'stop !still-blocked', /Harm '/],
+    ['start-from-replica', 'node-came-back-cut-off', 'stop cut-off', /Harm 'ran-twice'/],
+    ['start-from-replica', 'scratch-disk', 'play forget', /Timed out/],
     ['rejoin-node', 'pair-qdevice', 'if differs', /Timed out.*one working cluster/],
     ['rejoin-node', 'pair-qdevice', 'if has-qdevice', /Harm 'dead-vote'/],
     ['rejoin-node', 'failed-over', 'if managed', /dead end/],
