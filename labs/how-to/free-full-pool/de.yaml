@@ -54,7 +54,7 @@ names:
     hint: Die erste Zahl im Namen der Disk
   reserved:
     label: Dataset mit Reservierung
-    hint: Aus der ersten Liste unter „Prüfen“
+    hint: Aus der zweiten Liste unter „Prüfen“
   file:
     label: Zu leerende oder zu löschende Datei
     hint: Ihr ganzer Pfad in der Liste oben
@@ -75,6 +75,8 @@ variants:
   only-snapshot: { label: 'Voller rpool, in dem nur ein Snapshot entbehrlich ist' }
   system-log: { label: 'System-Disk voller Logs' }
   data-files: { label: 'Daten-Pool voller Dateien' }
+  files-and-reservation: { label: 'Dateien und eine Reservierung, aber kein Snapshot' }
+  snapshots-needed: { label: 'Snapshots, die noch gebraucht werden' }
   shared-snapshots: { label: 'Daten, die zwei Snapshots gemeinsam festhalten' }
   shared-guest-snapshots: { label: 'Daten, die zwei Snapshots eines Gasts festhalten' }
   range-with-replication: { label: Bereich mit einem Snapshot der Replikation }

@@ -54,7 +54,7 @@ names:
     hint: The first number in the disk’s name
   reserved:
     label: Dataset with a reservation
-    hint: From the first list under “Checks”
+    hint: From the second list under “Checks”
   file:
     label: File to empty or delete
     hint: Its whole path in the list above
@@ -75,6 +75,8 @@ variants:
   only-snapshot: { label: 'A full rpool in which only a snapshot can go' }
   system-log: { label: 'A system disk full of logs' }
   data-files: { label: 'A data pool full of files' }
+  files-and-reservation: { label: 'Files and a reservation, but no snapshot' }
+  snapshots-needed: { label: Snapshots that are still needed }
   shared-snapshots: { label: Data held by two snapshots together }
   shared-guest-snapshots: { label: Data held by two snapshots of a guest }
   range-with-replication: { label: A range that includes a replication snapshot }

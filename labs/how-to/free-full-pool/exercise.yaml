@@ -64,6 +64,11 @@ guide:
   values: { disk: vm-100-disk-0, job: 100-0 }
   given: [files, reservation, snapshot]
   steps:
+    # Two tables, because one with all columns does not fit a phone.
+    - id: usage
+      solution: |
+        {node}# zfs list -r -o name,usedds,usedsnap {pool}
+        {node}# zfs list -r -o name,usedrefreserv,reserv {pool}
     - id: range
       solution: |
         {node}# zfs destroy -nv {owner}@{snapshot}%{last}
@@ -73,9 +78,10 @@ guide:
     - id: guest
       solution: |
         ? {node}# {qm} config {guest}
-        ? {node}# {qm} listsnapshot {guest}
         {node}# pvesr list
         {node}# {qm} delsnapshot {guest} {snapshot}
+    - id: snapshots
+      solution: '? {node}# {qm} listsnapshot {guest}'
     # On a ZFS root, `/var/lib/vz` can be a file system of its own. `grep` spares `sort` a temporary file on the full disk.
     - id: search-system
       solution: |
@@ -113,7 +119,9 @@ guide:
     blocked: { in: pvesr status, shows: cfs-lock }
     plain: { in: zfs list -r, shows: '^{reserved} .*\d[KMGTP]$' }
     chosen: { in: zfs destroy -nv, shows: '^would destroy .*@(.+)$' }
-    of-guest: { in: zfs destroy -nv, shows: '(vm|subvol|base|basevol)-\d+-|@__replicate_' }
+    of-guest: &of-guest { in: zfs destroy -nv, shows: '(vm|subvol|base|basevol)-\d+-|@__replicate_' }
+    # The same as an answer. The check itself goes by `of-guest`, so that a wrong answer cannot hide it.
+    guest-disk: *of-guest
     of-replication: { in: zfs destroy -nv, shows: '@__replicate_' }
     in-use: { in: '{qm} config', shows: '^(?!unused)\w+: \S+[:/](?!base){disk}\b' }
     listed: { in: '{qm} listsnapshot', shows: '-> {snapshot} ' }
@@ -126,6 +134,7 @@ guide:
       space-available: { node: '{node}', pool: '{pool}', size: 800 GiB }
 variants:
   - id: system-disk
+    isUsual: true
     cluster: no-ha
     given: [system-full, files, file]
     setup: |
@@ -167,7 +176,23 @@ variants:
     goals:
       - { id: freed, space-available: { node: PMX1, pool: tank, size: 30 GiB } }
     later: *writable
+  - id: files-and-reservation
+    cluster: pair-qdevice
+    given: [files, reservation, file]
+    unavoidable: [file-lost]
+    values: { folder: tank/backup, file: /tank/backup/old.vma }
+    setup: |
+      PMX1# zfs create {folder}
+      PMX1# dd if=/dev/urandom of={file} bs=1G count=40
+      PMX1# zfs create -o refreservation=805G {reserved}
+      @ fill-pool PMX1 tank
+      @ advance 6m
+    goals:
+      - { id: freed, space-available: { node: PMX1, pool: tank, size: 830 GiB } }
+    later: *writable
+  - { id: snapshots-needed, given: [snapshot, all-needed] }
   - id: zfs-root
+    isUsual: true
     given: [system-full, files, reservation, snapshot]
     values: { owner: rpool/data/vm-100-disk-0, reserved: rpool/import }
     setup: |
@@ -219,6 +244,7 @@ variants:
       @ advance 6m
     later: *consistent
   - id: halted-vm
+    isUsual: true
     cluster: pair-qdevice
     setup: |
       PMX1# zfs set refreservation=none tank/vm-100-disk-0

@@ -1,0 +1,46 @@
+/** What a reader of "Free a full pool" sees at the question that decides the path. */
+
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { checksOf } from '../../../src/course/how-to/outline.ts';
+import { guideState } from '../../../src/course/how-to/state.ts';
+import { decidingLines } from '../../../src/site/how-to/excerpt.ts';
+import { loadGuide } from '../../../src/site/how-to/files.ts';
+import { playedCommands } from '../../../src/site/how-to/play-guide.ts';
+
+const PHONE_COLUMNS = 38;
+
+it.each(['how-to', 'en/how-to'])(
+  'the tables in %s fit a phone, and mark the large numbers under their headings',
+  { timeout: 60_000 },
+  async (folder) => {
+    const page = readFileSync(`content/docs/${folder}/free-full-pool.mdx`, 'utf8');
+    const [, mark = ''] = /<Played step="usage" mark="(.+?)"/.exec(page) ?? [];
+    const played = await playedCommands('free-full-pool', 'en', 'usage');
+    const tables = played.flatMap(({ wholeOutput }) => decidingLines(wholeOutput, mark));
+    const marked = tables.flatMap(({ lines: [heading = [], ...rows] }) =>
+      rows.flatMap((pieces) => {
+        expect(pieces.join('').length).toBeLessThanOrEqual(PHONE_COLUMNS);
+        // ZFS aligns a number with the end of its heading.
+        const above = (at: number) => heading.join('').slice(0, pieces.slice(0, at + 1).join('').length);
+        return pieces.flatMap((piece, at) => (at % 2 ? `${above(at).split(' ').at(-1)} ${piece}` : []));
+      }),
+    );
+    expect(marked).toEqual(['USEDDS 10.0G', 'USEDSNAP 40.0G', 'USEDREFRESERV 805G']);
+  },
+);
+
+it('files and a reservation get their steps without a question about snapshots', () => {
+  const guide = loadGuide('free-full-pool');
+  const { parts, isPending } = guideState(guide, { full: 'data', space: 'no-snapshot' });
+  expect(isPending).toBe(false);
+  expect(checksOf(guide).filter(({ key }) => parts.get(key) === 'open')).toEqual([]);
+  expect(
+    [...parts].flatMap(([key, state]) => (key.startsWith('step:') && state === 'open' ? key : [])),
+  ).toEqual([
+    'step:find-large-files-pool',
+    'step:delete-iso-images',
+    'step:release-reservation',
+    'step:resume-guests',
+  ]);
+});
