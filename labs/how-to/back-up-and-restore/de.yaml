@@ -1,35 +1,35 @@
 title: Einen Gast sichern und wiederherstellen
-intro: Ein Upgrade in VM 100 auf PMX1 ist misslungen. Die VM trägt seitdem den Tag `upgraded`, und auf dem Storage `local` liegt ein Backup von vorher.
+intro: Ein Upgrade in VM 100 auf PMX2 ist misslungen. Die VM trägt seitdem den Tag `upgraded`, und auf dem Storage `local` liegt ein Backup von vorher.
 steps:
   backup:
     title: Den jetzigen Stand sichern
     task: Eine Wiederherstellung überschreibt die Disk. Sichern Sie VM 100 deshalb zuerst mit `vzdump` auf `local` und behalten Sie das ältere Backup.
     hints:
-      - "Auf PMX1: `vzdump 100 --storage local --mode snapshot --compress zstd --prune-backups keep-all=1`, dann `pvesm list local --content backup --vmid 100`"
+      - "Auf PMX2: `vzdump 100 --storage local --mode snapshot --compress zstd --prune-backups keep-all=1`, dann `pvesm list local --content backup --vmid 100`"
     done: Die VM ist während des Backups weitergelaufen.
   stop:
     title: Die VM herunterfahren
     task: Fahren Sie VM 100 herunter. Eine laufende VM lässt sich nicht überschreiben.
     hints:
-      - "Auf PMX1: `qm shutdown 100`, dann `qm status 100`"
+      - "Auf PMX2: `qm shutdown 100`, dann `qm status 100`"
     done: HA hat den Auftrag ausgeführt und lässt die VM gestoppt.
   restore:
     title: Das ältere Backup zurückspielen
     task: Spielen Sie das ältere der beiden Backups mit `qmrestore` über VM 100 zurück. `pvesm list local` zeigt ihre Namen.
     hints:
       - Der Name enthält die Uhrzeit des Backups. Zum Überschreiben einer VM brauchen Sie `--force`.
-      - "Auf PMX1: `qmrestore {archive} 100 --storage vmdata --force`"
+      - "Auf PMX2: `qmrestore {archive} 100 --storage vmdata --force`"
     done: Disk und Konfiguration sind wieder auf dem Stand vor dem Upgrade.
   start:
     title: Die VM starten
     task: Starten Sie VM 100 und warten Sie, bis sie antwortet.
     hints:
-      - "Auf PMX1: `qm start 100`, dann `qm status 100`"
+      - "Auf PMX2: `qm start 100`, dann `qm status 100`"
     done: Was die VM zwischen den beiden Backups geschrieben hat, steht jetzt nur noch im jüngeren.
 names:
   guest: { label: Gast-ID }
   node:
-    label: Ihr Node
+    label: Laufender Node
     hint: Auf ihm liegt der Gast oder soll er laufen
   backups:
     label: Backup-Storage
@@ -45,8 +45,14 @@ names:
     hint: Der Node, unter dem der Baum den Gast zeigt
   job:
     label: Replikationsjob
-    hint: JobID in der Liste, eine nach der anderen
+    hint: Gast und Job, mit Bindestrich verbunden
+  copy:
+    label: ID der Kopie
+    hint: Eine, die kein Gast hat
 variants:
+  copy: { label: Kopie unter neuer ID }
+  container-copy: { label: Kopie eines Containers }
+  power-unknown: { label: 'Node, der vielleicht noch läuft' }
   deleted: { label: gelöschter Gast (Stand des Backups) }
   keep-last: { label: Storage mit nur einem aufbewahrten Backup }
   lost-node: { label: verlorener Node }

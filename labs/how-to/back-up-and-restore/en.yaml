@@ -1,35 +1,35 @@
 title: Back up and restore a guest
-intro: An upgrade inside VM 100 on PMX1 has gone wrong. The VM has had the tag `upgraded` since then, and the storage `local` holds a backup from before.
+intro: An upgrade inside VM 100 on PMX2 has gone wrong. The VM has had the tag `upgraded` since then, and the storage `local` holds a backup from before.
 steps:
   backup:
     title: Back up the present state
     task: A restore overwrites the disk, so back up VM 100 to `local` with `vzdump` first. Keep the older backup.
     hints:
-      - "On PMX1: `vzdump 100 --storage local --mode snapshot --compress zstd --prune-backups keep-all=1`, then `pvesm list local --content backup --vmid 100`"
+      - "On PMX2: `vzdump 100 --storage local --mode snapshot --compress zstd --prune-backups keep-all=1`, then `pvesm list local --content backup --vmid 100`"
     done: The VM kept running during the backup.
   stop:
     title: Shut down the VM
     task: Shut down VM 100. A running VM cannot be overwritten.
     hints:
-      - "On PMX1: `qm shutdown 100`, then `qm status 100`"
+      - "On PMX2: `qm shutdown 100`, then `qm status 100`"
     done: HA has carried out the request and leaves the VM stopped.
   restore:
     title: Restore the older backup
     task: Restore the older of the two backups over VM 100 with `qmrestore`. `pvesm list local` shows their names.
     hints:
       - The name contains the time of the backup. Overwriting a VM needs `--force`.
-      - "On PMX1: `qmrestore {archive} 100 --storage vmdata --force`"
+      - "On PMX2: `qmrestore {archive} 100 --storage vmdata --force`"
     done: The disk and the configuration are as they were before the upgrade.
   start:
     title: Start the VM
     task: Start VM 100 and wait until it responds.
     hints:
-      - "On PMX1: `qm start 100`, then `qm status 100`"
+      - "On PMX2: `qm start 100`, then `qm status 100`"
     done: What the VM wrote between the two backups is now only in the newer one.
 names:
   guest: { label: Guest ID }
   node:
-    label: Your node
+    label: Running node
     hint: Where the guest is or will run
   backups:
     label: Backup storage
@@ -45,8 +45,14 @@ names:
     hint: The node below which the tree shows the guest
   job:
     label: Replication job
-    hint: JobID in the list, one after the other
+    hint: Guest and Job, joined by a hyphen
+  copy:
+    label: ID of the copy
+    hint: One that no guest has
 variants:
+  copy: { label: copy under a new ID }
+  container-copy: { label: copy of a container }
+  power-unknown: { label: node that may still be running }
   deleted: { label: deleted guest (as of its backup) }
   keep-last: { label: storage that keeps one backup }
   lost-node: { label: lost node }

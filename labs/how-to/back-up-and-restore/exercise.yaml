@@ -2,16 +2,16 @@
 format: quorate-exercise
 version: 1
 id: back-up-and-restore
-revision: 2
+revision: 3
 kind: lab
 lesson: L5.3
 start:
   cluster: pair-qdevice
   workload:
-    pools:
+    pools: &pools
       - { name: tank, vdevs: mirror sda sdb, storage: vmdata }
     guests:
-      - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 8, ha: true }
+      - { id: 100, type: vm, name: web, host: PMX2, memoryMib: 2048, storage: vmdata, diskGib: 8, ha: true }
   setup: |
     @ advance 1m
     {node}# vzdump {guest} --storage {backups} --compress zstd
@@ -63,23 +63,32 @@ guide:
     {node}# {qm} set {guest} --tags upgraded
   names:
     guest: { kind: guest, example: 100 }
-    node: { kind: node, example: PMX1 }
+    node: { kind: node, example: PMX2 }
     backups: { kind: storage, example: local }
     archive: { kind: volume, example: 'local:backup/vzdump-qemu-100-2026_03_02-09_01_41.vma.zst', ofGuest: true }
     storage: { kind: storage, example: vmdata }
-    lost: { kind: node, example: PMX2, differsFrom: [node], role: failed }
+    lost: { kind: node, example: PMX1, differsFrom: [node], role: failed }
     job: { kind: job, example: 100-0, ofGuest: true }
+    copy: { kind: guest, example: 101, differsFrom: [guest], role: false }
   steps:
     - id: check
       solution: |
         {node}# grep '"{guest}":' /etc/pve/.vmlist
         {node}# {qm} config {guest}
         {node}# pvesm status
-      show: ['^scsi0', '^Name', active]
+    - id: disks
+      solution: '{node}# {qm} config {guest}'
+      show: ['^scsi0']
+    - id: copy
+      solution: |
+        {node}# qmrestore {archive} {copy} --storage {storage} --unique
+        {node}# pct restore {copy} {archive} --storage {storage} --unique
+    - id: no-autostart
+      solution: '{node}# {qm} set {copy} --onboot 0'
     - id: take-over
       solution: |
-        {node}# pvecm nodes
         {node}# pvecm status | grep Quorate
+        {node}# pvecm nodes
         {node}# mv /etc/pve/nodes/{lost}/{configs}/{guest}.conf /root/
     - id: save
       solution: |
@@ -131,6 +140,7 @@ guide:
     at-risk:
       in: pvesr status
       shows: '^{guest}-\d+ +\w+ +\S+ +- |^{guest}-\d+ (?!.* (OK|SYNCING)\s*$)|^JobID(?![\s\S]*^{guest}-)'
+    paused: { in: pvesr status, shows: '^{guest}-\d+ +No ' }
     job-fails: { in: pvesr status, shows: '^{guest}-\d+ (?!.* (OK|SYNCING)\s*$)' }
   goals:
     - id: restored
@@ -144,17 +154,31 @@ guide:
       - id: replicating
         not: { replication-fails: '{guest}' }
 variants:
-  - { id: pair-qdevice, follow: [{ guide: repair-replication }] }
-  - { id: pair, follow: [{ guide: repair-replication }] }
-  - { id: trio-one-replica, follow: [{ guide: repair-replication }] }
-  - { id: zfs-root, follow: [{ guide: repair-replication }] }
-  - { id: no-ha, follow: [{ guide: repair-replication }] }
-  - { id: after-failover, follow: [{ guide: repair-replication }] }
-  - { id: release-8-4, follow: [{ guide: repair-replication }] }
+  # On the clusters of the matrix, the guest is on PMX1.
+  - { id: pair-qdevice, values: &first { node: PMX1, lost: PMX2 }, follow: &repair [{ guide: repair-replication }] }
+  - { id: pair, values: *first, follow: *repair }
+  - { id: trio-one-replica, values: *first, follow: *repair }
+  - { id: zfs-root, values: *first, follow: *repair }
+  - { id: container, values: *first }
+  - { id: no-ha, values: *first, follow: *repair }
+  - { id: after-failover, values: *first, follow: *repair }
+  - { id: release-8-4, values: *first, follow: *repair }
   - id: trio-two-replicas
+    values: *first
     follow:
       - { guide: repair-replication, values: { replica: PMX2 }, goals: [{ id: again, guest-runs: '{guest}' }] }
       - { guide: repair-replication, values: { job: 100-1 } }
+  - id: copy
+    isUsual: true
+    cluster: no-ha
+    values: *first
+    given: [new-id]
+    goals: &copied
+      - { id: restored, guest-restored: { guest: '{copy}', node: '{node}' } }
+      - { id: original, file-contains: { host: '{node}', path: '/etc/pve/{configs}/{guest}.conf', text: upgraded } }
+      - id: stays-off
+        file-contains: { host: '{node}', path: '/etc/pve/{configs}/{copy}.conf', text: 'onboot: 0' }
+  - { id: container-copy, cluster: container, values: *first, given: [new-id], goals: *copied }
   - id: deleted
     setup: |
       @ advance 1m
@@ -175,7 +199,12 @@ variants:
   - id: lost-node
     # The guest never had a job, which shows only once it is on a running node.
     unavoidable: [unreplicated]
-    values: { node: PMX2, lost: PMX1 }
+    isUsual: true
+    start: &on-lost-node
+      workload:
+        pools: *pools
+        guests:
+          - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 8, ha: true }
     given: [node-lost]
     setup: |
       @ advance 1m
@@ -187,7 +216,7 @@ variants:
       @ fault power-off {lost}
       @ advance 2m
   - id: lost-node-ha
-    values: { node: PMX2, lost: PMX1 }
+    start: *on-lost-node
     given: [node-lost]
     setup: |
       @ advance 1m
@@ -197,7 +226,7 @@ variants:
       @ fault power-off {lost}
       @ advance 20m
   - id: node-away
-    values: { node: PMX2, lost: PMX1 }
+    start: *on-lost-node
     setup: |
       PMX1# ha-manager remove vm:100
       @ fault power-off PMX1
@@ -206,10 +235,20 @@ variants:
       - { id: restored, file-exists: { host: PMX2, path: /etc/pve/nodes/PMX1/qemu-server/100.conf } }
       - { id: runs, not: { guest-process: 100 } }
   - id: other-node
-    values: { node: PMX2, lost: PMX1 }
+    start: *on-lost-node
+    given: [node-lost]
     setup: ''
+  - id: power-unknown
+    cluster: no-ha
+    given: [node-lost, power-unknown]
+    setup: |
+      @ advance 2m
+      @ fault power-off PMX1
+      @ advance 2m
+    follow: [{ guide: node-down, given: [power-unknown] }]
   - id: excluded-volume
     cluster: container
+    values: *first
     setup: |
       @ advance 1m
       {node}# vzdump {guest} --storage {backups}
@@ -219,16 +258,15 @@ variants:
       @ advance 1m
       {node}# vzdump {guest} --storage {backups}
       {node}# qm set {guest} --lock backup
-    follow: [{ guide: unlock-guest, next: restart }]
+    follow: [{ guide: unlock-guest, values: { node: PMX2 }, next: restart }]
   - id: backup-only
     given: [backup-only]
     goals:
-      - { id: restored, has-backups: { guest: 100, node: PMX1, count: 2 } }
+      - { id: restored, has-backups: { guest: 100, node: PMX2, count: 2 } }
   # The snapshot marks the writes that only the failed node has.
   - id: failed-over
     unavoidable: [unreplicated]
     cluster: container
-    values: &survivor { node: PMX2, lost: PMX1 }
     given: [node-lost]
     setup: &failure |
       @ advance 2m
@@ -248,7 +286,6 @@ variants:
   - id: lost-container
     cluster: container
     start: { setup: 'PMX1# pvesr delete 100-0' }
-    values: *survivor
     given: [node-lost]
     setup: *failure
     later: *returns
@@ -256,7 +293,6 @@ variants:
     unavoidable: [unprotected, unreplicated]
     cluster: pair
     start: { setup: 'PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1 --strict 1' }
-    values: *survivor
     given: [node-lost]
     setup: *failure
     later: *returns
@@ -264,11 +300,10 @@ variants:
       - { guide: start-without-quorum, values: { node: PMX2, failed: PMX1, address: 192.0.2.11 }, given: [], next: restart }
   - id: way-back
     cluster: no-ha
-    values: *survivor
     given: [node-lost]
     setup: *failure
     follow: [{ guide: after-failover }]
     goals:
       - { id: runs, guest-runs: { guest: 100, node: PMX1 } }
       - { id: original, snapshot-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0, name: unreplicated } }
-  - { id: ceph, start: { cluster: trio-ceph, workload: {} }, values: { storage: vm_nvme } }
+  - { id: ceph, start: { cluster: trio-ceph, workload: {} }, values: { node: PMX1, lost: PMX2, storage: vm_nvme } }

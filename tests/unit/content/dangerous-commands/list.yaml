@@ -79,11 +79,14 @@ leftToGuide:
   clustering/quorum: { guide: start-without-quorum, commands: [pvecm expected 1] }
   live-demo/failure: { guide: after-failover, commands: [zfs rename] }
   how-to/after-failover#stop-if-gone: { guide: remove-dead-node, commands: [delete data] }
+  how-to/change-corosync-address#checks: { guide: change-corosync-address, commands: [restart a service] }
   how-to/grow-pool#*: { guide: replace-data-disk, commands: [pull a disk] }
   how-to/network-maintenance#stop-if-cuts-storage: { guide: shut-down-cluster, commands: [shut down a node] }
   how-to/node-down#keep-the-failed-node-off: { guide: remove-dead-node, commands: [delete data] }
-  how-to/rejoin-node#read-the-log: { guide: rejoin-node, commands: [restart a service] }
+  how-to/remove-dead-node#checks: { guide: remove-dead-node, commands: [delete data] }
   how-to/replace-boot-disk#remove-the-old-disk: { guide: replace-boot-disk, commands: [pull a disk] }
+  how-to/replace-boot-disk#swap-the-disks: { guide: replace-boot-disk, commands: [shut down a node] }
+  how-to/replace-data-disk#swap-the-disks: { guide: replace-data-disk, commands: [shut down a node] }
   how-to/replace-data-disk#checks: { guide: replace-data-disk, commands: [pull a disk] }
   how-to/start-without-quorum#bring-the-nodes-back-once-they-are-repaired:
     { guide: remove-dead-node, commands: [delete data] }
@@ -99,7 +102,6 @@ alreadyFailed:
 
 # A guest or a lone node shuts down in good order, or the object is a setting, an unused disk, or the browser's data.
 harmless:
-  how-to/back-up-and-restore#what-not-to-do: [pull a cable]
   how-to/clear-ha-error#disable-the-resource: [shut something down]
   how-to/clear-ha-error#give-the-guest-a-strict-rule: [delete data]
   how-to/error-messages#host-key-changed: [delete data]
@@ -109,7 +111,6 @@ harmless:
   how-to/rejoin-node#stop-if-quorate: [shut something down]
   how-to/remove-dead-node#stop-if-answers: [shut something down]
   how-to/replace-boot-disk#remove-the-old-disk: [delete data]
-  how-to/replace-qdevice#install-the-client-on-every-node: [delete data]
   how-to/update-node#see-which-guests-can-move: [shut something down]
   how-to/update-node#stop-if-alone: [shut something down, restart something]
   how-to/update-node#turn-off-maintenance-mode: [shut something down]
@@ -134,7 +135,7 @@ readersChoice:
 # against stand-in programs, which shows that they touch no guest but the lab's own.
 notSimulated:
   how-to/free-full-pool: [journalctl --vacuum-size=200M]
-  how-to/rejoin-node#read-the-log: [reboot a node]
+  how-to/rejoin-node#restart-the-cluster-services: [reboot a node]
   content/i18n/my-cluster-fixes#fix.osdDown: [pull a disk]
   # The installer
   how-to/add-node#stop-if-used: [wipe a disk]
