@@ -94,6 +94,7 @@ guide:
   signs:
     locked: { in: '{qm} config', shows: '^lock:' }
     hibernated: { in: '{qm} config', shows: '^lock: suspended' }
+    backup-lock: { in: '{qm} config', shows: '^lock: (backup|clone)' }
     snapshot-lock: { in: '{qm} config', shows: '^lock: snapshot' }
     migrate-lock: { in: '{qm} config', shows: '^lock: migrate' }
     restore-lock: { in: '{qm} config', shows: '^lock: (create|rollback)' }
@@ -115,6 +116,7 @@ guide:
       guest-runs: '{guest}'
 variants:
   - id: backup-lock
+    isUsual: true
     setup: |
       {node}# qm snapshot {guest} {snapshot}
       {node}# qm set {guest} --lock backup
@@ -142,7 +144,7 @@ variants:
       {node}# qm set {guest} --lock migrate
       {node}# ha-manager set vm:{guest} --state started
       @ advance 3m
-    follow: [{ guide: clear-ha-error }]
+    follow: [{ guide: clear-ha-error, values: { node: PMX1 } }]
   - { id: no-lock, setup: '' }
   - id: send-running
     cluster: container
