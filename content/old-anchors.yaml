@@ -616,14 +616,14 @@ how-to/node-down:
 how-to/rejoin-node:
   de:
     gäste-nach-einem-failover-schützen: [1-gäste-nach-einem-failover-schützen]
-    log-lesen: [2-log-lesen]
+    prüfen: [log-lesen, 2-log-lesen]
     corosyncconf-und-schlüssel-vergleichen: [3-corosyncconf-und-schlüssel-vergleichen]
     corosync-adressen-prüfen: [4-adressen-und-links-prüfen]
     cluster-dienste-neu-starten: [5-cluster-dienste-neu-starten]
     statusdienst-neu-starten: [6-statusdienst-pvestatd-prüfen]
   en:
     protect-guests-that-have-failed-over: [1-protect-guests-that-have-failed-over]
-    read-the-log: [2-read-the-log]
+    checks: [read-the-log, 2-read-the-log]
     compare-corosyncconf-and-the-key: [3-compare-corosyncconf-and-the-key]
     check-the-corosync-addresses: [4-check-addresses-and-links]
     restart-the-cluster-services: [5-restart-the-cluster-services]
@@ -766,9 +766,11 @@ how-to/remove-dead-node:
 how-to/repair-replication:
   de:
     replikat-auf-dem-ziel-umbenennen: [1-log-des-jobs-lesen, 2-ursache-beheben]
+    prüfen-ob-ein-laufender-job-noch-vorankommt: [prüfen-ob-ein-job-in-syncing-noch-vorankommt]
     job-starten: [3-job-starten]
   en:
     rename-the-replica-on-the-target: [1-read-the-jobs-log, 2-remove-the-cause]
+    see-whether-a-running-job-still-makes-progress: [see-whether-a-job-in-syncing-still-makes-progress]
     run-the-job: [3-run-the-job]
 
 how-to/replace-boot-disk:

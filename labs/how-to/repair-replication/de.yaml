@@ -44,10 +44,10 @@ names:
     hint: Im Ressourcenbaum über dem Gast
   replica:
     label: Ziel-Node
-    hint: Target im Status, ohne local/
+    hint: Die Spalte Target des Jobs, ohne local/
   job:
     label: Fehlschlagender Job
-    hint: JobID im Status
+    hint: Gast und Job, mit Bindestrich verbunden
   dataset:
     label: Dataset des Storage
     hint: ZFS-Pool in den Einstellungen des Storage
@@ -68,7 +68,7 @@ names:
     hint: Mindestens der Node des Gasts und das Ziel
   guest:
     label: Gast-ID
-    hint: Vor dem Bindestrich in der ID des Jobs
+    hint: Die Spalte Gast des Jobs
   drive:
     label: Disk oder Mount Point
     hint: In Klammern auf der Seite Hardware oder Ressourcen

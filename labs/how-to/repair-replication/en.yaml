@@ -44,10 +44,10 @@ names:
     hint: Above the guest in the resource tree
   replica:
     label: Target node
-    hint: Target in the status, without local/
+    hint: The job’s column Target, without local/
   job:
     label: Failing job
-    hint: JobID in the status
+    hint: Guest and Job, joined by a hyphen
   dataset:
     label: Dataset of the storage
     hint: ZFS Pool in the storage’s settings
@@ -68,7 +68,7 @@ names:
     hint: At least the guest’s node and the target
   guest:
     label: Guest ID
-    hint: Before the hyphen in the job’s ID
+    hint: The job’s column Guest
   drive:
     label: Disk or mount point
     hint: In brackets on the page Hardware or Resources

@@ -72,7 +72,7 @@ guide:
       inShell: [pvecm nodes]
     - id: datasets
       solution: |
-        {node}# grep -E '^zfspool|^\s+pool ' /etc/pve/storage.cfg
+        {node}# grep pool /etc/pve/storage.cfg
     - id: free
       solution: '{replica}# pvesm free {storage}:{disk}'
     - id: limits
@@ -194,6 +194,7 @@ variants:
       PMX2# zpool export tank; zpool import tank tank2
       @ advance 7m
   - id: restricted-storage
+    isUsual: true
     cluster: pair-qdevice
     setup: |
       PMX1# pvesm set vmdata --nodes PMX1
@@ -232,7 +233,7 @@ variants:
     setup: |
       @ fault power-off PMX2
       @ advance 7m
-    follow: [{ guide: remove-dead-node }]
+    follow: [{ guide: remove-dead-node, values: { node: PMX1, dead: PMX2, address: 192.0.2.12, allowed: PMX1 } }]
   - id: new-job
     cluster: no-ha
     given: [nothing-to-rescue]
@@ -274,6 +275,7 @@ variants:
       PMX1# rm /root/.ssh/id_rsa*; ssh-keygen -q -t rsa -N '' -f /root/.ssh/id_rsa
       @ advance 7m
   - id: sshd-stopped
+    isUsual: true
     cluster: pair-qdevice
     setup: |
       PMX2# systemctl disable --now ssh
