@@ -5,10 +5,10 @@ import {
   type Branch,
   type Check,
   checksOf,
+  type Instruction,
   outerStopIn,
   PASS,
   questionOfCheck,
-  type Step,
   type Stop,
   stopsOf,
 } from './outline.ts';
@@ -103,9 +103,11 @@ export class ReaderAnswers {
   }
 
   /** The state says which parts the page shows. The reader takes a branch as answered, but looks at the cluster for a Stop. */
-  follows(part: Branch | Check | Step | Stop): boolean {
-    const state = this.state.parts.get(part.key);
-    const isFollowed = 'condition' in part ? this.#takes(part) : state !== 'ruled-out';
+  follows(part: Instruction): boolean {
+    const state = 'key' in part && this.state.parts.get(part.key);
+    // The Stops of a question that is still asked after a Resume remain its answers.
+    const isLeftOut = this.state.leftOut.has(part) && !(this.#check && outerStopIn([part]));
+    const isFollowed = !isLeftOut && ('condition' in part ? this.#takes(part) : state !== 'ruled-out');
     // The Stops below a check that the reader leaves out are no answers to the check above it.
     if (!isFollowed && checksOf({ instructions: [part] }).length > 0) this.#check = undefined;
     return isFollowed;

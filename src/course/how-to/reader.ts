@@ -121,7 +121,8 @@ export class Reader {
   #readOne(instruction: Instruction, isInStop: boolean): Next {
     if (instruction.kind === 'link')
       return this.#isInDoneStep ? 'continue' : this.#follow(instruction, isInStop);
-    if ('key' in instruction && !this.answers.follows(instruction)) return 'continue';
+    if (('key' in instruction || instruction.kind === 'each') && !this.answers.follows(instruction))
+      return 'continue';
     this.#journey.onInstruction?.(this.#guide, instruction, this.stage);
     switch (instruction.kind) {
       case 'warning':

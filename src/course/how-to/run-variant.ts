@@ -82,13 +82,15 @@ function prepare(guide: Guide, variant: Variant, cluster: MatrixCluster, context
 /** Builds the variant's cluster and plays its setup. Harm counts from the returned `start` on. */
 export function beginJourney(
   guide: Guide,
-  variant: Variant,
+  variant: Variant & Situation,
   context: RunContext,
 ): Journey & { readonly start: World } {
   const cluster = clusterOf(guide, variant, context.matrix);
   const start = context.start ?? prepare(guide, variant, cluster, context);
   const links = [...(variant.follow ?? [])];
-  return { ...context, start, cluster, links, simulation: runFrom(start), changedBy: new Set() };
+  // A reader who enters again has changed the cluster before.
+  const changedBy = new Set(variant.done ? [guide] : []);
+  return { ...context, start, cluster, links, simulation: runFrom(start), changedBy };
 }
 
 function playLater(reader: Reader, ending: Ending, { guide }: Guide, variant: Variant): void {

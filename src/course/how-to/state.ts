@@ -48,16 +48,18 @@ export interface GuideState {
   readonly facts: Facts;
   /** The key of the Stop that ends the guide. */
   readonly endsAt: string | undefined;
+  /** What the reader leaves out, because an answer resumes the guide at a later step. */
+  readonly leftOut: ReadonlySet<Instruction>;
   /** Whether the guide has a verdict that the answers do not give yet. */
   readonly isPending: boolean;
 }
 
 const isVerdict = (one: Instruction): boolean => one.kind === 'if' && one.verdict !== undefined;
 
-/** What a reader who resumes at a step leaves out: all before it, except the questions that the rest depends on. */
-function partsBefore(outline: Outline, step: string): ReadonlySet<Instruction> {
+/** What a reader who resumes at a step leaves out: all on the way to it, except the questions that the rest depends on. */
+function partsBetween(outline: Outline, resume: Stop): ReadonlySet<Instruction> {
   const all = allInstructions(outline.instructions);
-  const start = all.findIndex((one) => one.kind === 'step' && one.key === step);
+  const start = all.findIndex((one) => one.kind === 'step' && one.key === resume.resumesAt);
   const kept = new Set(all.slice(start));
   const needed = new Set<string>();
   // Backwards, so that a part comes after its content and after the branches that depend on it.
@@ -69,7 +71,8 @@ function partsBefore(outline: Outline, step: string): ReadonlySet<Instruction> {
     if (one.kind === 'confirm') needed.add(one.fact);
     if (one.kind === 'if') for (const [fact] of termsOf(one.condition)) needed.add(fact);
   }
-  return new Set(all.filter((one) => !kept.has(one)));
+  const below = all.slice(all.indexOf(resume) + allInstructions([resume]).length);
+  return new Set(below.filter((one) => !kept.has(one)));
 }
 
 /** Goes through the page once, from top to bottom. */
@@ -77,6 +80,7 @@ class Pass {
   readonly parts = new Map<string, PartState>();
   facts: Facts;
   endsAt: string | undefined;
+  leftOut: ReadonlySet<Instruction> = new Set();
   isDecided = false;
   readonly #outline: Outline;
   readonly #progress: Answers;
@@ -84,7 +88,6 @@ class Pass {
   #answer: string | undefined;
   #hasOpenCheck = false;
   #isVerifying = false;
-  #leftOut: ReadonlySet<Instruction> = new Set();
 
   constructor(outline: Outline, progress: Answers) {
     this.#outline = outline;
@@ -95,7 +98,7 @@ class Pass {
 
   visit(block: readonly Instruction[], isShown: boolean): void {
     for (const one of block) {
-      const applies = isShown && this.endsAt === undefined && !this.#leftOut.has(one);
+      const applies = isShown && this.endsAt === undefined && !this.leftOut.has(one);
       if (one.kind === 'ask') this.#check(one, applies);
       else if (one.kind === 'stop') this.#stop(one);
       else if (one.kind === 'step') this.#step(one, applies);
@@ -121,13 +124,14 @@ class Pass {
   }
 
   /** Its answer is a button of its check, so the branches around it do not matter. */
-  #stop({ key, condition, body, resumesAt, standsAlone }: Stop): void {
+  #stop(stop: Stop): void {
+    const { key, condition, body, resumesAt, standsAlone } = stop;
     const isGiven = this.#answer === condition;
     this.parts.set(key, isGiven ? 'confirmed' : 'ruled-out');
     this.visit(body, isGiven);
     if (!isGiven || this.#isVerifying) return;
     this.isDecided = true;
-    if (resumesAt) this.#leftOut = partsBefore(this.#outline, resumesAt);
+    if (resumesAt) this.leftOut = partsBetween(this.#outline, stop);
     else if (!standsAlone) this.endsAt ??= key;
   }
 
@@ -171,11 +175,12 @@ class Pass {
 export function guideState(outline: Outline, progress: Answers): GuideState {
   const pass = new Pass(outline, progress);
   pass.visit(outline.instructions, true);
-  const { parts, facts, endsAt, isDecided } = pass;
+  const { parts, facts, endsAt, leftOut, isDecided } = pass;
   return {
     parts,
     facts,
     endsAt,
+    leftOut,
     isPending: !isDecided && allInstructions(outline.instructions).some(isVerdict),
   };
 }
