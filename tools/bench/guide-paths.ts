@@ -1,11 +1,14 @@
-/** Measures, in both languages on a phone, the weight of each guide and two paths that a reader takes in an outage. */
+/** Measures, in both languages on a phone, each guide's weight, first answer and checks, and two paths that a reader takes in an outage. */
 import { type Browser, chromium, type Page, type Response } from '@playwright/test';
+import { fillText, valuesOf } from '../../src/course/how-to/template.ts';
 import { guideOf } from '../../src/site/exercises/catalog.ts';
 import { CATALOG } from '../../src/site/exercises/index.ts';
+import { loadGuide } from '../../src/site/how-to/files.ts';
 import { CHROMIUM_FLAGS, ensureChromium } from '../browser/chromium.ts';
 import { weightOf } from './page-weights.ts';
 
 const PHONE = { width: 390, height: 844 };
+const COMMAND_MAX = 60;
 const VERDICT = '[data-verdict]:not([hidden], .guide-verify *)';
 
 /** Gives the first answer to each check until there is a verdict, and returns the number of taps. */
@@ -36,9 +39,32 @@ async function measurePaths(browser: Browser, root: string) {
   };
 }
 
+/** The commands of the guide's own checks, with the example's names, and whether each check names a place to click. */
+async function measureChecks(page: Page, id: string) {
+  const example = valuesOf(loadGuide(id));
+  const checks = await page.locator('.guide-check:has([data-template])').evaluateAll((all) =>
+    all.map((check) => ({
+      isFinal: check.closest('.guide-verify') !== null,
+      hasPlace: check.querySelector('.ui-name, .command-path') !== null,
+      commands: [...check.querySelectorAll<HTMLElement>('[data-template]')].map(
+        ({ dataset }) => dataset.template ?? '',
+      ),
+    })),
+  );
+  const own = checks.filter(({ isFinal }) => !isFinal);
+  const commands = checks.flatMap((check) => check.commands).map((command) => fillText(command, example));
+  const answer = await page.locator('.guide-answers > button:visible').first().boundingBox();
+  return {
+    firstAnswerEnd: Math.round(answer ? answer.y + answer.height : Number.NaN),
+    checksWithCommand: own.length,
+    checksWithPlace: own.filter(({ hasPlace }) => hasPlace).length,
+    longCommands: commands.filter(({ length }) => length > COMMAND_MAX),
+  };
+}
+
 async function measureLanguage(root: string) {
   const browser = await chromium.launch({ executablePath: ensureChromium(), args: CHROMIUM_FLAGS });
-  const guides = [];
+  const guides: ({ id: string; bytes: number } & Awaited<ReturnType<typeof measureChecks>>)[] = [];
   try {
     for (const { id } of CATALOG.filter(guideOf)) {
       const page = await browser.newPage({ viewport: PHONE });
@@ -46,11 +72,21 @@ async function measureLanguage(root: string) {
       page.on('response', (response) => responses.push(response));
       await page.goto(`${root}/how-to/${id}/`, { waitUntil: 'networkidle' });
       const { htmlBytes, cssBytes, jsBytes } = await weightOf(id, responses);
-      guides.push({ id, bytes: htmlBytes + cssBytes + jsBytes });
+      guides.push({ id, bytes: htmlBytes + cssBytes + jsBytes, ...(await measureChecks(page, id)) });
       await page.close();
     }
     const mostBytes = Math.max(...guides.map(({ bytes }) => bytes));
-    return { ...(await measurePaths(browser, root)), mostBytes, guides };
+    const sum = (name: 'checksWithCommand' | 'checksWithPlace') =>
+      guides.reduce((total, guide) => total + guide[name], 0);
+    return {
+      ...(await measurePaths(browser, root)),
+      mostBytes,
+      firstAnswersOnScreen: guides.filter(({ firstAnswerEnd }) => firstAnswerEnd <= PHONE.height).length,
+      checksWithCommand: sum('checksWithCommand'),
+      checksWithPlace: sum('checksWithPlace'),
+      longCommands: [...new Set(guides.flatMap(({ longCommands }) => longCommands))],
+      guides,
+    };
   } finally {
     await browser.close();
   }

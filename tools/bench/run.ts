@@ -89,6 +89,7 @@ const GOALS = {
   guideBytes: 90_000,
   guideVerdictTaps: 8,
   guideShortWayScreens: 3,
+  guideFirstAnswersOnScreen: 20,
   firstHourWords: 2500,
   firstHourSteps: 25,
 };

@@ -47,8 +47,8 @@ it('a changelog entry begins with its upgrade steps', () => {
   for (const entry of upgrades) expect(entry).toMatch(/^.+\n\n### Upgrading\n/);
 });
 
-it("the changelog's first entry is the package's version", () => {
-  const [newest] = matches(read('CHANGELOG.md'), /^## (\S+)/gm);
+it("the changelog's first released entry is the package's version", () => {
+  const [newest] = matches(read('CHANGELOG.md'), /^## (?!Unreleased$)(\S+)/gm);
   expect(newest).toBe(JSON.parse(read('package.json')).version);
 });
 
