@@ -1,41 +1,41 @@
 title: Einen defekten Node entfernen
-intro: PMX2 ist endgültig ausgefallen, und HA hat VM 100 auf PMX1 neu gestartet. Entfernen Sie PMX2, damit ein neuer Server beitreten kann.
+intro: PMX1 ist endgültig ausgefallen, und HA hat VM 100 auf PMX2 neu gestartet. Entfernen Sie PMX1, damit ein neuer Server beitreten kann.
 steps:
   check:
     title: Verweise auf den Node finden
-    task: Suchen Sie Gäste, Replikationsjobs und HA-Regeln, die PMX2 noch nennen.
+    task: Suchen Sie Gäste, Replikationsjobs und HA-Regeln, die PMX1 noch nennen.
     hints:
-      - "Auf PMX1: `ls /etc/pve/nodes/PMX2/qemu-server /etc/pve/nodes/PMX2/lxc`, `pvesr list` und `cat /etc/pve/ha/rules.cfg`"
+      - "Auf PMX2: `ls /etc/pve/nodes/PMX1/qemu-server /etc/pve/nodes/PMX1/lxc`, `pvesr list` und `cat /etc/pve/ha/rules.cfg`"
     questions:
       left:
-        question: Was verweist noch auf PMX2?
+        question: Was verweist noch auf PMX1?
         options:
           guest: Die Konfiguration eines Gasts
           job: Ein Replikationsjob
           rule: Eine HA-Regel
-        why: HA hat die Konfiguration von VM 100 verschoben. Ihr Job 100-0 hat jetzt PMX2 als Ziel, und die Regel `web-nodes` nennt diesen Node.
+        why: HA hat die Konfiguration von VM 100 verschoben. Ihr Job 100-0 hat jetzt PMX1 als Ziel, und die Regel `web-nodes` nennt diesen Node.
   references:
     title: Job löschen und Regel ändern
-    task: Ändern Sie die HA-Regel `web-nodes` so, dass sie nur PMX1 nennt, und löschen Sie den Replikationsjob 100-0. Das Ziel des Jobs lässt sich nicht mehr aufräumen. Verwenden Sie deshalb `pvesr delete 100-0 --keep`. Warten Sie, bis der Job seine lokalen Snapshots gelöscht hat und verschwunden ist.
+    task: Ändern Sie die HA-Regel `web-nodes` so, dass sie nur PMX2 nennt, und löschen Sie den Replikationsjob 100-0. Das Ziel des Jobs lässt sich nicht mehr aufräumen. Verwenden Sie deshalb `pvesr delete 100-0 --keep`. Warten Sie, bis der Job seine lokalen Snapshots gelöscht hat und verschwunden ist.
     warnings:
       kept: Die Regel hält VM 100 von Nodes ohne Replikat fern. Setzen Sie den Schritt zurück und ändern Sie die Regel, statt sie zu löschen.
     hints:
-      - "Auf PMX1: `pvesr delete 100-0 --keep` und `ha-manager rules set node-affinity web-nodes --nodes PMX1`"
+      - "Auf PMX2: `pvesr delete 100-0 --keep` und `ha-manager rules set node-affinity web-nodes --nodes PMX2`"
   remove:
     title: Node und QDevice entfernen
-    task: Entfernen Sie PMX2 mit `pvecm delnode PMX2`. Führen Sie danach `pvecm qdevice remove` aus. Dieser Befehl bricht ab, solange ein Node des Clusters offline ist. Stoppen und deaktivieren Sie zuletzt `corosync-qnetd` auf dem Host `zeuge`. Sonst könnte PMX2 über das LAN dessen Stimme bekommen und VM 100 ein zweites Mal starten.
+    task: Entfernen Sie PMX1 mit `pvecm delnode PMX1`. Führen Sie danach `pvecm qdevice remove` aus. Dieser Befehl bricht ab, solange ein Node des Clusters offline ist. Stoppen und deaktivieren Sie zuletzt `corosync-qnetd` auf dem Host `zeuge`. Sonst könnte PMX1 über das LAN dessen Stimme bekommen und VM 100 ein zweites Mal starten.
     warnings:
-      off: PMX2 muss ausgeschaltet bleiben. Setzen Sie den Schritt zurück.
+      off: PMX1 muss ausgeschaltet bleiben. Setzen Sie den Schritt zurück.
     hints:
-      - "Auf PMX1: `pvecm delnode PMX2` und `pvecm qdevice remove`. Auf zeuge: `systemctl disable --now corosync-qnetd`"
-    done: "`CS_ERR_NOT_EXIST` bedeutet nur, dass der Node schon aus war. PMX1 hat jetzt allein Quorum. Prüfen Sie das nach jedem Entfernen, denn es hebt ein `pvecm expected` auf."
+      - "Auf PMX2: `pvecm delnode PMX1` und `pvecm qdevice remove`. Auf zeuge: `systemctl disable --now corosync-qnetd`"
+    done: "`CS_ERR_NOT_EXIST` bedeutet nur, dass der Node schon aus war. PMX2 hat jetzt allein Quorum. Prüfen Sie das nach jedem Entfernen, denn es hebt ein `pvecm expected` auf."
   clean:
     title: Aufräumen
-    task: Kopieren Sie `/etc/pve/nodes/PMX2` nach `/root` und löschen Sie das Original. Entfernen Sie aus `/etc/pve/priv/authorized_keys` die Zeile, die auf `root@PMX2` endet.
+    task: Kopieren Sie `/etc/pve/nodes/PMX1` nach `/root` und löschen Sie das Original. Entfernen Sie aus `/etc/pve/priv/authorized_keys` die Zeile, die auf `root@PMX1` endet.
     warnings:
-      running: VM 100 läuft nicht oder hat ihre Konfiguration verloren. Setzen Sie den Schritt zurück und löschen Sie nur das Verzeichnis von PMX2.
+      running: VM 100 läuft nicht oder hat ihre Konfiguration verloren. Setzen Sie den Schritt zurück und löschen Sie nur das Verzeichnis von PMX1.
     hints:
-      - "Auf PMX1: `cp -r /etc/pve/nodes/PMX2 /root/`, `rm -r /etc/pve/nodes/PMX2` und `sed -i '/ root@PMX2$/d' /etc/pve/priv/authorized_keys`"
+      - "Auf PMX2: `cp -r /etc/pve/nodes/PMX1 /root/`, `rm -r /etc/pve/nodes/PMX1` und `sed -i '/ root@PMX1$/d' /etc/pve/priv/authorized_keys`"
     done: Jetzt kann ein frisch installierter Server beitreten. Richten Sie danach das QDevice und die Replikation neu ein.
 names:
   node:

@@ -1,41 +1,41 @@
 title: Remove a dead node
-intro: PMX2 has failed for good, and HA has recovered VM 100 on PMX1. Remove PMX2 so that a new server can join.
+intro: PMX1 has failed for good, and HA has recovered VM 100 on PMX2. Remove PMX1 so that a new server can join.
 steps:
   check:
     title: Find what refers to the node
-    task: Look for guests, replication jobs and HA rules that still name PMX2.
+    task: Look for guests, replication jobs and HA rules that still name PMX1.
     hints:
-      - "On PMX1: `ls /etc/pve/nodes/PMX2/qemu-server /etc/pve/nodes/PMX2/lxc`, `pvesr list` and `cat /etc/pve/ha/rules.cfg`"
+      - "On PMX2: `ls /etc/pve/nodes/PMX1/qemu-server /etc/pve/nodes/PMX1/lxc`, `pvesr list` and `cat /etc/pve/ha/rules.cfg`"
     questions:
       left:
-        question: What still refers to PMX2?
+        question: What still refers to PMX1?
         options:
           guest: The configuration of a guest
           job: A replication job
           rule: An HA rule
-        why: HA has moved the configuration of VM 100. Its job 100-0 now targets PMX2, and the rule `web-nodes` names that node.
+        why: HA has moved the configuration of VM 100. Its job 100-0 now targets PMX1, and the rule `web-nodes` names that node.
   references:
     title: Delete the job and edit the rule
-    task: Edit the HA rule `web-nodes` so that it names only PMX1, and delete the replication job 100-0. The target of the job cannot be cleaned up, so use `pvesr delete 100-0 --keep`. Wait until the job has deleted its local snapshots and is gone.
+    task: Edit the HA rule `web-nodes` so that it names only PMX2, and delete the replication job 100-0. The target of the job cannot be cleaned up, so use `pvesr delete 100-0 --keep`. Wait until the job has deleted its local snapshots and is gone.
     warnings:
       kept: The rule keeps VM 100 away from nodes without a replica. Reset the step and edit it instead of deleting it.
     hints:
-      - "On PMX1: `pvesr delete 100-0 --keep` and `ha-manager rules set node-affinity web-nodes --nodes PMX1`"
+      - "On PMX2: `pvesr delete 100-0 --keep` and `ha-manager rules set node-affinity web-nodes --nodes PMX2`"
   remove:
     title: Remove the node and the QDevice
-    task: Remove PMX2 with `pvecm delnode PMX2`. Then run `pvecm qdevice remove`, which refuses to work while a node of the cluster is offline. Finally, stop and disable `corosync-qnetd` on the host `zeuge`. Otherwise PMX2 could get its vote over the LAN, and run VM 100 a second time.
+    task: Remove PMX1 with `pvecm delnode PMX1`. Then run `pvecm qdevice remove`, which refuses to work while a node of the cluster is offline. Finally, stop and disable `corosync-qnetd` on the host `zeuge`. Otherwise PMX1 could get its vote over the LAN, and run VM 100 a second time.
     warnings:
-      off: PMX2 must stay off. Reset the step.
+      off: PMX1 must stay off. Reset the step.
     hints:
-      - "On PMX1: `pvecm delnode PMX2` and `pvecm qdevice remove`. On zeuge: `systemctl disable --now corosync-qnetd`"
-    done: "`CS_ERR_NOT_EXIST` only means that the node was already off. PMX1 now has quorum on its own. Check this after every removal, because it ends an override with `pvecm expected`."
+      - "On PMX2: `pvecm delnode PMX1` and `pvecm qdevice remove`. On zeuge: `systemctl disable --now corosync-qnetd`"
+    done: "`CS_ERR_NOT_EXIST` only means that the node was already off. PMX2 now has quorum on its own. Check this after every removal, because it ends an override with `pvecm expected`."
   clean:
     title: Clean up
-    task: Copy `/etc/pve/nodes/PMX2` to `/root` and delete the original. Remove the line that ends in `root@PMX2` from `/etc/pve/priv/authorized_keys`.
+    task: Copy `/etc/pve/nodes/PMX1` to `/root` and delete the original. Remove the line that ends in `root@PMX1` from `/etc/pve/priv/authorized_keys`.
     warnings:
-      running: VM 100 is down or has lost its configuration. Reset the step and delete only the directory of PMX2.
+      running: VM 100 is down or has lost its configuration. Reset the step and delete only the directory of PMX1.
     hints:
-      - "On PMX1: `cp -r /etc/pve/nodes/PMX2 /root/`, `rm -r /etc/pve/nodes/PMX2` and `sed -i '/ root@PMX2$/d' /etc/pve/priv/authorized_keys`"
+      - "On PMX2: `cp -r /etc/pve/nodes/PMX1 /root/`, `rm -r /etc/pve/nodes/PMX1` and `sed -i '/ root@PMX1$/d' /etc/pve/priv/authorized_keys`"
     done: A freshly installed server can now join. Set up the QDevice and replication again afterwards.
 names:
   node:

@@ -3,7 +3,7 @@ format: quorate-exercise
 version: 1
 id: remove-dead-node
 kind: lab
-revision: 5
+revision: 6
 lesson: L7.1
 needsNewest: true
 start:
@@ -14,9 +14,9 @@ start:
     guests:
       - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 32, replication: { schedule: '*/5' }, ha: true }
   setup: |
-    PMX1# ha-manager rules add node-affinity web-nodes --resources vm:100 --nodes PMX2:2,PMX1:1 --strict 1
+    PMX2# ha-manager rules add node-affinity web-nodes --resources vm:100 --nodes PMX1:2,PMX2:1 --strict 1
     @ advance 3m
-    @ fault power-off PMX2
+    @ fault power-off PMX1
     @ advance 6m
 steps:
   - id: check
@@ -29,20 +29,20 @@ steps:
       - id: left
         multiple: true
         options: { guest: false, job: true, rule: true }
-    show: ['^quorum', '^lrm PMX2', '^service']
+    show: ['^quorum', '^lrm PMX1', '^service']
   - id: references
     solution: |
       {node}# pvesr delete {job} --keep
       {node}# ha-manager rules set node-affinity {rule} --nodes {allowed}
     goals:
       - id: job
-        not: { replication-job: { guest: vm:100, to: PMX2 } }
+        not: { replication-job: { guest: vm:100, to: PMX1 } }
       - id: rule
         not:
-          file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: PMX2 }
+          file-contains: { host: PMX2, path: /etc/pve/ha/rules.cfg, text: PMX1 }
     guards:
       - id: kept
-        file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: 'vm:100' }
+        file-contains: { host: PMX2, path: /etc/pve/ha/rules.cfg, text: 'vm:100' }
     wait: 1m
   - id: remove
     solution: |
@@ -54,16 +54,16 @@ steps:
       {node}# pvecm status
     goals:
       - id: removed
-        node-was-removed: PMX2
+        node-was-removed: PMX1
       - id: votes
-        expected-votes: { node: PMX1, count: 1 }
+        expected-votes: { node: PMX2, count: 1 }
       - id: device
-        not: { service-runs: { host: PMX1, unit: corosync-qdevice } }
+        not: { service-runs: { host: PMX2, unit: corosync-qdevice } }
       - id: no-vote
         not: { service-runs: { host: zeuge, unit: corosync-qnetd } }
     guards:
       - id: off
-        powered-off: PMX2
+        powered-off: PMX1
     show: ['Quorate:', 'Expected votes:']
   - id: clean
     solution: |
@@ -74,28 +74,28 @@ steps:
     goals:
       - id: directory
         not:
-          file-exists: { host: PMX1, path: /etc/pve/nodes/PMX2/pve-ssl.pem }
+          file-exists: { host: PMX2, path: /etc/pve/nodes/PMX1/pve-ssl.pem }
       - id: key
-        file-lacks: { host: PMX1, path: /etc/pve/priv/authorized_keys, text: root@PMX2 }
+        file-lacks: { host: PMX2, path: /etc/pve/priv/authorized_keys, text: root@PMX1 }
       - id: own-key
-        file-contains: { host: PMX1, path: /etc/pve/priv/authorized_keys, text: root@PMX1 }
+        file-contains: { host: PMX2, path: /etc/pve/priv/authorized_keys, text: root@PMX2 }
     guards:
       - id: running
         guest-in-service: vm:100
 guide:
   names:
-    node: { kind: node, example: PMX1 }
-    dead: { kind: node, example: PMX2, differsFrom: [node, allowed], role: failed }
+    node: { kind: node, example: PMX2 }
+    dead: { kind: node, example: PMX1, differsFrom: [node, allowed], role: failed }
     witness: { kind: node, example: zeuge, differsFrom: [node], role: false }
-    address: { kind: address, example: 192.0.2.12 }
+    address: { kind: address, example: 192.0.2.11 }
     count: { kind: number, example: 1 }
-    owner: { kind: node, example: PMX2, role: false }
+    owner: { kind: node, example: PMX1, role: false }
     lost: { kind: guest, example: 101, role: false }
     lostJob: { kind: job, example: 101-0, role: false }
     job: { kind: job, example: 100-0, role: false }
     rule: { kind: rule, example: web-nodes, role: false }
     resources: { kind: resources, example: 'vm:100' }
-    allowed: { kind: nodes, example: PMX1 }
+    allowed: { kind: nodes, example: PMX2 }
   values: { guest: 100, pause: 2m }
   setup: |
     @ fault power-off {dead}
@@ -103,9 +103,8 @@ guide:
   steps:
     - id: alive
       solution: |
-        {node}# pvecm nodes
+        {node}# grep online /etc/pve/.members
         {node}# ping -c 2 {address}
-      inShell: [pvecm nodes]
     - id: quorum
       solution: |
         {node}# pvecm status
@@ -185,7 +184,8 @@ guide:
   signs:
     leftover: { in: ha-manager status, shows: '^lrm {dead} ' }
     has-resources: { in: ha-manager status, shows: '^service ' }
-    member: { in: pvecm nodes, shows: ' {dead}( \(local\))?$' }
+    listed: { in: grep online, shows: '"{dead}":' }
+    member: { in: grep online, shows: '"{dead}":.*"online": 1' }
     answers: { in: ping, shows: bytes from }
     blocked: { in: pvecm status, shows: '^Quorate: +No' }
     locked: { in: pvecm qdevice remove, shows: got lock request timeout }
@@ -231,22 +231,31 @@ guide:
       - id: quorate
         quorate: '{node}'
 variants:
+  # On the matrix's clusters, PMX1 runs a guest that HA does not recover, so most runs lose another node.
+  - { id: pair-qdevice, values: &second { node: PMX1, dead: PMX2, address: 192.0.2.12, owner: PMX2, allowed: PMX1 } }
+  - { id: pair, values: *second }
+  - { id: zfs-root, values: *second }
+  - { id: container, values: *second }
+  - { id: no-ha, values: *second }
+  - { id: after-failover, values: *second }
+  - { id: release-8-4, values: *second }
   - id: trio-one-replica
-    values: { dead: PMX3, address: 192.0.2.13, count: 2 }
-  - { id: trio-two-replicas, values: { count: 2 } }
+    values: { node: PMX1, dead: PMX3, address: 192.0.2.13, allowed: PMX1, count: 2 }
+  - { id: trio-two-replicas, isUsual: true, values: { node: PMX1, dead: PMX2, address: 192.0.2.12, allowed: PMX1, count: 2 } }
   - id: ha-group
     cluster: release-8-4
+    values: *second
     setup: |
       PMX1# ha-manager groupadd both --nodes PMX1:2,PMX2:1 --restricted 1
       PMX1# ha-manager set vm:100 --group both
       @ fault power-off PMX2
       @ advance 6m
-  - { id: release-7-3, cluster: no-ha, start: { release: 7.3 } }
+  - { id: release-7-3, cluster: no-ha, start: { release: 7.3 }, values: *second }
   # Without the rule, HA would choose PMX3, which has no replica.
   - id: four-nodes
     cluster: pair-qdevice
     start: { cluster: 4-nodes-qdevice }
-    values: { count: 3, allowed: [PMX1, PMX4] }
+    values: { node: PMX1, dead: PMX2, address: 192.0.2.12, allowed: [PMX1, PMX4], count: 3 }
     setup: |
       PMX1# pvesr create-local-job 100-1 PMX4
       PMX1# ha-manager rules add node-affinity web-nodes --resources vm:100 --nodes PMX1,PMX2,PMX4 --strict 1
@@ -258,19 +267,22 @@ variants:
       goals:
         - id: moved
           guest-runs: { guest: '{guest}', node: PMX4 }
-  - { id: away, cluster: pair-qdevice, given: [repairable] }
-  - { id: running, cluster: pair-qdevice, setup: '' }
+  - { id: away, cluster: pair-qdevice, given: [repairable], values: *second }
+  - { id: running, cluster: pair-qdevice, setup: '', values: *second }
   - id: broken-links
     cluster: no-ha
+    values: *second
     setup: |
       @ fault unplug PMX2 eno2
       @ fault unplug PMX2 eno3
       @ advance 2m
-    follow: [{ guide: rejoin-node, values: { repair: "@ fault plug PMX2 eno2\n@ fault plug PMX2 eno3" } }]
+    follow:
+      - guide: rejoin-node
+        values: { node: PMX1, failed: PMX2, peer: 192.0.2.11, address: 192.0.2.12, link: 10.10.10.11, failedLink: 10.10.10.12, repair: "@ fault plug PMX2 eno2\n@ fault plug PMX2 eno3" }
   # The cluster once had an HA resource, so HA has a status, but no manager that would forget the node.
   - id: former-ha
     cluster: trio-two-replicas
-    values: { count: 2 }
+    values: { node: PMX1, dead: PMX2, address: 192.0.2.12, allowed: PMX1, count: 2 }
     setup: |
       PMX1# ha-manager remove vm:100
       @ advance 20m
@@ -282,11 +294,12 @@ variants:
         - { id: no-leftover, not: { file-contains: { host: PMX1, path: /etc/pve/ha/manager_status, text: PMX2 } } }
   - id: quorum-first
     cluster: pair
-    follow: [{ guide: start-without-quorum, given: [], next: restart }]
+    values: *second
+    follow: [{ guide: start-without-quorum, values: { node: PMX1, failed: PMX2, address: 192.0.2.12 }, given: [], next: restart }]
   - id: two-remain
     cluster: pair-qdevice
     start: { cluster: 4-nodes-qdevice }
-    values: { count: 2 }
+    values: { node: PMX1, dead: PMX2, address: 192.0.2.12, allowed: PMX1, count: 2 }
     setup: |
       @ fault power-off PMX2
       @ fault power-off PMX4
@@ -297,22 +310,25 @@ variants:
   - id: two-of-four
     cluster: pair-qdevice
     start: { cluster: 4-nodes-qdevice }
-    values: { count: 2 }
+    values: { node: PMX1, dead: PMX2, address: 192.0.2.12, allowed: PMX1, count: 2 }
     setup: |
       @ fault power-off PMX2
       @ fault power-off PMX4
       @ advance 6m
   - id: two-of-three
     cluster: trio-two-replicas
+    values: *second
     setup: |
       @ fault power-off PMX2
       @ fault power-off PMX3
       @ advance 6m
-    follow: &quorum [{ guide: start-without-quorum, given: [], next: restart }]
+    follow: &quorum [{ guide: start-without-quorum, values: { node: PMX1, failed: PMX2, address: 192.0.2.12 }, given: [], next: restart }]
     # One dead node is left, so a reload would end the override.
     later: { script: '@ advance 6m' }
   - id: qdevice-dead
+    isUsual: true
     cluster: pair-qdevice
+    values: *second
     given: [witness-lost]
     setup: &both-dead |
       @ fault power-off zeuge
@@ -322,11 +338,12 @@ variants:
   - id: qdevice-dead-no-pause
     cluster: pair-qdevice
     given: [witness-lost]
-    values: { pause: 1s }
+    values: { node: PMX1, dead: PMX2, address: 192.0.2.12, allowed: PMX1, pause: 1s }
     setup: *both-dead
     follow: *quorum
   - id: died-during-run
     cluster: no-ha
+    values: *second
     setup: |
       PMX1# pvesr delete 100-0
       @ advance 2m
@@ -336,17 +353,17 @@ variants:
       @ advance 1m
   - id: replacement
     cluster: pair-qdevice
+    values: *second
     layout: { hasOutsider: true }
     setup: |
       @ fault power-off PMX3
       @ fault power-off PMX2
       @ advance 6m
     follow:
-      - { guide: add-node, values: { new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, nodes: [PMX1] } }
+      - { guide: add-node, values: { node: PMX1, address: 192.0.2.11, new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, nodes: [PMX1] } }
       - { guide: replace-qdevice }
   - id: guest-with-backup
     cluster: no-ha
-    values: { node: PMX2, dead: PMX1, address: 192.0.2.11 }
     setup: |
       PMX1# pvesr delete 100-0
       @ advance 3m
@@ -360,10 +377,10 @@ variants:
       - &second-guest { guide: start-from-replica, values: { guest: 150, job: 150-0 }, next: restart }
   - id: guest-with-replica
     cluster: no-ha
-    values: { node: PMX2, dead: PMX1, address: 192.0.2.11 }
     follow: [{ guide: start-from-replica }, *second-guest]
   - id: expendable-guests
     cluster: pair-qdevice
+    values: *second
     given: [expendable]
     setup: |
       PMX2# qm create 101 --memory 512 --scsi0 vmdata:1 --start 1
@@ -379,6 +396,7 @@ variants:
   # HA cannot recover the guest, and its job has never run.
   - id: expendable-with-rule
     cluster: pair-qdevice
+    values: *second
     given: [expendable]
     setup: |
       PMX2# qm create 101 --memory 512 --scsi0 vmdata:1 --start 1
@@ -397,7 +415,7 @@ variants:
   - id: expendable-in-error
     cluster: pair-qdevice
     given: [expendable]
-    values: { owner: PMX1 }
+    values: { node: PMX1, dead: PMX2, address: 192.0.2.12, allowed: PMX1, owner: PMX1 }
     setup: |
       PMX2# pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --rootfs vmdata:2 --start 1
       PMX2# ha-manager add ct:101
@@ -408,6 +426,7 @@ variants:
     goals: *forgotten
   - id: rule-for-dead-node
     cluster: pair-qdevice
+    values: *second
     setup: |
       PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX2
       @ advance 3m

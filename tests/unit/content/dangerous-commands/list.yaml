@@ -78,6 +78,7 @@ tested:
 leftToGuide:
   clustering/quorum: { guide: start-without-quorum, commands: [pvecm expected 1] }
   live-demo/failure: { guide: after-failover, commands: [zfs rename] }
+  how-to/after-failover#checks: { guide: after-failover, commands: [delete data] }
   how-to/after-failover#stop-if-gone: { guide: remove-dead-node, commands: [delete data] }
   how-to/change-corosync-address#checks: { guide: change-corosync-address, commands: [restart a service] }
   how-to/grow-pool#*: { guide: replace-data-disk, commands: [pull a disk] }
@@ -87,6 +88,7 @@ leftToGuide:
   how-to/replace-boot-disk#remove-the-old-disk: { guide: replace-boot-disk, commands: [pull a disk] }
   how-to/replace-boot-disk#swap-the-disks: { guide: replace-boot-disk, commands: [shut down a node] }
   how-to/replace-data-disk#swap-the-disks: { guide: replace-data-disk, commands: [shut down a node] }
+  how-to/replace-data-disk#verify: { guide: replace-data-disk, commands: [pull a disk] }
   how-to/replace-data-disk#checks: { guide: replace-data-disk, commands: [pull a disk] }
   how-to/start-without-quorum#bring-the-nodes-back-once-they-are-repaired:
     { guide: remove-dead-node, commands: [delete data] }
@@ -216,7 +218,6 @@ warnedAgainst:
   how-to/replace-boot-disk: [zpool add, zpool remove]
   how-to/replace-data-disk: [zpool add]
   how-to/shut-down-cluster: [pvecm expected 1]
-  how-to/shut-down-cluster#when-you-need-this: [shut down a node]
   how-to/update-node: [apt upgrade]
   zfs-limits/index: [zpool add]
   zfs-limits/shrinking: [zpool add]
