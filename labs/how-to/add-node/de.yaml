@@ -1,29 +1,29 @@
 title: Einen Node hinzufügen oder ersetzen
-intro: PMX1 ist der letzte Node seines Clusters und betreibt VM 100 ohne HA. Der Ersatzserver PMX2 ist frisch installiert.
+intro: PMX2 ist der letzte Node seines Clusters und betreibt VM 100 ohne HA. Der Ersatzserver PMX1 ist frisch installiert.
 steps:
   join:
     title: Dem Cluster beitreten
-    task: Lassen Sie PMX2 dem Cluster von PMX1 beitreten (192.0.2.11, root-Passwort „proxmox“). PMX2 verwendet 10.10.10.12 für Link 0 und 10.10.20.12 für Link 1.
+    task: Lassen Sie PMX1 dem Cluster von PMX2 beitreten (192.0.2.12, root-Passwort „proxmox“). PMX1 verwendet 10.10.10.11 für Link 0 und 10.10.20.11 für Link 1.
     hints:
-      - "Auf PMX2: `pvecm add 192.0.2.11 --link0 10.10.10.12 --link1 10.10.20.12`"
-    done: PMX2 hat jetzt die Konfiguration des Clusters, aber weder einen Pool noch Daten der Gäste.
+      - "Auf PMX1: `pvecm add 192.0.2.12 --link0 10.10.10.11 --link1 10.10.20.11`"
+    done: PMX1 hat jetzt die Konfiguration des Clusters, aber weder einen Pool noch Daten der Gäste.
   pool:
     title: Den Pool anlegen
-    task: Legen Sie auf PMX2 den Pool `tank` als Mirror aus `nvme0n1` und `nvme1n1` an. Fügen Sie keinen Storage hinzu, denn der Cluster hat für diesen Pool schon einen.
+    task: Legen Sie auf PMX1 den Pool `tank` als Mirror aus `nvme0n1` und `nvme1n1` an. Fügen Sie keinen Storage hinzu, denn der Cluster hat für diesen Pool schon einen.
     hints:
-      - "Auf PMX2: `zpool create -o ashift=12 tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B`"
+      - "Auf PMX1: `zpool create -o ashift=12 tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B`"
   storage:
     title: Den Storage freigeben
-    task: Der Storage `vmdata` ist auf PMX1 beschränkt. Geben Sie ihn für beide Nodes frei.
+    task: Der Storage `vmdata` ist auf PMX2 beschränkt. Geben Sie ihn für beide Nodes frei.
     warnings:
-      old: Die neue Liste ersetzt die alte und muss deshalb auch PMX1 nennen.
+      old: Die neue Liste ersetzt die alte und muss deshalb auch PMX2 nennen.
     hints:
-      - "Auf PMX1: `pvesm set vmdata --nodes PMX1,PMX2`"
+      - "Auf PMX2: `pvesm set vmdata --nodes PMX2,PMX1`"
   replicate:
     title: Die VM replizieren
-    task: Legen Sie für VM 100 einen Replikationsjob mit dem Ziel PMX2 an und warten Sie seinen ersten Lauf ab.
+    task: Legen Sie für VM 100 einen Replikationsjob mit dem Ziel PMX1 an und warten Sie seinen ersten Lauf ab.
     hints:
-      - "Auf PMX1: `pvesr create-local-job 100-2 PMX2`"
+      - "Auf PMX2: `pvesr create-local-job 100-2 PMX1`"
     done: VM 100 kann jetzt auf beiden Nodes laufen. Um einen Ausfall zu überstehen, brauchen zwei Nodes noch ein QDevice.
 names:
   node:
@@ -56,6 +56,9 @@ names:
   pool:
     label: Pool
     hint: Zeile „pool“, bis zum ersten Schrägstrich
+  dataset:
+    label: Dataset
+    hint: Die ganze Zeile „pool“
   disk1:
     label: Erste leere Disk
     hint: Die Seite „Disks“ zeigt die unbenutzten
@@ -92,3 +95,4 @@ variants:
   shared-rule: { label: 'HA-Regel mit mehreren Gästen' }
   crossed-cables: { label: 'Neuer Node mit vertauschten Kabeln' }
   first-link-down: { label: 'Neuer Node ohne Link 0' }
+  nested-dataset: { label: 'Storage auf einem Dataset im Pool' }

@@ -1,29 +1,29 @@
 title: Add or replace a node
-intro: PMX1 is the only node left in its cluster and runs VM 100 without HA. The replacement server PMX2 is freshly installed.
+intro: PMX2 is the only node left in its cluster and runs VM 100 without HA. The replacement server PMX1 is freshly installed.
 steps:
   join:
     title: Join the cluster
-    task: Join PMX2 to the cluster of PMX1 (192.0.2.11, root password “proxmox”). PMX2 uses 10.10.10.12 for link 0 and 10.10.20.12 for link 1.
+    task: Join PMX1 to the cluster of PMX2 (192.0.2.12, root password “proxmox”). PMX1 uses 10.10.10.11 for link 0 and 10.10.20.11 for link 1.
     hints:
-      - "On PMX2: `pvecm add 192.0.2.11 --link0 10.10.10.12 --link1 10.10.20.12`"
-    done: PMX2 now has the configuration of the cluster, but no pool and no guest data.
+      - "On PMX1: `pvecm add 192.0.2.12 --link0 10.10.10.11 --link1 10.10.20.11`"
+    done: PMX1 now has the configuration of the cluster, but no pool and no guest data.
   pool:
     title: Create the pool
-    task: On PMX2, create the pool `tank` as a mirror of `nvme0n1` and `nvme1n1`. Do not add a storage, because the cluster already has one for this pool.
+    task: On PMX1, create the pool `tank` as a mirror of `nvme0n1` and `nvme1n1`. Do not add a storage, because the cluster already has one for this pool.
     hints:
-      - "On PMX2: `zpool create -o ashift=12 tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B`"
+      - "On PMX1: `zpool create -o ashift=12 tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B`"
   storage:
     title: Extend the storage
-    task: The storage `vmdata` is restricted to PMX1. Allow it on both nodes.
+    task: The storage `vmdata` is restricted to PMX2. Allow it on both nodes.
     warnings:
-      old: The new list replaces the old one, so it must also name PMX1.
+      old: The new list replaces the old one, so it must also name PMX2.
     hints:
-      - "On PMX1: `pvesm set vmdata --nodes PMX1,PMX2`"
+      - "On PMX2: `pvesm set vmdata --nodes PMX2,PMX1`"
   replicate:
     title: Replicate the VM
-    task: Create a replication job for VM 100 with the target PMX2, and wait for its first run.
+    task: Create a replication job for VM 100 with the target PMX1, and wait for its first run.
     hints:
-      - "On PMX1: `pvesr create-local-job 100-2 PMX2`"
+      - "On PMX2: `pvesr create-local-job 100-2 PMX1`"
     done: VM 100 can now run on either node. Two nodes also need a QDevice to survive a failure.
 names:
   node:
@@ -56,6 +56,9 @@ names:
   pool:
     label: Pool
     hint: The line “pool”, up to the first slash
+  dataset:
+    label: Dataset
+    hint: The whole line “pool”
   disk1:
     label: First empty disk
     hint: The page Disks shows which are unused
@@ -92,3 +95,4 @@ variants:
   shared-rule: { label: 'HA rule with several guests' }
   crossed-cables: { label: 'New node with crossed cables' }
   first-link-down: { label: 'New node without link 0' }
+  nested-dataset: { label: 'Storage on a dataset inside the pool' }

@@ -3,18 +3,19 @@ format: quorate-exercise
 version: 1
 id: add-node
 kind: lab
+revision: 2
 lesson: L7.1
 start:
   cluster: empty-pair
   workload:
     pools:
-      - { name: tank, vdevs: mirror nvme0n1 nvme1n1, storage: vmdata, hosts: [PMX1] }
+      - { name: tank, vdevs: mirror nvme0n1 nvme1n1, storage: vmdata, hosts: [PMX2] }
     guests:
-      - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 8 }
+      - { id: 100, type: vm, name: web, host: PMX2, memoryMib: 2048, storage: vmdata, diskGib: 8 }
   setup: |
-    PMX1# pvecm create pve-cluster --link0 10.10.10.11 --link1 10.10.20.11
+    PMX2# pvecm create pve-cluster --link0 10.10.10.12 --link1 10.10.20.12
     @ advance 30s
-    PMX1# pvesm set vmdata --nodes PMX1
+    PMX2# pvesm set vmdata --nodes PMX2
 conditions:
   joined: { all: [{ in-cluster: '{new}' }, { quorate: '{new}' }] }
 steps:
@@ -35,16 +36,16 @@ steps:
       {new}# zpool create -o ashift=12 {pool} mirror /dev/disk/by-id/{disk1} /dev/disk/by-id/{disk2}
     goals:
       - id: mirrored
-        pool-mirrored: { node: PMX2, pool: tank }
+        pool-mirrored: { node: PMX1, pool: tank }
   - id: storage
     solution: |
       {node}# pvesm set {storage} --nodes {nodes},{new}
     goals:
       - id: new
-        storage-active: { node: PMX2, storage: vmdata }
+        storage-active: { node: PMX1, storage: vmdata }
     guards:
       - id: old
-        storage-active: { node: PMX1, storage: vmdata }
+        storage-active: { node: PMX2, storage: vmdata }
   - id: replicate
     solution: |
       {node}# pvesr create-local-job {job} {new}
@@ -55,29 +56,36 @@ steps:
     wait: 3m
 guide:
   names:
-    node: { kind: node, example: PMX1 }
-    address: { kind: address, example: 192.0.2.11 }
-    new: { kind: node, example: PMX2, differsFrom: [node, nodes, allowed], role: false }
-    link0: { kind: address, example: 10.10.10.12, differsFrom: [address] }
-    link1: { kind: address, example: 10.10.20.12, differsFrom: [address, link0] }
+    node: { kind: node, example: PMX2 }
+    address: { kind: address, example: 192.0.2.12 }
+    new: { kind: node, example: PMX1, differsFrom: [node, nodes, allowed], role: false }
+    link0: { kind: address, example: 10.10.10.11, differsFrom: [address] }
+    link1: { kind: address, example: 10.10.20.11, differsFrom: [address, link0] }
     port0: { kind: interface, example: eno2 }
     port1: { kind: interface, example: eno3 }
     storage: { kind: storage, example: vmdata }
-    nodes: { kind: nodes, example: PMX1 }
+    nodes: { kind: nodes, example: PMX2 }
     pool: { kind: pool, example: tank }
+    dataset: { kind: dataset, example: tank/guests }
     disk1: { kind: disk, example: nvme-A }
     disk2: { kind: disk, example: nvme-B }
     job: { kind: job, example: 100-2, role: false }
     rule: { kind: rule, example: web-nodes, role: false }
     resources: { kind: resources, example: 'vm:100' }
-    allowed: { kind: nodes, example: PMX1 }
+    allowed: { kind: nodes, example: PMX2 }
   values: { guest: 100, job: '{guest}-2' }
   layout: { hasOutsider: true }
   setup: ''
   steps:
     - id: members
       solution: |
-        {node}# grep -hsE 'online|ring._addr|device' /etc/pve/.members /etc/pve/corosync.conf
+        {node}# grep online /etc/pve/.members
+    - id: device
+      solution: |
+        {node}# grep -w device /etc/pve/corosync.conf
+    - id: links
+      solution: |
+        {node}# grep _addr /etc/pve/corosync.conf
     - id: fresh
       solution: |
         @ fault power-on {new}
@@ -103,7 +111,7 @@ guide:
         {node}# systemctl stop pve-ha-crm
     - id: start-ha
       solution: |
-        {node}# systemctl start pve-ha-lrm pve-ha-crm
+        {all}# systemctl start pve-ha-lrm pve-ha-crm
     - id: keys
       solution: |
         {new}# pvecm updatecerts
@@ -116,6 +124,9 @@ guide:
     - id: disks
       solution: |
         {new}# ls -l /dev/disk/by-id
+    - id: dataset
+      solution: |
+        {new}# zfs create -p {dataset}
     - id: guests
       solution: |
         {node}# grep -rl ' {storage}:' /etc/pve/nodes
@@ -132,14 +143,17 @@ guide:
       show: ['^Nodes:', 'Quorate:']
       inShell: [pvecm status]
   signs:
-    two-links: { in: grep -hsE, shows: ring1_addr }
-    clustered: { in: grep -hsE, shows: online }
-    offline: { in: grep -hsE, shows: '"online": 0' }
-    several: { in: grep -hsE, shows: 'online.*\n.*online' }
+    two-links: { in: grep _addr, shows: ring1_addr }
+    clustered: { in: grep online, shows: online }
+    offline: { in: grep online, shows: '"online": 0' }
+    several: { in: grep online, shows: 'online.*\n.*online' }
+    three: { in: grep online, shows: 'online.*\n.*online.*\n.*online' }
+    joined: { in: grep online, shows: '"{new}":' }
     used: { in: ls /etc/pve, shows: '\.conf\b' }
     unreachable: { in: ping, shows: '100% packet loss' }
     zfs: { in: cat, shows: '^zfspool: {storage}$' }
     restricted: { in: cat, shows: '^\w+: {storage}(?:\n\t.*)*\n\tnodes ' }
+    nested: { in: cat, shows: '^zfspool: {storage}(?:\n\t.*)*\n\tpool \S+/' }
     has-pool: { in: zpool list, shows: '^{pool} ' }
     guests: { in: grep -rl, shows: '(\d+)\.conf$' }
     rules: { in: grep -hs, shows: '^node-affinity: (\S+)' }
@@ -159,17 +173,18 @@ guide:
 variants:
   - id: example
     setup: |
-      PMX1# pvecm create pve-cluster --link0 10.10.10.11 --link1 10.10.20.11
+      PMX2# pvecm create pve-cluster --link0 10.10.10.12 --link1 10.10.20.12
       @ advance 30s
-      PMX1# pvesm set vmdata --nodes PMX1
-      PMX1# ha-manager add vm:100
-      PMX1# ha-manager rules add node-affinity web-nodes --resources vm:100 --nodes PMX1 --strict 1
+      PMX2# pvesm set vmdata --nodes PMX2
+      PMX2# ha-manager add vm:100
+      PMX2# ha-manager rules add node-affinity web-nodes --resources vm:100 --nodes PMX2 --strict 1
       @ advance 1m
   - id: pair-qdevice
-    values: &third { new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, allowed: [PMX1, PMX2] }
+    isUsual: true
+    values: &third { node: PMX1, address: 192.0.2.11, new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, allowed: [PMX1, PMX2] }
   - { id: pair, values: *third }
   - id: trio-one-replica
-    values: &fourth { new: PMX4, link0: 10.10.10.14, link1: 10.10.20.14 }
+    values: &fourth { node: PMX1, address: 192.0.2.11, new: PMX4, link0: 10.10.10.14, link1: 10.10.20.14, allowed: [PMX1] }
   - { id: trio-two-replicas, values: *fourth }
   - { id: zfs-root, values: *third }
   # Migrating a container restarts it, which would count as an outage.
@@ -200,7 +215,7 @@ variants:
         replicated: { guest: 1000, to: PMX3 }
   - id: shared-rule
     cluster: pair-qdevice
-    values: { new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, allowed: [PMX1, PMX2], resources: 'vm:100,vm:1000' }
+    values: { node: PMX1, address: 192.0.2.11, new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, allowed: [PMX1, PMX2], resources: 'vm:100,vm:1000' }
     setup: |
       PMX1# qm create 1000 --scsi0 vmdata:1
       PMX1# ha-manager add vm:1000 --state stopped
@@ -208,6 +223,17 @@ variants:
     goals:
       - { id: nodes, file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: 'nodes PMX1,PMX2,PMX3' } }
       - { id: resources, file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: 'resources vm:100,vm:1000' } }
+  - id: nested-dataset
+    cluster: pair-qdevice
+    values: { node: PMX1, address: 192.0.2.11, new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, storage: nested, dataset: tank/guests }
+    setup: |
+      PMX1# zfs create tank/guests
+      PMX2# zfs create tank/guests
+      PMX1# pvesm add zfspool nested --pool tank/guests --nodes PMX1,PMX2
+      PMX1# qm disk move 100 scsi0 nested --delete 1
+      @ advance 6m
+    goals:
+      - { id: active, storage-active: { node: PMX3, storage: nested } }
   - { id: no-cluster, setup: '' }
   - { id: has-guests, cluster: pair-qdevice, values: *third, setup: 'PMX3# qm create 200' }
   - { id: loose-cable, cluster: pair-qdevice, values: *third, setup: '@ fault unplug PMX3 eno3' }
@@ -220,11 +246,11 @@ variants:
       PMX3# sed -i 's/eno2/PORT/;s/eno3/eno2/;s/PORT/eno3/' /etc/network/interfaces && ifreload -a
   - id: replacement
     cluster: pair-qdevice
-    values: { new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, nodes: [PMX1] }
+    values: { node: PMX1, address: 192.0.2.11, new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, nodes: [PMX1] }
     setup: |
       @ fault power-off PMX3
       @ fault power-off PMX2
       @ advance 6m
     follow:
-      - { guide: remove-dead-node, next: restart }
+      - { guide: remove-dead-node, values: { node: PMX1, dead: PMX2, address: 192.0.2.12 }, next: restart }
       - { guide: replace-qdevice }
