@@ -41,7 +41,6 @@ show_file() { show_as "cat /etc/pve/$1" "cd /etc/pve/nodes && if [ -e ../$1 ]; t
 keep_only() { grep -oE "^root@\S+:~# .*|^==== Quorate: .*|$1"; }
 mask_logins() { sed -E 's#//\S*@#//#; s# [^ /]*@# #; s/(key|secret|token|pass[a-z]*)=[^,]*/\1=removed/gI'; }
 show_as 'pvecm status' 'pvecm status 2>&1'
-show_as 'corosync-cfgtool -s' 'corosync-cfgtool -s || true'
 show_cmd 'ha-manager status'
 show_file corosync.conf | keep_only '^\s*(\w+ *\{|\}|(${COROSYNC_KEYS}):\s*\S+)'
 for file in storage.cfg replication.cfg jobs.cfg ha/resources.cfg ha/groups.cfg ha/rules.cfg; do
@@ -69,7 +68,9 @@ for node in $(echo "$nodes"); do
   on_node true || { echo "==== Quorate: $node is unreachable ===="; continue; }
   for words in pveversion date 'free -m' 'qm list' 'pct list' 'pvesr status' 'pvesm status'; do show_cmd "$words"; done
   for words in 'zpool status' 'zpool list -v'; do show_as "$words" "$words 2>&1"; done
-  show_as 'zfs get -H -s local,received sync' 'zfs get -H -s local,received sync || true'
+  for words in 'zfs get -H -s local,received sync' 'corosync-cfgtool -s' 'systemctl is-active pve-ha-lrm pve-ha-crm watchdog-mux'; do
+    show_as "$words" "$words || true"
+  done
   show_as 'ip link' 'ip link || true' | keep_only '^[0-9]+: \S+ <NO-CARRIER\S*'
   show_as 'cat /etc/network/interfaces' 'cd /etc/network && cat interfaces &&
     for f in $(sed -nE "s#^\s*source\s+##p; s#^\s*source-directory\s+(\S+)#\1/*#p" interfaces); do echo; [ ! -f $f ] || cat $f || exit; done' |

@@ -22,6 +22,8 @@ export const uplink = z.object({
   isMesh: flag,
 });
 
+export const HA_UNITS = ['pve-ha-lrm', 'pve-ha-crm', 'watchdog-mux'] as const;
+
 export const node = z.object({
   name,
   id: integer(1, 2 ** 32 - 1),
@@ -45,6 +47,8 @@ export const node = z.object({
   lrm: z.optional(z.enum(['active', 'idle', 'maintenance', 'stopped', 'unknown'])),
   /** The node is online and in maintenance mode, but its LRM has an old timestamp. */
   isStoppedInMaintenance: flag,
+  /** The HA services that are not active, except an LRM whose state says so. Absent if they were not read. */
+  stoppedUnits: z.optional(list(z.enum(HA_UNITS), HA_UNITS.length)),
   memoryMib: z.optional(mebibytes),
   usedMemoryMib: z.optional(mebibytes),
   cpus,

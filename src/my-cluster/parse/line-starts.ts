@@ -28,7 +28,7 @@ const OUTPUT = anyOf(
   /\/etc\/pve\/\S|\d{3,9}\.conf:|\[\{"|\[[\w:-]+\]$|-{17,}$|---$/,
   /(?:Cluster|Quorum|Votequorum|Membership) information/,
   /[A-Z][a-z]+(?: [A-Za-z]+)?:(?: |$)/,
-  /Local node ID|LINK(?: ID|:) /,
+  /Local node ID|LINK(?: ID|:) |(?:(?:in)?active|failed)$/,
   /quorum (?:OK|No q)|(?:master|lrm|fencing) \S+ \(|service \w+:/,
   /JobID +[ET]|\d{3,9}-\d+ +(?:Yes|No|local\/)/,
   /Name +Type +St|[a-zA-Z][\w.-]* +[a-z]+ +(?:active|inactive|disabled) +\d/,

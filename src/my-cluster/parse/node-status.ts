@@ -1,6 +1,8 @@
-/** Parses the output of `pveversion`, `free` and `date`. */
+/** Parses the output of `pveversion`, `free`, `date`, and `systemctl is-active` for the HA services. */
+import { HA_UNITS } from '../inventory/node.ts';
 import { plainCommand } from './commands.ts';
 import { addHost, type Context, markRead, noteOtherNode, parseSize, type Reader } from './context.ts';
+import { reportValue } from './health.ts';
 import { localSeconds } from './local-time.ts';
 
 /**
@@ -41,6 +43,16 @@ const readMemory: Reader = (context, { text, number }, at) => {
   return read;
 };
 
+const readHaUnits: Reader = (context, line, at) => {
+  const states = context.lines.slice(at, at + HA_UNITS.length).map(({ text }) => text);
+  if (!/^(?:(?:(?:in)?active|failed|(?:de)?activating)(?:,|$)){3}$/.test(states.join())) {
+    reportValue(context, line);
+    return undefined;
+  }
+  addHost(context, context.host, { stoppedUnits: HA_UNITS.filter((_, place) => states[place] !== 'active') });
+  return { format: 'systemctl is-active', count: states.length };
+};
+
 export function versionIn(text: string): { version: number; minorVersion: number } | undefined {
   const [, major, minor] = /^pve-manager(?:\/|: )(\d{1,2})\.(\d{1,2})/.exec(text) ?? [];
   return major === undefined ? undefined : { version: Number(major), minorVersion: Number(minor) };
@@ -53,8 +65,9 @@ export const readNodeStatus: Reader = (context, line, at) => {
     addHost(context, context.host, version);
     return { format: 'pveversion', count: 1 };
   }
-  const isDate = /^date(?: -[IR]\w*)?$/.test(context.lines[at - 1]?.command ?? '');
-  return isDate && noteDate(context, line.text)
+  const command = context.lines[at - 1]?.command ?? '';
+  if (command.endsWith(`systemctl is-active ${HA_UNITS.join(' ')}`)) return readHaUnits(context, line, at);
+  return /^date(?: -[IR]\w*)?$/.test(command) && noteDate(context, line.text)
     ? { format: 'date', count: 1 }
     : readMemory(context, line, at);
 };

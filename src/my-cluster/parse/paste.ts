@@ -48,6 +48,7 @@ export type Format =
   | 'ceph osd crush rule dump'
   | 'pveceph pool ls'
   | 'pveversion'
+  | 'systemctl is-active'
   | 'free'
   | 'date'
   | 'pvesh';
@@ -80,6 +81,7 @@ export interface PastedHost {
   rootUsedPercent?: number;
   memoryBytes?: number;
   usedMemoryBytes?: number;
+  stoppedUnits?: Node['stoppedUnits'];
 }
 
 export interface PastedDisk {

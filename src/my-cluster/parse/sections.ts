@@ -159,7 +159,8 @@ export function checkSilence(
 ): void {
   const isCluster = context.paste.settings.expectedVotes !== undefined;
   const mustPrint =
-    /^(?:pvesm status|pvesh get)/.test(command) || (isCluster && command.startsWith('corosync-cfgtool'));
+    /^(?:pvesm status|pvesh get|systemctl)/.test(command) ||
+    (isCluster && command.startsWith('corosync-cfgtool'));
   if (mustPrint && context.startedAt !== undefined && next?.command !== undefined)
     addFlaw(context, { kind: 'failed', line, text: command });
 }

@@ -94,11 +94,12 @@ function restart(
 
 /** The obstacle, if any, that prevents HA from acting at all. */
 function haObstacle({ setting: context, impact }: Recovery, guest: Guest): Obstacle | undefined {
-  const { haFault } = context.inventory;
+  const { haFault, nodes } = context.inventory;
   const { haState = 'started' } = guest;
   // A guest that is being moved is recovered like any other.
   const isManaged = haState === 'started' || haState === 'busy';
-  const isUnclear = haFault === 'unknown' || context.unclear.has('haStatus');
+  const lacksService = nodes.some(({ stoppedUnits }) => stoppedUnits?.length);
+  const isUnclear = haFault === 'unknown' || lacksService || context.unclear.has('haStatus');
   return worstOf([
     impact.quorum === 'lost' && { kind: 'down', reason: 'noQuorum' },
     (haFault === 'disarmed' || haFault === 'noMaster') && { kind: 'down', reason: 'haOff' },

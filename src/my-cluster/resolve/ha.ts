@@ -124,6 +124,8 @@ export function resolveHa(
     if (!node) continue;
     node.lrm = lrm === 'stoppedInMaintenance' ? 'maintenance' : lrm;
     if (lrm === 'stoppedInMaintenance' && !node.isOffline) node.isStoppedInMaintenance = true;
+    if (lrm?.startsWith('stopped'))
+      node.stoppedUnits &&= node.stoppedUnits.filter((unit) => unit !== 'pve-ha-lrm');
   }
   markUnlistedNodes(paste, nodes.list);
   if (showsRules(paste, nodes.list)) paste.topics.push({ topic: 'haRules' });

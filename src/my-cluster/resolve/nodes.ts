@@ -172,6 +172,7 @@ function hostFacts({
   rootUsedPercent,
   memoryBytes,
   usedMemoryBytes,
+  stoppedUnits,
 }: PastedHost = {}) {
   const mebibytes = (bytes?: number) =>
     bytes === undefined ? undefined : clamp(Math.round(bytes / 2 ** 20), 0, 2 ** 26);
@@ -180,6 +181,7 @@ function hostFacts({
     minorVersion,
     cpus: cpus || undefined,
     rootUsedPercent,
+    stoppedUnits,
     memoryMib: mebibytes(memoryBytes),
     usedMemoryMib: mebibytes(usedMemoryBytes),
   };

@@ -91,12 +91,16 @@ function markHalted({ field, value, guest }: Case): void {
     guest.halted = HALTED_STATES.find((state) => state === value) ?? guest.halted;
 }
 
-/** The guests that should be serving clients, but are stopped or have every network card disconnected. */
+/** The guests that should be serving clients, but are stopped, are kept off by HA or have no connected network card. */
 function idleGuests(paste: Paste, { guests, haFault }: Inventory): { line: number; text: string }[] {
+  // A stopped resource is usual, unless all are. A disabled one is often left over from a repair.
+  const isAllOff = guests.every(({ isHa, isStopped }) => !isHa || isStopped);
   return guests.flatMap(({ id, haState, isStopped, lock }) => {
     const [pasted, line] = [paste.guests.get(id), paste.stoppedAt.get(id)];
     if (line !== undefined && haState === 'started' && !haFault && !lock)
       return { line, text: `VMID ${id}: stopped, HA: started` };
+    if (pasted && (haState === 'disabled' || (haState === 'stopped' && isAllOff)))
+      return { line: pasted.line, text: `VMID ${id}: HA: ${haState}` };
     return pasted?.isDisconnected && !isStopped ? { line: pasted.line, text: `VMID ${id}: link_down=1` } : [];
   });
 }

@@ -21,6 +21,7 @@ export const RISK_KINDS = {
   osdDown: { severity: 'critical', page: 'ceph/failure-test' },
   monitorDown: { severity: 'critical', page: 'ceph/failure-test' },
   lrmStopped: { severity: 'critical', page: 'how-to/rejoin-node' },
+  haUnitStopped: { severity: 'critical', page: 'how-to/rejoin-node' },
   replicaFailing: { severity: 'critical', page: 'how-to/repair-replication' },
   replicaOverdue: { severity: 'critical', page: 'how-to/repair-replication' },
   replicaDisabled: { severity: 'critical', page: 'how-to/repair-replication' },

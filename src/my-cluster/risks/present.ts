@@ -57,10 +57,12 @@ export function haStateFindings(lookup: ClusterIndex, { id: guest, node, haState
 
 function lrmFindings({ inventory: { nodes, guests } }: ClusterIndex): Finding[] {
   const severity = guests.some(({ isHa }) => isHa) ? undefined : 'note';
-  return nodes.flatMap(({ name, lrm, isOffline, isStoppedInMaintenance }) => {
+  return nodes.flatMap(({ name, lrm, isOffline, isStoppedInMaintenance, stoppedUnits = [] }) => {
     const findings: Finding[] = lrm === 'maintenance' ? [{ code: 'maintenance', node: name }] : [];
     if (isStoppedInMaintenance || (lrm === 'stopped' && !isOffline))
       findings.push({ code: 'lrmStopped', node: name, severity });
+    for (const unit of stoppedUnits)
+      findings.push({ code: 'haUnitStopped', node: name, name: unit, severity });
     return findings;
   });
 }

@@ -115,6 +115,7 @@ function guestSentences(
   const lackMemory = inventory.nodes.filter(
     ({ memoryMib, isOffline }) => memoryMib === undefined && !isOffline,
   );
+  const lackUnits = inventory.nodes.filter(({ stoppedUnits, isOffline }) => !stoppedUnits && !isOffline);
   return [
     text('assumed.running'),
     about('assumed.guestStorage', unplaced, hasUnknownStorage),
@@ -125,6 +126,7 @@ function guestSentences(
     about('assumed.noTies', managed, ({ isConfigRead }) => !isConfigRead),
     about('assumed.hasReplica', managed, ({ replicas }) => replicas.some(({ state }) => state === undefined)),
     managed.length > 0 && !isRead(inventory, 'haStatus') && !inventory.haFault && text('assumed.haWorks'),
+    managed.length > 0 && aboutNodes(text, 'assumed.haUnits', lackUnits),
     managed.length > 0 && !inventory.master && !inventory.haFault && text('assumed.master'),
     managed.length > 0 && !isRead(inventory, 'haRules') && text('assumed.noRules'),
     managed.length > 0 && aboutNodes(text, 'assumed.memory', lackMemory),

@@ -1,7 +1,10 @@
-/** The shared final check finds each fault that would spoil a failover. */
+/** The shared final check finds each fault that would spoil a failover, and so does "My cluster", which it offers instead. */
 import { expect, it } from 'vitest';
-import { loadGuide } from '../../../src/site/how-to/files.ts';
+import { beginJourney } from '../../../src/course/how-to/run-variant.ts';
+import { loadGuide, runContext } from '../../../src/site/how-to/files.ts';
 import { playVariant } from '../../../tools/exercise/matrix.ts';
+import { collect } from '../my-cluster/broken-clusters.ts';
+import { reportOf } from '../my-cluster/fields/sound-clusters.ts';
 import { NAS_START } from '../simulator/storage/nas-start.ts';
 
 const HA_OFF = 'PMX2# systemctl disable --now pve-ha-lrm pve-ha-crm';
@@ -19,6 +22,23 @@ PMX1# qm snapshot 100 installed
 PMX1# qm set 100 --ide2 none,media=cdrom`;
 const BOOTED_ALONE = '@ fault power-off PMX2\n@ fault reset PMX1';
 
+const variantOf = (id: string, fault: string) => ({ id, setup: `@ advance 2m\n${fault}\n@ advance 6m` });
+
+/** What "My cluster" says of the collecting command's output: each risk that is no mere note, and each gap. */
+function myCluster(cluster: string, fault: string): string[] {
+  const { simulation } = beginJourney(loadGuide('rejoin-node'), variantOf(cluster, fault), runContext());
+  const { risks, gaps } = reportOf(collect(simulation.world));
+  const findings = risks.flatMap(({ severity, findings }) => (severity === 'note' ? [] : findings));
+  return [
+    // HA never manages guest 150, and no guest has a backup.
+    ...findings.flatMap(({ code, guest }) => (guest === 150 || code === 'noBackup' ? [] : code)),
+    ...gaps.map(
+      (gap) =>
+        `cannot tell: ${gap.kind === 'flaw' ? gap.flaw.kind : gap.kind === 'doubt' ? gap.doubt : gap.kind}`,
+    ),
+  ];
+}
+
 /** Plays only the final check, or its first `count` instructions. The matrix fails over if it passes. */
 function verify(cluster: string, fault: string, count?: number, start?: object) {
   const page = loadGuide('rejoin-node');
@@ -30,7 +50,7 @@ function verify(cluster: string, fault: string, count?: number, start?: object) 
       questions: [],
       instructions: [{ ...shared, checks: shared.checks.slice(0, count) }],
       guide: { names, steps, signs },
-      variants: [{ id: cluster, start, setup: `@ advance 2m\n${fault}\n@ advance 6m` }],
+      variants: [{ ...variantOf(cluster, fault), start }],
     },
     cluster,
     // The faults are left in place on purpose, so there is no day after.
@@ -47,51 +67,81 @@ it.each([
   ['pair-qdevice', EJECTED_ISO],
 ])('passes on %s, where a failover then works %s', (cluster, setup) => {
   expect(verify(cluster, setup)).toMatchObject({ finding: undefined, problems: [] });
+  expect(myCluster(cluster, setup)).toEqual([]);
 });
 
+// Each row ends with the Stop of the final check, and with what "My cluster" reports.
 it.each([
-  ['pair', '', 'enough-votes'],
-  ['pair-qdevice', '@ fault power-off zeuge', 'vote-missing'],
-  ['pair-qdevice', BOOTED_ALONE, 'vote-missing'],
-  ['pair-qdevice', 'PMX2# systemctl stop corosync-qdevice', 'vote-missing'],
-  ['pair-qdevice', '@ fault unplug PMX2 eno3', 'link-down'],
-  ['pair-qdevice', '@ fault unplug PMX2 eno1', 'vote-missing'],
-  ['trio-two-replicas', '@ fault unplug PMX2 eno1', 'lan-lost'],
-  ['pair-qdevice', HA_OFF, 'ha-unit-off'],
-  ['pair-qdevice', 'PMX2# systemctl stop pve-ha-crm', 'ha-unit-off'],
-  ['pair-qdevice', 'PMX2# systemctl stop pve-ha-lrm', 'ha-unit-off'],
-  ['pair-qdevice', 'PMX1# ha-manager crm-command node-maintenance enable PMX2', 'ha-paused'],
-  ['pair-qdevice', 'PMX1# ha-manager crm-command disarm-ha freeze', 'ha-paused'],
-  ['pair-qdevice', 'PMX1# ha-manager crm-command disarm-ha ignore', 'ha-paused'],
-  ['pair-qdevice', 'PMX1# ha-manager set vm:100 --state ignored', 'ha-unprotected'],
-  ['no-ha', '', 'ha-guests'],
-  ['pair-qdevice', 'PMX1# pvesr disable 100-0', 'job-unhealthy'],
+  ['pair', '', 'enough-votes', 'twoVotes'],
+  ['pair-qdevice', '@ fault power-off zeuge', 'vote-missing', 'missingVotes'],
+  ['pair-qdevice', BOOTED_ALONE, 'vote-missing', 'missingVotes'],
+  ['pair-qdevice', 'PMX2# systemctl stop corosync-qdevice', 'vote-missing', 'missingVotes'],
+  ['pair-qdevice', '@ fault unplug PMX2 eno3', 'link-down', 'linkDown'],
+  ['pair-qdevice', '@ fault unplug PMX2 eno1', 'vote-missing', 'missingVotes'],
+  ['trio-two-replicas', '@ fault cut-path PMX2 PMX3 corosync1', 'link-down', 'linkDown'],
+  ['trio-two-replicas', '@ fault unplug PMX2 eno1', 'lan-lost', 'cannot tell: unreachable'],
+  ['trio-two-replicas', '@ fault unplug PMX1 eno1', 'lan-lost', 'linkDown'],
+  ['pair-qdevice', HA_OFF, 'ha-unit-off', 'lrmStopped'],
+  ['pair-qdevice', 'PMX2# systemctl stop pve-ha-crm', 'ha-unit-off', 'haUnitStopped'],
+  ['pair-qdevice', 'PMX2# systemctl stop pve-ha-lrm', 'ha-unit-off', 'lrmStopped'],
+  ['pair-qdevice', 'PMX2# systemctl stop pve-ha-lrm pve-ha-crm watchdog-mux', 'ha-unit-off', 'haUnitStopped'],
+  ['pair-qdevice', 'PMX1# ha-manager crm-command node-maintenance enable PMX2', 'ha-paused', 'maintenance'],
+  ['pair-qdevice', 'PMX1# ha-manager crm-command disarm-ha freeze', 'ha-paused', 'haDisarmed'],
+  ['pair-qdevice', 'PMX1# ha-manager crm-command disarm-ha ignore', 'ha-paused', 'haDisarmed'],
+  ['pair-qdevice', 'PMX1# ha-manager set vm:100 --state ignored', 'ha-unprotected', 'notHa'],
+  ['pair-qdevice', 'PMX1# ha-manager set vm:100 --state disabled', 'ha-unprotected', 'cannot tell: state'],
+  ['pair-qdevice', 'PMX1# ha-manager set vm:100 --state stopped', 'ha-guests', 'cannot tell: state'],
+  ['no-ha', '', 'ha-guests', 'notHa'],
+  ['pair-qdevice', 'PMX1# pvesr disable 100-0', 'job-unhealthy', 'replicaDisabled'],
   [
     'pair-qdevice',
     'PMX2# echo PermitRootLogin no > /etc/ssh/sshd_config.d/a.conf; systemctl restart ssh',
     'job-unhealthy',
+    'replicaFailing',
   ],
-  ['pair-qdevice', 'PMX1# pvesr delete 100-0', '!has-job !on-ceph'],
-  ['trio-one-replica', '', 'has-job-there'],
-  ['trio-one-replica', rule('PMX1,PMX2'), 'has-job-there'],
-  ['pair-qdevice', rule('PMX1'), 'held'],
+  [
+    'pair-qdevice',
+    'PMX2# zpool export tank\n@ fault pull-disk PMX2 sda\n@ fault pull-disk PMX2 sdb',
+    'storage-off',
+    'inactiveStorage',
+  ],
+  ['pair-qdevice', 'PMX1# pvesr delete 100-0', '!has-job !on-ceph', 'noReplica'],
+  ['trio-one-replica', '', 'has-job-there', 'partialReplica'],
+  ['trio-one-replica', rule('PMX1,PMX2'), 'has-job-there', 'partialReplica'],
+  ['pair-qdevice', rule('PMX1'), 'held', 'rule'],
   [
     'release-8-4',
     'PMX1# ha-manager groupadd home --nodes PMX1 --restricted 1 && ha-manager set vm:100 --group home',
     'held',
+    'rule',
   ],
-  ['pair-qdevice', 'PMX1# qm set 100 --scsi1 vmdata:1,replicate=0', 'local-parts'],
-  ['pair-qdevice', LOCAL_ISO, 'local-parts'],
-  ['pair-qdevice', configured('ide2: local:iso/virtio-win.iso,media=cdrom'), 'local-parts'],
-  ['pair-qdevice', ISO_IN_DIRECTORY, 'local-parts'],
-  ['pair-qdevice', configured('cicustom: user=local:snippets/user.yaml'), 'local-parts'],
-  ['pair-qdevice', configured('hookscript: vmdata:snippets/hook.sh'), 'local-parts'],
-  ['pair-qdevice', configured('usb0: host=1-2'), 'local-parts'],
-  ['container', "PMX1# echo 'dev0: /dev/ttyUSB0' >> /etc/pve/lxc/100.conf", 'local-parts'],
+  ['pair-qdevice', 'PMX1# qm set 100 --scsi1 vmdata:1,replicate=0', 'local-parts', 'unreplicatedDisk'],
+  ['pair-qdevice', LOCAL_ISO, 'local-parts', 'localIso'],
+  ['pair-qdevice', configured('ide2: local:iso/virtio-win.iso,media=cdrom'), 'local-parts', 'localIso'],
+  ['pair-qdevice', ISO_IN_DIRECTORY, 'local-parts', 'localIso'],
+  ['pair-qdevice', configured('cicustom: user=local:snippets/user.yaml'), 'local-parts', 'localSnippet'],
+  ['pair-qdevice', configured('hookscript: vmdata:snippets/hook.sh'), 'local-parts', 'localSnippet'],
+  ['pair-qdevice', configured('usb0: host=1-2'), 'local-parts', 'usbDevice'],
+  ['pair-qdevice', configured('hostpci0: 0000:01:00.0'), 'local-parts', 'pciDevice'],
+  ['pair-qdevice', configured('scsi1: /dev/sdc'), 'job-unhealthy', 'hostPath'],
+  // The output of a single file has no heading.
+  [
+    'pair-qdevice',
+    `PMX1# qm stop 150 && rm /etc/pve/qemu-server/150.conf\n${LOCAL_ISO}`,
+    'local-parts',
+    'localIso',
+  ],
+  ['container', "PMX1# echo 'dev0: /dev/ttyUSB0' >> /etc/pve/lxc/100.conf", 'local-parts', 'hostDevice'],
   // The snapshot of an earlier file does not hide the next file.
-  ['pair-qdevice', `PMX1# printf '[old]\\n' > /etc/pve/lxc/101.conf\n${LOCAL_ISO}`, 'local-parts'],
-])('fails on %s after "%s"', (cluster, fault, sign) => {
+  [
+    'pair-qdevice',
+    `PMX1# printf '[old]\\n' > /etc/pve/lxc/101.conf\n${LOCAL_ISO}`,
+    'local-parts',
+    'localIso',
+  ],
+])('fails on %s after "%s"', (cluster, fault, sign, reported) => {
   expect(verify(cluster, fault)).toMatchObject({ finding: expect.stringContaining(sign), problems: [] });
+  expect(myCluster(cluster, fault)).toContain(reported);
 });
 
 it('passes with an ISO image on shared storage', () => {

@@ -134,6 +134,7 @@ for command; do :; done; NODE=other exec bash -c "$command"`,
   pveversion: 'echo pve-manager/9.0.3/abc',
   qm: 'echo "vm 100 - unable to parse config: HIDDEN" >&2',
   pct: '',
+  systemctl: "printf 'active\\ninactive\\nactive\\n'; exit 3",
   pvesr: '[ "$NODE" != other ] || exit 13',
   pvesm: 'echo "ignore config line: password HIDDEN" >&2; echo Name Type Status Total',
   zpool: 'echo The ZFS modules are not loaded. >&2; exit 1',
@@ -225,11 +226,13 @@ it('connects as Proxmox VE does', () => {
 it('says which node is unreachable and which command failed', () => {
   const { flaws, nodes } = importOrThrow(run.text).inventory;
   expect(flaws?.filter(({ kind }) => kind !== 'unclear')).toMatchObject([
-    { kind: 'failed', text: 'corosync-cfgtool -s' },
     { kind: 'failed', topic: 'ceph', text: 'ceph status' },
+    { kind: 'failed', node: 'keystone', text: 'corosync-cfgtool -s' },
     { kind: 'unreachable', node: 'away' },
     { kind: 'failed', topic: 'replicationStatus', node: 'other', text: 'pvesr status' },
+    { kind: 'failed', node: 'other', text: 'corosync-cfgtool -s' },
   ]);
+  expect(nodes.map(({ stoppedUnits }) => stoppedUnits)).toEqual([['pve-ha-crm'], ['pve-ha-crm'], undefined]);
   expect(nodes.map(({ read }) => read?.includes('pools'))).toEqual([true, true, false]);
 });
 

@@ -71,8 +71,9 @@ describe('API responses', () => {
       nodes.map(({ read: _, usedMemoryMib: __, memoryMib, ...node }) => ({
         ...node,
         gib: Math.round((memoryMib ?? 0) / 1024),
-        // The API does not show the state of the links.
+        // The API does not show the state of the links and services.
         connectedLinks: undefined,
+        stoppedUnits: undefined,
       }));
     expect(nodesOf(inventory)).toEqual(nodesOf(expected));
     const guestsOf = ({ guests }: Inventory) =>

@@ -72,7 +72,7 @@ describe('ha-manager status', () => {
   ])('maps the resource state %s to %s', (state, haState, isStopped) => {
     const { guests, flaws } = read(`${status({ state })}vm: 100\n state started`);
     expect(guests).toMatchObject([{ haState, isStopped, isHa: haState !== 'ignored' || undefined }]);
-    expect(flaws !== undefined).toBe(haState === 'unknown');
+    expect(flaws !== undefined).toBe(haState === 'unknown' || isStopped === true);
   });
 
   it('keeps the LRM of a node that pvecm status lists by its address', () => {

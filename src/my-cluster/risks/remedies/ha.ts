@@ -39,7 +39,10 @@ export function armHa(plan: Plan): void {
 export function startManagers(plan: Plan): void {
   for (const node of onlineNodes(plan))
     addCommands(plan, node, 'systemctl enable --now pve-ha-crm pve-ha-lrm');
-  changeNodes(plan, onlineNodes(plan), withStartedLrm);
+  changeNodes(plan, onlineNodes(plan), (node) => ({
+    ...withStartedLrm(node),
+    stoppedUnits: node.stoppedUnits && [],
+  }));
   const haFault = plan.fixed.inventory.haFault === 'disarmed' ? 'disarmed' : undefined;
   changeCluster(plan, { haFault, lacksMaster: undefined });
   resume(plan, plan.fixed.inventory.guests);

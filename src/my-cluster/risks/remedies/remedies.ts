@@ -69,6 +69,7 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   haError: clearError,
   haFrozen: startLrm,
   lrmStopped: startLrm,
+  haUnitStopped: startManagers,
   maintenance: endMaintenance,
   rule: relaxRules,
   notHa: addToHa,

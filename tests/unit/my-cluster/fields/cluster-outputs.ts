@@ -36,18 +36,6 @@ Membership information
 ${each(design.nodes, (_, id) => `0x0000000${id}          1 ${ifPair('   A,V,NMW ')}10.1.0.1${id}${id === 1 ? ' (local)' : ''}`)}${ifPair('\n0x00000000          1            Qdevice')}`;
 }
 
-function linkStatus({ nodes }: Design): string {
-  const peers = each(
-    nodes,
-    (_, id) => `\t\tnodeid:          ${id}:\t${id === 1 ? 'localhost' : 'connected'}`,
-  );
-  const links = each(
-    ['10.1.0.11', '192.0.2.11'],
-    (address, number) => `LINK ID ${number - 1} udp\n\taddr\t= ${address}\n\tstatus:\n${peers}`,
-  );
-  return `Local node ID 1, transport knet\n${links}`;
-}
-
 function haStatus({ nodes, release }: Design): string {
   const ifNine = (text: string): string => (release === 9 ? text : '');
   const lrm = (node: string): string =>
@@ -238,7 +226,6 @@ export function clusterOutputs(design: Design): Record<string, string> {
   const hasGroups = design.release === 8;
   return {
     'pvecm status': quorumStatus(design),
-    'corosync-cfgtool -s': linkStatus(design),
     'ha-manager status': haStatus(design),
     'cat /etc/pve/corosync.conf': corosyncConf(design),
     'cat /etc/pve/storage.cfg': each(design.storages, ({ type, id, content, settings }) =>

@@ -7,6 +7,18 @@ function table(widths: readonly number[], rows: readonly (readonly (string | num
   return each(rows, (row) => row.map((cell, at) => pad(String(cell), widths[at])).join(' '));
 }
 
+function linkStatus({ nodes }: Design, own: number): string {
+  const peers = each(
+    nodes,
+    (_, id) => `\t\tnodeid:          ${id}:\t${id === own ? 'localhost' : 'connected'}`,
+  );
+  const links = each(
+    [`10.1.0.1${own}`, `192.0.2.1${own}`],
+    (address, number) => `LINK ID ${number - 1} udp\n\taddr\t= ${address}\n\tstatus:\n${peers}`,
+  );
+  return `Local node ID ${own}, transport knet\n${links}`;
+}
+
 const vdevsOf = (pool: string): string[] =>
   [pool, '  mirror-0', `    nvme-${pool}_A`, `    nvme-${pool}_B`].map((name) => name.padEnd(18));
 
@@ -107,6 +119,8 @@ Swap:              0           0           0`,
     'zpool status': design.pools.map(poolStatus).join('\n\n'),
     'zpool list -v': `${POOL_HEADER}\n${each(design.pools, poolList)}`,
     'zfs get -H -s local,received sync': '',
+    'corosync-cfgtool -s': linkStatus(design, design.nodes.indexOf(node) + 1),
+    'systemctl is-active pve-ha-lrm pve-ha-crm watchdog-mux': 'active\nactive\nactive',
     'ip link': '',
     'cat /etc/network/interfaces': interfaces(design, design.nodes.indexOf(node) + 1),
   };

@@ -167,7 +167,9 @@ describe('the wording', () => {
   });
 
   it('asks once for what an excerpt lacks, and takes its links from corosync-cfgtool', () => {
-    const excerpt = pasteOf(soundOutputs('ceph').slice(0, 2));
+    const excerpt = pasteOf(
+      soundOutputs('ceph').filter(({ node, command }) => node === 'pve1' && /^pvecm|^corosync/.test(command)),
+    );
     expect(report(excerpt)).toMatchObject({
       risks: [],
       notChecked: [expect.stringContaining('collecting command')],

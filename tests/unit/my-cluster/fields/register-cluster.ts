@@ -28,14 +28,6 @@ export const CLUSTER_REGISTER: Register = {
     Votes: [judged(/^0x0+[1-3] +(1)/, '0'), judged(/^0x0+ +(1 +Qdevice)/, '0            Qdevice (votes 1)')],
     Qdevice: state(/(A,V,NMW)/, 'NR|NA,NV,NMW|A,NV,NMW|NA,V,NMW', 'A,V,MW'),
   },
-  'corosync-cfgtool -s': {
-    'Local node ID, LINK ID, addr': 'They identify the node and the link, which corosync.conf defines.',
-    'status, nodeid': [
-      state(/\t(connected)/, 'disconnected'),
-      // The script drops this command's error message and exit status, so a failure prints nothing.
-      judged(/^(Local[\s\S]*)\n/, ' '),
-    ],
-  },
   'ha-manager status': {
     quorum: state(/^quorum (OK)/, "No quorum on node 'pve1'!"),
     master: [

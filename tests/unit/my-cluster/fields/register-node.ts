@@ -137,6 +137,17 @@ export const NODE_REGISTER: Register = {
   'zfs get -H -s local,received sync': {
     sync: judged(END, 'rpool\tsync\tdisabled\tlocal\n', 'rpool/swap\tsync\talways\tlocal\n'),
   },
+  'corosync-cfgtool -s': {
+    'Local node ID, LINK ID, addr': 'They identify the node and the link, which corosync.conf defines.',
+    'status, nodeid': [
+      state(/\t(connected)/, 'disconnected'),
+      // The script drops this command's error message and exit status, so a failure prints nothing.
+      judged(/^(Local[\s\S]*)\n/, ' '),
+    ],
+  },
+  'systemctl is-active pve-ha-lrm pve-ha-crm watchdog-mux': {
+    active: [state(/^(active)/, 'inactive|failed|activating'), judged(/^(active[\s\S]*)\n/, ' ')],
+  },
   'ip link': {
     '2: nic0: <NO-CARRIER': [
       judged(END, noCarrier('nic0', 'nic1', 'nic2', 'bond0', 'vmbr0'), noCarrier('nic9', 'docker0')),
