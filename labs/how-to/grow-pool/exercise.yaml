@@ -88,6 +88,7 @@ guide:
     raidz: { in: zpool status, shows: '^\t{pool} .*\n\s+raidz.*\n(?!(?:\t .*\n)*?\t  (?!mirror-|raidz|indirect-)\S)' }
     used: { in: 'lsblk -o NAME,FSTYPE,SIZE /dev/disk/by-id/{new}', shows: &in-use '^(?!NAME)(\S+ +\S+ +\S+|[├└].*)$' }
     second-used: { in: 'lsblk -o NAME,FSTYPE,SIZE /dev/disk/by-id/{second}', shows: *in-use }
+    added: { in: zpool status, shows: '^\t +{new} ' }
     expansion: { in: zpool get, shows: raidz_expansion }
     disabled: { in: zpool get, shows: 'raidz_expansion +disabled' }
   goals:
@@ -97,6 +98,7 @@ guide:
       pools-sound: { node: '{node}', pool: '{pool}' }
 variants:
   - id: raidz
+    isUsual: true
     values: { pool: archive }
     goals: &wider
       - id: larger
@@ -119,6 +121,7 @@ variants:
     goals: *wider
   - { id: used-disk, values: { second: ata-SSD960-101 } }
   - id: single-disk
+    isUsual: true
     start: { workload: {} }
     values: { single: sda }
     setup: PMX1# zpool create tank sda
@@ -135,6 +138,7 @@ variants:
       @ advance 1m
     follow: [{ guide: replace-data-disk, values: { old: sdb }, next: restart }]
   - id: no-bay
+    isUsual: true
     cluster: pair-qdevice
     given: [swap]
     layout: { largeDisks: [sdc, sdd] }

@@ -76,13 +76,13 @@ names:
     hint: Die Zahl vor seinem Namen im Ressourcenbaum
   drive:
     label: Disk, die umzieht
-    hint: Ihr Name vor dem Doppelpunkt, eine Disk nach der anderen
+    hint: Ihr Name vor dem Doppelpunkt in der Konfiguration, eine Disk nach der anderen
   cd:
     label: Cloud-Init-Laufwerk
     hint: Sein Name vor dem Doppelpunkt
   job:
     label: Replikationsjob
-    hint: Die Spalte JobID, ein Job nach dem anderen
+    hint: Gast-ID, Bindestrich und Nummer des Jobs, ein Job nach dem anderen
   snapshot:
     label: Snapshot
     hint: Einer nach dem anderen, außer „current“
@@ -98,12 +98,14 @@ variants:
   efi-8-4: { label: Eine VM mit EFI-Disk unter 8.4 }
   stopped: { label: Ein gestoppter Gast }
   rebuild: { label: Zwei Nodes ohne freie Schächte }
+  rebuild-paused: { label: 'Ohne Schächte, Pause nach dem ersten Node' }
   rebuild-two-guests: { label: 'Ohne Schächte, Gäste auf beiden Nodes' }
   rebuild-container: { label: 'Ohne Schächte, ein Container' }
   rebuild-no-ha: { label: 'Ohne Schächte, ohne HA' }
   rebuild-8-4: { label: 'Ohne Schächte, unter 8.4' }
   rebuild-failback: { label: 'Ohne Schächte, eine HA-Regel mit Failback' }
   rebuild-stopped: { label: 'Ohne Schächte, ein gestoppter Gast' }
+  rebuild-unused-disk: { label: 'Ohne Schächte, eine unbenutzte Disk' }
   rebuild-dataset: { label: 'Ohne Schächte, ein Storage auf eigenem Dataset' }
   other-dataset: { label: Ein weiteres Dataset im Pool }
   other-file: { label: Dateien im Pool }

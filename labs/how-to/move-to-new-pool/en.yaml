@@ -76,13 +76,13 @@ names:
     hint: The number before its name in the resource tree
   drive:
     label: Disk to move
-    hint: Its name before the colon, one disk after the other
+    hint: Its name before the colon in the configuration, one disk after the other
   cd:
     label: Cloud-init drive
     hint: Its name before the colon
   job:
     label: Replication job
-    hint: The column JobID, one job after the other
+    hint: Guest ID, hyphen and job number, one job after the other
   snapshot:
     label: Snapshot
     hint: One after the other, except “current”
@@ -98,12 +98,14 @@ variants:
   efi-8-4: { label: A VM with an EFI disk on 8.4 }
   stopped: { label: A stopped guest }
   rebuild: { label: A pair without spare bays }
+  rebuild-paused: { label: 'No bays, a pause after the first node' }
   rebuild-two-guests: { label: 'No bays, guests on both nodes' }
   rebuild-container: { label: 'No bays, a container' }
   rebuild-no-ha: { label: 'No bays, no HA' }
   rebuild-8-4: { label: 'No bays, on 8.4' }
   rebuild-failback: { label: 'No bays, an HA rule with failback' }
   rebuild-stopped: { label: 'No bays, a stopped guest' }
+  rebuild-unused-disk: { label: 'No bays, an unused disk' }
   rebuild-dataset: { label: 'No bays, a storage on its own dataset' }
   other-dataset: { label: Another dataset on the pool }
   other-file: { label: Files on the pool }

@@ -68,7 +68,7 @@ guide:
     pool: { kind: pool, example: tank }
     storage: { kind: storage, example: vmdata }
     backups: { kind: storage, example: nas, differsFrom: [storage] }
-    newPool: { kind: pool, example: tank2, differsFrom: [pool], taken: [rpool], role: false }
+    newPool: { kind: pool, format: new-pool, example: tank2, differsFrom: [pool], taken: [rpool], role: false }
     newStorage: { kind: storage, example: vmdata2, differsFrom: [storage], taken: [local, local-zfs, local-lvm], role: false }
     disk1: { kind: disk, example: nvme-A }
     disk2: { kind: disk, example: nvme-B }
@@ -83,8 +83,10 @@ guide:
   # The simulated clusters have no backup server, so the runs back up their small guests to `local`.
   values: { any: PMX1, child: '-', backups: local }
   steps:
+    - id: pools-left
+      solution: '? {all}# zpool list -o name,size,health {pool}'
     - id: layout
-      solution: '{all}# zpool status {pool}'
+      solution: '? {all}# zpool status {pool}'
       inShell: ['zpool status {pool}']
     - id: contents
       solution: |
@@ -100,8 +102,7 @@ guide:
     - id: replicas
       solution: '{all}# zfs list -r -t all -o name {pool}'
     - id: ties
-      solution: |
-        {any}# grep -sHE ':base(vol)?-[^,]*/|: local(-lvm)?:|^(hostpci|usb|dev)[0-9]|^mp[0-9]+: /' /etc/pve/nodes/*/*/*.conf
+      solution: '{any}# tail -n +1 /etc/pve/nodes/*/*/*.conf'
     - id: backup-room
       solution: '{any}# pvesm status --content backup'
     - id: back-up
@@ -159,7 +160,7 @@ guide:
         {node}# {qm} set {guest} --delete unused{unused}
     - id: empty
       solution: |
-        @ advance 6m
+        @ advance 16m
         {all}# zfs list -r -o name,used {pool}
         {all}# ls -A /{pool} /{dataset}
     - id: references
@@ -195,6 +196,8 @@ guide:
   conditions:
     runs: { guest-runs: '{guest}' }
   signs:
+    pool-missing: { in: zpool list, shows: no such pool }
+    has-pool: { in: zpool status, shows: 'pool: {pool}$' }
     boot-pool: { in: zpool status, shows: '^\t{pool} .*\n(\t .*\n)*?\t .*(-part|\b[sv]d[a-z]+|\dn\d+p)[2-9]\b' }
     other-datasets: { in: 'zfs list -r -o name,used', shows: '^(?!NAME|({pool}|{dataset}) |{dataset}/(vm|subvol|base|basevol)-\d+-[^/ ]+ )\S' }
     other-files: { in: ls -A, shows: '(?<!\S)(?!/|(subvol|basevol)-\d+-|{child}\s)\S' }
@@ -207,9 +210,10 @@ guide:
     jobs: { in: pvesr status, shows: '^{guest}-\d+' }
     all-jobs: { in: pvesr status, shows: '^(\d+)-\d+' }
     only-copy: { in: zfs list -r -t all, shows: '^(\S+/\w+-\d+-(?!cloudinit)[^@\s]+)$(?!(\n\1@.*)*\n\1@__replicate_)' }
-    tied: { in: grep -sHE, shows: '\.conf:' }
-    ha-on: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, started' }
-    ha-off: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, stopped' }
+    tied: { in: tail, shows: ':base(vol)?-[^,\s]*/|: local(-lvm)?:|^(hostpci|usb|dev)\d|^mp\d+: /' }
+    managed: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (started|stopped)' }
+    in-ha: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (started|stopped|ignored)' }
+    ignored: { in: ha-manager status, shows: '^service \w+:(\d+) \(\S+, ignored' }
     drives: { in: '{qm} config', shows: '^(?!unused)(\w+): {storage}:(?!\S*cloudinit)' }
     tpm: { in: '{qm} config', shows: '^tpmstate0: {storage}:' }
     efi: { in: '{qm} config', shows: '^efidisk0: {storage}:' }
@@ -234,7 +238,7 @@ guide:
     script: '@ advance 10m'
     goals: [{ id: serves, guest-in-service: '{guest}' }]
 variants:
-  - { id: container, unavoidable: [outage] }
+  - { id: container, isUsual: true, unavoidable: [outage] }
   - id: single-node
     start: &single
       cluster: empty-pair
@@ -292,6 +296,7 @@ variants:
         given: [rebuild]
         values: { node: PMX2, other: PMX1, disk1: ata-SSD960-201, disk2: ata-SSD960-202 }
         goals: *rebuilt
+  - { id: rebuild-paused, isUsual: true, given: [rebuild], values: *reused, goals: *rebuilt }
   - { id: rebuild-two-guests, start: { workload: *two }, given: [rebuild], values: *reused, goals: *rebuilt, follow: *second-node }
   - { id: rebuild-container, cluster: container, given: [rebuild], values: *reused, goals: *rebuilt, follow: *second-node, unavoidable: [outage] }
   - { id: rebuild-no-ha, cluster: no-ha, given: [rebuild], values: *reused, goals: *rebuilt, follow: *second-node }
@@ -305,6 +310,16 @@ variants:
     goals: *rebuilt
     follow: *second-node
   - { id: rebuild-stopped, setup: *stop, given: [rebuild, switched-off], values: *reused, goals: *rebuilt, later: *still-stopped }
+  # Unlike a move, the replication brings an unused disk along.
+  - id: rebuild-unused-disk
+    setup: |
+      PMX1# qm set 100 --scsi1 vmdata:1 && qm set 100 --delete scsi1
+      @ advance 6m
+    given: [rebuild]
+    values: *reused
+    goals: *rebuilt
+    later:
+      goals: [{ id: kept, same-snapshot: { nodes: [PMX1, PMX2], volume: vmdata:vm-100-disk-1 } }]
   - id: rebuild-dataset
     start: { workload: { pools: [{ name: tank, vdevs: raidz1 sda sdb sdc }] } }
     setup: |
@@ -343,7 +358,7 @@ variants:
     setup: *alone
     given: [rebuild, alone]
     values: *reused
-    follow: [{ guide: back-up-and-restore, given: [backup-only], goals: [{ id: restored, has-backups: { guest: vm:100, node: PMX1, count: 1 } }] }]
+    follow: [{ guide: back-up-and-restore, values: { node: PMX1, lost: PMX2 }, given: [backup-only], goals: [{ id: restored, has-backups: { guest: vm:100, node: PMX1, count: 1 } }] }]
   - { id: no-bays-trio, cluster: trio-two-replicas, given: [rebuild, many-nodes], values: *reused }
   - id: only-copy
     setup: |

@@ -46,7 +46,7 @@ names:
     hint: Name oder lange Nummer im Pool-Status
   healthy:
     label: Intakte Disk
-    hint: Wie im Pool-Status, ohne -part3
+    hint: Ihr Name in /dev/disk/by-id, ohne -part3
   new:
     label: Neue Disk
     hint: Ihr Name in /dev/disk/by-id
@@ -65,6 +65,8 @@ names:
 variants:
   no-hot-swap: { label: 'Kein Hot-Swap, zwei Nodes ohne QDevice' }
   no-bay: { label: Kein freier Schacht }
+  vanished: { label: 'Tote Disk, die nicht mehr aufgeführt wird' }
+  resilver-running: { label: 'Resilver, das noch läuft' }
   used-disk: { label: 'Neue Disk, die nicht leer ist' }
   single-disk: { label: Pool ohne Redundanz }
   single-disk-no-bay: { label: Weder Redundanz noch freier Schacht }

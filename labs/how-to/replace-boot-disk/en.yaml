@@ -46,7 +46,7 @@ names:
     hint: Name or long number in the pool’s status
   healthy:
     label: Healthy disk
-    hint: As in the pool’s status, without -part3
+    hint: Its name in /dev/disk/by-id, without -part3
   new:
     label: New disk
     hint: Its name in /dev/disk/by-id
@@ -65,6 +65,8 @@ names:
 variants:
   no-hot-swap: { label: 'No hot-swap bays, two nodes without a QDevice' }
   no-bay: { label: No free disk bay }
+  vanished: { label: A dead disk that is no longer listed }
+  resilver-running: { label: A resilver that is still running }
   used-disk: { label: A new disk that is not empty }
   single-disk: { label: A pool without redundancy }
   single-disk-no-bay: { label: No redundancy and no free bay }

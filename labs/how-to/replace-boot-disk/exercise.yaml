@@ -71,12 +71,14 @@ guide:
       solution: |
         ? {node}# zpool status {pool}
         ? {node}# proxmox-boot-tool status
-        {node}# lsblk -o NAME,FSTYPE,LABEL,SIZE,LOG-SEC /dev/disk/by-id/{healthy}
+        {node}# lsblk -o NAME,FSTYPE,LABEL /dev/disk/by-id/{healthy}
       show: ['state:', mirror-0, part3, is configured with, NAME*FSTYPE, sda]
+    - id: serials
+      solution: '{node}# lsblk -d -o NAME,SERIAL,SIZE,LOG-SEC'
     - id: find
       solution: |
         {node}# ls -l /dev/disk/by-id
-        {node}# lsblk -o NAME,FSTYPE,SIZE,LOG-SEC /dev/disk/by-id/{new}
+        {node}# lsblk -o NAME,FSTYPE,SIZE /dev/disk/by-id/{new}
       show: ['ata-SSD960-101 ', 'ata-SSD960-102 ', 'ata-SSD960-103 ']
     - id: swap
       solution: |
@@ -138,13 +140,19 @@ guide:
     running-vms: { in: qm list, shows: '^ *(\d+) .* running ' }
     running-containers: { in: pct list, shows: '^(\d+) +running ' }
     no-spare-vote: { in: pvecm status, shows: '^Total votes: +(\d+)\nQuorum: +\1\b' }
+    resilvering: { in: zpool status, shows: resilver in progress }
+    old-member: { in: zpool status, shows: '^\t +{old} ' }
+    new-member: { in: zpool status, shows: '^\t +{new}-part3 +ONLINE' }
+    listed: { in: lsblk -d, shows: '^{oldDevice} ' }
     partition: { in: zpool status, shows: '^\t +(?={old} ).*(-part|\b[sv]d[a-z]+|\dn\d+p)[2-9]\b' }
     redundant: { in: zpool status, shows: '^\t    +{old} ' }
-    used: { in: 'lsblk -o NAME,FSTYPE,SIZE,LOG-SEC /dev/disk/by-id/{new}', shows: '^(?!NAME)(\S+ +\S+ +\S+ +\d+|[├└].*)$' }
+    used: { in: 'lsblk -o NAME,FSTYPE,SIZE /dev/disk/by-id/{new}', shows: '^(?!NAME)(\S+ +\S+ +\S+|[├└].*)$' }
+    on-partitions: { in: zpool status, shows: '^\t +\S*(-part|\b[sv]d[a-z]+|\dn\d+p)3 ' }
+    copied: { in: 'lsblk -o NAME,FSTYPE,SIZE', shows: '^├\S+2 +\S+\n└\S+3 +\S+$' }
     plain-grub: { in: proxmox-boot-tool status, shows: proxmox-boot-uuids does not exist }
     grub: { in: proxmox-boot-tool status, shows: 'is configured with:.*\bgrub\b' }
     more-partitions: { in: 'lsblk -o NAME,FSTYPE,LABEL', shows: '^[├└]\S+4 ' }
-    usual-layout: { in: 'lsblk -o NAME,FSTYPE,LABEL', shows: '2 +vfat .*\n\S+3 +zfs_member +{pool} ' }
+    usual-layout: { in: 'lsblk -o NAME,FSTYPE,LABEL', shows: '2 +vfat .*\n\S+3 +zfs_member +{pool}\s' }
   goals:
     - id: member
       disk-online: { node: '{node}', pool: '{pool}', disk: '{new}-part3' }
@@ -173,6 +181,7 @@ variants:
   - { id: after-failover, values: *nvme }
   - { id: release-8-4, values: *nvme }
   - id: no-bay
+    isUsual: true
     given: [no-bay]
     setup: |
       @ fault pull-disk PMX1 sdc
@@ -205,6 +214,13 @@ variants:
       - { id: vm-stayed-up, not: { guest-went-down: 100 } }
       - { id: container, guest-runs: 101 }
       - { id: still-stopped, ha-resource: { guest: vm:103, state: stopped } }
+  - id: vanished
+    given: [no-bay]
+    setup: |
+      @ fault pull-disk PMX1 sdc
+      @ fault pull-disk PMX1 sdb
+      @ advance 1m
+    later: *boot-from-new-disk
   - id: grub
     setup: |
       PMX1# proxmox-boot-tool init /dev/sda2 grub
@@ -213,12 +229,20 @@ variants:
     later:
       script: |
         PMX1# proxmox-boot-tool status | grep -c 'with: grub' | grep -x 2
+  - id: resilver-running
+    cluster: zfs-root
+    setup: |
+      @ fault pull-disk PMX1 sdb
+      @ advance 1m
+      @ fault disk-slow PMX1 sdc 500
+      PMX1# sgdisk /dev/sda -R /dev/sdc; sgdisk -G /dev/sdc
+      PMX1# zpool replace -f rpool ata-SSD960-102-part3 ata-SSD960-103-part3
   - id: single-disk
     unavoidable: [single-disk]
     given: [grow]
     layout: { largeDisks: [sdc] }
     values: { healthy: ata-SSD960-102 }
-    setup: &single |
+    setup: |
       PMX1# zpool detach rpool ata-SSD960-101-part3
       @ fault pull-disk PMX1 sda
     goals:
@@ -228,7 +252,13 @@ variants:
       script: '@ fault reset PMX1'
       goals:
         - { id: up, rebooted: PMX1 }
-  - { id: single-disk-no-bay, given: [no-bay], values: { healthy: ata-SSD960-102 }, setup: *single }
+  - id: single-disk-no-bay
+    given: [no-bay]
+    values: { healthy: ata-SSD960-102 }
+    setup: &single-no-bay |
+      PMX1# zpool detach rpool ata-SSD960-101-part3
+      @ fault pull-disk PMX1 sda
+      @ fault pull-disk PMX1 sdc
   - id: to-backup
     values: { healthy: ata-SSD960-102 }
     given: [no-bay]
@@ -236,8 +266,8 @@ variants:
       workload:
         pools: [{ name: tank, vdevs: mirror sde sdf, storage: vmdata }]
         guests: [{ id: 100, type: vm, name: web, memoryMib: 512, storage: local-zfs, diskGib: 4 }]
-    setup: *single
-    follow: [{ guide: back-up-and-restore }]
+    setup: *single-no-bay
+    follow: [{ guide: back-up-and-restore, values: { node: PMX1, lost: PMX2 } }]
   - { id: smaller-disk, given: [smaller] }
   - id: plain-grub
     setup: PMX1# rm /etc/kernel/proxmox-boot-uuids
@@ -249,7 +279,12 @@ variants:
       PMX1# proxmox-boot-tool format /dev/sdd2; proxmox-boot-tool init /dev/sdd2
       PMX1# zpool replace -w rpool ata-SSD960-101-part3 ata-SSD960-104-part3
   - { id: swapped-disks, values: { healthy: ata-SSD960-103, new: ata-SSD960-101 } }
-  - { id: used-disk, setup: '{node}# zpool create other {new}' }
+  - id: used-disk
+    setup: |
+      {node}# zpool create other {new}
+      @ fault disk-errors {node} {oldDevice} 100 100
+      {node}# zpool scrub -w {pool}
+      @ advance 1m
   - { id: lvm-root, start: { cluster: pair-qdevice }, setup: '' }
   - id: raidz2-named-rpool
     start:

@@ -45,7 +45,7 @@ names:
     hint: Ihr Name in /dev/disk/by-id
   oldDevice:
     label: Gerätename der alten Disk
-    hint: Die Spalte NAME in der Liste oben
+    hint: Ohne /dev/, wie in der Spalte NAME oben
   guest:
     label: Gast-ID
     hint: Ein Gast nach dem anderen
@@ -62,6 +62,8 @@ variants:
   no-hot-swap: { label: 'Kein Hot-Swap, zwei Nodes ohne QDevice' }
   zfs-root: { label: Der Boot-Pool bei Root auf ZFS }
   no-bay: { label: Kein freier Schacht }
+  vanished: { label: 'Tote Disk, die nicht mehr aufgeführt wird' }
+  resilver-running: { label: 'Resilver, das noch läuft' }
   used-disk: { label: 'Neue Disk, die nicht leer ist' }
   single-disk: { label: Pool ohne Redundanz }
   single-disk-no-bay: { label: Weder Redundanz noch freier Schacht }

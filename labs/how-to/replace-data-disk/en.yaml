@@ -45,7 +45,7 @@ names:
     hint: Its name in /dev/disk/by-id
   oldDevice:
     label: Device name of the old disk
-    hint: The column NAME in the list above
+    hint: Without /dev/, as in the column NAME above
   guest:
     label: Guest ID
     hint: One guest after the other
@@ -62,6 +62,8 @@ variants:
   no-hot-swap: { label: 'No hot-swap bays, two nodes without a QDevice' }
   zfs-root: { label: The boot pool of a ZFS root }
   no-bay: { label: No free disk bay }
+  vanished: { label: A dead disk that is no longer listed }
+  resilver-running: { label: A resilver that is still running }
   used-disk: { label: A new disk that is not empty }
   single-disk: { label: A pool without redundancy }
   single-disk-no-bay: { label: No redundancy and no free bay }

@@ -65,7 +65,7 @@ guide:
     - id: find
       solution: |
         {node}# ls -l /dev/disk/by-id
-        {node}# lsblk -o NAME,FSTYPE,SIZE,LOG-SEC /dev/disk/by-id/{new}
+        {node}# lsblk -o NAME,FSTYPE,SIZE /dev/disk/by-id/{new}
       show: ['ata-SSD960-101 ', 'ata-SSD960-102 ', 'ata-SSD960-103 ']
     - id: serials
       solution: |
@@ -132,9 +132,13 @@ guide:
     no-spare-vote: { in: pvecm status, shows: '^Total votes: +(\d+)\nQuorum: +\1\b' }
     stopped: { in: zpool status, shows: 'state: (SUSPENDED|UNAVAIL|FAULTED)' }
     faulted: { in: zpool status, shows: '^\t +{old} +(FAULTED|DEGRADED)' }
+    resilvering: { in: zpool status, shows: resilver in progress }
+    old-member: { in: zpool status, shows: '^\t +{old} ' }
+    new-member: { in: zpool status, shows: '^\t +{new} +ONLINE' }
+    listed: { in: lsblk -d, shows: '^{oldDevice} ' }
     partition: { in: zpool status, shows: '^\t +(?={old} ).*(-part|\b[sv]d[a-z]+|\dn\d+p)[2-9]\b' }
     redundant: { in: zpool status, shows: '^\t    +{old} ' }
-    used: { in: 'lsblk -o NAME,FSTYPE,SIZE,LOG-SEC /dev/disk/by-id/{new}', shows: '^(?!NAME)(\S+ +\S+ +\S+ +\d+|[├└].*)$' }
+    used: { in: 'lsblk -o NAME,FSTYPE,SIZE /dev/disk/by-id/{new}', shows: '^(?!NAME)(\S+ +\S+ +\S+|[├└].*)$' }
   goals:
     - id: member
       disk-online: { node: '{node}', pool: '{pool}', disk: '{new}' }
@@ -160,6 +164,7 @@ variants:
   - { id: release-8-4, values: *sdb }
   - { id: zfs-root, values: { old: ata-SSD960-102-part3 } }
   - id: no-bay
+    isUsual: true
     given: [no-bay]
     setup: |
       @ fault pull-disk PMX1 sdc
@@ -191,6 +196,15 @@ variants:
       - { id: vm-stayed-up, not: { guest-went-down: 100 } }
       - { id: container, guest-runs: 101 }
       - { id: still-stopped, ha-resource: { guest: vm:103, state: stopped } }
+  # The pool knows the dead disk only by its kernel name, which tells no serial number.
+  - id: vanished
+    cluster: pair-qdevice
+    given: [no-bay]
+    values: *sdb
+    setup: |
+      @ fault pull-disk PMX1 sdc
+      @ fault pull-disk PMX1 sdb
+      @ advance 1m
   - id: raidz2-named-rpool
     start:
       workload:
@@ -215,6 +229,12 @@ variants:
     later:
       script: PMX1# zpool status tank | grep -w AVAIL
   - { id: used-disk, values: { new: ata-SSD960-101 } }
+  - id: resilver-running
+    setup: |
+      @ fault pull-disk PMX1 sdb
+      @ advance 1m
+      @ fault disk-slow PMX1 sdc 500
+      PMX1# zpool replace tank ata-SSD960-102 ata-SSD960-103
   - id: single-disk
     unavoidable: [single-disk]
     setup: PMX1# zpool detach tank ata-SSD960-101
@@ -223,13 +243,16 @@ variants:
         pool-healthy: { node: PMX1, pool: tank }
   - id: single-disk-no-bay
     given: [no-bay]
-    setup: PMX1# zpool detach tank ata-SSD960-101
+    setup: |
+      PMX1# zpool detach tank ata-SSD960-101
+      @ fault pull-disk PMX1 sdc
   - id: to-backup
     given: [no-bay]
     setup: |
       PMX1# zpool detach tank ata-SSD960-101
+      @ fault pull-disk PMX1 sdc
       PMX1# zpool create other mirror sde sdf; pvesm add zfspool other --pool other --nodes PMX1
-    follow: [{ guide: back-up-and-restore, values: { storage: other } }]
+    follow: [{ guide: back-up-and-restore, values: { node: PMX1, lost: PMX2, storage: other } }]
   - id: suspended
     setup: |
       @ fault pull-disk PMX1 sda

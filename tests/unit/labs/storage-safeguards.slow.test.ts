@@ -1,9 +1,13 @@
 /** Shows that the storage guides need each of their precautions, and that these hold in cases beyond the matrix. */
 import { describe, expect, it } from 'vitest';
-import type { Guide, Instruction } from '../../../src/course/how-to/guide.ts';
+import type { Guide } from '../../../src/course/how-to/guide.ts';
+import { allInstructions, type Instruction } from '../../../src/course/how-to/outline.ts';
+import type { Answers } from '../../../src/course/how-to/questions.ts';
+import { isReadOnly } from '../../../src/course/how-to/read-only.ts';
 import type { Observer } from '../../../src/course/how-to/reader.ts';
 import type { Variant } from '../../../src/course/how-to/schema.ts';
 import { parseScript, play } from '../../../src/course/how-to/stage.ts';
+import { guideState } from '../../../src/course/how-to/state.ts';
 import { loadGuide } from '../../../src/site/how-to/files.ts';
 import { playVariant } from '../../../tools/exercise/matrix.ts';
 
@@ -69,6 +73,46 @@ describe.each(['replace-data-disk', 'replace-boot-disk'])(
     });
   },
 );
+
+describe.each(['replace-data-disk', 'replace-boot-disk'])('%s', { timeout: 120_000 }, (id) => {
+  const guide = loadGuide(id);
+
+  function transcriptOf(variant: string) {
+    const lines: { text: string; output: string }[] = [];
+    const onCommand: Observer['onCommand'] =
+      (_, { text }) =>
+      (output) =>
+        lines.push({ text, output });
+    expect(run(guide, variant, {}, { onCommand })).toMatchObject({ stoppedBy: undefined, problems: [] });
+    return lines;
+  }
+
+  it('lists the healthy disk’s serial number, and not the dead one’s, right before the swap', () => {
+    const lines = transcriptOf('vanished');
+    const list = lines[lines.findIndex(({ text }) => text.startsWith('zpool offline')) + 1];
+    expect(list?.output).toContain('SSD960-101');
+    expect(list?.output).not.toContain('SSD960-102');
+  });
+
+  it('only waits if a resilver is running', () => {
+    const lines = transcriptOf('resilver-running');
+    expect(lines[0]?.output).toContain('resilver in progress');
+    expect(lines.find(({ text }) => !isReadOnly(text))?.text).toMatch(/^zpool wait/);
+  });
+
+  it.each<Answers>([{ bay: 'free' }, { bay: 'none' }, { 'disk-fault': 'loose' }])(
+    'shows how to switch the node off after the answer %o',
+    (answers) => {
+      const { parts } = guideState(guide, answers);
+      const step = allInstructions(guide.instructions).find(
+        (one) => one.kind === 'step' && one.key === 'step:switch-node-off',
+      );
+      const [fold] = step && 'body' in step ? step.body.filter((one) => one.kind === 'if') : [];
+      expect(parts.get('step:switch-node-off')).toBe('open');
+      expect(['open', 'settled']).toContain(parts.get(fold?.key ?? ''));
+    },
+  );
+});
 
 describe('move-to-new-pool', { timeout: 120_000 }, () => {
   const guide = loadGuide('move-to-new-pool');
