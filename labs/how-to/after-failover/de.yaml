@@ -51,8 +51,8 @@ names:
     label: Ausgefallener Node
     hint: Dort lief der Gast laut Task-Log zuvor
   replica:
-    label: Aktueller Node des Gasts
-    hint: Im Ressourcenbaum über dem Gast
+    label: Node, der den Gast übernommen hat
+    hint: Dort lief der Gast nach dem Failover
   guest:
     label: Gast-ID
     hint: Die Zahl vor seinem Namen im Ressourcenbaum
@@ -68,6 +68,12 @@ names:
   cloudinit:
     label: Storage des Cloud-Init-Laufwerks
     hint: Unter „Hardware“ der VM, vor dem Doppelpunkt
+  drive:
+    label: Auszuhängende Disk
+    hint: Vor dem ersten Doppelpunkt ihrer Zeile
+  slot:
+    label: Nummer der unbenutzten Disk
+    hint: Hinter „unused“, in der Zeile mit dem Namen der fehlenden Disk
   part:
     label: Nummer der Partition
     hint: In der Liste hinter dem letzten „p“
@@ -98,3 +104,7 @@ variants:
   windows-rescue: { label: Klon und Aufräumen bei einer Windows-VM }
   linux-rescue: { label: Klon und Aufräumen bei einer Linux-VM }
   container-rescue: { label: Aufräumen bei einem Container }
+  half-renamed: { label: Eine schon begonnene Datenrettung }
+  protected-guest: { label: Geschützter Gast mit unbenutzter Disk }
+  next-day: { label: 'Schon umbenannte und neu replizierte Disks' }
+  earlier-rescue: { label: Alte Disks von einem früheren Failover }

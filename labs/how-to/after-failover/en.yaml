@@ -51,8 +51,8 @@ names:
     label: Failed node
     hint: Where the guest ran before, in the task log
   replica:
-    label: Current node of the guest
-    hint: Above the guest in the resource tree
+    label: Node that took the guest over
+    hint: Where the guest ran after the failover
   guest:
     label: Guest ID
     hint: The number before its name in the resource tree
@@ -68,6 +68,12 @@ names:
   cloudinit:
     label: Storage of the cloud-init drive
     hint: Under the VM’s Hardware, before the colon
+  drive:
+    label: Disk to detach
+    hint: Before the first colon of its line
+  slot:
+    label: Number of the unused disk
+    hint: After “unused”, in the line with the missing disk’s name
   part:
     label: Number of the partition
     hint: In the list, after the last “p”
@@ -98,3 +104,7 @@ variants:
   windows-rescue: { label: Clone and clean-up for a Windows VM }
   linux-rescue: { label: Clone and clean-up for a Linux VM }
   container-rescue: { label: Clean-up for a container }
+  half-renamed: { label: A rescue that somebody has begun }
+  protected-guest: { label: Protected guest with an unused disk }
+  next-day: { label: 'Disks that are renamed and replicated anew' }
+  earlier-rescue: { label: Old disks from an earlier failover }

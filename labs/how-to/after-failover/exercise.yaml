@@ -72,6 +72,8 @@ guide:
     dataset: { kind: dataset, example: tank }
     disk: { kind: word, format: guest-disk, example: vm-100-disk-0, ofGuest: true }
     cloudinit: { kind: storage, example: local, role: false }
+    drive: { kind: word, format: spare-drive, example: scsi1 }
+    slot: { kind: number, example: 0 }
     part: { kind: number, example: 3 }
     spare: { kind: guest, example: 900, differsFrom: [guest], role: false }
   steps:
@@ -81,6 +83,10 @@ guide:
         {replica}# ls /etc/pve/nodes/*/{configs}/{guest}.conf
         {replica}# pvesr status
       show: ['^service']
+    - id: members
+      solution: '{replica}# pvecm nodes'
+    - id: progress
+      solution: '{replica}# pvesr status'
     - id: reconnect
       solution: |
         @ fault heal
@@ -92,17 +98,28 @@ guide:
       inShell: [journalctl -b -1 -n 50 --no-pager]
     - id: disks
       solution: |
-        {failed}# zfs list -o name,used | grep -E 'NAME|/(vm|subvol)-{guest}-'
+        {failed}# zfs list -o name,used | grep -e NAME -e -{guest}-
+    - id: rescue-again
+      solution: '{failed}# zfs rename {dataset}/{disk} {dataset}/old-2-{disk}'
     - id: renamed
       solution: |
         {failed}# zfs list -o name | grep -e -{guest}-
     - id: leftovers
       solution: |
-        {failed}# zfs list -t all -o name | grep -E '/(vm|subvol)-{guest}-'
+        {failed}# zfs list -t all -o name | grep -e -{guest}-
     - id: missing
       solution: |
-        {replica}# {qm} config {guest} | grep -E '^unused|replicate=0'
+        {replica}# {qm} config {guest} | grep -e unused -e replicate=0
         {replica}# zfs list -o name | grep -e -{guest}-
+    - id: detach
+      solution: |
+        ? {replica}# {qm} set {guest} --delete {drive}
+        {replica}# {qm} config {guest} | grep unused
+    - id: remove
+      solution: |
+        ? {replica}# {qm} set {guest} --delete unused{slot}
+    - id: delete-line
+      solution: |
         {replica}# sed -i -E '/^unused.*:{disk}$|:{disk},.*replicate=0/d' /etc/pve/{configs}/{guest}.conf
     - id: migrate
       solution: |
@@ -116,7 +133,7 @@ guide:
         {failed}# zfs clone {dataset}/old-{disk}@rescue {dataset}/old-{disk}-clone
     - id: mount
       solution: |
-        {failed}# lsblk -o NAME,SIZE,FSTYPE /dev/zvol/{dataset}/old-{disk}-clone
+        {failed}# lsblk -o NAME,SIZE,FSTYPE,MOUNTPOINT /dev/zvol/{dataset}/old-{disk}-clone
         {failed}# mkdir -p /mnt/rescue && mount -t ntfs3 -o ro /dev/zvol/{dataset}/old-{disk}-clone-part{part} /mnt/rescue
         {failed}# mkdir -p /mnt/rescue && mount -o ro /dev/zvol/{dataset}/old-{disk}-clone-part{part} /mnt/rescue
     - id: attach
@@ -134,6 +151,7 @@ guide:
   conditions:
     back: { quorate: '{failed}' }
   signs:
+    returned: { in: pvecm nodes, shows: ' {failed}$' }
     error: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, error' }
     managed: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (started|starting|migrate|relocate)' }
     ignored: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, ignored' }
@@ -146,8 +164,14 @@ guide:
     job-back: { in: pvesr status, shows: '^{guest}-\d+ +\w+ +local/{failed} ' }
     overwritten: { in: pvesr status, shows: '^{guest}-\d+ +\w+ +local/{failed} +\d' }
     disks: { in: zfs list, shows: '/(\w+-{guest}-\S+)' }
+    renamed: { in: zfs list, shows: '/old-\w+-{guest}-' }
+    taken: { in: zfs list, shows: '/old-{disk}\s' }
+    cloned: { in: zfs list, shows: '/old-{disk}-clone$' }
     leftovers: { in: zfs list, shows: '/(\w+-{guest}-[^@\s]+)$(?![\s\S]*/\1@__replicate_)' }
     unreplicated: { in: '{qm} config', shows: '^\w+: [^:]+:([^,\s]+)' }
+    attached: { in: '{qm} config', shows: '^(?!unused)(\w+): [^:]+:{disk},' }
+    unused: { in: '{qm} config', shows: '^unused(\d+): [^:]+:{disk}$' }
+    refused: { in: '{qm} set', shows: "can't remove" }
     present: { in: zfs list, shows: '/{disk}$' }
     blocked: { in: '{qm} migrate', shows: 'cloudinit.* already exists' }
   # Without the first steps, the node's return overwrites the old disks.
@@ -161,7 +185,13 @@ guide:
         - id: overwritten
           not: { snapshot-exists: { node: '{failed}', dataset: '{dataset}/{prefix}-{guest}-disk-0', name: unreplicated } }
       givesUp: [original, second]
-    long: { script: *return, goals: *overwritten }
+    long:
+      script: |
+        ? {replica}# pvesr enable {job}
+        @ fault heal
+        @ fault power-on {failed}
+        @ advance 32m
+      goals: *overwritten
   # The snapshot marks the writes since the last run, and is lost with them.
   setup: &failure |
     @ advance 7m
@@ -212,7 +242,7 @@ variants:
     verdicts: *kept
     cluster: no-ha
     follow: [{ guide: start-from-replica, next: restart }]
-  - { id: short, cluster: pair-qdevice, given: [discard] }
+  - { id: short, cluster: pair-qdevice, given: [discard], isUsual: true }
   # Another guide has protected the data, which turns out not to be needed.
   - id: short-protected
     cluster: pair-qdevice
@@ -236,7 +266,7 @@ variants:
             - not: { dataset-exists: { node: PMX1, dataset: 'tank/old-{disk}' } }
             - not: { dataset-exists: { node: PMX1, dataset: 'tank/old-{disk}-clone' } }
             - guest-in-service: 100
-  - { id: linux-rescue, cluster: pair-qdevice, given: [copies-files, linux], later: *cleaned }
+  - { id: linux-rescue, cluster: pair-qdevice, given: [copies-files, linux], later: *cleaned, isUsual: true }
   - id: container-rescue
     cluster: container
     given: [copies-files]
@@ -244,6 +274,7 @@ variants:
     unavoidable: [outage]
     later: *cleaned
   - id: failback-rule
+    isUsual: true
     cluster: pair-qdevice
     start: &rule { setup: 'PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1' }
   - id: failback-group
@@ -272,6 +303,52 @@ variants:
     cluster: pair-qdevice
     start: *rule
     setup: *returned
+  # Somebody has renamed one of two disks, and left.
+  - id: half-renamed
+    cluster: pair-qdevice
+    start: { setup: 'PMX1# qm set 100 --scsi1 vmdata:1' }
+    setup: |
+      @ advance 7m
+      PMX1# zfs snapshot -r tank@unreplicated
+      @ fault power-off PMX1
+      @ advance 5m
+      PMX2# pvesr disable 100-0 && ha-manager set vm:100 --state ignored
+      @ fault power-on PMX1
+      @ advance 10m
+      PMX1# zfs rename tank/vm-100-disk-0 tank/old-vm-100-disk-0
+    later:
+      goals:
+        - { id: second, snapshot-exists: { node: PMX1, dataset: tank/old-vm-100-disk-1, name: unreplicated } }
+  # Replication has run again, so the disk without the prefix is the new replica.
+  - id: next-day
+    cluster: pair-qdevice
+    setup: |
+      @ advance 7m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault power-off PMX1
+      @ advance 5m
+      PMX2# pvesr disable 100-0 && ha-manager set vm:100 --state ignored
+      @ fault power-on PMX1
+      @ advance 5m
+      PMX1# zfs rename tank/vm-100-disk-0 tank/old-vm-100-disk-0
+      PMX2# pvesr enable 100-0
+      @ advance 35m
+    goals: [{ id: managed, ha-started: 100 }]
+  # A disk with the prefix is no proof that this failover's data is safe.
+  - id: earlier-rescue
+    cluster: pair-qdevice
+    given: [earlier]
+    start: { setup: 'PMX1# zfs create -V 1G tank/old-vm-100-disk-0' }
+    setup: |
+      @ advance 7m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault power-off PMX1
+      @ advance 5m
+      PMX2# pvesr disable 100-0
+      @ fault power-on PMX1
+      @ advance 3m
+    later:
+      goals: [{ id: original, snapshot-exists: { node: PMX1, dataset: tank/old-2-vm-100-disk-0, name: unreplicated } }]
   - id: two-guests
     cluster: pair-qdevice
     setup: |
@@ -354,5 +431,12 @@ variants:
     given: [left-behind]
     goals:
       - { id: home, file-exists: { host: PMX1, path: /etc/pve/nodes/PMX1/qemu-server/100.conf } }
+    later:
+      goals: [{ id: original, dataset-exists: { node: PMX1, dataset: tank/old-vm-100-disk-1 } }]
+  - id: protected-guest
+    cluster: pair-qdevice
+    start: { setup: 'PMX1# qm set 100 --scsi1 vmdata:1 && qm set 100 --delete scsi1 && qm set 100 --protection 1' }
+    setup: *returned
+    given: [left-behind]
     later:
       goals: [{ id: original, dataset-exists: { node: PMX1, dataset: tank/old-vm-100-disk-1 } }]
