@@ -1,16 +1,16 @@
 title: Den HA-Fehlerzustand beheben
-intro: VM 100 läuft nicht, und HA versucht nicht mehr, sie zu starten.
+intro: PMX1 ist ausgefallen. HA hat VM 100 auf PMX2 verschoben, versucht aber nicht mehr, sie dort zu starten.
 steps:
   check:
     title: Die Ursache finden
-    task: Sehen Sie sich den HA-Status an. Lesen Sie dann auf PMX1 mit `journalctl -u pve-ha-lrm -n 20` nach, warum der Start fehlschlug.
+    task: Sehen Sie sich den HA-Status an. Lesen Sie dann auf PMX2 mit `journalctl -u pve-ha-lrm -n 20` nach, warum der Start fehlschlug.
     hints:
-      - "Auf PMX1: `ha-manager status` und `journalctl -u pve-ha-lrm -n 20`"
+      - "Auf PMX2: `ha-manager status` und `journalctl -u pve-ha-lrm -n 20`"
     questions:
       cause:
         question: Warum ließ sich VM 100 nicht starten?
         options:
-          quorum: PMX1 hatte kein Quorum.
+          quorum: PMX2 hatte kein Quorum.
           iso: Das ISO-Image in ihrem CD-Laufwerk fehlt.
           disk: Ihre Disk fehlt.
         why: Das Log nennt ein Volume unter `local:iso/`, das nicht existiert.
@@ -18,7 +18,7 @@ steps:
     title: Die Ressource deaktivieren
     task: Setzen Sie den angeforderten Status der HA-Ressource `vm:100` auf `disabled`.
     hints:
-      - "Auf PMX1: `ha-manager set vm:100 --state disabled`"
+      - "Auf PMX2: `ha-manager set vm:100 --state disabled`"
     done: Der Fehlerzustand ist gelöscht, seine Ursache besteht aber noch.
   fix:
     title: Die Ursache beheben
@@ -26,12 +26,12 @@ steps:
     warnings:
       again: Der Start ist wieder fehlgeschlagen, weil die Ursache noch besteht. Setzen Sie die Ressource erneut auf `disabled`.
     hints:
-      - "Auf PMX1: `qm set 100 --ide2 none,media=cdrom`"
+      - "Auf PMX2: `qm set 100 --ide2 none,media=cdrom`"
   start:
     title: Die Ressource starten
     task: Setzen Sie den angeforderten Status von `vm:100` auf `started`.
     hints:
-      - "Auf PMX1: `ha-manager set vm:100 --state started`"
+      - "Auf PMX2: `ha-manager set vm:100 --state started`"
     done: VM 100 läuft, und HA verwaltet sie wieder.
 names:
   node:
@@ -60,7 +60,10 @@ names:
     hint: Ihre `resources` ohne diesen Gast
   spare:
     label: Entbehrliche Disk
-    hint: Vor dem ersten Doppelpunkt in der Liste der Disks. Nie die System-Disk, meist scsi0
+    hint: Vor dem ersten Doppelpunkt ihrer Zeile. Nie die System-Disk, meist scsi0
+  slot:
+    label: Nummer der unbenutzten Disk
+    hint: Hinter „unused“, in der Zeile mit dem Namen der ausgehängten Disk
 variants:
   stranded-8-4: { label: 'Eine fehlende Disk unter Proxmox VE 8.4' }
   failback-rule: { label: 'Eine vorhandene HA-Regel' }
@@ -75,3 +78,5 @@ variants:
   moved-to-lvm-thin: { label: 'auf LVM-Thin verschobene Disk' }
   ceph: { label: 'Disks auf Ceph und ZFS' }
   scratch-disk: { label: 'Entbehrliche Disk ohne Replikat' }
+  protected-guest: { label: Geschützter Gast mit entbehrlicher Disk }
+  back-without-disk: { label: Ein ohne die Disk zurückgekehrter Node }

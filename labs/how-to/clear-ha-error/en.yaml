@@ -1,16 +1,16 @@
 title: Clear the HA error state
-intro: VM 100 is down, and HA has stopped trying to start it.
+intro: PMX1 has failed. HA has moved VM 100 to PMX2, but has stopped trying to start it there.
 steps:
   check:
     title: Find the cause
-    task: Look at the HA status. Then read on PMX1 why the start failed, with `journalctl -u pve-ha-lrm -n 20`.
+    task: Look at the HA status. Then read on PMX2 why the start failed, with `journalctl -u pve-ha-lrm -n 20`.
     hints:
-      - "On PMX1: `ha-manager status` and `journalctl -u pve-ha-lrm -n 20`"
+      - "On PMX2: `ha-manager status` and `journalctl -u pve-ha-lrm -n 20`"
     questions:
       cause:
         question: Why did VM 100 fail to start?
         options:
-          quorum: PMX1 had no quorum.
+          quorum: PMX2 had no quorum.
           iso: The ISO image in its CD drive is missing.
           disk: Its disk is missing.
         why: The log names a volume below `local:iso/` that does not exist.
@@ -18,7 +18,7 @@ steps:
     title: Disable the resource
     task: Set the requested state of the HA resource `vm:100` to `disabled`.
     hints:
-      - "On PMX1: `ha-manager set vm:100 --state disabled`"
+      - "On PMX2: `ha-manager set vm:100 --state disabled`"
     done: The error state is cleared, but its cause is still there.
   fix:
     title: Fix the cause
@@ -26,12 +26,12 @@ steps:
     warnings:
       again: The start failed again because the cause is still there. Set the resource to `disabled` once more.
     hints:
-      - "On PMX1: `qm set 100 --ide2 none,media=cdrom`"
+      - "On PMX2: `qm set 100 --ide2 none,media=cdrom`"
   start:
     title: Start the resource
     task: Set the requested state of `vm:100` to `started`.
     hints:
-      - "On PMX1: `ha-manager set vm:100 --state started`"
+      - "On PMX2: `ha-manager set vm:100 --state started`"
     done: VM 100 runs, and HA manages it again.
 names:
   node:
@@ -60,7 +60,10 @@ names:
     hint: Its `resources`, without this guest
   spare:
     label: Disk to detach
-    hint: Before the first colon in the list of disks. Never the system disk, which is usually scsi0
+    hint: Before the first colon of its line. Never the system disk, which is usually scsi0
+  slot:
+    label: Number of the unused disk
+    hint: After “unused”, in the line with the detached disk’s name
 variants:
   stranded-8-4: { label: 'A missing disk on Proxmox VE 8.4' }
   failback-rule: { label: 'An existing HA rule' }
@@ -75,3 +78,5 @@ variants:
   moved-to-lvm-thin: { label: 'disk moved to LVM-thin' }
   ceph: { label: 'disks on both Ceph and ZFS' }
   scratch-disk: { label: 'A scratch disk without a replica' }
+  protected-guest: { label: A protected guest with a scratch disk }
+  back-without-disk: { label: A node that is back without the disk }

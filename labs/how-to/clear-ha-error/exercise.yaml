@@ -3,6 +3,7 @@ format: quorate-exercise
 version: 1
 id: clear-ha-error
 kind: lab
+revision: 2
 lesson: L7.4
 start:
   cluster: pair-qdevice
@@ -12,12 +13,11 @@ start:
     guests:
       - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 32, replication: { schedule: '*/5' }, ha: true }
   setup: |
-    {node}# ha-manager set {type}:{guest} --state stopped --max_relocate 0
-    @ advance 1m
-    {node}# qm set {guest} --cdrom local:iso/debian-13.1.0-amd64-netinst.iso
-    {node}# rm /var/lib/vz/template/iso/debian-13.1.0-amd64-netinst.iso
-    {node}# ha-manager set {type}:{guest} --state started
+    PMX1# qm set {guest} --cdrom local:iso/debian-13.1.0-amd64-netinst.iso
+    PMX2# rm /var/lib/vz/template/iso/debian-13.1.0-amd64-netinst.iso
     @ advance 2m
+    @ fault power-off PMX1
+    @ advance 6m
 steps:
   - id: check
     solution: |
@@ -46,7 +46,7 @@ steps:
     goals:
       - id: ejected
         not:
-          file-contains: { host: PMX1, path: /etc/pve/nodes/PMX1/qemu-server/100.conf, text: 'local:iso/' }
+          file-contains: { host: PMX2, path: /etc/pve/nodes/PMX2/qemu-server/100.conf, text: 'local:iso/' }
     advice:
       - id: again
         ha-error: '{type}:{guest}'
@@ -64,30 +64,45 @@ steps:
     wait: 1m
 guide:
   names:
-    node: { kind: node, example: PMX1 }
+    node: { kind: node, example: PMX2 }
     guest: { kind: guest, example: 100 }
     drive: { kind: word, format: cd-drive, example: ide2 }
-    replica: { kind: node, example: PMX2 }
+    replica: { kind: node, example: PMX3 }
     spare: { kind: word, format: spare-drive, example: scsi1 }
+    slot: { kind: number, example: 0 }
     holders: { kind: nodes, example: 'PMX1,PMX2' }
     job: { kind: job, example: 100-0, ofGuest: true }
     rule: { kind: rule, example: has-copy, role: false }
     resources: { kind: resources, example: 'vm:101' }
+  # Unless a variant says otherwise, the guest lacks an ISO image, and no node has failed.
+  setup: |
+    {node}# ha-manager set {type}:{guest} --state stopped --max_relocate 0
+    @ advance 1m
+    {node}# qm set {guest} --cdrom local:iso/debian-13.1.0-amd64-netinst.iso
+    {node}# rm /var/lib/vz/template/iso/debian-13.1.0-amd64-netinst.iso
+    {node}# ha-manager set {type}:{guest} --state started
+    @ advance 2m
   steps:
     - id: cause
       solution: |
-        {node}# journalctl -u pve-ha-lrm -o cat | grep 'end task' | grep :{guest}: | tail -n 1
+        {node}# journalctl -u pve-ha-lrm -o cat | grep :{guest}: | tail -n 1
         {node}# {qm} status {guest}
     - id: copies
       solution: |
-        {node}# {qm} config {guest} | grep -E '^(rootfs|(mp|scsi|virtio|sata|ide|efidisk|tpmstate)[0-9]+):' | grep -v media=cdrom
-        ? {all}# zfs list -t snapshot -o name,creation | grep -e -{guest}-disk
+        {node}# {qm} config {guest}
+        ? {all}# zfs list -t snapshot -o name,creation | grep -e -{guest}-
     - id: jobs
       solution: |
         {node}# pvesr list
         {node}# pvesr disable {job}
-    # `set --delete` would keep the missing disk as `unused`, on which every replication job then fails.
     - id: detach
+      solution: |
+        ? {node}# {qm} set {guest} --delete {spare}
+        {node}# {qm} config {guest} | grep unused
+    - id: remove
+      solution: |
+        ? {node}# {qm} set {guest} --delete unused{slot}
+    - id: delete-line
       solution: |
         {node}# sed -i '/^{spare}:/d' /etc/pve/{configs}/{guest}.conf
     - id: move
@@ -109,12 +124,17 @@ guide:
       solution: |
         {node}# ha-manager rules add node-affinity {rule} --resources {type}:{guest} --nodes {holders} --strict 1
   signs:
-    error: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, error' }
+    error: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (error|disabled)' }
+    running: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, start' }
     node-dead: { in: ha-manager status, shows: 'old timestamp - dead' }
     no-iso: { in: journalctl, shows: ':iso/' }
     no-disk: { in: journalctl, shows: 'no zvol device link|-disk-.*does not exist|no such logical volume|no such pool|not available on node' }
-    disks: { in: '{qm} config', shows: '^\w+: (?:[^,\s]*[:/])?([^,\s]+)' }
-    skipped: { in: '{qm} config', shows: 'replicate=0|: local(-lvm)?:' }
+    disks:
+      in: '{qm} config'
+      shows: '^(?:rootfs|(?:mp|scsi|virtio|sata|ide|efidisk|tpmstate)\d+): (?!.*media=cdrom)(?:[^,\s]*[:/])?([^,\s]+)'
+    skipped: { in: '{qm} config', shows: '^(?!unused|.*media=cdrom).*(?:replicate=0|: local(?:-lvm)?:)' }
+    unused: { in: '{qm} config', shows: '^unused(\d+): \S+-disk-1$' }
+    refused: { in: '{qm} set', shows: "can't remove" }
     copy: { in: zfs list, shows: '/{disk}@__replicate_' }
     jobs: { in: pvesr list, shows: '^{guest}-\d+' }
     rule: { in: ha-manager rules config, shows: '{type}:{guest}\b' }
@@ -124,21 +144,39 @@ guide:
   verdicts:
     stays:
       script: '@ advance 10m'
-      goals: [{ id: error, ha-error: '{guest}' }]
+      goals:
+        - id: error
+          any: [{ ha-error: '{guest}' }, { ha-resource: { guest: '{type}:{guest}', state: disabled } }]
   goals:
     - { id: started, ha-started: { guest: '{guest}' } }
     - { id: runs, guest-runs: '{guest}' }
 variants:
+  - id: example
+    given: [dispensable, in-place]
+    setup: &scratch |
+      PMX1# qm set 100 --scsi1 vmdata:1,replicate=0
+      @ advance 7m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault power-off PMX1
+      @ advance 20m
+    unavoidable: &costs [data-loss, unreplicated]
+  - { id: pair-qdevice, values: &home { node: PMX1 }, isUsual: true }
+  - { id: pair, values: *home }
+  - { id: trio-two-replicas, values: *home }
+  - { id: zfs-root, values: *home }
+  - { id: after-failover, values: *home }
+  - { id: release-8-4, values: *home }
   # HA recovers the guest to PMX2, which has no replica. The snapshot marks the writes since the last run.
   - id: trio-one-replica
+    isUsual: true
     given: []
-    values: &stranded { node: PMX2, holders: 'PMX1,PMX3' }
+    values: &stranded { holders: 'PMX1,PMX3' }
     setup: &failure |
       @ advance 2m
       PMX1# zfs snapshot tank/{prefix}-100-disk-0@unreplicated
       @ fault power-off PMX1
       @ advance 6m
-    unavoidable: &costs [data-loss, unreplicated]
+    unavoidable: *costs
     later: &returns
       script: |
         @ fault power-on PMX1
@@ -147,7 +185,8 @@ variants:
         - { id: original, snapshot-exists: { node: PMX1, dataset: 'tank/{prefix}-100-disk-0', name: unreplicated } }
         - { id: stays, guest-runs: { guest: 100, node: PMX3 } }
   - id: container
-    values: { node: PMX2, replica: PMX1, holders: PMX1 }
+    isUsual: true
+    values: { replica: PMX1, holders: PMX1 }
     given: [back]
     setup: |
       PMX1# pvesr delete 100-0
@@ -157,6 +196,7 @@ variants:
       @ fault power-on PMX1
       @ advance 3m
   - id: no-ha
+    values: *home
     setup: 'PMX1# qm shutdown 100'
   - id: stranded-8-4
     given: []
@@ -175,14 +215,14 @@ variants:
         PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1
         PMX2# zfs set quota=100M tank
         PMX1# pvesr create-local-job 100-1 PMX2
-    values: { node: PMX2, holders: 'PMX1,PMX3', rule: home }
+    values: { holders: 'PMX1,PMX3', rule: home }
     setup: *failure
     unavoidable: [data-loss, unreplicated, fewer-replicas]
     later: *returns
   # Without the strict rule, HA would choose PMX2 again when it has to move the guest.
   - id: node-back
     cluster: trio-one-replica
-    values: { node: PMX2, replica: PMX1, holders: 'PMX1,PMX3' }
+    values: { replica: PMX1, holders: 'PMX1,PMX3' }
     given: [back]
     setup: |
       @ advance 2m
@@ -196,9 +236,20 @@ variants:
         PMX1# ha-manager crm-command node-maintenance enable PMX1
       goals:
         - { id: moves, guest-runs: { guest: 100, node: PMX3 } }
+  - id: back-without-disk
+    cluster: trio-one-replica
+    given: [back, disks-lost]
+    setup: |
+      @ advance 2m
+      @ fault power-off PMX1
+      @ advance 6m
+      @ fault power-on PMX1
+      @ advance 3m
+      PMX1# zfs destroy -r tank/vm-100-disk-0
+    # The original is gone, so a start from the replica cannot have its last writes.
+    unavoidable: [data-loss]
   - id: no-copy
     cluster: pair-qdevice
-    values: { node: PMX2 }
     setup: |
       PMX1# pvesr delete 100-0
       @ advance 3m
@@ -219,6 +270,7 @@ variants:
       goals:
         - { id: original, snapshot-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0, name: unreplicated } }
   - id: locked
+    values: *home
     cluster: pair-qdevice
     setup: |
       PMX1# ha-manager set vm:100 --state stopped --max_relocate 0
@@ -229,7 +281,6 @@ variants:
     follow: [{ guide: unlock-guest }]
   - id: skipped-disk
     cluster: pair-qdevice
-    values: { node: PMX2 }
     setup: |
       PMX1# qm set 100 --scsi1 vmdata:1,replicate=0
       @ advance 7m
@@ -237,20 +288,20 @@ variants:
       @ advance 20m
   - id: scratch-disk
     cluster: pair-qdevice
-    values: { node: PMX2 }
     given: [dispensable, in-place]
-    setup: |
-      PMX1# qm set 100 --scsi1 vmdata:1,replicate=0
-      @ advance 7m
-      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
-      @ fault power-off PMX1
-      @ advance 20m
+    setup: *scratch
     unavoidable: *costs
     follow: [{ guide: after-failover }]
     later:
       goals:
         - { id: original, snapshot-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0, name: unreplicated } }
         - { id: scratch, dataset-exists: { node: PMX1, dataset: tank/old-vm-100-disk-1 } }
+  - id: protected-guest
+    cluster: pair-qdevice
+    given: [dispensable, in-place]
+    start: { setup: 'PMX1# qm set 100 --protection 1' }
+    setup: *scratch
+    unavoidable: *costs
   - id: stale-replica
     given: []
     cluster: trio-one-replica
@@ -262,7 +313,7 @@ variants:
       @ advance 6m
   - id: container-on-directory
     cluster: container
-    values: { node: PMX2, guest: 105, job: 105-0 }
+    values: { guest: 105, job: 105-0 }
     setup: |
       PMX1# pvesm set local --content iso,vztmpl,backup,rootdir
       PMX1# pct create 105 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --rootfs local:2
@@ -273,7 +324,6 @@ variants:
   # LVM-thin volumes are not simulated, but the check needs only the storage's and the guest's configuration.
   - id: lvm-thin
     cluster: container
-    values: { node: PMX2 }
     setup: |
       @ advance 2m
       PMX1# printf '\nlvmthin: local-lvm\n\tthinpool data\n\tvgname pve\n\tcontent rootdir,images\n\tnodes PMX1\n' >> /etc/pve/storage.cfg
@@ -283,7 +333,6 @@ variants:
   # The disk has kept its name, so its old replica looks like a current one.
   - id: moved-to-lvm-thin
     cluster: pair-qdevice
-    values: { node: PMX2 }
     setup: |
       @ advance 2m
       PMX1# printf '\nlvmthin: local-lvm\n\tthinpool data\n\tvgname pve\n\tcontent rootdir,images\n\tnodes PMX1\n' >> /etc/pve/storage.cfg
@@ -292,7 +341,7 @@ variants:
       @ advance 8m
   - id: linked-clone
     cluster: pair-qdevice
-    values: { node: PMX2, guest: 105, job: 105-0 }
+    values: { guest: 105, job: 105-0 }
     setup: |
       PMX1# qm create 900 --memory 512 --scsi0 vmdata:1 && qm template 900 && qm clone 900 105
       PMX1# ha-manager add vm:105
@@ -308,7 +357,7 @@ variants:
         PMX1# pvesr create-local-job 101-0 PMX2 && pvesr create-local-job 101-1 PMX3
         PMX1# ha-manager rules add node-affinity home --resources vm:100,vm:101 --nodes PMX1
         @ advance 2m
-    values: { node: PMX2, holders: 'PMX1,PMX3', rule: home }
+    values: { holders: 'PMX1,PMX3', rule: home }
     setup: *failure
     goals:
       - { id: kept, file-contains: { host: PMX2, path: /etc/pve/ha/rules.cfg, text: 'resources vm:101' } }
@@ -325,7 +374,7 @@ variants:
         PMX3# zpool create tank sda
         PMX1# qm set 100 --scsi1 vmdata:1 && pvesr create-local-job 100-0 PMX3
         ? PMX1# ha-manager add vm:100
-    values: { node: PMX2, replica: PMX3, holders: 'PMX1,PMX3' }
+    values: { replica: PMX3, holders: 'PMX1,PMX3' }
     given: [shared]
     setup: |
       @ advance 2m
