@@ -1,30 +1,30 @@
 title: Einen Node in den Cluster zurückholen
-intro: PMX2 war für eine Reparatur ausgeschaltet. Er läuft wieder, doch PMX1 zeigt ihn weiter mit einem roten Kreuz, und PMX2 selbst sieht keinen Cluster.
+intro: PMX1 war für eine Reparatur ausgeschaltet. Er läuft wieder, doch PMX2 zeigt ihn weiter mit einem roten Kreuz, und PMX1 selbst sieht keinen Cluster.
 steps:
   cause:
     title: Das Log lesen
-    task: Wählen Sie auf PMX2 den Dienst `corosync` und lesen Sie das Ende seines Logs. Im Terminal führen Sie `journalctl -b -u corosync -n 50 --no-pager` aus.
+    task: Wählen Sie auf PMX1 den Dienst `corosync` und lesen Sie das Ende seines Logs. Im Terminal führen Sie `journalctl -b -u corosync -n 50 --no-pager` aus.
     hints:
-      - "Auf PMX2: `journalctl -b -u corosync -n 50 --no-pager`"
+      - "Auf PMX1: `journalctl -b -u corosync -n 50 --no-pager`"
     questions:
       cause:
-        question: Warum ist PMX2 nicht beigetreten?
+        question: Warum ist PMX1 nicht beigetreten?
         options:
           cable: Seine Corosync-Links sind unterbrochen.
-          version: Seine `corosync.conf` ist älter als die von PMX1.
-          key: Sein Schlüssel weicht von dem auf PMX1 ab.
+          version: Seine `corosync.conf` ist älter als die von PMX2.
+          key: Sein Schlüssel weicht von dem auf PMX2 ab.
         why: Die Links kamen zustande, also stimmen Kabel und Schlüssel. Dann empfing Corosync eine höhere `config_version` als die eigene und beendete sich.
   copy:
     title: Die neuere Datei holen
-    task: Holen Sie auf PMX2 mit `scp` die Datei `/etc/corosync/corosync.conf` von PMX1 (192.0.2.11) und ersetzen Sie damit die alte.
+    task: Holen Sie auf PMX1 mit `scp` die Datei `/etc/corosync/corosync.conf` von PMX2 (192.0.2.12) und ersetzen Sie damit die alte.
     hints:
-      - "Auf PMX2: `scp 192.0.2.11:/etc/corosync/corosync.conf /etc/corosync/`"
+      - "Auf PMX1: `scp 192.0.2.12:/etc/corosync/corosync.conf /etc/corosync/`"
   rejoin:
     title: Corosync neu starten
-    task: Wählen Sie auf PMX2 den Dienst `corosync` und starten Sie ihn wieder. Prüfen Sie dann das Quorum mit `pvecm status`.
+    task: Wählen Sie auf PMX1 den Dienst `corosync` und starten Sie ihn wieder. Prüfen Sie dann das Quorum mit `pvecm status`.
     hints:
-      - "Auf PMX2: `systemctl restart corosync` und `pvecm status`"
-    done: PMX2 ist wieder Mitglied und hat alles erhalten, was sich während seiner Abwesenheit in `/etc/pve` geändert hat.
+      - "Auf PMX1: `systemctl restart corosync` und `pvecm status`"
+    done: PMX1 ist wieder Mitglied und hat alles erhalten, was sich während seiner Abwesenheit in `/etc/pve` geändert hat.
 names:
   node:
     label: Intakter Node
@@ -72,3 +72,4 @@ variants:
   reinstalled: { label: Neu installierter Node }
   ha-services-off: { label: Gestoppte HA-Dienste }
   lan-lost: { label: 'Node, der nur sein LAN verloren hat' }
+  lan-lost-after-failover: { label: 'Node, der nach einem Failover ohne LAN zurück ist' }

@@ -1,30 +1,30 @@
 title: Bring a node back into the cluster
-intro: PMX2 was off for a repair. It is running again, but PMX1 still shows it with a red cross, and PMX2 itself sees no cluster.
+intro: PMX1 was off for a repair. It is running again, but PMX2 still shows it with a red cross, and PMX1 itself sees no cluster.
 steps:
   cause:
     title: Read the log
-    task: On PMX2, select the service `corosync` and read the end of its log. In the terminal, run `journalctl -b -u corosync -n 50 --no-pager`.
+    task: On PMX1, select the service `corosync` and read the end of its log. In the terminal, run `journalctl -b -u corosync -n 50 --no-pager`.
     hints:
-      - "On PMX2: `journalctl -b -u corosync -n 50 --no-pager`"
+      - "On PMX1: `journalctl -b -u corosync -n 50 --no-pager`"
     questions:
       cause:
-        question: Why has PMX2 not joined?
+        question: Why has PMX1 not joined?
         options:
           cable: Its Corosync links are down.
-          version: Its `corosync.conf` is older than that of PMX1.
-          key: Its key differs from that of PMX1.
+          version: Its `corosync.conf` is older than that of PMX2.
+          key: Its key differs from that of PMX2.
         why: The links came up, so cables and key are in order. Corosync then received a higher `config_version` than its own, and exited.
   copy:
     title: Fetch the newer file
-    task: On PMX2, fetch `/etc/corosync/corosync.conf` from PMX1 at 192.0.2.11 with `scp`, in place of the old file.
+    task: On PMX1, fetch `/etc/corosync/corosync.conf` from PMX2 at 192.0.2.12 with `scp`, in place of the old file.
     hints:
-      - "On PMX2: `scp 192.0.2.11:/etc/corosync/corosync.conf /etc/corosync/`"
+      - "On PMX1: `scp 192.0.2.12:/etc/corosync/corosync.conf /etc/corosync/`"
   rejoin:
     title: Restart Corosync
-    task: On PMX2, select the service `corosync` and start it again. Then check the quorum with `pvecm status`.
+    task: On PMX1, select the service `corosync` and start it again. Then check the quorum with `pvecm status`.
     hints:
-      - "On PMX2: `systemctl restart corosync` and `pvecm status`"
-    done: PMX2 is a member again, and has received everything that changed in `/etc/pve` while it was away.
+      - "On PMX1: `systemctl restart corosync` and `pvecm status`"
+    done: PMX1 is a member again, and has received everything that changed in `/etc/pve` while it was away.
 names:
   node:
     label: Working node
@@ -72,3 +72,4 @@ variants:
   reinstalled: { label: Reinstalled node }
   ha-services-off: { label: Stopped HA services }
   lan-lost: { label: Node that has lost only its LAN }
+  lan-lost-after-failover: { label: Node that is back without its LAN after a failover }

@@ -3,6 +3,7 @@ format: quorate-exercise
 version: 1
 id: rejoin-node
 kind: lab
+revision: 2
 lesson: L1.4
 start:
   cluster: pair-qdevice
@@ -10,7 +11,7 @@ start:
     pools:
       - { name: tank, vdevs: mirror sda sdb, storage: vmdata }
     guests:
-      - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 32, replication: { schedule: '*/5' }, ha: true }
+      - { id: 100, type: vm, name: web, host: PMX2, memoryMib: 2048, storage: vmdata, diskGib: 32, replication: { schedule: '*/5' }, ha: true }
   setup: &missed-change |
     @ advance 2m
     @ fault power-off {failed}
@@ -33,7 +34,7 @@ steps:
       @ answer "continue connecting" yes
     goals:
       - id: copied
-        file-contains: { host: PMX2, path: /etc/corosync/corosync.conf, text: 'config_version: 9' }
+        file-contains: { host: PMX1, path: /etc/corosync/corosync.conf, text: 'config_version: 9' }
   - id: rejoin
     solution: |
       {failed}# systemctl restart corosync
@@ -44,12 +45,12 @@ steps:
     show: ['^Nodes:', 'Quorate:']
 guide:
   names:
-    node: { kind: node, example: PMX1 }
-    failed: { kind: node, example: PMX2, differsFrom: [node] }
-    peer: { kind: address, example: 192.0.2.11 }
-    address: { kind: address, example: 192.0.2.12, role: failed }
-    failedLink: { kind: address, example: 10.10.10.12 }
-    link: { kind: address, example: 10.10.10.11 }
+    node: { kind: node, example: PMX2 }
+    failed: { kind: node, example: PMX1, differsFrom: [node] }
+    peer: { kind: address, example: 192.0.2.12 }
+    address: { kind: address, example: 192.0.2.11, role: failed }
+    failedLink: { kind: address, example: 10.10.10.11 }
+    link: { kind: address, example: 10.10.10.12 }
     port: { kind: interface, example: eno2 }
     job: { kind: job, example: 100-0, role: false }
     guest: { kind: guest, example: 100 }
@@ -61,7 +62,7 @@ guide:
       solution: |
         ? {node}# grep '"online": 1' /etc/pve/.members
         {node}# ping -c 2 {address}
-        {node}# grep -E ' name:|_addr|device' /etc/corosync/corosync.conf
+        {node}# grep -e name: -e device /etc/corosync/corosync.conf
         ? {failed}# pvecm status
       inShell: [pvecm status]
     - id: shut-down
@@ -76,6 +77,10 @@ guide:
         {node}# ha-manager status
         {node}# ha-manager set {guest} --state ignored
         @ advance 30s
+    - id: moved
+      solution: '? {node}# pvesr status'
+    - id: addresses
+      solution: '{node}# grep -e _addr -e name: /etc/corosync/corosync.conf'
     - id: file-system
       solution: |
         {failed}# journalctl -b -u pve-cluster -n 50 --no-pager
@@ -142,10 +147,10 @@ guide:
   conditions:
     quorate: { quorate: '{node}' }
   signs:
-    listed: { in: grep -E, shows: 'name: {failed}$' }
+    listed: { in: grep -e name, shows: 'name: {failed}$' }
     member: { in: "grep '", shows: '"{failed}"' }
     lan-down: { in: ping, shows: 100% packet loss }
-    has-qdevice: { in: grep -E, shows: device }
+    has-qdevice: { in: grep -e name, shows: device }
     quorate: { in: pvecm status, shows: '^Quorate: +Yes' }
     any-quorate: { in: corosync-quorumtool, shows: '^Quorate: +Yes' }
     standalone: { in: pvecm status, shows: does not exist }
@@ -153,6 +158,8 @@ guide:
     moved: { in: pvesr status, shows: '^(\d+)-\d+ +\w+ +local/{failed} +- ' }
     jobs: { in: pvesr status, shows: '^({guest}-\d+) +\w+ +local/{failed} +- ' }
     managed: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, (started|starting|migrate|relocate)' }
+    bad-file: { in: journalctl, shows: 'Received config version|parser? error|authkey' }
+    only-stopped: { in: journalctl, shows: '(?<![^])(?![^]*(?:Received config version|parser? error|authkey))[^]*exiting normally(?![^]*\[KNET)' }
     unresolved: { in: journalctl, shows: Unable to resolve node name }
     differs: { in: grep config_version, shows: '^(\w{64})  (\S+)$[^]*^(?!\1)\w{64}  \2$|No such file' }
     has-address: { in: ip -br, shows: ' {failedLink}/' }
@@ -183,8 +190,19 @@ guide:
       - { id: copied, replicated: '{guest}' }
       - { id: same, file-copy: { host: '{failed}', path: /etc/corosync/corosync.conf, of: /etc/pve/corosync.conf } }
 variants:
+  # The matrix has its guests on PMX1, so the affected node is PMX2 wherever none of them is to fail over.
+  - id: pair-qdevice
+    values: &second { node: PMX1, failed: PMX2, peer: 192.0.2.11, address: 192.0.2.12, link: 10.10.10.11, failedLink: 10.10.10.12 }
+  - { id: trio-one-replica, values: *second }
+  - { id: trio-two-replicas, values: *second }
+  - { id: zfs-root, values: *second }
+  - { id: container, values: *second }
+  - { id: no-ha, values: *second }
+  - { id: after-failover, values: *second }
+  - { id: release-8-4, values: *second }
   # The change ends the override, so HA resets PMX1, and neither node has quorum.
   - id: pair
+    values: *second
     setup: |
       @ advance 2m
       @ fault power-off PMX2
@@ -197,8 +215,8 @@ variants:
       @ advance 2m
   # The rule would move the guest back. The snapshot marks the writes since the last replication.
   - id: failed-over
+    isUsual: true
     cluster: pair-qdevice
-    values: &first { node: PMX2, failed: PMX1, peer: 192.0.2.12, address: 192.0.2.11, link: 10.10.10.12, failedLink: 10.10.10.11 }
     start:
       setup: &marked |
         PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1
@@ -212,7 +230,6 @@ variants:
   # The reader begins before the watchdog has reset the node.
   - id: just-cut-off
     cluster: trio-two-replicas
-    values: *first
     start: { setup: *marked }
     setup: |
       @ fault partition PMX1 PMX2,PMX3
@@ -223,7 +240,6 @@ variants:
   - id: override-ended
     cluster: pair
     given: [moved-earlier]
-    values: *first
     start: { setup: *marked }
     setup: |
       @ fault partition PMX1 PMX2
@@ -236,19 +252,18 @@ variants:
     later: *rescued
   - id: corosync-stopped
     cluster: no-ha
-    values: *first
     setup: |
       @ advance 2m
       PMX1# systemctl stop corosync
       @ advance 15s
   - id: file-system-stopped
     cluster: no-ha
-    values: *first
     setup: |
       @ advance 2m
       PMX1# systemctl stop pve-cluster
       @ advance 15s
   - id: unresolved-name
+    values: *second
     cluster: pair-qdevice
     setup: |
       @ advance 2m
@@ -256,6 +271,7 @@ variants:
       @ fault reset PMX2
       @ advance 2m
   - id: changed-address
+    values: *second
     cluster: trio-two-replicas
     setup: |
       @ advance 2m
@@ -264,7 +280,14 @@ variants:
       @ advance 2m
   - id: cables
     cluster: container
-    values: { repair: "@ fault plug PMX2 eno2\n@ fault plug PMX2 eno3" }
+    values:
+      node: PMX1
+      failed: PMX2
+      peer: 192.0.2.11
+      address: 192.0.2.12
+      link: 10.10.10.11
+      failedLink: 10.10.10.12
+      repair: "@ fault plug PMX2 eno2\n@ fault plug PMX2 eno3"
     setup: |
       @ advance 2m
       @ fault unplug PMX2 eno2
@@ -274,12 +297,19 @@ variants:
   - id: crossed-cables
     cluster: pair-qdevice
     values:
+      node: PMX1
+      failed: PMX2
+      peer: 192.0.2.11
+      address: 192.0.2.12
+      link: 10.10.10.11
+      failedLink: 10.10.10.12
       repair: PMX2# sed -i 's/eno2/PORT/;s/eno3/eno2/;s/PORT/eno3/' /etc/network/interfaces && ifreload -a
     start: { setup: '@ advance 2m' }
     setup: |
       {repair}
       @ advance 15s
   - id: wrong-key
+    values: *second
     cluster: trio-one-replica
     setup: |
       @ advance 2m
@@ -287,6 +317,7 @@ variants:
       @ fault reset PMX2
       @ advance 2m
   - id: missing-key
+    values: *second
     cluster: no-ha
     setup: |
       @ advance 2m
@@ -294,6 +325,7 @@ variants:
       @ fault reset PMX2
       @ advance 2m
   - id: broken-local-file
+    values: *second
     cluster: pair-qdevice
     setup: |
       @ advance 2m
@@ -304,7 +336,14 @@ variants:
   - id: broken-shared-file
     cluster: pair-qdevice
     given: [wrong-file]
-    values: &brace { edits: '\u0017logging\r\u0005 {' }
+    values: &brace
+      node: PMX1
+      failed: PMX2
+      peer: 192.0.2.11
+      address: 192.0.2.12
+      link: 10.10.10.11
+      failedLink: 10.10.10.12
+      edits: '\u0017logging\r\u0005 {'
     start:
       setup: &broken |
         @ advance 2m
@@ -328,6 +367,10 @@ variants:
     layout: { hasSingleLink: true }
     given: [wrong-file]
     values:
+      node: PMX1
+      failed: PMX2
+      peer: 192.0.2.11
+      address: 192.0.2.12
       link: 10.10.10.41
       failedLink: 10.10.10.42
       edits: '\u001710.10.10.11\r\u000b    ring0_addr: 10.10.10.41\r\u001710.10.10.12\r\u000b    ring0_addr: 10.10.10.42\r'
@@ -341,25 +384,42 @@ variants:
     goals: [{ id: links, links-connected: { node: PMX2, count: 1 } }]
   - id: no-status
     cluster: pair-qdevice
-    values: *first
     setup: |
       @ advance 2m
       @ fault kill-unit PMX1 pvestatd
   - id: ha-services-off
+    values: *second
     cluster: pair-qdevice
     setup: |
       PMX2# systemctl disable --now pve-ha-lrm pve-ha-crm
       @ advance 2m
   - id: lan-lost
+    isUsual: true
     cluster: pair-qdevice
-    values: { node: PMX2, failed: PMX1, address: 192.0.2.11, failedLink: 10.10.10.11, repair: '@ fault plug PMX1 eno1' }
+    values: { repair: '@ fault plug PMX1 eno1' }
     # The guest's port keeps the bridge up.
     setup: |
       PMX1# qm set 100 --net0 virtio,bridge=vmbr0
       @ advance 2m
       @ fault unplug PMX1 eno1
       @ advance 1m
+  # The node is in the cluster again, and only the missing LAN keeps replication from overwriting the original.
+  - id: lan-lost-after-failover
+    cluster: pair-qdevice
+    values: { repair: '@ fault plug PMX1 eno1' }
+    start: { setup: *marked }
+    setup: |
+      @ fault unplug PMX1 eno1
+      @ fault power-off PMX1
+      @ advance 5m
+      @ fault power-on PMX1
+      @ advance 3m
+    verdicts:
+      lan: { script: '@ advance 10m', goals: [*member, { id: stays, guest-process: { guest: 100, node: PMX2 } }] }
+    follow: [{ guide: after-failover }]
+    later: *rescued
   - id: both-quorate
+    values: *second
     cluster: pair
     start: { setup: 'PMX1# ha-manager remove vm:100' }
     setup: |
@@ -368,6 +428,7 @@ variants:
       PMX1# pvecm expected 1
       PMX2# pvecm expected 1
   - id: removed
+    values: *second
     cluster: trio-one-replica
     layout: { hasOutsider: true }
     setup: |
@@ -379,13 +440,14 @@ variants:
       @ advance 2m
     unavoidable: [node-removed]
     follow:
-      - { guide: add-node, values: { new: PMX4, link0: 10.10.10.14, link1: 10.10.20.14, nodes: [PMX1, PMX3] } }
+      - { guide: add-node, values: { node: PMX1, address: 192.0.2.11, new: PMX4, link0: 10.10.10.14, link1: 10.10.20.14, nodes: [PMX1, PMX3], allowed: [PMX1, PMX3] } }
   # The node is taken out of the cluster on its own side only, which leaves it as a new installation would.
   - id: reinstalled
+    values: *second
     cluster: no-ha
     setup: |
       PMX2# systemctl stop pve-cluster corosync
       PMX2# pmxcfs -l
       PMX2# rm /etc/pve/corosync.conf /etc/corosync/corosync.conf
       @ advance 1m
-    follow: [{ guide: remove-dead-node }]
+    follow: [{ guide: remove-dead-node, values: { node: PMX1, dead: PMX2, address: 192.0.2.12, allowed: PMX1 } }]
