@@ -29,7 +29,7 @@ export interface Deciding {
 function narrowed(rows: readonly string[]): readonly string[] {
   const isBlank = (at: number) => rows.every((row) => !row.charAt(at).trim());
   return rows.map((row) =>
-    row.replace(/\s/g, (_, at) => (isBlank(at) && isBlank(at - 1) ? '' : ' ')).trimEnd(),
+    row.replace(/\s/g, (_, at: number) => (isBlank(at) && isBlank(at - 1) ? '' : ' ')).trimEnd(),
   );
 }
 
@@ -45,7 +45,7 @@ export function decidingLines(output: string, pattern: string): readonly Decidin
       .split(new RegExp(`(${pattern})`));
   const matches = (line: string) => split(line).length > 1;
   const spaced = (row: string) => {
-    const [indent, ...gaps] = row.match(/^ *| +/g) ?? [];
+    const [indent = '', ...gaps] = row.match(/^ *| +/g) ?? [];
     return split(row).map((piece, at) => (at ? '' : indent) + piece.replace(/ /g, () => gaps.shift() ?? ' '));
   };
   const blocks: [string, ...string[]][] = [];
