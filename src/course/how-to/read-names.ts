@@ -185,9 +185,8 @@ function conflictOf(rules: NameRules, one: Field, other: Field): Problem | undef
   const [prefix, otherPrefix] = [prefixOf(one.reading.value), prefixOf(other.reading.value)];
   if (!prefix || !otherPrefix || one.name === other.name) return undefined;
   if (rule?.versionOf === other.name && prefix[0] !== otherPrefix[0]) return 'otherVersion';
-  if (!rule?.cable && !otherRule?.cable) return undefined;
+  if (!(rule?.cable || otherRule?.cable) || otherRule?.kind === 'network') return undefined;
   const isSameCable = rule?.cable === otherRule?.cable;
-  if (otherRule?.kind === 'network') return undefined;
   if (rule?.kind === 'network') {
     if (isSameCable === bitsOf(other.reading.value).startsWith(prefix)) return undefined;
     return isSameCable ? 'outside' : 'overlap';
