@@ -74,6 +74,7 @@ const OTHER_MEANINGS: readonly { readonly file: string; readonly part: RegExp }[
   { file: 'en/stages/choosing.mdx', part: /needs its database back within five minutes/ },
   // How long to wait when a cluster starts up.
   { file: 'how-to/shut-down-cluster.mdx', part: /^(?:After two minutes|Nach zwei Minuten)/ },
+  { file: 'how-to/update-node.mdx', part: /^(?:Let two minutes pass|Lassen Sie nach dem Booten)/ },
   // How long a start waits for a missing disk.
   { file: 'how-to/node-down.mdx', part: /^(?:Each attempt|Jeder Versuch)/ },
 ];

@@ -16,7 +16,7 @@ it.each(guideIds())(
 /** Removes the elements of one kind that have this sign or step. A loop then runs once, on the example's name. */
 const without = (instructions, safeguard: string) =>
   instructions.flatMap((one) => {
-    if (`${one.kind} ${one.condition?.split(' ')[0] ?? one.step}` === safeguard) return [];
+    if (`${one.kind} ${one.condition?.split(' ')[0] ?? one.step ?? one.fact}` === safeguard) return [];
     if (`each ${one.sign}` === safeguard) return one.body;
     return one.body ? { ...one, body: without(one.body, safeguard) } : one;
   });
@@ -107,10 +107,10 @@ it('a wrong answer about the QDevice ends in fencing only without its comparison
   timeout: 60_000,
 }, () => {
   const guide = loadGuide('update-node');
-  const instructions = guide.instructions.filter(({ condition }) => condition !== 'two-nodes');
+  const instructions = without(guide.instructions, 'confirm two-votes');
   const unchecked = { ...guide, instructions };
   expect(playMistakes(unchecked, 'pair', playVariant(unchecked, 'pair')).join()).toMatch(
-    /qdevice=yes: Harm 'fenced'/,
+    /votes=qdevice: Harm 'fenced'/,
   );
 });
 
