@@ -8,6 +8,7 @@ import {
   type Instruction,
   passingAnswers,
   stepsOf,
+  stopsOf,
   withVerify,
 } from '../../src/course/how-to/outline.ts';
 import { factsDecidedBy, termsOf } from '../../src/course/how-to/questions.ts';
@@ -137,7 +138,9 @@ function* referenceProblems(guide: Guide): Generator<string> {
     for (const source of check.from ?? []) {
       const other = loadGuide(source.guide);
       const origin = checksOf(other).find(({ key }) => [source.check, `check:${source.check}`].includes(key));
-      const offered = origin ? passingAnswers(other, origin) : [];
+      const offered = origin
+        ? [...passingAnswers(other, origin), ...stopsOf(other, origin).map(({ condition }) => condition)]
+        : [];
       const taken = source.answer ? offered.filter((answer) => answer === source.answer) : offered;
       if (!taken.some((answer) => carriedAnswer(page, check, source, answer)))
         yield `Line ${check.line}: no answer to '${source.guide}/${source.check}' fits this check.`;

@@ -88,6 +88,8 @@ export class ReaderAnswers {
 
   /** An output contains its text exactly if the fact holds. A reader whose answer does not fit corrects it. */
   confirm(fact: string, isShown: boolean): void {
+    // The page shows the comparison only below an answer.
+    if (!this.state.facts.has(fact)) return;
     if (isShown !== this.#trueFacts.get(fact))
       throw new Error(`The text in the output does not tell whether '${fact}' holds.`);
     this.wrong.correct(fact, isShown);
