@@ -32,6 +32,8 @@ const { base, origin: site } = buildSettings();
 
 /** Written by a component, so that the validator does not see them; a unit test checks these links. */
 const GLOSSARY_ANCHORS = LANGUAGES.map((lang) => `${base}${languageFolder(lang)}glossary/#*`);
+/** The same holds for the checks of a guide. */
+const CHECK_ANCHORS = '#check-*';
 /** Routes of their own, which the validator cannot look into and rejects as link targets. */
 const OWN_ROUTES = LANGUAGES.flatMap((lang) =>
   ['first-hour/', 'labs/build-dual-node/', 'labs/lab-10/'].map(
@@ -87,7 +89,7 @@ export default defineConfig({
   integrations: [
     starlight({
       ...starlightOptions(),
-      plugins: [linksValidator({ exclude: [...GLOSSARY_ANCHORS, ...OWN_ROUTES] })],
+      plugins: [linksValidator({ exclude: [...GLOSSARY_ANCHORS, CHECK_ANCHORS, ...OWN_ROUTES] })],
     }),
     siteRoutes(),
     clientDirectives(),

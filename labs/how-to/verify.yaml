@@ -10,7 +10,7 @@ steps:
     solution: '? {all}# corosync-cfgtool -s'
   - id: verify-lan
     solution: |
-      ? {all}# ip route | head -n 1 | cut -d' ' -f3 | xargs -n 1 ping -c 2
+      ? {any}# grep -oP '"ip": "\K[^"]+' /etc/pve/.members | xargs -n 1 ping -c 2
   - id: verify-ha
     solution: |
       {any}# ha-manager status
@@ -30,7 +30,7 @@ signs:
     shows: '^Expected votes: +(\d+)\n.*\nTotal votes: +(?!\1$)\d|^Nodes: +1\n[^]*^Flags: .*Qdevice|Cannot init|ipcc_send|undefined value'
   enough-votes: { in: pvecm status, shows: '^Expected votes: +(?:[3-9]|\d\d)' }
   link-down: { in: corosync-cfgtool -s, shows: disconnected }
-  lan-lost: { in: ip route | head, shows: '100% packet loss|^ping: ' }
+  lan-lost: { in: grep -oP, shows: 100% packet loss }
   ha-unit-off: { in: systemctl is-active pve-ha, shows: '^(?:inactive|failed)' }
   ha-silent: { in: ha-manager status, shows: '^lrm .*old timestamp' }
   ha-paused: { in: ha-manager status, shows: 'maintenance|disarm|, freeze\)' }

@@ -64,42 +64,53 @@ test('a question can also end the guide, with an answer that is none of its opti
   await expect(page.locator('#check-lock')).toHaveAttribute('data-state', 'stopped');
   await expect(verdict(page)).toHaveText(/^Start the VM/);
   await expect(steps(page)).toHaveCount(0);
-  await answer(page, [/^Change: Which lock/, /^backup, clone/]);
+  await answer(page, [/^Change: Which lock/, /^backup or clone/]);
   await expect(verdict(page)).toHaveText(/^Remove the lock/);
   await expect(steps(page)).toHaveText(['Read why the task failed', 'Remove the lock', 'Start the guest']);
 });
 
-test('answers and ticks survive a reload, are announced, and are set aside a day later', async ({ page }) => {
-  const notice = page.locator('.guide-earlier');
+test('one incident leads from a dead node to the rescue on the next day, in new tabs', async ({
+  page,
+  context,
+}) => {
+  const open = (tab: Page) => tab.locator('.guide-check[data-state=open]:not(.guide-verify *):visible > h3');
   await page.goto(NODE_DOWN);
-  await answer(page, [...WAIT, /^Done: Wait for HA/]);
-  await expect(notice).toBeHidden();
-  await page.goto('/how-to/node-down/');
-  await expect(notice).toContainText('gelten noch');
-  await expect(button(page, 'Wieder öffnen: Auf HA warten')).toBeVisible();
-
-  await page.clock.setFixedTime(Date.now() + 24 * 3_600_000);
-  await page.goto(NODE_DOWN);
-  await expect(notice).toContainText('only if you continue');
+  await answer(page, [...WAIT.slice(0, 3), /^No quorum or/, /^Without a QDevice/, /on the failed node$/]);
+  await button(page, /^Done: Cut the node/).press('Enter');
+  await expect(button(page, /^Reopen: Cut the node/)).toBeFocused();
+  await page.getByRole('main').getByRole('link', { name: 'Start guests without quorum' }).first().click();
+  await expect(open(page)).toHaveText(['Is every missing node off, and will it stay off?']);
+  await expect(open(page)).toBeInViewport();
   await expect(verdict(page)).toHaveCount(0);
-  await button(page, 'Continue').click();
-  await expect(verdict(page)).toHaveText(/^Wait four minutes/);
-  await button(page, 'Start again').click();
-  await page.reload();
-  await expect(page.locator('.guide-item[data-state=open]')).toHaveCount(
-    await page.locator('.guide-item').count(),
-  );
-  await expect(notice).toBeHidden();
-});
-
-test('an answer from another guide gives no verdict before the safeguards are answered', async ({ page }) => {
-  await page.goto('/en/how-to/add-node/');
-  await button(page, 'Without a QDevice').click();
-  await page.goto('/en/how-to/start-without-quorum/');
-  await answer(page, [/^No quorum or/, /^None answers/]);
-  await expect(verdict(page)).toHaveCount(0);
-  await button(page, 'Yes, that is confirmed').click();
+  await answer(page, [/^Yes, that is confirmed/]);
   await expect(verdict(page)).toHaveText(/^Lower the expected votes/);
+  await page.goto('/en/how-to/after-failover/');
+  await answer(page, [
+    /^Yes, or I do not/,
+    /^Not yet/,
+    /^On another node/,
+    /^Done: Disable/,
+    /^Done: Rename/,
+  ]);
+
+  const tomorrow = await context.newPage();
+  const notice = tomorrow.locator('.guide-earlier');
+  await tomorrow.clock.setFixedTime(Date.now() + 24 * 3_600_000);
+  await tomorrow.goto('/how-to/after-failover/');
+  await expect(notice).toContainText('Sie behalten die letzten Daten');
+  await expect(verdict(tomorrow)).toHaveCount(0);
+  await expectNoViolations(tomorrow);
+  await button(tomorrow, 'Fortsetzen').click();
+  await expect(verdict(tomorrow)).toHaveCount(1);
+  await expect(tomorrow.locator('.guide-step[data-state=done]')).toHaveCount(2);
+
+  await button(tomorrow, 'Neu beginnen').click();
+  await expect(notice).toBeHidden();
+  await expect(page.getByRole('alert').filter({ hasText: 'in another tab' })).toBeVisible();
+  expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain('incident');
+  await answer(page, [/^Yes, or I do not/, /^Yes: green tick/, /the guest is back on that node$/]);
+  await expect(verdict(page)).toHaveText(/^The old disks are safe/);
+  await expect(steps(page).first()).toHaveText('Hand the guest back to HA');
 });
 
 test('the short way after a failover has three steps, and the final check passes only as a whole', async ({
@@ -107,7 +118,7 @@ test('the short way after a failover has three steps, and the final check passes
 }) => {
   const result = page.locator('.guide-verify').locator(verdict(page));
   await page.goto('/en/how-to/after-failover/');
-  await answer(page, [/^No, for none/, /^On another node/, /^Yes, it is/]);
+  await answer(page, [/^No, for none/, /^Not yet/, /^On another node/]);
   await expect(steps(page)).toHaveText([
     'Switch the failed node on',
     'Check the replication',

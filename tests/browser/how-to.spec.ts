@@ -73,7 +73,7 @@ test('a command gets brackets for an IPv6 address, and only a disk that fits the
   await fieldOf(page, 'guest').fill('VM 105');
   await answer(page, 'Only disks that it can do without are missing');
   await fieldOf(page, 'spare').fill('scsi1:');
-  await expect(rowOf(page, 'sed -i')).toContainText("sed -i '/^scsi1:/d' /etc/pve/qemu-server/105.conf");
+  await expect(rowOf(page, '--delete')).toContainText('qm set 105 --delete scsi1');
   await fieldOf(page, 'spare').fill('mp0');
   await expect(fieldOf(page, 'spare')).toHaveAccessibleDescription(/you have chosen a VM/);
 });
@@ -132,36 +132,28 @@ test('an answer hides its branch in every guide, but not on paper', async ({ pag
   await expect(removal).toBeVisible();
 });
 
-test('the update guide folds the checks for other clusters, and leads on to the next node', async ({
+test('the update guide hides the checks for other clusters, and leads on to the next node', async ({
   page,
 }) => {
-  const fold = page.locator('.guide-other');
-  const ceph = rowOf(page, 'ceph health');
   const stopHa = rowOf(page, 'stop pve-ha-lrm');
   await page.goto('/en/how-to/update-node/');
-  await expect(fold).toHaveCount(0);
-  await answer(page, 'The numbers are equal, and at least 2');
-  await answer(page, 'All are OK, or there are none');
-  for (const name of ['Two', 'Without a QDevice', '9.2 or newer', 'Without Ceph']) await answer(page, name);
+  for (const name of ['2 of 2: two nodes', 'All are OK, or there are none', 'There is no Ceph'])
+    await answer(page, name);
   await expect(page.locator('.names-status')).toContainText('stop HA on the other node before you reboot');
   await expect(stopHa).toBeVisible();
-  await answer(page, 'Change: Does the cluster have a QDevice?');
-  await answer(page, 'With a QDevice');
+  await answer(page, 'Change: Which votes does the cluster have?');
+  await answer(page, '3 of 3: two nodes and a QDevice');
   await expect(stopHa).toBeHidden();
-  await expect(page.locator('.guide-confirm:visible').last()).toContainText('must contain Expected votes: 3');
-  await expect(fold.locator('> summary')).toHaveText(
-    /Ceph runs on the nodes; The cluster has three or more nodes/,
-  );
   await expect(page.locator('.guide-check[data-state=open]:not(.guide-verify *):visible')).toHaveCount(0);
-  await expect(ceph).toBeHidden();
   await page.emulateMedia({ media: 'print' });
-  await expect(ceph).toBeVisible();
+  await expect(stopHa).toBeVisible();
   await expect(page.locator('.guide-next')).toBeHidden();
+  await expect(page.locator('[data-verdict]:not(.guide-verify *):visible')).toHaveText(
+    /bring them back.*Go to step 1\./s,
+  );
   await page.emulateMedia({ media: null });
-  await fold.locator('> summary').press('Enter');
   await page.locator('.command-host var:visible').first().press('Enter');
   await fieldOf(page, 'node').fill('hv01');
-  await expect(ceph).toBeVisible();
   await expectNoViolations(page);
 
   await fieldOf(page, 'ct').fill('105');

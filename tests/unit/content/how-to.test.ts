@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { checksOf } from '../../../src/course/how-to/outline.ts';
 import { guideOf } from '../../../src/site/exercises/catalog.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
 import { groupRuns } from '../../../src/site/how-to/applies-to.ts';
@@ -28,6 +29,18 @@ describe.each(['de', 'en'])('the how-to guides in %s', (lang) => {
     for (const part of ['<Ask ', '<Verdict ', '\n  situation: ', '\n  time: ', '\n  downtime: '])
       expect(text).toContain(part);
     expect(text).not.toMatch(/<Overview ask|<Stop [^>]*expect=|^### \d/m);
+  });
+
+  it.each(exercises)('$id links only to checks and steps that it has', ({ id }) => {
+    const text = readFileSync(`${FOLDERS[lang]}/${id}.mdx`, 'utf8');
+    const anchors = [
+      ...checksOf(loadGuide(id, lang)).map(({ key }) => `check-${key.replace('check:', '')}`),
+      ...(text.match(/(?<=^##+ )Check[\w ]+\w/gm) ?? []).map((title) =>
+        title.toLowerCase().replaceAll(' ', '-'),
+      ),
+    ];
+    expect(anchors).toEqual(expect.arrayContaining(text.match(/(?<=\(#)check-[\w-]+/g) ?? []));
+    expect(new Set(anchors).size).toBe(anchors.length);
   });
 
   it.each(exercises)('$id begins with the five sections and has no hand-written command block', ({ id }) => {

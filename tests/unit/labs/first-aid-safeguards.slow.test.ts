@@ -82,6 +82,7 @@ describe('without its safeguard', { timeout: 60_000 }, () => {
     ['rejoin-node', 'broken-everywhere', 'if wrong-file !any-quorate', /Timed out/],
     ['rejoin-node', 'no-status', 'play status-daemon', /Timed out.*pvestatd/],
     ['rejoin-node', 'lan-lost', 'if lan-down', /Timed out/],
+    ['rejoin-node', 'lan-lost-after-failover', 'if member', /@unreplicated/],
     ['node-down', 'lan-lost', 'if member', /Timed out/],
     ['node-down', 'stopped-guest', 'play start-guest', /Timed out/],
     ['node-down', 'ha-services-off', 'if ha-off', /dead end/],

@@ -17,7 +17,7 @@ import {
   type RoundTrips,
   receivedLine,
 } from './ping-text.ts';
-import { checkEcho, type Reachability } from './reach.ts';
+import { checkReachability, type Reachability } from './reach.ts';
 
 declare module '../../program-state.ts' {
   interface ProgramStateMap {
@@ -156,7 +156,7 @@ function parseArguments(process: Process, options: Options): PingArguments {
     showsOutstanding: options.has('outstanding'),
   };
   if (address === undefined) throw new Refusal(`ping: ${target}: Name or service not known`, 2);
-  if (!saved && checkEcho(process.ctx.world, process.host, address, through).kind === 'no-route') {
+  if (!saved && checkReachability(process.ctx.world, process.host, address, through).kind === 'no-route') {
     throw new Refusal('ping: connect: Network is unreachable', 2);
   }
   return { ...call, address };
@@ -248,7 +248,7 @@ class PingRun {
     const { process, call, memory } = this;
     // `-I` binds to a port only when given its name. An address just sets the sender.
     const port = parseIpv4(call.source) === undefined ? call.through : undefined;
-    const reachability = checkEcho(process.ctx.world, process.host, call.address, port);
+    const reachability = checkReachability(process.ctx.world, process.host, call.address, port);
     memory.reporter = reachability.kind === 'unreachable' ? reachability.source : null;
     return reachability;
   }

@@ -70,15 +70,6 @@ export function checkReachability(world: World, host: string, address: string, t
   return { kind: 'answers', host: target.host, oneWayMs: latencyMs(world, nic.network), isLocal: false };
 }
 
-/** Like `checkReachability`, with the router, which is no simulated host and answers only a ping. */
-export function checkEcho(world: World, host: string, address: string, through?: Nic): Reachability {
-  const nic = through ?? outgoingNic(world, host, address);
-  const isRouter = nic?.gateway === address && isOnLink(nic, address) && !findAddress(world, address);
-  return isRouter && hasCarrier(world, nic)
-    ? { kind: 'answers', host: address, oneWayMs: latencyMs(world, nic.network), isLocal: false }
-    : checkReachability(world, host, address, through);
-}
-
 function unreachable(nic: Nic): Reachability {
   return { kind: 'unreachable', source: nic.address };
 }

@@ -2,7 +2,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parse } from 'yaml';
-import { actionsOf, allInstructions } from '../../../../src/course/how-to/guide.ts';
+import { actionsOf } from '../../../../src/course/how-to/guide.ts';
+import { allInstructions } from '../../../../src/course/how-to/outline.ts';
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
 import { loadGuide } from '../../../../src/site/how-to/files.ts';
 import { actionsIn } from '../../../../tools/content/dangerous-actions.ts';

@@ -1,7 +1,8 @@
 /** Finds the dangerous instructions in a page's prose, each with the scripts that the page plays beside it. */
 import { globSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { actionsOf, allInstructions } from '../../../../src/course/how-to/guide.ts';
+import { actionsOf } from '../../../../src/course/how-to/guide.ts';
+import { allInstructions } from '../../../../src/course/how-to/outline.ts';
 import { memoize } from '../../../../src/simulator/kernel/memoize.ts';
 import { loadGuide } from '../../../../src/site/how-to/files.ts';
 import { attribute, childrenOf, componentOf } from '../../../../src/site/how-to/mdx-nodes.ts';

@@ -1,7 +1,7 @@
 /** The further reading of each cause names the commands of its fix. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { allInstructions } from '../../../../src/course/how-to/guide.ts';
+import { allInstructions } from '../../../../src/course/how-to/outline.ts';
 import { commandsOf } from '../../../../src/course/script/script.ts';
 import { statementsOf } from '../../../../src/course/web-interface/statements.ts';
 import { COURSE, lessonSlug } from '../../../../src/site/course/course-map.ts';

@@ -80,14 +80,6 @@ describe('ping', () => {
     expect(tookMs).toBeLessThan(2500);
   });
 
-  it('reaches the gateway unless the cable is out', () => {
-    expect(run('ping -c1 192.0.2.1').text).toContain('1 received');
-    const { text } = run('ping -c1 192.0.2.1', (on) =>
-      on.fault({ kind: 'unplug', host: 'PMX1', nic: 'eno1' }),
-    );
-    expect(text).toContain('100% packet loss');
-  });
-
   it('includes the network latency in both directions', () => {
     const { text } = run('ping -c1 10.10.10.12', (on) =>
       on.fault({ kind: 'latency', network: 'corosync0', ms: 20 }),
