@@ -100,7 +100,7 @@ test('one incident leads from a dead node to the rescue on the next day, in new 
   await expect(notice).toContainText('Sie behalten die letzten Daten');
   await expect(verdict(tomorrow)).toHaveCount(0);
   await expectNoViolations(tomorrow);
-  await button(tomorrow, 'Fortsetzen').click();
+  await button(tomorrow, 'Weitermachen').click();
   await expect(verdict(tomorrow)).toHaveCount(1);
   await expect(tomorrow.locator('.guide-step[data-state=done]')).toHaveCount(2);
 
