@@ -73,7 +73,7 @@ names:
     hint: Vor dem ersten Doppelpunkt ihrer Zeile
   slot:
     label: Nummer der unbenutzten Disk
-    hint: Hinter „unused“, in der Zeile mit dem Namen der fehlenden Disk
+    hint: Hinter `unused`, in der Zeile mit dem Namen der fehlenden Disk
   part:
     label: Nummer der Partition
     hint: In der Liste hinter dem letzten „p“

@@ -63,7 +63,7 @@ names:
     hint: Vor dem ersten Doppelpunkt ihrer Zeile. Nie die System-Disk, meist scsi0
   slot:
     label: Nummer der unbenutzten Disk
-    hint: Hinter „unused“, in der Zeile mit dem Namen der ausgehängten Disk
+    hint: Hinter `unused`, in der Zeile mit dem Namen der ausgehängten Disk
 variants:
   stranded-8-4: { label: 'Eine fehlende Disk unter Proxmox VE 8.4' }
   failback-rule: { label: 'Eine vorhandene HA-Regel' }

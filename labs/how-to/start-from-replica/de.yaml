@@ -49,7 +49,7 @@ names:
     hint: Vor dem ersten Doppelpunkt in der Konfiguration des Gasts. Nie die System-Disk, meist scsi0
   unused:
     label: Nummer der unbenutzten Disk
-    hint: Die Zahl nach „unused“ in der Zeile, die die abgehängte Disk nennt
+    hint: Die Zahl nach `unused` in der Zeile, die die abgehängte Disk nennt
 variants:
   node-came-back: { label: 'Ein Node, der inzwischen zurück ist' }
   node-came-back-cut-off: { label: 'Ein Node, der ohne Netzwerk wieder gestartet ist' }

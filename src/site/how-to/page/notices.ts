@@ -15,7 +15,7 @@ function lineOf(key: string, value: string): string {
 
 /** Shows a message that stays in view wherever the reader is on the page. An empty one hides it. */
 export function showAlert(message: string, canUndo = false): void {
-  showAll('.guide-alert > div', message !== '');
+  showAll('.guide-message', message !== '');
   showAll('.guide-undo', canUndo);
   setText(all('.guide-alert span')[0], message);
 }

@@ -35,7 +35,7 @@ function markup(one): string {
 function open() {
   document.body.innerHTML = `<div class="sl-markdown-content">
     <div class="guide-earlier" hidden><p></p><small></small><button class="guide-continue"></button></div>
-    <div class="guide-alert"><div hidden><span></span></div></div>
+    <div class="guide-alert"><div class="guide-message" hidden><span></span></div></div>
     ${setup.instructions.map(markup).join('')}
     <p id="prose"></p><p id="guard" data-guard="check:off" hidden></p>
     <p id="confirm" data-confirms="qdevice" data-option="yes" hidden></p>
