@@ -53,7 +53,7 @@ export interface View {
   readonly entries: Entries;
   /** This page's entries that count only if the reader continues. */
   readonly setAside: Entries;
-  /** The safeguards whose answers have become too old. */
+  /** The safeguards whose answers may no longer be true. */
   readonly askedAgain: readonly string[];
 }
 
@@ -108,9 +108,14 @@ export function viewOf(page: IncidentPage, stored: Entries, now: number): View {
     if (entry?.value && !isAboutAnother) entries[item.key] = entry;
   }
   const { parts } = guideState(page, valuesOf(entries));
+  // A step of another guide may have changed the cluster.
+  const ticksElsewhere = Object.entries(inUse).flatMap(([key, { value, from, at }]) =>
+    key.includes('/step:') && value && from !== page.id ? at : [],
+  );
+  const staleBefore = Math.max(now - FRESH_MS, ...ticksElsewhere);
   const askedAgain = checksOf(page)
     .filter(({ key, guards = '' }) => parts.get(key) === 'done' && parts.get(guards) === 'open')
-    .filter(({ key }) => now - (entries[key]?.at ?? now) > FRESH_MS)
+    .filter(({ key }) => (entries[key]?.at ?? now) < staleBefore)
     .map(({ key }) => key);
   for (const key of askedAgain) delete entries[key];
   const setAside = [...namesOf(page), ...itemsOf(page).map(({ key }) => key)].flatMap((key) => {
@@ -166,4 +171,12 @@ export function withContinued(page: IncidentPage, stored: Entries, { seenAt, now
   const times = Object.values(viewOf(page, stored, seenAt).setAside).map(({ usedAt }) => usedAt);
   const continued = Object.entries(stored).filter(([, { usedAt }]) => times.includes(usedAt));
   return Object.fromEntries(continued.map(([key, entry]) => [key, { ...entry, usedAt: now }]));
+}
+
+/** Brings back what was stored `before`, wherever it has been changed or deleted since. */
+export function withRestored(before: Entries, stored: Entries): Entries {
+  const changed = Object.entries(before).filter(([key, { value }]) => stored[key]?.value !== value);
+  return Object.fromEntries(
+    changed.map(([key, entry]) => [key, { ...entry, at: Math.max(entry.at, (stored[key]?.at ?? 0) + 1) }]),
+  );
 }

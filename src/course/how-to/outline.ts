@@ -69,6 +69,8 @@ export type Instruction =
       | { readonly kind: 'confirm'; readonly fact: string; readonly shows: string }
       /** The page warns of these harms of the day after, each written as `EVENT:HARM`. */
       | { readonly kind: 'warning'; readonly cases: readonly string[] }
+      /** A button that empties the fields of the guest or disk, for the next one. */
+      | { readonly kind: 'repeat' }
       /** The shared final check. The first Stop that applies is its finding, and the guide goes on. */
       | { readonly kind: 'verify'; readonly checks: readonly Instruction[] }
       /** Repeats the body with `name` set to each match of a sign. */

@@ -126,6 +126,7 @@ export class Reader {
     this.#journey.onInstruction?.(this.#guide, instruction, this.stage);
     switch (instruction.kind) {
       case 'warning':
+      case 'repeat':
         return 'continue';
       case 'play':
         this.#play(instruction);

@@ -10,6 +10,7 @@ import {
   questionOfCheck,
   type Step,
   type Stop,
+  stepsOf,
   stopsOf,
   withVerify,
 } from './outline.ts';
@@ -50,6 +51,8 @@ export interface GuideState {
   readonly endsAt: string | undefined;
   /** What the reader leaves out, because an answer resumes the guide at a later step. */
   readonly leftOut: ReadonlySet<Instruction>;
+  /** Whether a step is ticked, so that the verdict no longer says what to do next. */
+  readonly hasBegun: boolean;
   /** Whether the guide has a verdict that the answers do not give yet. */
   readonly isPending: boolean;
 }
@@ -181,15 +184,21 @@ export function guideState(outline: Outline, progress: Answers): GuideState {
     facts,
     endsAt,
     leftOut,
+    hasBegun: stepsOf(outline).some(({ key }) => parts.get(key) === 'done'),
     isPending: !isDecided && allInstructions(outline.instructions).some(isVerdict),
   };
 }
 
-/** The first open check or step, or given verdict, below the part with this key. Without a key, the first of all. */
-export function nextPart(outline: Outline, { parts }: GuideState, key?: string): string | undefined {
+/** The first open check or step, or given verdict, below the part with this key. Without a key, where the reader has got to. */
+export function nextPart(
+  outline: Outline,
+  { parts, hasBegun }: GuideState,
+  key?: string,
+): string | undefined {
   const all = withVerify(outline.instructions).filter((one) => 'key' in one);
   return all.slice(all.findIndex((one) => one.key === key) + 1).find((one) => {
     if (one.kind === 'ask' || one.kind === 'step') return parts.get(one.key) === 'open';
+    if (key === undefined && hasBegun) return false;
     return (one.kind === 'stop' || isVerdict(one)) && parts.get(one.key) === 'confirmed';
   })?.key;
 }

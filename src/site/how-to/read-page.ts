@@ -107,6 +107,8 @@ function instructionsOf(node: MdastNode, reading: Reading): readonly Instruction
       return [{ kind: 'if', ...part, condition, verdict: attribute(node, 'id') }];
     case 'Warning':
       return attribute(node, 'of') ? [{ kind: 'warning', line, cases: wordsOf(node, 'of') }, ...body] : body;
+    case 'NextGuest':
+      return reading.withUnplayed ? [{ kind: 'repeat', line }] : [];
     case 'Verify':
       return [{ kind: 'verify', line, checks: body }];
     case 'If':

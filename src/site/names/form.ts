@@ -9,6 +9,7 @@ import {
   viewOf,
   withContinued,
   withProgressFixed,
+  withRestored,
   withValues,
 } from '../../course/how-to/incident.ts';
 import { isGuestWord } from '../../course/how-to/names.ts';
@@ -109,19 +110,20 @@ export class NameForm implements OwnNames {
     this.answer(emptied(namesOf(this.setup)));
   }
 
-  /** Deletes the incident, or only the progress of a plan, which outlasts it. Returns a function that undoes this. */
-  startAgain(): () => void {
-    const { entries } = this.store;
-    const progress = itemsOf(this.setup).map(({ key }) => key);
-    const { values } = this.view;
-    if (this.setup.keeps === 'plan') {
-      this.answer(emptied(progress));
-      return () => this.answer(Object.fromEntries(progress.map((key) => [key, values[key] ?? ''])));
+  /** Deletes the incident, or only the progress of a plan, which outlasts it. */
+  startAgain(): void {
+    if (this.setup.keeps === 'plan') this.answer(emptied(itemsOf(this.setup).map(({ key }) => key)));
+    else {
+      removeEarlier(this.#path);
+      this.store.clear();
+      this.#change();
     }
-    removeEarlier(this.#path);
-    this.store.clear();
-    this.#change();
-    return () => this.#change((newer) => ({ ...entries, ...newer }));
+  }
+
+  /** Returns a function that brings back the present entries. */
+  prepareUndo(): () => void {
+    const before = this.store.entries;
+    return () => this.#change((entries) => withRestored(before, entries));
   }
 
   remember(isWanted: boolean): void {

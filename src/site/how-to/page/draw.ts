@@ -1,6 +1,7 @@
 /** Draws a guide's state. It decides nothing, and reads nothing back from what it has drawn. */
 import type { GuideState, PartState } from '../../../course/how-to/state.ts';
-import { all, setAttribute, showAll } from '../../names/dom.ts';
+import { all, setAttribute, setText, showAll } from '../../names/dom.ts';
+import { text } from '../../names/draw.ts';
 import type { NameForm } from '../../names/form.ts';
 
 /** What the reader has unfolded in this view of the page. */
@@ -60,7 +61,7 @@ function drawPart(part: HTMLElement, own: PartState, form: NameForm, unfolded: U
 /** Returns a function that draws the state. `closing` is the id of the heading that even a Stop leaves in view. */
 export function guideDrawer(form: NameForm, unfolded: Unfolded): (state: GuideState) => void {
   let hidden: ReadonlySet<Element> = new Set(all('[data-part][hidden]'));
-  return ({ parts, endsAt, isPending }) => {
+  return ({ parts, endsAt, hasBegun, isPending }) => {
     const unwanted = new Set(blocksAfter(partAt(endsAt), form.setup.sections?.closing));
     for (const part of all('[data-part]')) {
       const state = parts.get(part.dataset.part ?? '') ?? 'open';
@@ -87,6 +88,8 @@ export function guideDrawer(form: NameForm, unfolded: Unfolded): (state: GuideSt
       );
       setAttribute(link, 'data-state', parts.get(step ?? ''));
     }
+    for (const label of all('[data-verdict] > .guide-label:not([data-own-label])'))
+      setText(label, text(hasBegun ? 'verdict.begun' : 'verdict'));
     showAll('.guide-pending', isPending);
     // Paper leaves out the other verdicts only for a reader who has begun to answer here.
     const hasAnswered = [...parts.keys()].some((key) => form.view.values[key] && !form.isCarried(key));

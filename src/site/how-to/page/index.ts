@@ -7,7 +7,7 @@ import { form } from '../../names/page.ts';
 import { markCurrentSection } from '../../page/on-this-page.ts';
 import { guideDrawer, partAt, titleOf, type Unfolded } from './draw.ts';
 import { leadOn } from './lead-on.ts';
-import { drawEarlier, showAlert, watchStorage } from './notices.ts';
+import { closeAlert, drawEarlier, showAlert, watchStorage } from './notices.ts';
 import { focusOn, offerRepeats } from './repeat.ts';
 
 /** A step can be very short, so it is current only near the top of the window. */
@@ -16,7 +16,6 @@ const READING_LINE = 0.16;
 const unfolded: Unfolded = { showsAll: false, checks: new Set() };
 const draw = guideDrawer(form, unfolded);
 let state = guideState(form.setup, form.view.values);
-let undo: (() => void) | undefined;
 
 function show(): void {
   state = guideState(form.setup, form.view.values);
@@ -57,13 +56,16 @@ function press(button: HTMLButtonElement): void {
   } else if (button.matches('.guide-restart')) {
     unfolded.showsAll = false;
     unfolded.checks.clear();
-    undo = form.startAgain();
+    const undo = form.prepareUndo();
+    form.startAgain();
     returnToChecks();
-    showAlert(text(form.setup.keeps === 'plan' ? 'plan.restarted' : 'restarted'), true);
+    showAlert(text(form.setup.keeps === 'plan' ? 'plan.restarted' : 'restarted'), undo);
+  } else if (button.matches('.plan-clear')) {
+    showAlert(text('plan.cleared'), form.prepareUndo());
+    form.clearNames();
   } else if (button.matches('.guide-alert button')) {
-    showAlert('');
+    closeAlert(button.matches('.guide-undo'));
     if (!button.matches('.guide-undo')) return;
-    undo?.();
     returnToChecks();
   } else if (button.matches('.plan-print')) print();
 }
@@ -118,8 +120,9 @@ skipCarried();
 const links = all<HTMLAnchorElement>('.guide-outline a');
 addEventListener('scroll', () => markCurrentSection(links, READING_LINE), { passive: true });
 
-// Paper needs whole addresses.
+// Paper needs whole addresses, and says which steps belong to other cases.
 document.documentElement.style.setProperty('--host', JSON.stringify(location.host));
+document.documentElement.style.setProperty('--skipped', JSON.stringify(text('skipped')));
 // The style sheet does this too, but only in browsers that know `::details-content`.
 addEventListener('beforeprint', () => {
   const folded = all<HTMLDetailsElement>('.sl-markdown-content details:not([open])');

@@ -13,11 +13,20 @@ function lineOf(key: string, value: string): string {
   return all('[data-said]', part).find(({ dataset }) => dataset.said === value)?.textContent ?? '';
 }
 
+let undo: (() => void) | undefined;
+
 /** Shows a message that stays in view wherever the reader is on the page. An empty one hides it. */
-export function showAlert(message: string, canUndo = false): void {
+export function showAlert(message: string, ownUndo?: () => void): void {
+  undo = ownUndo;
   showAll('.guide-message', message !== '');
-  showAll('.guide-undo', canUndo);
+  showAll('.guide-undo', undo !== undefined);
   setText(all('.guide-alert span')[0], message);
+}
+
+export function closeAlert(isUndone: boolean): void {
+  const action = isUndone ? undo : undefined;
+  showAlert('');
+  action?.();
 }
 
 /** A later visit never uses earlier answers silently. Call this when the reader arrives or has chosen. */
@@ -47,11 +56,15 @@ export function watchStorage(form: NameForm): void {
     for (const box of all<HTMLInputElement>('.plan-remember')) box.checked = store.isOnDevice;
   });
   store.onChangeElsewhere(() => {
-    const [before, wasOnDevice] = [form.view.values, store.isOnDevice];
+    const [before, wasOnDevice, restore] = [form.view.values, store.isOnDevice, form.prepareUndo()];
     form.reload();
-    const isReplaced = Object.entries(before).some(([key, value]) => form.view.values[key] !== value);
+    const isReplaced = Object.entries(before).some(
+      ([key, value]) => form.view.values[key] !== value && !form.view.askedAgain.includes(key),
+    );
+    // Typing in the other tab arrives key by key, and the first one has the entries to bring back.
+    const isContinued = all('.guide-alert span')[0]?.textContent === text('elsewhere');
     if (wasOnDevice && !store.isOnDevice) showAlert(text('plan.dropped'));
-    else if (isReplaced) showAlert(text('elsewhere'));
+    else if (isReplaced && !isContinued) showAlert(text('elsewhere'), restore);
   });
   for (const box of all<HTMLInputElement>('.plan-remember'))
     box.addEventListener('change', () => {

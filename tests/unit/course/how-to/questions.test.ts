@@ -122,6 +122,14 @@ describe('a name', () => {
     ]);
   });
 
+  it('is asked for again after the button for the next guest, and beside a name that must match it', () => {
+    expect(fieldsOf('look', '<NextGuest />', 'tag')).toEqual(['type,guest', 'type,guest']);
+    const guide = guideWith('look', '### Later', '<Played step="job" />');
+    guide.lab.steps.push({ id: 'job', solution: '{node}# pvesr disable {job}' });
+    guide.guide.names.job = { kind: 'job', example: '100-0', ofGuest: true };
+    expect([...fieldPlaces(guide, guide.shown).values()].at(-1)).toEqual(['guest', 'job']);
+  });
+
   it('carries over by kind and meaning, but a disk only on request', () => {
     expect(sharedKeyOf('dead', { kind: 'node', role: 'failed' })).toBe(
       sharedKeyOf('failed', { kind: 'node' }),

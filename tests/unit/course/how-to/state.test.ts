@@ -127,6 +127,8 @@ describe('the final check', () => {
 it('leads on to the next open check, the verdict and the next open step', () => {
   const next = (progress, key?: string) => nextPart(page, guideState(page, progress), key);
   expect(next({ 'check:silent': 'pass' })).toBe('check:off');
+  expect(next(ALL_ANSWERS)).toBe(keyOf('with'));
+  expect(next({ ...ALL_ANSWERS, 'step:disarm': 'done' })).toBe('step:lower');
   expect(next({ size: '3' }, 'size')).toBe('release');
   expect(next(ALL_ANSWERS, 'check:copy')).toBe(keyOf('with'));
   expect(next({ ...ALL_ANSWERS, 'step:start': 'done' }, 'step:lower')).toBe('step:vote');

@@ -62,7 +62,8 @@ describe('an incident', () => {
     open('node-down').answer({ 'check:ping': 'pass' });
     const form = open();
     form.enter('guest', '105');
-    const undo = form.startAgain();
+    const undo = form.prepareUndo();
+    form.startAgain();
     expect([form.view.values, open('node-down').view.values, [...device.items]]).toEqual([{}, {}, []]);
     undo();
     expect(open('node-down').view.values).toEqual({ 'check:ping': 'pass', guest: '105' });
@@ -226,6 +227,16 @@ it('asks a safeguard again after an hour, until its step is done', () => {
   expect(hasVerdict(open())).toBe(true);
 });
 
+it('asks a safeguard again after a step of another guide', () => {
+  open().answer(ALL_ANSWERS);
+  wait(0.1);
+  open().answer({ 'step:disarm': 'done' });
+  open('twin').answer({ size: '2' });
+  expect(hasVerdict(open())).toBe(true);
+  open('twin').answer({ 'step:lower': 'done' });
+  expect(open().view.askedAgain).toEqual(['check:off']);
+});
+
 describe('for a second guest', () => {
   const FIRST = { ...ALL_ANSWERS, 'step:lower': 'done', 'step:start': 'done' };
   const { 'check:copy': _check, 'step:start': _step, ...FOR_ALL } = FIRST;
@@ -339,10 +350,23 @@ describe('a plan', () => {
     ]);
   });
 
+  it('gets back what another tab has replaced, in both tabs', () => {
+    const first = useTab();
+    const form = remembered('100');
+    const undo = form.prepareUndo();
+    const second = useTab();
+    open('build').enter('guest', '200');
+    useTab(first);
+    undo();
+    useTab(second);
+    expect([form.view.values.guest, open('build').view.values.guest]).toEqual(['100', '100']);
+  });
+
   it('keeps its names when the reader starts again', () => {
     const form = remembered('100');
     form.answer({ size: '2' });
-    const undo = form.startAgain();
+    const undo = form.prepareUndo();
+    form.startAgain();
     expect(form.view.values).toEqual({ guest: '100' });
     undo();
     expect(form.view.values).toEqual({ guest: '100', size: '2' });
