@@ -1,5 +1,6 @@
 const WHOLE_LINES_MAX = 4;
 const LINE_END_MAX = 60;
+const PHONE_COLUMNS = 36;
 const GAP = '[…]';
 
 /**
@@ -25,12 +26,22 @@ export interface Deciding {
   readonly lines: readonly (readonly string[])[];
 }
 
-/** Leaves one space between the columns of a table. */
-function narrowed(rows: readonly string[]): readonly string[] {
-  const isBlank = (at: number) => rows.every((row) => !row.charAt(at).trim());
-  return rows.map((row) =>
-    row.replace(/\s/g, (_, at: number) => (isBlank(at) && isBlank(at - 1) ? '' : ' ')).trimEnd(),
-  );
+/**
+ * Leaves one space between the columns of a table. If that is too wide, each run of unmarked columns after the first
+ * becomes `…`. If it is still too wide, its rows wrap like other lines.
+ */
+function narrowed(lines: Deciding['lines']): Deciding {
+  const masks = lines.map((row) => row.map((one, at) => one.replace(/\S/g, at % 2 ? 'M' : 'x')).join(''));
+  const length = Math.max(...masks.map((mask) => mask.length));
+  const useOf = (at: number) => ['M', 'x'].find((use) => masks.some((mask) => mask[at] === use)) ?? ' ';
+  // For each position, the plan says whether some row marks (M) or uses (x) it, or whether it is dropped (-).
+  let plan = Array.from({ length }, (_, at) => useOf(at)).join('');
+  plan = plan.replace(/(?<!\S) /g, '-');
+  const fits = () => plan.replaceAll('-', '').length <= PHONE_COLUMNS;
+  if (!fits()) plan = plan.replace(/(?<=\w -*)x+(?: -*x+)*\b/g, (run) => '…'.padEnd(run.length, '-'));
+  const cut = (row: readonly string[], at = 0) =>
+    row.map((piece) => piece.replace(/./g, (char) => ({ '…': '…', '-': '' })[plan.charAt(at++)] ?? char));
+  return { isTable: fits(), lines: lines.map((row) => cut(row)) };
 }
 
 /**
@@ -45,7 +56,7 @@ export function decidingLines(output: string, pattern: string): readonly Decidin
       .split(new RegExp(`(${pattern})`));
   const matches = (line: string) => split(line).length > 1;
   const spaced = (row: string) => {
-    const [indent = '', ...gaps] = row.match(/^ *| +/g) ?? [];
+    const [indent = '', ...gaps] = row.replace(/\s/g, ' ').match(/^ *| +/g) ?? [];
     return split(row).map((piece, at) => (at ? '' : indent) + piece.replace(/ /g, () => gaps.shift() ?? ' '));
   };
   const blocks: [string, ...string[]][] = [];
@@ -57,8 +68,7 @@ export function decidingLines(output: string, pattern: string): readonly Decidin
   const found = blocks
     .filter((block) => block.some(matches))
     .map(([first, ...rows]): Deciding => {
-      if (HEADING.test(first))
-        return { isTable: true, lines: narrowed([first, ...rows.filter(matches)]).map(spaced) };
+      if (HEADING.test(first)) return narrowed([first, ...rows.filter(matches)].map(spaced));
       const pieces = split(first);
       return { isTable: false, lines: [pieces.with(-1, shortened(pieces.at(-1) ?? ''))] };
     });

@@ -15,25 +15,38 @@ local          dir     active       264212084        29204544        77186368   
 vmdata     zfspool     active       943718456              56       943718400    0.00%
 `;
 
-it('keeps the heading over the matching rows, with one space between the columns', () => {
-  expect(shown(STORAGES, '(?<=zfspool )active')).toEqual([
-    '|Name      Type Status Total (KiB) Used (KiB) Available (KiB)     %',
-    '|vmdata zfspool [active]   943718456         56       943718400 0.00%',
-  ]);
+it('keeps the heading, the first column and the marked ones of a wide table', () => {
+  expect(shown(STORAGES, '(?<=zfspool )active')).toEqual(['|Name   … Status …', '|vmdata … [active] …']);
 });
 
 it('marks a match that spans columns', () => {
-  expect(shown(STORAGES, 'local dir')[1]).toMatch(/^\|\[local {2}dir\] active/);
+  expect(shown(STORAGES, 'local dir')[1]).toBe('|[local  dir] …');
 });
 
-it('keeps the columns of pvesr status', () => {
+it('shows the last column of pvesr status on a phone', () => {
   const output = `JobID      Enabled    Target                           LastSync             NextSync   Duration  FailCount State
 100-0      Yes        local/PMX2            2027-01-02_06:05:01  2027-01-02_06:10:00  24.026369          0 OK
 `;
-  expect(shown(output, 'Yes|OK$')).toEqual([
-    '|JobID Enabled Target                LastSync            NextSync  Duration FailCount State',
-    '|100-0 [Yes]     local/PMX2 2027-01-02_06:05:01 2027-01-02_06:10:00 24.026369         0 [OK]',
+  expect(shown(output, 'Yes|OK$')).toEqual(['|JobID Enabled … State', '|100-0 [Yes]     … [OK]']);
+  expect(shown(output.replace('2027-01-02_06:05:01', '-'.padStart(19)), '(?<=PMX2 )-')).toEqual([
+    '|JobID … LastSync …',
+    '|100-0 …        [-] …',
   ]);
+});
+
+it('keeps a column that is marked in one row for all rows', () => {
+  expect(shown(STORAGES, 'dir|0\\.00%')).toEqual([
+    '|Name      Type …      %',
+    '|local      [dir] … 11.05%',
+    '|vmdata zfspool …  [0.00%]',
+  ]);
+});
+
+it('lets a cell wrap that is too wide by itself', () => {
+  const output = `Volid                                                    Format  Type         Size VMID
+local:backup/vzdump-qemu-100-2026_03_02-09_01_41.vma.zst vma.zst backup 1073741824 100
+`;
+  expect(shown(output, '2026_03_02')[1]).toBe('local:backup/vzdump-qemu-100-[2026_03_02]-09_01_41.vma.zst …');
 });
 
 it('keeps the tree of zpool status, and closes up the lines around it', () => {
@@ -80,7 +93,7 @@ it.each([
   [
     '      VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID       \n       101 files                running    128                1.00 268       ',
     'running',
-    ['|VMID NAME  STATUS  MEM(MB) BOOTDISK(GB) PID', '| 101 files [running] 128             1.00 268'],
+    ['|VMID … STATUS  …', '| 101 … [running] …'],
   ],
   [
     'Membership information\n----------------------\n    Nodeid      Votes    Qdevice Name\n         1          1         NR PMX1 (local)\n         2          1  NA,NV,NMW PMX2',
@@ -90,7 +103,7 @@ it.each([
   [
     'Filesystem      Size  Used Avail Use% Mounted on\n/dev/vda        252G   28G   74G  28% /',
     '\\d+%',
-    ['|Filesystem Size Used Avail Use% Mounted on', '|/dev/vda   252G  28G   74G  [28%] /'],
+    ['|Filesystem … Use% …', '|/dev/vda   …  [28%] …'],
   ],
 ])('finds the table in %j', (output, pattern, expected) => {
   expect(shown(output, pattern)).toEqual(expected);
