@@ -52,11 +52,16 @@ names:
   guest:
     label: Gast-ID
     hint: Die erste Zahl im Namen der Disk
+  paused:
+    label: ID der pausierten VM
   reserved:
     label: Dataset mit Reservierung
     hint: Aus der zweiten Liste unter „Prüfen“
   file:
-    label: Zu leerende oder zu löschende Datei
+    label: Zu löschende Datei
+    hint: Ihr ganzer Pfad in der Liste oben
+  logFile:
+    label: Zu leerende Logdatei
     hint: Ihr ganzer Pfad in der Liste oben
   folder:
     label: Dataset mit Dateien

@@ -52,11 +52,16 @@ names:
   guest:
     label: Guest ID
     hint: The first number in the disk’s name
+  paused:
+    label: ID of the paused VM
   reserved:
     label: Dataset with a reservation
     hint: From the second list under “Checks”
   file:
-    label: File to empty or delete
+    label: File to delete
+    hint: Its whole path in the list above
+  logFile:
+    label: Log to empty
     hint: Its whole path in the list above
   folder:
     label: Dataset with files

@@ -57,9 +57,11 @@ guide:
     snapshot: { kind: snapshot, example: before-cleanup }
     last: { kind: snapshot, example: before-cleanup }
     guest: { kind: guest, example: 100 }
+    paused: { kind: guest, example: 100, role: false }
     reserved: { kind: dataset, example: tank/import, role: false }
     folder: { kind: dataset, example: tank/archive, role: false }
     file: { kind: path, example: /var/lib/vz/template/iso/old.iso }
+    logFile: { kind: path, example: /var/log/backup.log }
   # The reader takes `disk` and `job` from the snapshot's full name.
   values: { disk: vm-100-disk-0, job: 100-0 }
   given: [files, reservation, snapshot]
@@ -92,8 +94,8 @@ guide:
     - id: files
       solution: |
         {node}# rm {file}
-        ? {node}# truncate -c -s 0 {file}
-        {node}# df -h {file}
+        ? {node}# truncate -c -s 0 {logFile}
+        {node}# df -h {logFile}
     - id: journal
       solution: |
         {node}# journalctl --vacuum-size=200M
@@ -113,7 +115,7 @@ guide:
         {node}# qm list --full
     - id: resume
       solution: |
-        {node}# qm resume {guest}
+        {node}# qm resume {paused}
   signs:
     halted: { in: qm list, shows: '^ *(\d+) .* io-error ' }
     blocked: { in: pvesr status, shows: cfs-lock }
@@ -156,10 +158,9 @@ variants:
   - id: system-log
     cluster: no-ha
     given: [system-full, files, log]
-    values: { file: /var/log/backup.log }
     goals: *jobs-run
     setup: |
-      ? PMX1# dd if=/dev/zero of={file} bs=1G
+      ? PMX1# dd if=/dev/zero of={logFile} bs=1G
       @ advance 6m
     later: *writable
   - id: data-files
@@ -356,7 +357,7 @@ variants:
   - id: zfs-root-log
     cluster: zfs-root
     given: [system-full, files, log]
-    values: { file: /rpool/runaway.log }
+    values: { logFile: /rpool/runaway.log }
     setup: |
       PMX1# ha-manager remove vm:100
       @ advance 12m

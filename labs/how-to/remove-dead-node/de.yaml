@@ -65,6 +65,10 @@ names:
   job:
     label: Replikationsjob
     hint: JobID in der Liste, eine nach der anderen
+  pausedJob:
+    label: Deaktivierter Job
+  deadRule:
+    label: Zu löschende HA-Regel
   rule:
     label: HA-Regel oder -Gruppe
     hint: Ihr Name in der Liste oben

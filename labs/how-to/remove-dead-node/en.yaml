@@ -65,6 +65,10 @@ names:
   job:
     label: Replication job
     hint: JobID in the list, one after the other
+  pausedJob:
+    label: Disabled job
+  deadRule:
+    label: HA rule to delete
   rule:
     label: HA rule or group
     hint: Its name in the list above

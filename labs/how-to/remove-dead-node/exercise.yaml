@@ -93,7 +93,9 @@ guide:
     lost: { kind: guest, example: 101, role: false }
     lostJob: { kind: job, example: 101-0, role: false }
     job: { kind: job, example: 100-0, role: false }
+    pausedJob: { kind: job, example: 100-0, role: false }
     rule: { kind: rule, example: web-nodes, role: false }
+    deadRule: { kind: rule, example: web-nodes, role: false }
     resources: { kind: resources, example: 'vm:100' }
     allowed: { kind: nodes, example: PMX2 }
   values: { guest: 100, pause: 2m }
@@ -127,7 +129,7 @@ guide:
         {node}# ha-manager rules set node-affinity {rule} --resources {resources} --nodes {allowed}
     - id: remove-rule
       solution: |
-        {node}# ha-manager rules remove {rule}
+        {node}# ha-manager rules remove {deadRule}
     - id: jobs
       solution: |
         @ advance 1m
@@ -144,7 +146,7 @@ guide:
         {node}# pvesr list
     - id: resume
       solution: |
-        {node}# pvesr enable {job}
+        {node}# pvesr enable {pausedJob}
     - id: rules
       solution: |
         {node}# grep -hs . /etc/pve/ha/rules.cfg /etc/pve/ha/groups.cfg

@@ -61,6 +61,7 @@ guide:
     healthy: { kind: disk, example: ata-SSD960-101 }
     new: { kind: disk, example: ata-SSD960-103 }
     guest: { kind: guest, example: 100, role: false }
+    stopped: { kind: guest, example: 100, role: false }
     ct: { kind: guest, example: 101, role: false }
     replica: { kind: node, example: PMX2, differsFrom: [node], role: false }
     state: { kind: word, example: started }
@@ -93,7 +94,7 @@ guide:
     - id: ignore
       solution: '{node}# ha-manager set {guest} --state ignored'
     - id: disable
-      solution: '{node}# ha-manager set {guest} --state disabled'
+      solution: '{node}# ha-manager set {stopped} --state disabled'
     - id: running
       solution: |
         {node}# qm list

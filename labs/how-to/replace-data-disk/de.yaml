@@ -49,6 +49,8 @@ names:
   guest:
     label: Gast-ID
     hint: Ein Gast nach dem anderen
+  stopped:
+    label: ID des gestoppten Gasts
   ct:
     label: Container-ID
     hint: Ein Container nach dem anderen

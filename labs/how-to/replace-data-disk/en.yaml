@@ -49,6 +49,8 @@ names:
   guest:
     label: Guest ID
     hint: One guest after the other
+  stopped:
+    label: ID of the stopped guest
   ct:
     label: Container ID
     hint: One container after the other

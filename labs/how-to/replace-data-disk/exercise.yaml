@@ -57,6 +57,7 @@ guide:
     new: { kind: disk, example: ata-SSD960-103 }
     oldDevice: { kind: word, example: sdb }
     guest: { kind: guest, example: 100, role: false }
+    stopped: { kind: guest, example: 100, role: false }
     ct: { kind: guest, example: 101, role: false }
     replica: { kind: node, example: PMX2, differsFrom: [node], role: false }
     state: { kind: word, example: started }
@@ -84,7 +85,7 @@ guide:
     - id: ignore
       solution: '{node}# ha-manager set {guest} --state ignored'
     - id: disable
-      solution: '{node}# ha-manager set {guest} --state disabled'
+      solution: '{node}# ha-manager set {stopped} --state disabled'
     - id: running
       solution: |
         {node}# qm list
