@@ -36,6 +36,7 @@ names:
     hint: Ohne Domain
   witness:
     label: QDevice-Host
+    hint: Ohne Domain
   firstLan:
     label: LAN-Adresse des ersten Nodes
   secondLan:

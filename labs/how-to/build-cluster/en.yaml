@@ -36,6 +36,7 @@ names:
     hint: Without the domain
   witness:
     label: QDevice host
+    hint: Without the domain; `zeuge` is German for “witness”
   firstLan:
     label: LAN address of the first node
   secondLan:
