@@ -10,6 +10,7 @@ import { closePanel, openPanel, showMessage } from './panel.ts';
 
 /** Most names are invalid while half typed, so their message waits for a pause. The commands never wait. */
 const PAUSE_MS = 700;
+const LABEL_MS = 300;
 const COPIED_MS = 2000;
 
 export const form = new NameForm(
@@ -89,6 +90,15 @@ function onInput({ target }: Event): void {
   }, PAUSE_MS);
 }
 
+/** Leaving a field says that its name is complete. Its message follows the next field's label. */
+function onLeave({ target }: Event): void {
+  const control = all<Control>(CONTROLS).find((one) => one === target);
+  if (!control) return;
+  form.answer();
+  const issue = issueOf(form, control.name);
+  if (issue) setTimeout(() => announce(`${labelOf(control.name)}: ${issue}`), LABEL_MS);
+}
+
 for (const [index, command] of all('.own-command').entries()) {
   // In a guide, the row includes the fields that stand at the command.
   const row = command.closest<HTMLElement>('.guide-command') ?? command;
@@ -104,10 +114,7 @@ for (const [index, command] of all('.own-command').entries()) {
   first?.setAttribute('tabindex', '0');
 }
 document.addEventListener('input', onInput);
-document.addEventListener(
-  'change',
-  ({ target }) => target instanceof Element && target.matches(CONTROLS) && form.answer(),
-);
+document.addEventListener('change', onLeave);
 all('.names-clear')[0]?.addEventListener('click', () => form.clearNames());
 // What was typed before the script arrived takes precedence.
 for (const { name, value } of all<Control>(CONTROLS)) if (value !== '') form.enter(name, value);

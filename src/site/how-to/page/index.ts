@@ -60,13 +60,14 @@ function press(button: HTMLButtonElement): void {
     form.startAgain();
     returnToChecks();
     showAlert(text(form.setup.keeps === 'plan' ? 'plan.restarted' : 'restarted'), undo);
+    all('.guide-undo')[0]?.focus();
   } else if (button.matches('.plan-clear')) {
     showAlert(text('plan.cleared'), form.prepareUndo());
     form.clearNames();
   } else if (button.matches('.guide-alert button')) {
     closeAlert(button.matches('.guide-undo'));
-    if (!button.matches('.guide-undo')) return;
-    returnToChecks();
+    drawEarlier(form);
+    focusOn(partAt(nextPart(form.setup, state))?.querySelector<HTMLElement>('.guide-title, h3'));
   } else if (button.matches('.plan-print')) print();
 }
 

@@ -18,9 +18,9 @@ let undo: (() => void) | undefined;
 /** Shows a message that stays in view wherever the reader is on the page. An empty one hides it. */
 export function showAlert(message: string, ownUndo?: () => void): void {
   undo = ownUndo;
-  showAll('.guide-message', message !== '');
+  showAll('.guide-close', message !== '');
   showAll('.guide-undo', undo !== undefined);
-  setText(all('.guide-alert span')[0], message);
+  setText(all('.guide-alert > p')[0], message);
 }
 
 export function closeAlert(isUndone: boolean): void {
@@ -62,7 +62,7 @@ export function watchStorage(form: NameForm): void {
       ([key, value]) => form.view.values[key] !== value && !form.view.askedAgain.includes(key),
     );
     // Typing in the other tab arrives key by key, and the first one has the entries to bring back.
-    const isContinued = all('.guide-alert span')[0]?.textContent === text('elsewhere');
+    const isContinued = all('.guide-alert > p')[0]?.textContent === text('elsewhere');
     if (wasOnDevice && !store.isOnDevice) showAlert(text('plan.dropped'));
     else if (isReplaced && !isContinued) showAlert(text('elsewhere'), restore);
   });

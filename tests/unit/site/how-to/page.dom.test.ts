@@ -35,7 +35,7 @@ function markup(one): string {
 function open() {
   document.body.innerHTML = `<div class="sl-markdown-content">
     <div class="guide-earlier" hidden><p></p><small></small><button class="guide-continue"></button></div>
-    <div class="guide-alert"><div class="guide-message" hidden><span></span></div></div>
+    <div class="guide-alert"><p></p><button class="guide-close" hidden></button></div>
     ${setup.instructions.map(markup).join('')}
     <p id="prose"></p><p id="guard" data-guard="check:off" hidden></p>
     <p id="confirm" data-confirms="qdevice" data-option="yes" hidden></p>
@@ -153,13 +153,13 @@ it('says when another tab has replaced an answer, and when a save fails', () => 
     dispatchEvent(new StorageEvent('storage', { key: 'quorate-incident' }));
   };
   inOtherTab({ size: '2' });
-  expect([form.view.values.size, isShown('.guide-alert span')]).toEqual(['2', false]);
+  expect([form.view.values.size, isShown('.guide-close')]).toEqual(['2', false]);
   inOtherTab({ size: '3' });
-  expect(textOf('.guide-alert span')).toContain('another tab');
+  expect(textOf('.guide-alert p')).toContain('another tab');
   vi.stubGlobal('localStorage', undefined);
   form.answer({ size: '1' });
   vi.unstubAllGlobals();
-  expect([textOf('.guide-alert span'), isShown('.guide-alert span')]).toEqual([
+  expect([textOf('.guide-alert p'), isShown('.guide-close')]).toEqual([
     expect.stringContaining('refuses to save'),
     true,
   ]);
