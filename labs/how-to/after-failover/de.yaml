@@ -59,6 +59,15 @@ names:
   job:
     label: Replikationsjob
     hint: Die Spalte JobID, ein Job nach dem anderen
+  anyJob:
+    label: Zu deaktivierender Job
+    hint: Die Spalte JobID, ein Job nach dem anderen
+  resource:
+    label: HA-Ressource
+    hint: Mit „vm:“ oder „ct:“ wie in der HA-Liste, immer nur eine
+  rescued:
+    label: Disk, von der Sie retten
+    hint: In der Liste der Teil hinter „old-“
   dataset:
     label: Dataset des Storage
     hint: Der Teil des Disk-Namens in zfs list vor dem letzten Schrägstrich
@@ -92,6 +101,7 @@ variants:
   gone: { label: 'Ein endgültig verlorener Node' }
   stopped: { label: Ein gestoppter Gast }
   pair: { label: '2 Nodes mit erzwungenem Quorum' }
+  overridden: { label: Erzwungenes Quorum bei ausgefallenem QDevice }
   no-ha: { label: 'von Hand verschobener Gast' }
   cloud-init: { label: 'VM mit Cloud-Init' }
   cloud-init-returned: { label: 'Cloud-Init nach selbstständiger Rückkehr des Nodes' }

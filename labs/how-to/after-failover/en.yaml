@@ -59,6 +59,15 @@ names:
   job:
     label: Replication job
     hint: The column JobID, one job after the other
+  anyJob:
+    label: Job to disable
+    hint: The column JobID, one job after the other
+  resource:
+    label: HA resource
+    hint: With “vm:” or “ct:” as HA lists it, only one at a time
+  rescued:
+    label: Disk to rescue from
+    hint: In the list, the part after “old-”
   dataset:
     label: Dataset of the storage
     hint: The part of the disk’s name in zfs list before the last slash
@@ -92,6 +101,7 @@ variants:
   gone: { label: 'A node that is lost for good' }
   stopped: { label: A stopped guest }
   pair: { label: '2 nodes with forced quorum' }
+  overridden: { label: Forced quorum with a failed QDevice }
   no-ha: { label: 'guest moved by hand' }
   cloud-init: { label: 'VM with cloud-init' }
   cloud-init-returned: { label: 'cloud-init after the node returned by itself' }

@@ -69,6 +69,10 @@ guide:
     replica: { kind: node, example: PMX2, differsFrom: [failed] }
     guest: { kind: guest, example: 100 }
     job: { kind: job, example: 100-0, ofGuest: true }
+    # The first two steps are for all guests, and the rescue is for any of them, so their fields do not follow `guest`.
+    anyJob: { kind: job, example: 100-0, role: false }
+    resource: { kind: resources, example: 'vm:100', role: false }
+    rescued: { kind: word, format: guest-disk, example: vm-100-disk-0, role: false }
     dataset: { kind: dataset, example: tank }
     disk: { kind: word, format: guest-disk, example: vm-100-disk-0, ofGuest: true }
     cloudinit: { kind: storage, example: local, role: false }
@@ -87,6 +91,12 @@ guide:
       solution: '{replica}# pvecm nodes'
     - id: progress
       solution: '{replica}# pvesr status'
+    - id: disable
+      solution: '{replica}# pvesr disable {anyJob}'
+    - id: ignore
+      solution: |
+        {replica}# ha-manager set {resource} --state ignored
+        @ advance 30s
     - id: reconnect
       solution: |
         @ fault heal
@@ -127,21 +137,23 @@ guide:
     - id: cloud-init
       solution: |
         {failed}# pvesm list {cloudinit} --vmid {guest} | grep -o '^\S*-cloudinit\S*' | xargs pvesm free
+    - id: old-disks
+      solution: '? {failed}# zfs list -o name | grep /old-'
     - id: clone
       solution: |
-        {failed}# zfs snapshot {dataset}/old-{disk}@rescue
-        {failed}# zfs clone {dataset}/old-{disk}@rescue {dataset}/old-{disk}-clone
+        {failed}# zfs snapshot {dataset}/old-{rescued}@rescue
+        {failed}# zfs clone {dataset}/old-{rescued}@rescue {dataset}/old-{rescued}-clone
     - id: mount
       solution: |
-        {failed}# lsblk -o NAME,SIZE,FSTYPE,MOUNTPOINT /dev/zvol/{dataset}/old-{disk}-clone
-        {failed}# mkdir -p /mnt/rescue && mount -t ntfs3 -o ro /dev/zvol/{dataset}/old-{disk}-clone-part{part} /mnt/rescue
-        {failed}# mkdir -p /mnt/rescue && mount -o ro /dev/zvol/{dataset}/old-{disk}-clone-part{part} /mnt/rescue
+        {failed}# lsblk -o NAME,SIZE,FSTYPE,MOUNTPOINT /dev/zvol/{dataset}/old-{rescued}-clone
+        {failed}# mkdir -p /mnt/rescue && mount -t ntfs3 -o ro /dev/zvol/{dataset}/old-{rescued}-clone-part{part} /mnt/rescue
+        {failed}# mkdir -p /mnt/rescue && mount -o ro /dev/zvol/{dataset}/old-{rescued}-clone-part{part} /mnt/rescue
     - id: attach
-      solution: '{failed}# qm set {spare} --sata5 /dev/zvol/{dataset}/old-{disk}-clone,backup=0,replicate=0'
+      solution: '{failed}# qm set {spare} --sata5 /dev/zvol/{dataset}/old-{rescued}-clone,backup=0,replicate=0'
     - id: unmount
       solution: '{failed}# umount /mnt/rescue'
     - id: clean-up
-      solution: '{failed}# zfs destroy -R {dataset}/old-{disk}'
+      solution: '{failed}# zfs destroy -R {dataset}/old-{rescued}'
     - id: add-job
       solution: "{replica}# pvesr create-local-job {guest}-9 {failed} --schedule '*/15'"
     - id: synced
@@ -153,7 +165,7 @@ guide:
   signs:
     returned: { in: pvecm nodes, shows: ' {failed}$' }
     error: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, error' }
-    managed: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (started|starting|migrate|relocate)' }
+    managed: { in: ha-manager status, shows: '^service ({type}:{guest}) \(\S+, (?:started|starting|migrate|relocate)' }
     ignored: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, ignored' }
     not-moved: { in: ls, shows: '/nodes/{failed}/' }
     moved: { in: pvesr status, shows: '^(\d+)-\d+ +\w+ +local/\S+ +- ' }
@@ -166,7 +178,7 @@ guide:
     disks: { in: zfs list, shows: '/(\w+-{guest}-\S+)' }
     renamed: { in: zfs list, shows: '/old-\w+-{guest}-' }
     taken: { in: zfs list, shows: '/old-{disk}\s' }
-    cloned: { in: zfs list, shows: '/old-{disk}-clone$' }
+    cloned: { in: zfs list, shows: '/old-{rescued}-clone$' }
     leftovers: { in: zfs list, shows: '/(\w+-{guest}-[^@\s]+)$(?![\s\S]*/\1@__replicate_)' }
     unreplicated: { in: '{qm} config', shows: '^\w+: [^:]+:([^,\s]+)' }
     attached: { in: '{qm} config', shows: '^(?!unused)(\w+): [^:]+:{disk},' }
@@ -218,6 +230,20 @@ variants:
       @ advance 3m
       PMX2# pvecm expected 1
       @ advance 6m
+  - id: overridden
+    cluster: pair-qdevice
+    setup: |
+      @ advance 7m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault power-off zeuge
+      @ fault power-off PMX1
+      @ advance 4m
+      PMX2# systemctl stop corosync-qdevice
+      PMX2# corosync-cmapctl -s quorum.device.votes u32 0
+      PMX2# pvecm expected 1
+      @ advance 6m
+    follow: [{ guide: start-without-quorum }]
+    goals: [{ id: votes, total-votes: { node: PMX2, count: 3 } }]
   # Here and in three more variants, the job cannot run yet, so that disabling it is only a precaution.
   - id: trio-one-replica
     verdicts: &kept
@@ -263,14 +289,14 @@ variants:
       goals:
         - id: original
           all:
-            - not: { dataset-exists: { node: PMX1, dataset: 'tank/old-{disk}' } }
-            - not: { dataset-exists: { node: PMX1, dataset: 'tank/old-{disk}-clone' } }
+            - not: { dataset-exists: { node: PMX1, dataset: 'tank/old-{rescued}' } }
+            - not: { dataset-exists: { node: PMX1, dataset: 'tank/old-{rescued}-clone' } }
             - guest-in-service: 100
   - { id: linux-rescue, cluster: pair-qdevice, given: [copies-files, linux], later: *cleaned, isUsual: true }
   - id: container-rescue
     cluster: container
     given: [copies-files]
-    values: { disk: subvol-100-disk-0 }
+    values: { disk: subvol-100-disk-0, rescued: subvol-100-disk-0 }
     unavoidable: [outage]
     later: *cleaned
   - id: failback-rule
