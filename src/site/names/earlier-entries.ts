@@ -13,11 +13,13 @@ const tabKey = (path: string): string => `quorate-kept ${path} names`;
 const folderOf = (path: string): string => path.replace(/[^/]+\/(index\.html)?$/, '');
 
 function entriesFrom(setup: FormSetup, path: string, own: URLSearchParams, now: number): Entries {
-  const at = Number(own.get('answered:at')) || now;
+  // Single answers had no time, so none is asked again for its age. The page's time decides whether they are set aside.
+  const usedAt = Number(own.get('answered:at')) || now;
   const keys = [...namesOf(setup), ...itemsOf(setup).map(({ key }) => key)];
   const entries: Record<string, Entry> = {};
   const add = (key: string | undefined, value: string, from: string): void => {
-    if (key && value && keys.includes(key)) entries[storageKey(setup, key)] = { value, at, usedAt: at, from };
+    if (key && value && keys.includes(key))
+      entries[storageKey(setup, key)] = { value, at: now, usedAt, from };
   };
   const shared = new URLSearchParams(
     setup.keeps === 'names' ? '' : (readSessionStorage(tabKey(folderOf(path))) ?? ''),

@@ -3,6 +3,7 @@ import { pathToFileURL } from 'node:url';
 import { mdxToJs } from 'satteri';
 import { describe, expect, it } from 'vitest';
 import { LANGUAGES, languageFolder } from '../../../../src/i18n/language.ts';
+import { withGuideParts } from '../../../../src/site/build/guide-source.ts';
 import { noWrapPlugin } from '../../../../src/site/build/no-wrap.ts';
 import { oldAnchorPlugins } from '../../../../src/site/build/old-anchors.ts';
 import { withoutSlides } from '../../../../src/site/build/slides.ts';
@@ -16,11 +17,16 @@ import {
 } from '../../../../src/site/course/old-anchors.ts';
 
 async function compiled(file: string, source = readFileSync(file, 'utf8')) {
-  const { code } = await mdxToJs(withoutSlides(source), {
-    fileURL: pathToFileURL(file),
-    features: { math: true, directive: true },
-    hastPlugins: [noWrapPlugin, ...oldAnchorPlugins],
-  });
+  const { code } = await mdxToJs(
+    withoutSlides(
+      /^guide:/m.test(source) ? withGuideParts(source, file.includes('/en/') ? 'en' : 'de') : source,
+    ),
+    {
+      fileURL: pathToFileURL(file),
+      features: { math: true, directive: true },
+      hastPlugins: [noWrapPlugin, ...oldAnchorPlugins],
+    },
+  );
   return code;
 }
 
