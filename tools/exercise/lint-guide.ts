@@ -134,6 +134,14 @@ function* referenceProblems(guide: Guide): Generator<string> {
     const step = (one.kind === 'ask' && one.guards) || (one.kind === 'stop' && one.resumesAt);
     if (step && !keys.includes(step)) yield `Line ${one.line}: there is no '${step}'.`;
   }
+  for (const check of checksOf(page)) {
+    const answers = [
+      ...passingAnswers(page, check),
+      ...stopsOf(page, check).map(({ condition }) => condition),
+    ];
+    const repeated = answers.find((answer, at) => answers.indexOf(answer) !== at);
+    if (repeated) yield `Line ${check.line}: two answers are stored as '${repeated}'.`;
+  }
   for (const check of checksOf(page))
     for (const source of check.from ?? []) {
       const other = loadGuide(source.guide);

@@ -16,7 +16,7 @@ const check = (attributes = '') => [
   '</Ask>',
 ];
 const stop = (condition: string) => `<Stop if="${condition}" answer="…">[Go on](/en/how-to/other/)</Stop>`;
-const resume = (at: string) => `<Resume if="done-note" answer="…" at="${at}" title="…" />`;
+const resume = (at: string) => `<Resume if="done-note running" answer="…" at="${at}" title="…" />`;
 
 describe('entering again', () => {
   const problemsOf = (...parts: string[]) => playReentries(guideWith(...parts), VARIANT, runContext());
@@ -33,6 +33,13 @@ describe('entering again', () => {
     expect(problemsOf(...check(), resume('end'), ...STEPS)).toEqual([
       expect.stringMatching(/after:note: Timed out/),
     ]);
+  });
+
+  it('lints a Resume that the page could not tell from a Stop', () => {
+    const guide = guideWith(...check(), resume('tag'), stop('done-note running'), ...STEPS);
+    expect(lintGuide({ de: guide, en: guide }).join()).toContain(
+      "two answers are stored as 'done-note running'",
+    );
   });
 
   it('reports a step that does harm when it is repeated', () => {
