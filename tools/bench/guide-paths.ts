@@ -45,7 +45,9 @@ async function measureChecks(page: Page, id: string) {
   const checks = await page.locator('.guide-check:has([data-template])').evaluateAll((all) =>
     all.map((check) => ({
       isFinal: check.closest('.guide-verify') !== null,
-      hasPlace: check.querySelector('.ui-name, .command-path') !== null,
+      hasPlace: [...check.querySelectorAll('.ui-name, .command-path')].some(
+        (name) => name.textContent !== 'Shell',
+      ),
       commands: [...check.querySelectorAll<HTMLElement>('[data-template]')].map(
         ({ dataset }) => dataset.template ?? '',
       ),
