@@ -129,7 +129,8 @@ class Pass {
   /** Its answer is a button of its check, so the branches around it do not matter. */
   #stop(stop: Stop): void {
     const { key, condition, body, resumesAt, standsAlone } = stop;
-    const isGiven = this.#answer === condition;
+    // Like a verdict, a Resume leads on only when every check above it is answered.
+    const isGiven = this.#answer === condition && !(resumesAt && this.#hasOpenCheck);
     this.parts.set(key, isGiven ? 'confirmed' : 'ruled-out');
     this.visit(body, isGiven);
     if (!isGiven || this.#isVerifying) return;

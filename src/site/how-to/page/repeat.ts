@@ -34,7 +34,12 @@ export function offerRepeats(form: NameForm, state: () => GuideState): void {
   for (const button of all('.guide-next[data-next]')) offerNextNode(button, form);
   for (const button of all('.guide-next[data-about]'))
     button.addEventListener('click', () => {
-      form.repeatFor(button.dataset.about ?? '', button.dataset.clears?.split(' '));
+      const { about = '' } = button.dataset;
+      // The button in the notice at the top empties the same fields as those in the steps.
+      form.repeatFor(
+        about,
+        all(`[data-about="${about}"]`).flatMap(({ dataset }) => dataset.clears?.split(' ') ?? []),
+      );
       const first = partAt(nextPart(form.setup, state()));
       focusOn(first?.querySelector<HTMLElement>('.guide-title, h3'));
       announce(text('next', { title: titleOf(first) }));

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checksOf, stepsOf, withVerify } from '../../../../src/course/how-to/outline.ts';
 import { guideState, nextPart } from '../../../../src/course/how-to/state.ts';
 import { answerSets, stepsAfter } from '../../../../src/site/how-to/cases.ts';
-import { ALL_ANSWERS, setupOf } from './sample-page.ts';
+import { ALL_ANSWERS, SAMPLE, setupOf } from './sample-page.ts';
 
 const page = setupOf('sample');
 const parts = withVerify(page.instructions);
@@ -94,6 +94,15 @@ it('resumes at a later step, and asks only what the remaining steps depend on', 
     isPending: false,
   });
   expect(shown({ ...ALL_ANSWERS, 'check:silent': 'begun' }).verdicts).toEqual(['begun']);
+});
+
+it('resumes only when the checks above are answered', () => {
+  const later = setupOf(
+    'sample',
+    SAMPLE.replace('## Checks', '## Checks\n\n<Ask id="first" title="…" pass="…" />'),
+  );
+  expect(shown({ 'check:silent': 'begun' }, later)).toMatchObject({ verdicts: [], isPending: true });
+  expect(shown({ 'check:silent': 'begun', 'check:first': 'pass' }, later).verdicts).toEqual(['begun']);
 });
 
 it('tells a done step from one that the answers leave empty, and a settled branch from a confirmed one', () => {
