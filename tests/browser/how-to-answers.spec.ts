@@ -127,8 +127,8 @@ test('the short way after a failover has three steps, and the final check passes
   await answer(page, [/^The numbers are equal/, /^All are connected/, /^All answer/, /old timestamp$/]);
   await expect(result).toHaveText('That node can take over no guest.');
   await answer(page, [
-    /^Open: Does every HA guest/,
-    /^Each has such a job/,
+    /^Open: Is every replica/,
+    /^Every job is enabled/,
     /^Open: Can every/,
     /^Nothing stands/,
   ]);

@@ -51,7 +51,7 @@ test('Copy asks for missing names at the command, and copies only valid ones', a
   await expect(copy).toBeFocused();
   await page.keyboard.press('Enter');
   await expect.poll(() => clipboardOf(page)).toMatch(/^pct delsnapshot 105 old( --force)?$/);
-  await expect(rowOf(page, 'pct start').locator('.command-path')).toContainText('105 → Start');
+  await expect(row.locator('.command-path')).toContainText('105 → Snapshots');
 
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.type('\n-105\n');

@@ -29,7 +29,7 @@ function entriesFrom(setup: FormSetup, path: string, own: URLSearchParams, now: 
     const from = source === path ? setup.id : (source ?? '');
     // A name that the page shared only in an earlier release comes back if it was entered here.
     const former = source === path || !key.includes(':') ? key.split(':').at(-1) : undefined;
-    add(keys.find((name) => setup.sharedKeys[name] === key) ?? former, value, from);
+    add(keys.find((name) => setup.sharedKeys[name] === key) ?? setup.formerKeys[key] ?? former, value, from);
   }
   for (const [key, value] of own) add(key.includes(':') ? setup.formerKeys[key] : key, value, setup.id);
   return entries;

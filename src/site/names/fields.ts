@@ -16,7 +16,7 @@ export interface NameField extends NameRule {
 /** What the page's script needs to know. */
 export interface FormSetup extends IncidentPage {
   readonly questions: readonly Question[];
-  /** Today's key for each check and step, by the one that earlier releases stored. */
+  /** Today's key for each check, step and name of a plan, by the one that earlier releases stored. */
   readonly formerKeys: Readonly<Record<string, string>>;
   /** The ids of a guide's headings "Checks" and "What not to do". */
   readonly sections?: { readonly checks: string | undefined; readonly closing: string | undefined };

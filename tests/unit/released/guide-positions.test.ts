@@ -14,7 +14,7 @@ const isQuestion = (title: string) => /^[a-z-]+$/.test(title);
 test.each(releasedEntries<Record<'check' | 'step', string[]>>('guide-positions'))('%s', (id, released) => {
   const setup = setupOfGuide(id, loadGuide(id), 'en');
   const keys = itemsOf(setup).map(({ key }) => key);
-  const lost = Object.values(setup.formerKeys).filter((key) => !keys.includes(key));
+  const lost = Object.values(setup.formerKeys).filter((key) => key.includes(':') && !keys.includes(key));
   expect(lost, `These are not on the page. In ${FILE}, give their new ids, or \`~\`.`).toEqual([]);
   for (const kind of ['check', 'step'] as const) {
     const unlisted = released[kind].filter((title, at) => !isQuestion(title) && !(at in listed[id][kind]));

@@ -62,3 +62,13 @@ test('answers of three days ago do not count until the reader continues', () => 
   const sample = SAMPLES.find(({ presses }) => presses);
   expect(open({ ...sample, presses: undefined })).toMatchObject({ answers: [], ticked: [] });
 });
+
+test('the plan takes back a name that 0.6.0 shared under another id', () => {
+  const shared = 'node%3Anode=keller&node%3Anode+from=%2Fhow-to%2Fbuild-cluster%2F';
+  const sample = {
+    page: '/how-to/build-cluster/',
+    session: { 'quorate-kept /how-to/ names': shared },
+    clock: 0,
+  };
+  expect(open(sample).form.valueFor('first')).toBe('keller');
+});
