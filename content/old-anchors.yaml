@@ -849,6 +849,7 @@ how-to/unlock-guest:
 
 how-to/update-node:
   de:
+    prüfen: [check-size, check-qdevice, check-ceph]
     prüfen-welche-gäste-umziehen-können: [1-gäste-vorbereiten]
     wartungsmodus-einschalten: [2-gäste-verschieben]
     ha-auf-dem-anderen-node-stoppen: [3-übrige-nodes-absichern]
@@ -856,6 +857,7 @@ how-to/update-node:
     auf-den-node-warten: [5-auf-den-node-warten]
     wartungsmodus-ausschalten: [6-gäste-zurückholen]
   en:
+    checks: [check-size, check-qdevice, check-ceph]
     see-which-guests-can-move: [1-prepare-the-guests]
     turn-on-maintenance-mode: [2-move-the-guests-away]
     stop-ha-on-the-other-node: [3-protect-the-other-nodes]
