@@ -92,6 +92,18 @@ test.describe('on a phone', () => {
     await expectNoViolations(page, { within: '#l1-2', state: 'the lab on a phone' });
   });
 
+  test('the guide keeps its height until a slow press has ended', async ({ page }) => {
+    const lab = await openWeb(page, 'l1-2');
+    const guide = lab.locator('[data-pane=guide]');
+    const height = () => guide.evaluate(({ clientHeight }) => clientHeight);
+    const tasks = lab.locator('.pve-panes').getByRole('button', { name: 'Tasks' });
+    await guide.locator('h2').focus();
+    const before = await height();
+    await tasks.click({ delay: 1000 });
+    await expect(tasks).toHaveAttribute('aria-pressed', 'true');
+    await expect.poll(height).toBeLessThan(before);
+  });
+
   test('a long question gives way to the work area, and no tap is lost', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));

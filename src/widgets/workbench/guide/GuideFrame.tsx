@@ -5,6 +5,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { namedStop, useScrollStop } from '../../ui/frame/useScrollStop.ts';
+import { delayResizeWhilePressed } from './delay-resize.ts';
 import './guide.css';
 import { keepTaskInView } from './reveal.ts';
 
@@ -47,6 +48,7 @@ export function GuideFrame({
     if (isUpdate) scrollArea.ref.current?.scrollTo(0, 0);
   }, [stepKey, isDone]);
   useEffect(() => keepTaskInView(scrollArea.ref.current), []);
+  useEffect(() => delayResizeWhilePressed(root.current), []);
   useLayoutEffect(() => {
     const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector);
     if (previousStepKey.current !== stepKey) {
