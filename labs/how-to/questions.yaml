@@ -113,8 +113,8 @@ ha:
       says: { de: HA hält den Gast fest., en: HA holds the guest back. }
     - id: 'no'
       label:
-        de: Er fehlt in der Liste oder ist `ignored` oder `disabled`
-        en: It is not listed, or is `ignored` or `disabled`
+        de: Er fehlt in der Liste oder ist `ignored` oder `disabled`, und der Baum zeigt ihn unter dem ausgefallenen Node
+        en: It is not listed, or is `ignored` or `disabled`, and the tree shows it below the failed node
       says: { de: HA kümmert sich nicht um den Gast., en: HA does not look after the guest. }
 
 member:

@@ -66,7 +66,7 @@ names:
     label: HA-Ressource
     hint: Mit „vm:“ oder „ct:“ wie in der HA-Liste, immer nur eine
   rescued:
-    label: Disk, von der Sie retten
+    label: Alte Disk
     hint: In der Liste der Teil hinter „old-“
   dataset:
     label: Dataset des Storage

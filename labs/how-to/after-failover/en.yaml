@@ -66,7 +66,7 @@ names:
     label: HA resource
     hint: With “vm:” or “ct:” as HA lists it, only one at a time
   rescued:
-    label: Disk to rescue from
+    label: Old disk
     hint: In the list, the part after “old-”
   dataset:
     label: Dataset of the storage

@@ -69,10 +69,10 @@ guide:
     replica: { kind: node, example: PMX2, differsFrom: [failed] }
     guest: { kind: guest, example: 100 }
     job: { kind: job, example: 100-0, ofGuest: true }
-    # The first two steps are for all guests, and the rescue is for any of them, so their fields do not follow `guest`.
+    # The first two steps are for all guests, so their fields do not follow `guest`.
     anyJob: { kind: job, example: 100-0, role: false }
     resource: { kind: resources, example: 'vm:100', role: false }
-    rescued: { kind: word, format: guest-disk, example: vm-100-disk-0, role: false }
+    rescued: { kind: word, format: guest-disk, example: vm-100-disk-0, ofGuest: true, role: false }
     dataset: { kind: dataset, example: tank }
     disk: { kind: word, format: guest-disk, example: vm-100-disk-0, ofGuest: true }
     cloudinit: { kind: storage, example: local, role: false }

@@ -2,7 +2,7 @@
 import { placeholdersIn } from './fill-command.ts';
 import { actionsOf, type Guide } from './guide.ts';
 import { fieldNameOf } from './names.ts';
-import type { Instruction } from './outline.ts';
+import { allInstructions, type Instruction } from './outline.ts';
 
 /** The names whose fields stand at a command, by `placeOf`. */
 export type FieldPlaces = ReadonlyMap<string, readonly string[]>;
@@ -20,10 +20,13 @@ export function fieldPlaces(
   elsewhere: readonly string[] = [],
 ): FieldPlaces {
   const places = new Map<string, readonly string[]>();
+  const resumedSteps = allInstructions(instructions).map((one) => one.kind === 'stop' && one.resumesAt);
   let hasGuestNearby = false;
   const visit = (block: readonly Instruction[], entered: Set<string>): void => {
     for (const one of block) {
       if (one.kind === 'step' || one.kind === 'ask') hasGuestNearby = false;
+      // A reader who resumes here has skipped the type's field, and would see a VM's commands for a container.
+      if (one.kind === 'step' && resumedSteps.includes(one.key)) entered.delete('type');
       if ('body' in one) {
         const own = one.kind === 'step' ? entered : new Set(entered);
         if (one.kind === 'each') own.delete(one.name);

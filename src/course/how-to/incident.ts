@@ -12,6 +12,7 @@ import {
   questionOfCheck,
   type Step,
   stepsOf,
+  stopsOf,
 } from './outline.ts';
 import type { Answers } from './questions.ts';
 import { readNames } from './read-names.ts';
@@ -64,6 +65,13 @@ export const namesOf = (page: IncidentPage): readonly string[] => [...Object.key
 
 export const itemsOf = (page: Outline): readonly (Check | Step)[] => [...checksOf(page), ...stepsOf(page)];
 
+/** The name for which an answer or tick holds. An answer that resumes at a step holds for what that step is about. */
+export function subjectOf(page: Outline, item: Check | Step, value: string | undefined): string {
+  if (item.about || item.kind === 'step') return item.about ?? '';
+  const { resumesAt } = stopsOf(page, item).find(({ condition }) => condition === value) ?? {};
+  return stepsOf(page).find(({ key }) => key === resumesAt)?.about ?? '';
+}
+
 const valuesOf = (entries: Entries): Answers =>
   Object.fromEntries(Object.entries(entries).map(([key, { value }]) => [key, value]));
 
@@ -101,11 +109,12 @@ export function viewOf(page: IncidentPage, stored: Entries, now: number): View {
     if (entry?.value) entries[name] = entry;
   }
   const names = readNames(page.rules, valuesOf(entries));
+  const isAboutAnother = (entry: Entry | undefined, name: string) =>
+    entry?.about && entry.about !== (names.get(name)?.value ?? entry.about);
+  if (isAboutAnother(entries.type, 'guest')) delete entries.type;
   for (const item of itemsOf(page)) {
     const entry = entryOf(page, item, inUse, now);
-    const subject = names.get(item.about ?? '')?.value;
-    const isAboutAnother = entry?.about && subject && entry.about !== subject;
-    if (entry?.value && !isAboutAnother) entries[item.key] = entry;
+    if (entry?.value && !isAboutAnother(entry, subjectOf(page, item, entry.value))) entries[item.key] = entry;
   }
   const { parts } = guideState(page, valuesOf(entries));
   // A step of another guide may have changed the cluster.
@@ -151,13 +160,17 @@ export function withValues(
 
 /**
  * Once the reader acts in a guide, the answers from other guides become its own, so that they do not vanish halfway.
- * Each answer and tick about a guest or disk is tied to the one that is named now.
+ * Each answer and tick about a guest or disk is tied to the one that is named now, and so is the guest's type.
  */
 export function withProgressFixed(page: IncidentPage, stored: Entries, { seenAt }: Clock): Entries {
   const { values, entries } = viewOf(page, stored, seenAt);
   const names = readNames(page.rules, values);
+  const subjects = itemsOf(page).map((item) => ({
+    key: item.key,
+    about: subjectOf(page, item, values[item.key]),
+  }));
   return Object.fromEntries(
-    itemsOf(page).flatMap(({ key, about = '' }) => {
+    [...subjects, { key: 'type', about: 'guest' }].flatMap(({ key, about }) => {
       const entry = entries[key];
       return entry
         ? [[storageKey(page, key), { ...entry, about: entry.about ?? names.get(about)?.value }]]

@@ -5,6 +5,7 @@ import {
   type Entries,
   itemsOf,
   namesOf,
+  subjectOf,
   type View,
   viewOf,
   withContinued,
@@ -93,7 +94,9 @@ export class NameForm implements OwnNames {
   /** Reopens the checks and steps about a name, and empties the fields that describe it, with those in `others`. */
   repeatFor(about: string, others: readonly string[] = []): void {
     const ofGuest = namesOf(this.setup).filter((name) => name === 'type' || this.setup.rules[name]?.ofGuest);
-    const items = itemsOf(this.setup).filter((item) => item.about === about);
+    const items = itemsOf(this.setup).filter(
+      (item) => subjectOf(this.setup, item, this.view.values[item.key]) === about,
+    );
     const keys = [about, ...others, ...(about === 'guest' ? ofGuest : []), ...items.map(({ key }) => key)];
     this.answer(emptied(keys));
   }

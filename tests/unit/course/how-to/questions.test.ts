@@ -130,6 +130,13 @@ describe('a name', () => {
     expect([...fieldPlaces(guide, guide.shown).values()].at(-1)).toEqual(['guest', 'job']);
   });
 
+  it('is the type that is asked for again where a reader can resume', () => {
+    const later = ['### Later {/* id: later */}', 'tag'];
+    const resume = '<Resume if="running" answer="…" at="later" title="…" />';
+    expect(fieldsOf('look', ...later)).toEqual(['type,guest', '']);
+    expect(fieldsOf('look', resume, ...later)).toEqual(['type,guest', 'type']);
+  });
+
   it('carries over by kind and meaning, but a disk only on request', () => {
     expect(sharedKeyOf('dead', { kind: 'node', role: 'failed' })).toBe(
       sharedKeyOf('failed', { kind: 'node' }),

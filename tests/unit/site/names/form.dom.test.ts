@@ -260,6 +260,26 @@ describe('for a second guest', () => {
     expect(form.view.values).toMatchObject(FIRST);
   });
 
+  it.each(['another id', 'the button'])('%s takes back an answer that resumed at its steps', (way) => {
+    const form = open();
+    form.answer({ guest: '100', 'check:silent': 'begun' });
+    expect(form.view.values['check:silent']).toBe('begun');
+    if (way === 'the button') form.repeatFor('guest');
+    else form.enter('guest', '101');
+    expect(form.view.values['check:silent']).toBeUndefined();
+  });
+
+  it('another id does not inherit the type, in any guide', () => {
+    const form = open();
+    form.answer({ guest: '210', type: 'ct' });
+    expect(open('twin').type).toBe('ct');
+    form.enter('guest', '105');
+    expect([form.isMissing('qm'), open('twin').isMissing('qm')]).toEqual([true, true]);
+    form.enter('type', 'vm');
+    form.answer();
+    expect(form.view.values).toEqual({ guest: '105', type: 'vm' });
+  });
+
   it('a reader who names no guest reopens them with a button', () => {
     const form = open();
     form.answer({ ...FIRST, type: 'ct', job: '100-0', address: '192.0.2.1' });
