@@ -108,7 +108,7 @@ test('one incident leads from a dead node to the rescue on the next day, in new 
   await expect(notice).toBeHidden();
   await expect(page.getByRole('alert').filter({ hasText: 'in another tab' })).toBeVisible();
   expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain('incident');
-  await answer(page, [/^Yes, or I do not/, /^Yes: green tick/, /the guest is back on that node$/]);
+  await answer(page, [/^Yes, or I do not/, /^Yes: green tick/, /the guest is back on the failed node$/]);
   await expect(verdict(page)).toHaveText(/^The old disks are safe/);
   await expect(steps(page).first()).toHaveText('Hand the guest back to HA');
 });
