@@ -13,7 +13,7 @@ import { withoutUnusedFonts } from './formula-fonts.ts';
  * that all pages share.
  */
 const PAGE_CUT =
-  /(?=<(?:script|style|template|link|header|nav|details|li|svg|main|footer|section|figure|p|h\d)[ >])|(?<=<\/(?:script|style|svg)>)/;
+  /(?=<(?:script|style|template|link|header|nav|details|li|svg|main|footer|section|figure|div|astro-island|pre|label|p|h\d)[ >])|(?<=<\/(?:script|style|svg)>)/;
 
 const PREPARED_WORLD = /<script[^>]* data-prepared-start="[^"]*">[^<]*<\/script>/;
 /** Matches a lab's island and its other first views, and captures the island's tags and the loading view. */
