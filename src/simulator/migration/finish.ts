@@ -2,6 +2,7 @@
  * Completes or aborts a migration: handles the guest's lock, configuration and replication state, and cleans up its
  * disks.
  */
+
 import { guestConfigFile, guestPath } from '../guests/config.ts';
 import { formatGuestConfigFile, type GuestConfigFile, withLock } from '../guests/config-text.ts';
 import { runOomKiller, startGuest } from '../guests/lifecycle.ts';
@@ -12,6 +13,7 @@ import { commitFile, commitMove } from '../pmxcfs/replicate.ts';
 import { sshCommand } from '../pmxcfs/ssh-command.ts';
 import { jobsOf, switchJobTargets } from '../replication/jobs.ts';
 import { guestStates, saveGuestStates, targetId } from '../replication/state.ts';
+import { trafficOf } from '../replication/traffic.ts';
 import { freeVolume } from '../storage/allocate.ts';
 import { dropSnapshot } from './snapshot.ts';
 import { logMigration, logPlain, updateMigration } from './state.ts';
@@ -61,12 +63,15 @@ export function moveConfig<W extends MigrationWorld>(ctx: Context<W>, migration:
  */
 export function handOverReplication<W extends MigrationWorld>(ctx: Context<W>, before: Migration): Migration {
   const { host, target, vmid } = before;
-  if (!jobsOf(ctx.world, host).some(({ guest }) => guest === vmid)) return before;
+  const hasJob = jobsOf(ctx.world, host).some(({ guest }) => guest === vmid);
+  if (!hasJob && before.kind.type !== 'lxc') return before;
   const { [targetId({ target })]: targetState, ...others } = guestStates(ctx.world, host, vmid);
   const states =
     targetState === undefined ? others : { ...others, [targetId({ target: host })]: targetState };
   const command = `pvesr set-state ${vmid} \\''${JSON.stringify(states)}'\\'`;
-  const migration = logMigration(ctx, before, `# ${sshCommand(ctx.world, host, target)} ${command}`);
+  const ssh = sshCommand(ctx.world, host, target, trafficOf(ctx.world, before).address);
+  const migration = logMigration(ctx, before, `# ${ssh} ${command}`);
+  if (!hasJob) return migration;
   saveGuestStates(ctx, host, vmid, {});
   saveGuestStates(ctx, target, vmid, states);
   switchJobTargets(ctx, host, vmid, target, host);

@@ -154,7 +154,7 @@ function move<W extends MigrationWorld>(ctx: Context<W>, before: Migration): voi
 function startOnTarget<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const { host, vmid, target, kind } = before;
   unlockGuest(ctx, before, target);
-  const command = `${sshCommand(ctx.world, host, target)} pct start ${vmid}`;
+  const command = `${sshCommand(ctx.world, host, target, trafficOf(ctx.world, before).address)} pct start ${vmid}`;
   const migration = logMigration(ctx, before, 'start container on target node', `# ${command}`);
   const started = startGuest(ctx, target, vmid);
   if (!started.ok) {

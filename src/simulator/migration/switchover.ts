@@ -148,8 +148,8 @@ function mirrorEnds({ job, completingMessage }: ReleaseVariants, migration: Migr
     ...volumes.flatMap((disk) => [
       `${job(disk)}: ${completingMessage}`,
       `${job(disk)}: Completed successfully.`,
-      `${job(disk)}: mirror-job finished`,
     ]),
+    ...volumes.map((disk) => `${job(disk)}: mirror-job finished`),
   ];
 }
 

@@ -18,7 +18,7 @@ import { endTask, logTask, startTask } from '../tasks/tasks.ts';
 import { abort } from './finish.ts';
 import { diskLimit } from './limits.ts';
 import { mirrorError, mirrorLine } from './mirror-texts.ts';
-import { type ReleaseVariants, releaseVariantsOf } from './release-texts.ts';
+import { releaseVariantsOf } from './release-texts.ts';
 import { onlineDisks } from './snapshot.ts';
 import { logMigration, logPlain, scheduleStep, updateMigration } from './state.ts';
 import type { LocalVolume, Migration, MigrationWorld } from './types.ts';
@@ -193,26 +193,21 @@ export function followMirror<W extends MigrationWorld>(ctx: Context<W>, before: 
   }
 
   const done = volumes.map((other) => (other === disk ? { ...disk, isMirrored: true as const } : other));
-  const ready = updateMigration(ctx, migration, { volumes: done });
+  const ready = updateMigration(ctx, logPlain(ctx, migration, "all 'mirror' jobs are ready"), {
+    volumes: done,
+  });
   const isLast = onlineDisks(ready).every(({ isMirrored }) => isMirrored);
-  scheduleStep(
-    ctx,
-    isLast ? logPlain(ctx, ready, ...activeLines(variants, onlineDisks(ready))) : ready,
-    'mirror',
-    0,
-  );
+  scheduleStep(ctx, isLast ? logMirrorsReady(ctx, ready) : ready, 'mirror', 0);
 }
 
-function activeLines(
-  { hasActiveMirrors, job }: ReleaseVariants,
-  volumes: readonly LocalVolume[],
-): readonly string[] {
-  const ready = "all 'mirror' jobs are ready";
-  if (!hasActiveMirrors) return [ready];
-  return [
-    ready,
-    'switching mirror jobs to actively synced mode',
-    ...volumes.map((disk) => `${job(disk)}: switching to actively synced mode`),
-    ...volumes.map((disk) => `${job(disk)}: successfully switched to actively synced mode`),
-  ];
+function logMirrorsReady<W extends MigrationWorld>(ctx: Context<W>, ready: Migration): Migration {
+  const { hasActiveMirrors, job } = releaseVariantsOf(ctx.world, ready);
+  if (!hasActiveMirrors) return ready;
+  const jobs = onlineDisks(ready).map(job);
+  return logPlain(
+    ctx,
+    logMigration(ctx, ready, 'switching mirror jobs to actively synced mode'),
+    ...jobs.map((name) => `${name}: switching to actively synced mode`),
+    ...jobs.map((name) => `${name}: successfully switched to actively synced mode`),
+  );
 }

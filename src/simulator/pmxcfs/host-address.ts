@@ -27,6 +27,13 @@ export function nodeAddress(world: PmxcfsWorld, host: string, node: string): str
   return world.pmxcfs.hosts[host]?.process?.addresses[node] ?? hostAddress(world, node) ?? node;
 }
 
+/** The error for a node that this host has not met since its pmxcfs started, and that /etc/hosts does not name. */
+export function nameLookupError(world: PmxcfsWorld, host: string, node: string): string | undefined {
+  if (world.pmxcfs.hosts[host]?.process?.addresses[node] ?? hostsAddresses(world, host, node)[0])
+    return undefined;
+  return `hostname lookup '${node}' failed - failed to get address info for: ${node}: Temporary failure in name resolution`;
+}
+
 /** Whether another node is up and reachable at its address. */
 export function canReachNode(world: PmxcfsWorld, host: string, node: string): boolean {
   const address = nodeAddress(world, host, node);

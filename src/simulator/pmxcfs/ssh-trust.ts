@@ -4,7 +4,7 @@ import { memoize } from '../kernel/memoize.ts';
 import type { LoginRefusal } from '../os/events.ts';
 import { localText, matchesPattern } from '../os/files/config-files.ts';
 import { normalise } from '../os/files/paths.ts';
-import { loadPrivateKey, publicKeyIn } from '../os/network/ssh-keys.ts';
+import { fingerprintOf, loadPrivateKey, publicKeyIn } from '../os/network/ssh-keys.ts';
 import { hostKeys } from '../os/network/sshd.ts';
 import { isPveAtLeast } from '../os/version-order.ts';
 import { runningPmxcfs } from './cluster-status.ts';
@@ -47,7 +47,13 @@ interface StaleKey {
   readonly path: string;
   readonly line: number;
   readonly key: string;
+  /** The key that the server sent instead. */
+  readonly sent: { readonly type: string; readonly fingerprint: string };
+  /** The first of the files, to which new keys are added. */
+  readonly userPath: string;
 }
+
+const typeOf = (key: string): string => (key.startsWith('ssh-rsa') ? 'RSA' : 'ED25519');
 
 /** Looks up `name` in the client's known_hosts files and compares it with the server's keys. */
 export function verifyHostKey(
@@ -63,19 +69,34 @@ export function verifyHostKey(
       .filter(({ names }) => names.includes(name.toLowerCase()))
       .map(({ key, line }) => ({ path, line, key })),
   );
-  return entries.some(({ key }) => offered.includes(key)) ? 'known' : (entries.at(-1) ?? 'unknown');
+  if (entries.some(({ key }) => offered.includes(key))) return 'known';
+  const stale = entries.at(-1);
+  if (!stale) return 'unknown';
+  const key = offered.find((one) => typeOf(one) === typeOf(stale.key)) ?? offered[0] ?? '';
+  const sent = { type: typeOf(key), fingerprint: fingerprintOf(server, key) };
+  return { ...stale, sent, userPath: paths[0] ?? stale.path };
 }
 
-export function changedKeyWarning(name: string, { path, line, key }: StaleKey): string[] {
+export function changedKeyWarning(name: string, stale: StaleKey, isStrict = true): string[] {
+  const { path, line, key, sent, userPath } = stale;
   const bar = '@'.repeat(59);
   return [
     bar,
     '@    WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED!     @',
     bar,
     'IT IS POSSIBLE THAT SOMEONE IS DOING SOMETHING NASTY!',
-    `Offending ${key.startsWith('ssh-rsa') ? 'RSA' : 'ED25519'} key in ${path}:${line}`,
+    'Someone could be eavesdropping on you right now (man-in-the-middle attack)!',
+    'It is also possible that a host key has just been changed.',
+    `The fingerprint for the ${sent.type} key sent by the remote host is`,
+    `${sent.fingerprint}.`,
+    'Please contact your system administrator.',
+    `Add correct host key in ${userPath} to get rid of this message.`,
+    `Offending ${typeOf(key)} key in ${path}:${line}`,
     '  remove with:',
     `  ssh-keygen -f '${path}' -R '${name.toLowerCase()}'`,
+    ...(isStrict
+      ? [`Host key for ${name.toLowerCase()} has changed and you have requested strict checking.`]
+      : []),
   ];
 }
 

@@ -9,7 +9,7 @@ import type { QuorumWorld } from './types.ts';
 type Level = keyof typeof PRIORITY;
 
 function corosync(pid: number, level: Level, subsystem: string, text: string): LogLine {
-  const padded = `  [${subsystem.padEnd(6)}] ${text}`;
+  const padded = subsystem ? `  [${subsystem.padEnd(6)}] ${text}` : text;
   return { identifier: 'corosync', pid, unit: 'corosync', priority: PRIORITY[level], text: padded };
 }
 

@@ -26,7 +26,13 @@ export function recheckConnectivity(ctx: Context<QuorumWorld>, cause: LinkCause)
 function rejectStart(ctx: Context<QuorumWorld>, host: string, pid: number, refusal: ConfigRefusal): void {
   const { error, status, isParserError, place, subsystem = 'MAIN' } = refusal;
   const end = `Corosync Cluster Engine exiting with status ${status} at ${place}.`;
-  const lines = [{ level: subsystem === 'MAIN' ? 'error' : 'crit', subsystem, text: error }];
+  const lines = [
+    {
+      level: subsystem === 'MAIN' ? 'error' : 'crit',
+      subsystem: isParserError ? '' : subsystem,
+      text: error,
+    },
+  ];
   if (!isParserError) lines.push({ level: 'error', subsystem: 'MAIN', text: end });
   ctx.emit('quorum.start-refused', { pid, lines }, host);
   failUnit(ctx, host, 'corosync', 'exit-code', status);

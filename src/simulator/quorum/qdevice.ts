@@ -5,10 +5,12 @@
 
 import { findAddress } from '../hardware/reachability.ts';
 import type { Context } from '../kernel/types.ts';
+import { localText } from '../os/files/config-files.ts';
 import { resolveName } from '../os/network/names.ts';
 import { failStart } from '../os/unit-reports.ts';
+import { checkConfig } from './config-check.ts';
 import { canReachQnetd, qnetdHost, type RunningCorosync, runningCorosyncOn } from './paths.ts';
-import { deviceStartError, QNETD_PORT, trustsQnetd } from './qdevice-requirements.ts';
+import { CERTIFICATES, deviceStartError, QNETD_PORT, trustsQnetd } from './qdevice-requirements.ts';
 import { dropClient, receiveReport } from './qnetd.ts';
 import type { QdeviceProcess } from './state.ts';
 import { broadcastVoteInfo, finishSync } from './sync.ts';
@@ -259,9 +261,17 @@ export function endQdevice(
   return qdevice;
 }
 
+/**
+ * `pvecm qdevice remove` deletes the configuration and the certificates before it stops the client. The QDevice's row
+ * then stays, without votes, until corosync restarts.
+ */
 function unregister(ctx: Context<QuorumWorld>, own: RunningCorosync): void {
   const node = ownNode(own.process.votequorum);
-  node.isDeviceRegistered = false;
+  const file = checkConfig(ctx.world, own.host);
+  node.isDeviceRegistered &&=
+    file.ok &&
+    file.config.device === undefined &&
+    localText(ctx.world, own.host, CERTIFICATES.trusted) === undefined;
   node.isDeviceAlive = false;
   node.hasDeviceVote = false;
   broadcastVoteInfo(ctx, own);

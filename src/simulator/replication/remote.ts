@@ -31,7 +31,7 @@ function targetProblem<W extends ReplicationWorld>(
     const usable = usableStorage(world, job.target, id);
     if (!usable.ok) return storageRefusalText(usable.refusal);
     const problems = storageProblems(world, job.target, usable.value);
-    if (problems.length > 0) return problems.map((problem) => problem.trimEnd()).join('\n');
+    if (problems.length > 0) return problems.join('\n');
   }
   return undefined;
 }
@@ -71,6 +71,24 @@ function removeStale<W extends ReplicationWorld>(
   return run;
 }
 
+/** Removes the job's snapshots on the source, except `last`. A volume that lacks `last` keeps them all. */
+function removeStaleOnSource<W extends ReplicationWorld>(
+  ctx: Context<W>,
+  before: ReplicationRun,
+  last?: string,
+): ReplicationRun {
+  const { job, host, volumes } = before;
+  let run = before;
+  for (const volume of volumes) {
+    if (last !== undefined && !hasSnapshot(ctx.world, host, volume, last)) continue;
+    for (const name of staleSnapshots(ctx.world, host, volume, job, last ?? '')) {
+      run = logRun(ctx, run, `delete stale replication snapshot '${name}' on ${volume}`);
+      deleteVolumeSnapshot(ctx, host, volume, name);
+    }
+  }
+  return run;
+}
+
 /** Prepares the target to receive the volumes. Returns an error message if the run must fail. */
 export function prepareTarget<W extends ReplicationWorld>(
   ctx: Context<W>,
@@ -85,19 +103,22 @@ export function prepareTarget<W extends ReplicationWorld>(
     changeRun(ctx, before, { errorOutput: lookup.output });
     return lookup.error;
   }
+  const last = snapshotName(job, state.last_sync);
+  const cleaned = removeStaleOnSource(ctx, before, last);
   const problem =
-    targetProblem(ctx, before, [...new Set(volumes.map(storageOf))]) ??
+    targetProblem(ctx, cleaned, [...new Set(volumes.map(storageOf))]) ??
     networkFailure(ctx.world, host, traffic);
   if (problem !== undefined) {
     const run = logRun(
       ctx,
-      before,
+      cleaned,
       ...problem.split('\n').map((line) => `(remote_prepare_local_job) ${line}`),
     );
-    return prepareFailure(ctx.world, run, state.storeid_list ?? [], state.last_sync);
+    // Perl exits with the code of its last child process, which is 1 for a failed `zpool import`.
+    const exitCode = problem.includes('zfs error: ') ? 1 : undefined;
+    return prepareFailure(ctx.world, run, state.storeid_list ?? [], state.last_sync, exitCode);
   }
-  removeStale(ctx, before, storages, false);
-  const last = snapshotName(job, state.last_sync);
+  removeStale(ctx, cleaned, storages, false);
   const conflicts = volumes.filter(
     (volume) => commonBase(ctx.world, { host, job, volume, last }) === 'conflict',
   );
@@ -125,12 +146,7 @@ export function removeJobAndReplicas<W extends ReplicationWorld>(
     }
     run = removeStale(ctx, run, [...volumes.map(storageOf), ...(state.storeid_list ?? [])], true);
   }
-  for (const volume of volumes) {
-    for (const name of staleSnapshots(ctx.world, host, volume, job, '')) {
-      run = logRun(ctx, run, `delete stale replication snapshot '${name}' on ${volume}`);
-      deleteVolumeSnapshot(ctx, host, volume, name);
-    }
-  }
+  run = removeStaleOnSource(ctx, run);
   if (!isWritable(ctx.world, host)) return lockErrorText(ctx.world, host, 'file-replication_cfg');
   writeJobs(
     ctx,

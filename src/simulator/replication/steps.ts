@@ -8,12 +8,13 @@ import { isPveAtLeast } from '../os/version-order.ts';
 import { canReachNode } from '../pmxcfs/host-address.ts';
 import { isVolumeStalled } from '../storage/guest-writes.ts';
 import { openDisk } from '../storage/open-disk.ts';
-import { deleteVolumeSnapshot, snapshotVolume } from '../storage/snapshots.ts';
+import { deleteVolumeSnapshot, hasSnapshot, snapshotVolume } from '../storage/snapshots.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { prepareTarget, removeJobAndReplicas } from './remote.ts';
 import { abortReplicationRun, finishReplicationRun, scheduleStep } from './run.ts';
 import { changeRun, logRun, runOf } from './run-state.ts';
 import { CALL_MS, finishTransfer, logTransferProgress, sendVolume } from './sending.ts';
+import { stateOf } from './state.ts';
 import { replicationTraffic } from './traffic.ts';
 import type { ReplicationRun, ReplicationStep, ReplicationWorld } from './types.ts';
 import { replicatedVolumes, snapshotName, staleSnapshots } from './volumes.ts';
@@ -116,16 +117,18 @@ function send<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRu
   else sendVolume(ctx, changeRun(ctx, run, { waiting }), volume);
 }
 
-/** Deletes the job's older snapshots on both nodes and finishes the run. */
+/**
+ * Deletes the last run's snapshots here and all older ones on the target, and finishes the run. After a failover, this
+ * node knows of no last run, so its old snapshots stay until the next run.
+ */
 function end<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRun): void {
   const { job, host, startedAtS, volumes } = before;
   const name = snapshotName(job, startedAtS);
   let run = before;
-  for (const volume of volumes) {
-    for (const stale of staleSnapshots(ctx.world, host, volume, job, name)) {
-      run = logRun(ctx, run, `delete previous replication snapshot '${stale}' on ${volume}`);
-      deleteVolumeSnapshot(ctx, host, volume, stale);
-    }
+  const last = snapshotName(job, stateOf(ctx.world, host, job).last_sync);
+  for (const volume of volumes.filter((one) => hasSnapshot(ctx.world, host, one, last))) {
+    run = logRun(ctx, run, `delete previous replication snapshot '${last}' on ${volume}`);
+    deleteVolumeSnapshot(ctx, host, volume, last);
   }
   for (const volume of volumes) {
     for (const stale of staleSnapshots(ctx.world, job.target, volume, job, name)) {

@@ -10,6 +10,7 @@ export function prepareFailure(
   run: ReplicationRun,
   scanned: readonly string[],
   lastSyncS: number,
+  exitCode = 255,
 ): string {
   const { host, job, volumes } = run;
   const address = job.removal === undefined ? replicationTraffic(world, run).address : undefined;
@@ -19,7 +20,7 @@ export function prepareFailure(
     ...volumes,
     `--last_sync ${lastSyncS}`,
   ];
-  return `command '${sshCommand(world, host, job.target, address)} -- ${args.join(' ')}' failed: exit code 255`;
+  return `command '${sshCommand(world, host, job.target, address)} -- ${args.join(' ')}' failed: exit code ${exitCode}`;
 }
 
 /** The `ssh` process that carries a volume to the target, as `ps` shows it. */

@@ -9,7 +9,7 @@ import { isPveAtLeast } from '../os/version-order.ts';
 import { hasQuorum } from '../pmxcfs/cluster-status.ts';
 import { type Connection, connectTo } from '../pmxcfs/connection.ts';
 import { datacenterConfig } from '../pmxcfs/datacenter.ts';
-import { nodeAddress } from '../pmxcfs/host-address.ts';
+import { nameLookupError, nodeAddress } from '../pmxcfs/host-address.ts';
 import { sshCommand, sshFailure } from '../pmxcfs/ssh-command.ts';
 import type { PmxcfsWorld } from '../pmxcfs/types.ts';
 import { DATACENTER_OPTIONS } from '../settings/datacenter-options.ts';
@@ -88,6 +88,8 @@ export function addressLookupFailure<W extends PmxcfsWorld>(
   { host, target }: Route,
   { network, isDedicated }: Traffic,
 ): { readonly error: string; readonly output: readonly string[] } | undefined {
+  const unknown = nameLookupError(ctx.world, host, target);
+  if (unknown) return { error: unknown, output: [] };
   if (network === undefined) return undefined;
   const refused = sshFailure(ctx, host, target);
   if (refused === undefined && !hasQuorum(ctx.world, target))

@@ -2,6 +2,7 @@
 
 import type { Context } from '../kernel/types.ts';
 import { byteLength } from '../os/files/content.ts';
+import { isVersionAtLeast } from '../os/version-order.ts';
 import { destroyDataset } from '../zfs/dataset/destroy.ts';
 import { bytesLeft } from '../zfs/dataset/free-space.ts';
 import { parentName } from '../zfs/dataset/names.ts';
@@ -151,6 +152,21 @@ export function sendFailure(
   return `command 'zfs send -Rpv${from} -- ${dataset}@${snapshot}' failed: ${reason}`;
 }
 
+/** What the sender prints if the target stops reading in the middle of a stream. */
+function interruptedSendLines(dataset: string, wanted: VolumeExport): readonly string[] {
+  return [
+    `warning: cannot send '${dataset}@${wanted.snapshot}': signal received`,
+    `cannot send '${dataset}': I/O error`,
+    sendFailure(dataset, wanted, 'exit code 1'),
+  ];
+}
+
+/** The options of `zfs recv`. Newer storage libraries let a copy inherit the target's encryption. */
+function receiveOptions(world: StorageWorld, target: string): string {
+  const version = world.os[target]?.packages['libpve-storage-perl'] ?? '';
+  return isVersionAtLeast(version, '9.1.3') ? '-F -x encryption' : '-F';
+}
+
 /** Receives a stream as `pvesm import` does, which removes what has arrived of a refused new volume. */
 function importStream<W extends StorageWorld>(
   ctx: Context<W>,
@@ -171,7 +187,7 @@ function importStream<W extends StorageWorld>(
   });
   if (!refusal) return undefined;
   const cause = receiveRefusalLines(refusal);
-  const failed = `command 'zfs recv -F -- ${dataset}' failed: exit code 1`;
+  const failed = `command 'zfs recv ${receiveOptions(ctx.world, wanted.target)} -- ${dataset}' failed: exit code 1`;
   // The clean-up fails too, and Perl exits with the code of its last child process.
   if (!pool?.content.datasets[dataset])
     return { receiver: [...cause, `cannot open '${dataset}': dataset does not exist`, failed], exitCode: 1 };
@@ -201,6 +217,9 @@ export function copyVolume<W extends StorageWorld>(
   stream += encodeRecords([{ kind: 'package-end' }]);
   const refused = importStream(ctx, wanted, wanted.targetDataset ?? dataset, stream);
   return (
-    refused && { ...refused, sender: byteLength(stream) > BUFFER_BYTES ? [sendFailure(dataset, wanted)] : [] }
+    refused && {
+      ...refused,
+      sender: byteLength(stream) > BUFFER_BYTES ? interruptedSendLines(dataset, wanted) : [],
+    }
   );
 }

@@ -7,7 +7,7 @@ import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import { deleteVolumeSnapshot, hasSnapshot, snapshotVolume } from '../../../simulator/storage/snapshots.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { StorageRefusal, VolumeId } from '../../../simulator/storage/types.ts';
-import { fail } from '../../pve-cli/errors.ts';
+import { fail, PveError } from '../../pve-cli/errors.ts';
 import type { Resume, Wait } from '../../types.ts';
 import { keepVolumesOpen } from '../guest/open-volumes.ts';
 import { shutDownLocalGuest, startLocalGuest } from '../guest/start-stop.ts';
@@ -99,7 +99,7 @@ function* synchronise(job: BackupJob): Steps<readonly SavedVolume[]> {
   return volumes;
 }
 
-/** Runs `tar`. Returns its error, which the caller raises after cleaning up. */
+/** Runs `tar` and finishes the archive. Returns the error, which the caller raises after cleaning up. */
 function* pack(
   job: BackupJob,
   volumes: readonly SavedVolume[],
@@ -111,12 +111,18 @@ function* pack(
   logLine(`creating vzdump archive '${archive}'`);
   yield* read(job, volumes, Math.ceil((bytes / rate) * SECOND_MS), snapshot);
   const error = checkArchiveSpace(job, bytes);
-  if (!error)
-    logLine(`Total bytes written: ${bytes} (${Math.ceil(bytes / MIB)}MiB, ${Math.ceil(rate / MIB)}MiB/s)`);
-  return error;
+  if (error) return error;
+  logLine(`Total bytes written: ${bytes} (${Math.ceil(bytes / MIB)}MiB, ${Math.ceil(rate / MIB)}MiB/s)`);
+  try {
+    job.finishArchive(volumes);
+    return undefined;
+  } catch (failure) {
+    if (!(failure instanceof PveError)) throw failure;
+    return failure.message;
+  }
 }
 
-function* fromSnapshot(job: BackupJob): Steps<readonly SavedVolume[]> {
+function* fromSnapshot(job: BackupJob): Steps<void> {
   const { ctx, host } = job.worker;
   const volumes = copyFiles(job, SNAPSHOT);
   try {
@@ -126,10 +132,9 @@ function* fromSnapshot(job: BackupJob): Steps<readonly SavedVolume[]> {
   } finally {
     if (!job.isKilled()) for (const { volume } of volumes) deleteVolumeSnapshot(ctx, host, volume, SNAPSHOT);
   }
-  return volumes;
 }
 
-function* whileStopped(job: BackupJob): Steps<readonly SavedVolume[]> {
+function* whileStopped(job: BackupJob): Steps<void> {
   const { worker, kind, vmid, isRunning, logLine } = job;
   const sinceMs = worker.ctx.nowMs;
   if (isRunning) {
@@ -143,7 +148,7 @@ function* whileStopped(job: BackupJob): Steps<readonly SavedVolume[]> {
     yield* startLocalGuest(worker, kind, vmid);
     logLine(`guest is online again after ${Math.floor((worker.ctx.nowMs - sinceMs) / SECOND_MS)} seconds`);
   }
-  return error ? fail(error) : volumes;
+  if (error) fail(error);
 }
 
 /** Deletes the `vzdump` snapshots that an interrupted backup left behind. */
@@ -154,10 +159,10 @@ function removeOldSnapshots({ worker: { ctx, host }, logLine }: BackupJob, volum
 }
 
 /**
- * Backs up a container and returns the saved volumes.
+ * Backs up a container.
  * @throws PveError
  */
-export function* backUpContainer(job: BackupJob): Steps<readonly SavedVolume[]> {
+export function* backUpContainer(job: BackupJob): Steps<void> {
   const { logLine } = job;
   requireVolumes(job.worker, includedDisks(job));
   let mode: Mode = job.mode;
@@ -182,5 +187,5 @@ export function* backUpContainer(job: BackupJob): Steps<readonly SavedVolume[]> 
   if (mode === 'stop') return yield* whileStopped(job);
   const volumes = yield* synchronise(job);
   const error = yield* pack(job, volumes);
-  return error ? fail(error) : volumes;
+  if (error) fail(error);
 }

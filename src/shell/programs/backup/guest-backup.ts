@@ -1,6 +1,6 @@
 /** The steps and log output of `vzdump` for one guest. */
 
-import { type Backup, backupBytes, type SavedVolume, writeBackup } from '../../../simulator/guests/backup.ts';
+import { type Backup, backupBytes, writeBackup } from '../../../simulator/guests/backup.ts';
 import { clusterGuests, guestConfigFile } from '../../../simulator/guests/config.ts';
 import { type GuestKind, guestKindOf } from '../../../simulator/guests/kinds.ts';
 import { configLock } from '../../../simulator/guests/locks.ts';
@@ -68,7 +68,7 @@ function store(job: BackupJob, backup: Backup): void {
 }
 
 /**
- * Locks, archives and unlocks a local guest, then prunes. `name` is the archive's path without extension.
+ * Locks a local guest, archives it, prunes its backups and unlocks it. `name` is the archive's path without extension.
  * @throws PveError
  */
 function* backUp(
@@ -99,18 +99,20 @@ function* backUp(
     archive,
     isKilled,
     logLine,
+    finishArchive: (volumes) => {
+      const backup: Backup = { type: kind.type === 'lxc' ? 'lxc' : 'qemu', vmid, config, volumes };
+      store(job, backup);
+      logLine(`archive file size: ${sizeText(backupBytes(backup))}`);
+      prune(worker, vmid, options, logLine);
+    },
   };
   writeGuest(worker, kind, vmid, { ...config, lock: 'backup' });
-  let volumes: readonly SavedVolume[];
   try {
-    volumes = yield* kind.type === 'lxc' ? backUpContainer(job) : backUpVm(job);
+    if (kind.type === 'lxc') yield* backUpContainer(job);
+    else job.finishArchive(yield* backUpVm(job));
   } finally {
     if (ctx.world.os[host]?.boot === 'up' && !isKilled()) removeLockSetting(worker, kind, vmid, 'backup');
   }
-  const backup: Backup = { type: kind.type === 'lxc' ? 'lxc' : 'qemu', vmid, config, volumes };
-  store(job, backup);
-  logLine(`archive file size: ${sizeText(backupBytes(backup))}`);
-  prune(worker, vmid, options, logLine);
   return 0;
 }
 

@@ -1,5 +1,6 @@
 /** The state of one guest's backup, and helpers shared by VMs and containers. */
 
+import type { SavedVolume } from '../../../simulator/guests/backup.ts';
 import type { GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { attachedDisks, type GuestDisk, rootFirst } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
@@ -23,6 +24,8 @@ export interface BackupJob {
   readonly archive: string;
   /** Returns whether the task has been killed with SIGKILL, in which case cleanup is skipped. */
   readonly isKilled: () => boolean;
+  /** Writes the archive and prunes older backups. @throws PveError when the disk is full */
+  readonly finishArchive: (volumes: readonly SavedVolume[]) => void;
   /** Adds a line to the log. */
   readonly logLine: (line: string, level?: 'INFO' | 'ERROR') => void;
 }

@@ -11,6 +11,7 @@ import { withNewIds } from '../../../simulator/guests/new-vm.ts';
 import { byteLength } from '../../../simulator/os/files/content.ts';
 import { allocatePid } from '../../../simulator/os/units.ts';
 import { asctimeText, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { guestStates, saveGuestStates } from '../../../simulator/replication/state.ts';
 import { formatSize } from '../../../simulator/settings/values.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
 import { deleteVolumeSnapshot } from '../../../simulator/storage/snapshots.ts';
@@ -110,7 +111,12 @@ function* extract(
  */
 function clearOld(worker: Process, vmid: string, { backup }: Archive): void {
   const { ctx, host } = worker;
-  if (isRunning(worker, vmid)) fail(`unable to restore VM ${vmid} - vm is running`);
+  if (isRunning(worker, vmid)) {
+    worker.err(
+      `error before or during data restore, some or all disks were not completely restored. VM ${vmid} state is NOT cleaned up.\n`,
+    );
+    fail(`unable to restore VM ${vmid} - vm is running`);
+  }
   const disks = attachedDisks(requireUnlocked(worker, VM, vmid));
   const snapshots = Object.keys(requireConfigFile(worker, VM, vmid).snapshots);
   for (const { key, volume } of disks) {
@@ -210,6 +216,9 @@ export function* restoreVm(
     if (!content.includes('images')) fail(`Content type 'images' is not available on storage '${id}'`);
   }
   if (isOverwriting) clearOld(worker, vmid, archive);
+  // The VM's replication jobs forget their last run.
+  if (Object.keys(guestStates(worker.ctx.world, worker.host, vmid)).length > 0)
+    saveGuestStates(worker.ctx, worker.host, vmid, {});
   writeGuest(worker, VM, vmid, {
     ...(isOverwriting ? requireUnlocked(worker, VM, vmid) : {}),
     lock: 'create',

@@ -6,6 +6,7 @@ import { guestDisks } from '../../../simulator/guests/disks.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import { backupProcessLock } from '../../../simulator/guests/locks.ts';
 import { setPaused } from '../../../simulator/guests/pausing.ts';
+import { skippedFreezeLines } from '../../../simulator/guests/skipped-freeze.ts';
 import { randomGuid } from '../../../simulator/hardware/disks.ts';
 import { bytesText, durationText } from '../../../simulator/os/format.ts';
 import { addLocks, releaseLocks } from '../../../simulator/os/locks.ts';
@@ -30,8 +31,8 @@ const PROGRESS_INTERVAL_S = 3;
 /** Shutdown timeout in seconds. */
 const SHUTDOWN_S = 600;
 
-function describe({ text: { config }, vmid, logLine }: BackupJob): void {
-  logLine(`VM Name: ${config.name ?? `VM ${vmid}`}`);
+function describe({ text: { config }, logLine }: BackupJob): void {
+  if (config.name !== undefined) logLine(`VM Name: ${config.name}`);
   for (const { key, volume, options, isCdrom } of guestDisks(config)) {
     if (isCdrom || key.startsWith('unused')) continue;
     if (options.backup === '0') logLine(`exclude disk '${key}' '${volume}' (backup=no)`);
@@ -122,7 +123,7 @@ function* quiesce({ worker, vmid, mode, logLine, text }: BackupJob): Generator<W
   } else if (hasAgent(text.config) && runningGuest(ctx.world, host, vmid)?.phase === 'up') {
     logLine("issuing guest-agent 'fs-freeze' command");
     logLine("issuing guest-agent 'fs-thaw' command");
-  }
+  } else for (const line of skippedFreezeLines(ctx.world, host, vmid)) logLine(line);
 }
 
 /**
@@ -139,10 +140,12 @@ export function* backUpVm(job: BackupJob): Generator<Wait, readonly SavedVolume[
   const sinceMs = ctx.nowMs;
   const isStopped = mode === 'stop';
   if (isRunning && isStopped) yield* quiesce(job);
+  if (Object.keys(job.text.snapshots).length > 0) logLine('snapshots found (not included into backup)');
   logLine(`creating vzdump archive '${archive}'`);
   if (isRunning && !isStopped) yield* quiesce(job);
   if (isStopped) logLine('starting kvm to execute backup task');
   const volumes = copyDisks(job);
+  if (isPveAtLeast(ctx.world.os[host], '9.2')) logLine('starting backup via QMP command');
   logLine(`started backup task '${randomGuid(ctx).toLowerCase()}'`);
   if (isRunning && isStopped) yield* startLocalGuest(worker, kind, vmid);
   if (mode === 'suspend' || isHalted(worker, vmid)) setPaused(ctx, host, vmid, false);

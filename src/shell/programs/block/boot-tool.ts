@@ -20,6 +20,7 @@ const PATH = '/usr/sbin/proxmox-boot-tool';
 const ESP_TYPE = 'c12a7328-f81f-11d2-ba4b-00a0c93ec93b';
 const MIN_BYTES = 256 * 2 ** 20;
 const GRUB_INSTALLED = 'Installing for x86_64-efi platform.\nInstallation finished. No error reported.\n';
+const SYSTEMD_BOOT = '/usr/lib/systemd/boot/efi/systemd-bootx64.efi';
 const USAGE = `USAGE: ${PATH} <commands> [ARGS]
 
   ${PATH} format <partition> [--force]
@@ -92,6 +93,17 @@ function refresh(process: Process, hasNamespace: boolean): void {
   syncEsps(process, hasNamespace);
 }
 
+/** What `bootctl install` prints for an empty ESP. */
+function bootctlOutput(mountPoint: string): string {
+  const directories = ['EFI/systemd', 'EFI/BOOT', 'loader', 'loader/keys', 'loader/entries', 'EFI/Linux'];
+  const copies = ['EFI/systemd/systemd-bootx64.efi', 'EFI/BOOT/BOOTX64.EFI'];
+  return [
+    ...directories.map((path) => `Created "${mountPoint}/${path}".\n`),
+    ...copies.map((path) => `Copied "${SYSTEMD_BOOT}" to "${mountPoint}/${path}".\n`),
+    `Random seed file ${mountPoint}/loader/random-seed successfully written (32 bytes).\n`,
+  ].join('');
+}
+
 function init(process: Process, [typed, mode]: readonly string[]): void {
   const { out } = process;
   announceNamespace(process, PATH);
@@ -99,14 +111,16 @@ function init(process: Process, [typed, mode]: readonly string[]): void {
   if (partition.type !== 'EF00') fail(`'${typed}' has wrong partition type (!= ${ESP_TYPE}).`);
   if (contents?.type !== 'vfat') fail(`'${typed}' has wrong filesystem (!= vfat).`);
   const { uuid } = contents;
-  const loader = (mode ?? findEsp(process, uuid)?.loader) === 'grub' ? 'grub' : 'uefi';
+  const before = findEsp(process, uuid)?.loader;
+  const loader = (mode ?? before) === 'grub' ? 'grub' : 'uefi';
+  const mountPoint = `/var/tmp/espmounts/${uuid}`;
   writeEsp(disk, { type: 'vfat', startBytes: device.startBytes, uuid, loader });
   register(process, [...(registeredEsps(process) ?? []), uuid]);
-  out(`Mounting '${typed}' on '/var/tmp/espmounts/${uuid}'.\n`);
+  out(`Mounting '${typed}' on '${mountPoint}'.\n`);
   out(
     loader === 'grub'
       ? `Installing grub x86_64 target..\n${GRUB_INSTALLED}Installing grub x86_64 target (removable)..\n${GRUB_INSTALLED}`
-      : 'Installing systemd-boot..\nConfiguring systemd-boot..\n',
+      : `Installing systemd-boot..\n${before === 'uefi' ? '' : bootctlOutput(mountPoint)}Configuring systemd-boot..\n`,
   );
   out(
     `Unmounting '${typed}'.\nAdding '${typed}' to list of synced ESPs..\nRefreshing kernels and initrds..\n`,

@@ -6,6 +6,7 @@ import { disksOf } from '../../../simulator/hardware/disks.ts';
 import type { InstalledPart } from '../../../simulator/hardware/types.ts';
 import { ESP_LIST, findEsps } from '../../../simulator/os/disks/esp.ts';
 import { kernelReleaseOf } from '../../../simulator/os/release.ts';
+import { blockNodes, flattenBlockNodes } from '../../block-devices/nodes.ts';
 import { readFile } from '../../files.ts';
 import type { Process } from '../../types.ts';
 
@@ -19,11 +20,26 @@ export function findEsp({ ctx, host }: Process, uuid: string): InstalledPart | u
   return findEsps(disksOf(ctx.world, host)).find((esp) => esp.uuid === uuid);
 }
 
-/** Visits the registered ESPs and warns about those that are gone. */
+/** The device of an ESP whose disk fails every read. */
+function unreadableDevice({ ctx, host }: Process, uuid: string): string | undefined {
+  return flattenBlockNodes(blockNodes(ctx.world, host)).find(
+    ({ contents, disk }) => contents?.uuid === uuid && disk?.readErrorPercent === 100,
+  )?.path;
+}
+
+function mountError(uuid: string, device: string): string {
+  return `mount: /var/tmp/espmounts/${uuid}: can't read superblock on ${device}.
+       dmesg(1) may have more information after failed mount system call.
+mount of /dev/disk/by-uuid/${uuid} failed - skipping\n`;
+}
+
+/** Visits the registered ESPs and warns about those that are gone or unreadable. */
 export function forEachEsp(process: Process, visit: (esp: InstalledPart) => void): void {
   for (const uuid of registeredEsps(process) ?? []) {
     const esp = findEsp(process, uuid);
-    if (esp) visit(esp);
+    const unreadable = unreadableDevice(process, uuid);
+    if (unreadable) process.err(mountError(uuid, unreadable));
+    else if (esp) visit(esp);
     else process.err(`WARN: /dev/disk/by-uuid/${uuid} does not exist - clean '${ESP_LIST}'! - skipping\n`);
   }
 }

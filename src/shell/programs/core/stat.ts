@@ -1,11 +1,12 @@
 /** Programs that show or change file metadata and sizes: `stat`, `du`, `truncate` and `chmod`. */
 
 import type { FileStat } from '../../../simulator/os/types.ts';
-import { changeMode, listDirectory, resizeFile, statFile } from '../../files.ts';
+import { changeMode, listDirectory, realPath, resizeFile, statFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process } from '../../types.ts';
 import type { Options } from '../options.ts';
+import { mountsOf } from '../system/mounts.ts';
 import { accountId } from '../zfs/accounts.ts';
 import { formatDate } from './dates.ts';
 import { GnuError, missingOperand, quoted, syncGnuProgram, warn } from './gnu.ts';
@@ -119,20 +120,35 @@ function measure(
   path: string,
   bytesOf: (stat: FileStat) => number,
   visit: (path: string, bytes: number, isDirectory: boolean, depth: number) => void,
+  isCounted: (path: string, depth: number) => boolean,
   depth = 0,
 ): number {
   const found = statFile(process, path, false);
-  if (!found.ok) return 0;
+  if (!found.ok || !isCounted(path, depth)) return 0;
   let bytes = bytesOf(found.value);
   const isDirectory = found.value.kind === 'directory';
   if (isDirectory && !['/proc', '/dev', '/sys'].includes(path)) {
     const names = listDirectory(process, path);
     for (const name of names.ok ? names.value : []) {
-      bytes += measure(process, path === '/' ? `/${name}` : `${path}/${name}`, bytesOf, visit, depth + 1);
+      const child = path === '/' ? `/${name}` : `${path}/${name}`;
+      bytes += measure(process, child, bytesOf, visit, isCounted, depth + 1);
     }
   }
   visit(path, bytes, isDirectory, depth);
   return bytes;
+}
+
+/** Returns a check that lets each file count once, and with `-x` leaves out what is mounted below an operand. */
+function countingRule(process: Process, options: Options): (path: string, depth: number) => boolean {
+  const mounts = options.has('one-file-system') ? mountsOf(process.ctx.world, process.host) : [];
+  const counted = new Set<string>();
+  return (path, depth) => {
+    const real = realPath(process, path, false);
+    if (!real.ok || counted.has(real.value)) return false;
+    if (depth > 0 && mounts.some(({ target }) => target === real.value)) return false;
+    counted.add(real.value);
+    return true;
+  };
 }
 
 /** Returns the size formatter that the options select: human-readable, or a count of blocks. */
@@ -182,6 +198,11 @@ export const du = syncGnuProgram(
     const size = sizeFormatter(options);
     const isApparent = options.has('apparent-size') || options.has('bytes');
     const bytesOf = (stat: FileStat) => (isApparent ? stat.sizeBytes : blocks(stat) * 512);
+    const isCounted = countingRule(process, options);
+    const print = (path: string, bytes: number, isDirectory: boolean, depth: number): void => {
+      if (depth <= maximum && (isDirectory || options.has('all') || depth === 0))
+        process.out(`${size(bytes)}\t${path}\n`);
+    };
     let exitCode = 0;
     let total = 0;
     for (const path of options.operands.length === 0 ? ['.'] : options.operands) {
@@ -191,10 +212,7 @@ export const du = syncGnuProgram(
         exitCode = 1;
         continue;
       }
-      total += measure(process, path, bytesOf, (below, bytes, isDirectory, depth) => {
-        if (depth <= maximum && (isDirectory || options.has('all') || depth === 0))
-          process.out(`${size(bytes)}\t${below}\n`);
-      });
+      total += measure(process, path, bytesOf, print, isCounted);
     }
     if (options.has('total')) process.out(`${size(total)}\ttotal\n`);
     return exitCode;

@@ -87,7 +87,6 @@ export const IGNORED: Readonly<Record<string, string>> = {
   chmod: 'verbose',
   df: 'all inodes si',
   dirname: 'zero',
-  du: 'one-file-system',
   hostname: 'alias',
   less: 'e i M S s',
   more: 'e n s',

@@ -4,6 +4,7 @@ import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/con
 import { attachedDisks, guestDisks } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { configLock, migrationLock } from '../../../simulator/guests/locks.ts';
+import { skippedFreezeLines } from '../../../simulator/guests/skipped-freeze.ts';
 import {
   clearRollbackPath,
   deleteGuestSnapshot,
@@ -93,6 +94,8 @@ function* take(worker: Process, subject: SnapshotTarget, { text }: Parameters): 
   const before = yield* lock(worker, subject, 'snapshot');
   const result = takeGuestSnapshot(worker.ctx, worker.host, before, name, text.description);
   if (kind.type === 'qemu' && result.ok) {
+    for (const line of skippedFreezeLines(worker.ctx.world, worker.host, subject.vmid))
+      worker.out(`${line}\n`);
     for (const { key, volume } of attachedDisks(before.config))
       worker.out(`snapshotting 'drive-${key}' (${volume})\n`);
   }

@@ -152,7 +152,7 @@ function parseArguments(process: Process, options: Options): PingArguments {
     through,
     source: options.value('source') ?? '',
     isQuiet: options.has('quiet'),
-    isNumeric: options.has('numeric'),
+    isNumeric: options.has('numeric') || target === address,
     showsOutstanding: options.has('outstanding'),
   };
   if (address === undefined) throw new Refusal(`ping: ${target}: Name or service not known`, 2);

@@ -8,6 +8,7 @@ import { configLock } from '../../../simulator/guests/locks.ts';
 import { parseVolumeRequest } from '../../../simulator/guests/vm-disks.ts';
 import { fingerprintOf } from '../../../simulator/os/network/ssh-keys.ts';
 import { shadowLine } from '../../../simulator/os/shadow.ts';
+import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { propertyString, REQUIRED_TEXT } from '../../../simulator/settings/schemas.ts';
 import { formatSize } from '../../../simulator/settings/values.ts';
@@ -179,7 +180,10 @@ function* runCreateTask(worker: Process, vmid: string, template: string, given: 
     bwlimit,
     ...settings
   } = given;
-  const config = { ...DEFAULTS, hostname: `CT${vmid}`, ...normaliseSettings(worker, settings) };
+  const ofRelease: Settings = isPveAtLeast(worker.ctx.world.os[worker.host], '9')
+    ? { unprivileged: '1' }
+    : {};
+  const config = { ...DEFAULTS, ...ofRelease, hostname: `CT${vmid}`, ...normaliseSettings(worker, settings) };
   const secret = {
     ...(password === undefined ? {} : { password }),
     ...(keyFile === undefined ? {} : { keys: keysIn(worker, keyFile) }),

@@ -136,6 +136,7 @@ function* restore(process: Process, parameters: Parameters): ProgramRun {
   const archive = openArchive(process, CT, name);
   yield* awaitVmid(process, CT, vmid, 'restore');
   const isOverwrite = checkOverwrite(process, CT, vmid, force === '1');
+  if (isOverwrite && isRunning(process, vmid)) fail("can't overwrite running container");
   if (isOverwrite) requireUnprotected(requireGuest(process, CT, vmid), `unable to restore CT ${vmid}`);
   if (!requireStorage(process, storage).content.includes('rootdir'))
     failParameter('storage', `storage '${storage}' does not support container directories`);

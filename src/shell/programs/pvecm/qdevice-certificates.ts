@@ -5,6 +5,9 @@ import { CERTIFICATES, QDEVICE_STORE, QNETD_STORE } from '../../../simulator/quo
 import type { ShellContext } from '../../types.ts';
 import { writeLocalFile } from './cluster-files.ts';
 
+/** The only line that creating a store writes to stderr. */
+export const EMPTY_PASSWORD = 'password file contains no data';
+
 function has(ctx: ShellContext, host: string, path: string): boolean {
   return ctx.world.os[host]?.files[path] !== undefined;
 }
@@ -21,7 +24,7 @@ export function hasDeviceStore(ctx: ShellContext, host: string): boolean {
 export function initialiseDevice(ctx: ShellContext, host: string, authority: string): string {
   writeLocalFile(ctx, host, CERTIFICATES.trusted, authority, 0o600);
   return (
-    `Creating ${QDEVICE_STORE}\nCreating new key and cert db\npassword file contains no data\n` +
+    `Creating ${QDEVICE_STORE}\n${EMPTY_PASSWORD}\nCreating new key and cert db\n` +
     `Creating new noise file ${QDEVICE_STORE}/noise.txt\nImporting CA\n`
   );
 }

@@ -1,4 +1,4 @@
-import { enableUnit, stopUnit } from '../../../simulator/os/units.ts';
+import { stopUnit } from '../../../simulator/os/units.ts';
 import { quorumView } from '../../../simulator/quorum/views.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
@@ -8,6 +8,7 @@ import { hasDevice, nodesOf, withoutDevice } from './cluster-config.ts';
 import { requireClusterConf, writeClusterConf } from './cluster-files.ts';
 import { underConfLock } from './conf-lock.ts';
 import { deleteStore } from './qdevice-certificates.ts';
+import { enableClient } from './qdevice-unit.ts';
 import { requireSsh } from './remote.ts';
 
 /** Simulated time for one command on a node. */
@@ -33,7 +34,7 @@ function* remove(process: Process): ProgramRun {
   }
   for (const node of nodes) {
     requireSsh(process, node, 'systemctl stop corosync-qdevice');
-    enableUnit(ctx, node, 'corosync-qdevice', false);
+    enableClient(process, node, false);
     stopUnit(ctx, node, 'corosync-qdevice');
     yield { for: 'time', ms: NODE_MS };
   }

@@ -1,6 +1,6 @@
 /** `pvecm qdevice setup`: distributes certificates and adds the QDevice to corosync.conf. */
 import { localText } from '../../../simulator/os/files/config-files.ts';
-import { enableUnit, startUnit } from '../../../simulator/os/units.ts';
+import { startUnit } from '../../../simulator/os/units.ts';
 import { sshFailure } from '../../../simulator/pmxcfs/ssh-command.ts';
 import { CERTIFICATES, QNETD_STORE } from '../../../simulator/quorum/qdevice-requirements.ts';
 import { createQnetdStore } from '../../../simulator/quorum/qnetd-store.ts';
@@ -16,11 +16,13 @@ import {
   CERTIFICATE_IMPORT,
   CERTIFICATE_REQUEST,
   deleteStore,
+  EMPTY_PASSWORD,
   hasDeviceStore,
   initialiseDevice,
   KEY_IMPORT,
   signCertificate,
 } from './qdevice-certificates.ts';
+import { enableClient } from './qdevice-unit.ts';
 import { failCommand, failOnNode, loginFailure, requireSsh } from './remote.ts';
 import { copyKey } from './ssh-copy-id.ts';
 
@@ -47,7 +49,8 @@ function step(process: Process, text: string): void {
 
 function fromNode(process: Process, node: string, text: string): void {
   for (const line of text.split('\n')) {
-    if (line !== '') process.out(`node '${node}': ${line}\n`);
+    if (line === EMPTY_PASSWORD) process.err(`${line}\n`);
+    else if (line !== '') process.out(`node '${node}': ${line}\n`);
   }
 }
 
@@ -159,7 +162,7 @@ function* activate({ process, address, nodes }: Setup): ProgramRun {
   for (const node of nodes) {
     step(process, `start and enable corosync qdevice daemon on node '${node}'...`);
     requireSsh(process, node, 'systemctl start corosync-qdevice');
-    enableUnit(ctx, node, 'corosync-qdevice', true);
+    enableClient(process, node, true);
     if (!startUnit(ctx, node, 'corosync-qdevice').ok)
       failOnNode(
         process,

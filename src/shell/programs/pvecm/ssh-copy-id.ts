@@ -58,7 +58,7 @@ export function* copyKey(
   if (!answer.ok)
     return printFailure(`${NAME}: ERROR: ssh: connect to host ${target} port 22: ${answer.failure}`);
   const server = answer.host;
-  const destination = { user: 'root', name: target, port: 22, options: new Map<string, string>() };
+  const destination = { user: 'root', name: target, port: 22, options: new Map([['loglevel', 'error']]) };
   if (!(yield* checkHostKey(process, destination, server)))
     return printFailure('Host key verification failed.');
   process.err(
@@ -66,7 +66,8 @@ export function* copyKey(
   );
   if (acceptsKey(ctx.world, host, server, [identity])) {
     process.err(
-      `\n${NAME}: WARNING: All keys were skipped because they already exist on the remote system.\n`,
+      `\n${NAME}: WARNING: All keys were skipped because they already exist on the remote system.\n` +
+        '\t\t(if you think this is a mistake, you may want to use -f option)\n\n',
     );
     return server;
   }
@@ -88,7 +89,7 @@ export function* copyKey(
     return printFailure(`sh: 1: cannot create .ssh/authorized_keys: ${strerror(written.errno)}`);
   changeMode(there, AUTHORIZED_KEYS, 0o600);
   process.out(
-    `\nNumber of key(s) added: 1\n\nNow try logging into the machine, with:   "ssh 'root@${target}'"\n` +
+    `\nNumber of key(s) added: 1\n\nNow try logging into the machine, with: "ssh -i ${identity} 'root@${target}'"\n` +
       'and check to make sure that only the key(s) you wanted were added.\n\n',
   );
   return server;

@@ -2,6 +2,7 @@
 
 import { findGuest } from '../../../simulator/guests/config.ts';
 import { migrationLock } from '../../../simulator/guests/locks.ts';
+import { skippedFreezeLines } from '../../../simulator/guests/skipped-freeze.ts';
 import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
 import { localJobs, nextJob } from '../../../simulator/replication/due.ts';
 import { findJob } from '../../../simulator/replication/jobs.ts';
@@ -32,6 +33,7 @@ function* runAndWait(
   const { ctx, host, out } = process;
   const options = iterationS === undefined ? {} : { iterationS };
   yield* awaitLock(process, migrationLock(job.guest, LOCK_TIMEOUT_S));
+  for (const line of skippedFreezeLines(ctx.world, host, job.guest)) out(`${line}\n`);
   startRun(ctx, host, job, options);
   const pid = runOf(ctx.world, host, job.id)?.pid;
   let shown = 0;

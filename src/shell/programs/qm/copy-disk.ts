@@ -3,6 +3,7 @@
 import { mirrorError, mirrorLine } from '../../../simulator/migration/mirror-texts.ts';
 import { bytesPerSecond } from '../../../simulator/os/disks/block-devices.ts';
 import { bytesText } from '../../../simulator/os/format.ts';
+import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
 import { hasSpaceForMirror } from '../../../simulator/storage/mirror-volume.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
@@ -87,6 +88,8 @@ export function* copyToNewVolume(process: Process, copy: Copy): Generator<Wait, 
   const { vmid, storage, sizeBytes, source, mirrored, limit = Number.POSITIVE_INFINITY } = copy;
   const made = valueOrFail(allocateVolume(ctx, host, { storage, vmid, format: 'raw', sizeBytes }));
   printVolumeCreated(process, made);
+  if (source !== undefined && isPveAtLeast(ctx.world.os[host], '9.2'))
+    process.out(`allocated target volume '${made}'\n`);
   const fill = (): void => {
     if (!copy.fill(made)) fail('copy failed: No space left on device');
   };

@@ -72,9 +72,16 @@ function switchDisk(
   const guest = runningGuest(ctx.world, host, vmid);
   if (guest?.phase === 'up') endWriting(ctx, host, guest);
   mirrorVolume(ctx, { host, volume: disk.volume, target: host, copy });
-  writeVm(ctx, host, vmid, isSourceDeleted ? config : withUnused(config, disk.volume).config);
+  const kept = withUnused(config, disk.volume);
+  writeVm(ctx, host, vmid, isSourceDeleted ? config : kept.config);
   if (guest?.phase === 'up') beginWriting(ctx, host, guest);
   if (isSourceDeleted) freeVolume(ctx, host, disk.volume);
+  if (!isPveAtLeast(ctx.world.os[host], '9.2')) return;
+  worker.out(
+    isSourceDeleted
+      ? `removing source volume '${disk.volume}' after successful copy\n`
+      : `adding source volume '${disk.volume}' as '${kept.key}' to config\n`,
+  );
 }
 
 function* move(worker: Process, wanted: Move): ProgramRun {
@@ -82,6 +89,10 @@ function* move(worker: Process, wanted: Move): ProgramRun {
   const { vmid, key, storage } = wanted;
   yield* holdLock(worker, configLock(VM, vmid));
   const disk = requireMovableDisk(worker, wanted);
+  if (isPveAtLeast(ctx.world.os[host], '9.2'))
+    worker.out(
+      `copying volume '${disk.volume}' from current storage '${disk.volume.split(':')[0]}' to target storage '${storage}'\n`,
+    );
   if (isInSnapshot(requireConfigFile(worker, VM, vmid), disk.volume))
     worker.err('moving disk with snapshots, snapshots will not be moved!\n');
   if (key === 'tpmstate0' && isRunning(worker, vmid))

@@ -27,8 +27,9 @@ export function* checkHostKey(
   if (verdict === 'known') return true;
   const policy = call.options.get('stricthostkeychecking') ?? 'ask';
   if (verdict !== 'unknown') {
-    process.err(`${changedKeyWarning(name, verdict).join('\n')}\n`);
-    return policy === 'no' || policy === 'off';
+    const isStrict = policy !== 'no' && policy !== 'off';
+    process.err(`${changedKeyWarning(name, verdict, isStrict).join('\n')}\n`);
+    return !isStrict;
   }
   if (policy === 'ask' && call.options.get('batchmode') === 'yes') return false;
   if (policy === 'yes') {
@@ -41,7 +42,8 @@ export function* checkHostKey(
   if (policy === 'ask' && !(yield* confirmKey(process, label, type, fingerprintOf(server, key))))
     return false;
   addKnownHost(process, name, key, call.options);
-  process.err(`Warning: Permanently added '${name}' (${type}) to the list of known hosts.\n`);
+  if (!/^(quiet|fatal|error)$/i.test(call.options.get('loglevel') ?? ''))
+    process.err(`Warning: Permanently added '${name}' (${type}) to the list of known hosts.\n`);
   return true;
 }
 

@@ -17,6 +17,7 @@ import { withIgnoredSettings } from '../../ignored-settings.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { Process, ProgramRun, Resume, ShellContext, Wait } from '../../types.ts';
 import { signalOf } from '../processes/pgrep.ts';
+import { initScriptText } from './init-scripts.ts';
 import { unitFacts } from './unit-facts.ts';
 import { linksCreatedText, linksRemovedText, maskUnit, unmaskUnit } from './unit-files.ts';
 import { findUnit, type UnitView, withSuffix } from './unit-view.ts';
@@ -174,6 +175,7 @@ function setEnabled(process: Process, view: UnitView, isOn: boolean): number {
     process.err(NO_INSTALL_SECTION);
     return 0;
   }
+  process.err(initScriptText(view.unit, isOn));
   if (view.state.enabled !== isOn) process.err((isOn ? linksCreatedText : linksRemovedText)(view.unit));
   enableUnit(process.ctx, process.host, view.unit, isOn);
   return 0;

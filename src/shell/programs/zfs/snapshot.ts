@@ -2,7 +2,7 @@
 import { subtree } from '../../../simulator/zfs/dataset/lookup.ts';
 import { addBookmark, rollBack, takeSnapshots } from '../../../simulator/zfs/dataset/snapshot.ts';
 import { datasetNameProblem } from '../../../simulator/zfs/names.ts';
-import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
+import { refusalText, snapshotRefusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
@@ -45,10 +45,7 @@ function snapshotNames(call: Invocation, name: string, isRecursive: boolean): re
   return subtree(found.pool, dataset).map((each) => `${each}@${short}`);
 }
 
-/**
- * Takes all snapshots in one transaction group. Pool-wide errors are reported for the whole batch, others for the
- * affected snapshot.
- */
+/** Takes all snapshots in one transaction group. */
 function take(
   call: Invocation,
   names: readonly string[],
@@ -58,11 +55,7 @@ function take(
   const pool = lookUpDataset(call, names[0]?.split('@')[0] ?? '')?.pool;
   if (!pool) return 1;
   const result = takeSnapshots(call.ctx, call.host, pool, names, properties);
-  if (!result.ok) {
-    const isPoolWide = result.refusal.rule !== 'dataset.exists';
-    const what = isPoolWide ? 'snapshots ' : `snapshot '${isSingle ? names[0] : result.name}'`;
-    call.fail(`cannot create ${what}: ${refusalText(result.refusal)}`);
-  }
+  if (!result.ok) call.fail(snapshotRefusalText((isSingle ? names[0] : result.name) ?? '', result.refusal));
   logHistory(call, pool);
   return 0;
 }

@@ -32,10 +32,9 @@ export function resourcesOf(world: HaWorld, host: string): readonly Resource[] {
   return knownResources(readText(world, host, RESOURCES) ?? '');
 }
 
-/** Formats the file, with sections sorted by id and properties by name. */
+/** Formats the file, with sections in the given order and properties sorted by name. */
 export function formatResources(resources: readonly Resource[]): string {
-  const sorted = [...resources].sort((a, b) => (a.sid < b.sid ? -1 : 1));
-  return sorted
+  return resources
     .map(({ sid, properties }) => {
       const lines = Object.entries(properties)
         .sort(([a], [b]) => (a < b ? -1 : 1))

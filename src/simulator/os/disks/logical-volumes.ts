@@ -32,9 +32,12 @@ export function groupOn(disk: Disk): VolumeGroup | undefined {
   return disk.group ?? (disk.isOsd ? osdGroup(disk) : undefined);
 }
 
+/** Every write to `/etc/pve` looks up the root volume, and few names have a dash. */
+const doubleDashes = (name: string): string => (name.includes('-') ? name.replaceAll('-', '--') : name);
+
 /** The device-mapper name, such as `pve-root`. Dashes within a name are doubled. */
 function mapperName({ name }: Pick<VolumeGroup, 'name'>, volume: string): string {
-  return [name, volume].map((part) => part.replaceAll('-', '--')).join('-');
+  return `${doubleDashes(name)}-${doubleDashes(volume)}`;
 }
 
 /** The canonical device path, such as `/dev/mapper/pve-root`. */

@@ -5,7 +5,7 @@ import { rollBack, takeSnapshots } from '../../zfs/dataset/snapshot.ts';
 import { volumeAt, writeVolume } from '../../zfs/dataset/volume-device.ts';
 import { catchUpWorkloads, lastHeartbeatMs, startWriting, stopWriting } from '../../zfs/guest-workload.ts';
 import { isDatasetFull } from '../../zfs/space/guest-space.ts';
-import { refusalText } from '../../zfs/texts/dataset-refusal.ts';
+import { refusalText, snapshotRefusalText } from '../../zfs/texts/dataset-refusal.ts';
 import type { DiskPlugin } from '../plugin.ts';
 import { openDataset, volumeDatasetOf, zfsError } from './location.ts';
 
@@ -21,9 +21,7 @@ const takeSnapshot: DiskPlugin['takeSnapshot'] = (ctx, host, volume, name) => {
   const { pool, dataset } = opened.value;
   const full = `${dataset}@${name}`;
   const taken = takeSnapshots(ctx, host, pool, [full]);
-  return taken.ok
-    ? { ok: true, value: volume.id }
-    : zfsError(`cannot create snapshot '${full}': ${refusalText(taken.refusal)}`);
+  return taken.ok ? { ok: true, value: volume.id } : zfsError(snapshotRefusalText(full, taken.refusal));
 };
 
 const deleteSnapshot: DiskPlugin['deleteSnapshot'] = (ctx, host, volume, name) => {

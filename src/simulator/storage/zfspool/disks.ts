@@ -10,7 +10,7 @@ import { destroyDataset } from '../../zfs/dataset/destroy.ts';
 import { setProperty } from '../../zfs/dataset/set.ts';
 import { takeSnapshots } from '../../zfs/dataset/snapshot.ts';
 import { stopWriting } from '../../zfs/guest-workload.ts';
-import { destroyRefusalText, refusalText } from '../../zfs/texts/dataset-refusal.ts';
+import { destroyRefusalText, refusalText, snapshotRefusalText } from '../../zfs/texts/dataset-refusal.ts';
 import type { DiskPlugin } from '../plugin.ts';
 import { BASE_SNAPSHOT, hasClones, openDataset, storageDatasetOf, zfsError } from './location.ts';
 
@@ -77,7 +77,7 @@ const makeBase: DiskPlugin['makeBase'] = (ctx, host, volume) => {
   const renamed = renameDataset(ctx, host, pool, dataset, to);
   if (!renamed.ok) return zfsError(`cannot rename '${dataset}': ${refusalText(renamed.refusal)}`);
   const taken = takeSnapshots(ctx, host, pool, [`${to}@${BASE_SNAPSHOT}`]);
-  if (!taken.ok) return zfsError(`cannot create snapshot: ${refusalText(taken.refusal)}`);
+  if (!taken.ok) return zfsError(snapshotRefusalText(`${to}@${BASE_SNAPSHOT}`, taken.refusal));
   return { ok: true, value: `${volume.storage}:${name}` };
 };
 

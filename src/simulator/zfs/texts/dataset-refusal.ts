@@ -34,7 +34,7 @@ export function valueProblemText(problem: ValueProblem): string {
 }
 
 /** The message for a refused destruction of `name`. It names the snapshot or descendant that is in the way. */
-export function destroyRefusalText(name: string, refusal: DatasetRefusal): string {
+export function destroyRefusalText(name: string, refusal: DatasetRefusal | SetRefusal): string {
   const what = refusal.rule === 'snapshot.held' || refusal.rule === 'dataset.busy' ? refusal.name : undefined;
   const subject = what?.includes('@') ? `snapshot ${what}` : `'${what ?? name}'`;
   return `cannot destroy ${subject}: ${refusalText(refusal)}`;
@@ -100,4 +100,10 @@ export function refusalText(refusal: DatasetRefusal | SetRefusal): string {
     default:
       return refusal.rule;
   }
+}
+
+/** The error of `zfs snapshot`. It names the snapshot only if that exists; other errors concern the whole pool. */
+export function snapshotRefusalText(name: string, refusal: DatasetRefusal): string {
+  const what = refusal.rule === 'dataset.exists' ? `snapshot '${name}'` : 'snapshots ';
+  return `cannot create ${what}: ${refusalText(refusal)}`;
 }

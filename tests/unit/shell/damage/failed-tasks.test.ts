@@ -53,7 +53,7 @@ test('a full pool fails the snapshot of a container backup', () => {
     GUESTS,
     FILL,
     `PMX1# vzdump 300
-    => failed - zfs error: cannot create snapshot 'data/subvol-300-disk-0@vzdump': out of space
+    => failed - zfs error: cannot create snapshots : out of space
     !> suspend`,
   );
 });

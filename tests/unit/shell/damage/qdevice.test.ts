@@ -82,6 +82,10 @@ test('a removal that cannot log in to a node leaves the daemons running without 
     PMX1# ${cleanUp}
     PMX2# ${cleanUp}
     ${expectVotes('PMX1', 2)}
+    => NA,NV,NMW
+    PMX1# systemctl restart corosync
+    PMX2# systemctl restart corosync
+    ${expectVotes('PMX1', 2)}
     !> Qdevice`,
   );
 });

@@ -23,7 +23,7 @@ describe('replication', () => {
       PMX1# pvesr create-local-job 310-0 PMX2 --rate 5; pvesr run --id 310-0 --verbose
       => cannot receive: local origin for clone
       !> zfs error
-      => command 'zfs recv -F -- fast/vm-310-disk-0' failed: exit code 1
+      => command 'zfs recv -F -x encryption -- fast/vm-310-disk-0' failed: exit code 1
       !> ${PROGRESS}
       @ advance 10m
       PMX1# journalctl -u pvescheduler
@@ -41,6 +41,7 @@ describe('replication', () => {
       => ${PROGRESS}
       !> G   fast/
       => quota exceeded
+      => cannot send 'fast/vm-300-disk-0': I/O error
       !> zfs error`,
     );
   });

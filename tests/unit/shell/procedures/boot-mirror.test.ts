@@ -52,6 +52,14 @@ describe('replacing a disk of the boot mirror', () => {
     expect(on.world.os.PMX1?.boot).toBe('up');
   });
 
+  it('cannot mount the boot partition of a disk that fails every read', () => {
+    const on = new Console('pair-zfs-root');
+    on.fault({ kind: 'disk-errors', host: 'PMX1', disk: 'sdb', readPercent: 100, writePercent: 100 });
+    const { text } = on.run('PMX1', 'proxmox-boot-tool status');
+    expect(text).toContain("can't read superblock on /dev/sdb2.");
+    expect(text.match(/is configured with/g)).toHaveLength(1);
+  });
+
   it('refuses the usual mistakes', () => {
     const on = afterRepair([STEPS.partition]);
     for (const [line, refusal] of Object.entries({

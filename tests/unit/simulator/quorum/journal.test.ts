@@ -59,7 +59,9 @@ test('a refused start is an error, critical if votequorum refuses, and one bare 
     line(PRIORITY.error, 'status 20'),
   ]);
   writeFile(actor.world, 'n1', CONFIG_PATH, 'nonsense');
-  expect(refusal()).toMatchObject([line(PRIORITY.error, 'parser error')]);
+  expect(refusal()).toMatchObject([
+    { priority: PRIORITY.error, text: expect.stringMatching(/^parser error/) },
+  ]);
 });
 
 test('a pulled cable loses the link, the token and the quorum, and all return with it', () => {

@@ -38,6 +38,8 @@ INFO: include disk 'scsi0' 'local:100/vm-100-disk-0.raw' 8G
 INFO: backup mode: snapshot
 INFO: ionice priority: 7
 INFO: creating vzdump archive '${DUMP}/vzdump-qemu-100-TIME.vma.zst'
+INFO: skipping guest filesystem freeze - disabled in VM options
+INFO: starting backup via QMP command
 INFO: started backup task 'TASK'
 INFO: resuming VM again
 INFO:  25% (2.0 GiB of 8.0 GiB) in 3s, read: 682.7 MiB/s, write: 170.7 MiB/s
@@ -192,9 +194,7 @@ INFO: creating vzdump archive '${DUMP}/vzdump-lxc-101-TIME.tar'
 `);
     expect(lab.outputOf('zfs list -Ht snapshot')).toBe('');
     const [id = ''] = backups(lab, 101);
-    expect(lab.outputOf(`pct restore 101 ${id} --force`)).toBe(
-      "unable to restore CT 101 - can't overwrite running container\n",
-    );
+    expect(lab.outputOf(`pct restore 101 ${id} --force`)).toBe("can't overwrite running container\n");
     expect(lab.outputOf(`pct restore 102 ${id} --storage vmdata --start 1`)).toMatch(
       /^recovering backed-up .*\nrestoring .*\nextracting archive .*\nTotal bytes read: .*\nmerging backed-up and given configuration\.\.\n$/,
     );

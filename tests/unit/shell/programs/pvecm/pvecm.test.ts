@@ -232,7 +232,7 @@ describe('pvecm qdevice', () => {
     expect(type('PMX1', 'pvecm qdevice remove').stdout).toBe(
       'Reloading corosync.conf...\nDone\n\nRemoved Qdevice.\n',
     );
-    expect(quorumView(world, 'PMX2')).toMatchObject({ expectedVotes: 2, flags: ['Quorate'] });
+    expect(quorumView(world, 'PMX2')).toMatchObject({ expectedVotes: 2, device: { configuredVotes: 0 } });
     expect(type('PMX1', 'pvecm qdevice remove').stderr).toBe('No QDevice configured!\n');
   });
 

@@ -16,7 +16,7 @@ describe('pvesh create, set and delete', () => {
     expect(created).toMatchObject({ exit: 0, stdout: expect.stringMatching(upid('PMX1', 'qmcreate')) });
     expect(run('pvesh create /nodes/PMX1/qemu/300/status/start').stdout).toMatch(upid('PMX1', 'qmstart'));
     expect(run('qm status 300').stdout).toBe('status: running\n');
-    const [task = ''] = run('pvesh create /nodes/PMX1/qemu/300/snapshot --snapname one').stdout.split('\n');
+    const task = run('pvesh create /nodes/PMX1/qemu/300/snapshot --snapname one').stdout.split('\n').at(-2);
     expect(run(`pvenode task status ${task} --output-format json`).stdout).toContain('"exitstatus":"OK"');
     expect(run('qm listsnapshot 300').stdout).toContain('one');
     expect(run('pvesh delete /nodes/PMX1/qemu/300/snapshot/one').exit).toBe(0);

@@ -107,8 +107,9 @@ describe('samples of pvesr', () => {
     console.advance(MINUTE_MS);
     console.run('PMX1', "pvesr create-local-job 100-0 PMX2 --schedule '*/1'");
     const run = 'pvesr run --id 100-0 --verbose';
-    expect(normalize(console.run('PMX1', run).text)).toBe(normalize(FULL));
-    expect(normalize(console.run('PMX1', run).text)).toBe(normalize(INCREMENTAL));
+    const skipped = 'skipping guest filesystem freeze - disabled in VM options\n';
+    expect(normalize(console.run('PMX1', run).text)).toBe(skipped + normalize(FULL));
+    expect(normalize(console.run('PMX1', run).text)).toBe(skipped + normalize(INCREMENTAL));
   });
 
   it('list and status', () => {

@@ -48,10 +48,10 @@ describe('disks of VMs', () => {
     );
     lab.text(`${CREATE}; echo hello | dd of=/dev/zvol/tank/vm-100-disk-0 conv=notrunc status=none`);
     const lines = lab.text('qm disk move 100 scsi0 fast').split('\n');
-    expect(lines[0]).toBe('create full clone of drive scsi0 (local-zfs:vm-100-disk-0)');
-    expect(lines[1]).toBe('transferred 0.0 B of 32.0 GiB (0.00%)');
-    expect(lines[2]).toBe('transferred 327.7 MiB of 32.0 GiB (1.00%)');
-    expect(lines.at(-2)).toBe('transferred 32.0 GiB of 32.0 GiB (100.00%)');
+    expect(lines[1]).toBe('create full clone of drive scsi0 (local-zfs:vm-100-disk-0)');
+    expect(lines[3]).toBe('transferred 0.0 B of 32.0 GiB (0.00%)');
+    expect(lines[4]).toBe('transferred 327.7 MiB of 32.0 GiB (1.00%)');
+    expect(lines.at(-3)).toBe('transferred 32.0 GiB of 32.0 GiB (100.00%)');
     expect(lab.text('qm config 100 | grep disk')).toBe(
       'scsi0: fast:vm-100-disk-0,size=32G\nunused0: local-zfs:vm-100-disk-0\n',
     );
@@ -71,9 +71,9 @@ describe('disks of VMs', () => {
     lab.text(`${CREATE} --start`);
     lab.lab.advance(60_000);
     const lines = lab.text('qm disk move 100 scsi0 fast --delete').split('\n');
-    expect(lines[1]).toBe('drive mirror is starting for drive-scsi0');
-    expect(lines[2]).toBe('mirror-scsi0: transferred 0.0 B of 32.0 GiB (0.00%) in 0s');
-    expect(lines.slice(-6, -1)).toEqual([
+    expect(lines[3]).toBe('drive mirror is starting for drive-scsi0');
+    expect(lines[4]).toBe('mirror-scsi0: transferred 0.0 B of 32.0 GiB (0.00%) in 0s');
+    expect(lines.slice(-7, -2)).toEqual([
       'mirror-scsi0: transferred 32.0 GiB of 32.0 GiB (100.00%) in 1m 55s, ready',
       "all 'mirror' jobs are ready",
       'mirror-scsi0: Completing block job...',

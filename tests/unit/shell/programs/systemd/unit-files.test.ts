@@ -24,8 +24,8 @@ describe('unit files', () => {
   });
 
   it('links a unit into its own target and under its alias', () => {
-    expect(new Console('pair').run('PMX1', 'systemctl disable zfs-zed').text).toBe(
-      "Removed '/etc/systemd/system/zed.service'.\nRemoved '/etc/systemd/system/zfs.target.wants/zfs-zed.service'.\n",
+    expect(new Console('pair').run('PMX1', 'systemctl disable zfs-zed').text).toContain(
+      "disable zfs-zed\nRemoved '/etc/systemd/system/zed.service'.\nRemoved '/etc/systemd/system/zfs.target.wants/zfs-zed.service'.\n",
     );
   });
 

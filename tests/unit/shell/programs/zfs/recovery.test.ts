@@ -26,6 +26,22 @@ it('a faulted disk returns with zpool clear, but not with zpool online or a scru
   );
 });
 
+it('du -x stays on the file system of each operand, and lists a file once', () => {
+  play(
+    'pair',
+    POOL,
+    `PMX1# touch /depot/own /depot/mail/box; du -ax /depot
+    => /depot/own
+    !> /depot/mail
+    !> not simulated
+    PMX1# cd /depot; du -ax . mail
+    => mail/box
+    !> ./mail
+    PMX1# echo "lines $(du -a /depot /depot/mail | grep -c box)"
+    => lines 1`,
+  );
+});
+
 it('data in two snapshots counts for neither, but for their range and for the last one left', () => {
   play(
     'pair',
