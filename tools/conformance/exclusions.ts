@@ -1,6 +1,6 @@
 /**
  * Lists everything that is skipped when recordings of real programs are compared with the simulator, with reasons.
- * Nothing is excluded anywhere else.
+ * Nothing is excluded anywhere else, except the lines in `pve/stand-ins.ts`.
  */
 
 interface Exclusion {

@@ -1,6 +1,6 @@
 /**
  * Replays a folder of recordings of real programs in the simulator and compares the results. They are grouped by
- * family, which is the recorded software: quorum, ZFS, Ceph or HA.
+ * family, which is the recorded software: quorum, ZFS, Ceph, HA or Proxmox VE's tools.
  */
 import { existsSync } from 'node:fs';
 import { replayCeph } from './ceph/replay.ts';
@@ -8,6 +8,8 @@ import { CLI_FAMILY } from './cli/report.ts';
 import { replayTable } from './compare-zfs-tables.ts';
 import { compareHa } from './ha/compare.ts';
 import { loadRecordings } from './load.ts';
+import { PVE_FAMILY } from './pve/figures.ts';
+import { replayPve, whyUnreplayed } from './pve/replay.ts';
 import type { Recording } from './recording.ts';
 import { compareQuorum, replayQuorum } from './replay-quorum.ts';
 import type { ScenarioResult } from './result.ts';
@@ -15,16 +17,25 @@ import { HA_RECORDINGS, UPSTREAM_FAMILY } from './upstream-suite.ts';
 import { compareScenario, replayScenario } from './zfs/replay.ts';
 
 /** The valid values of `--family`. */
-export const FAMILIES: readonly string[] = ['quorum', 'zfs', 'ceph', 'ha', UPSTREAM_FAMILY, CLI_FAMILY];
+export const FAMILIES: readonly string[] = [
+  'quorum',
+  'zfs',
+  'ceph',
+  'ha',
+  PVE_FAMILY,
+  UPSTREAM_FAMILY,
+  CLI_FAMILY,
+];
 
 /**
  * The results by family, the families whose recordings are unavailable (`notPresent`), and the files that were not
- * recognised (`unknown`).
+ * recognised (`unknown`). `unreplayed` has the recordings whose starting state the simulator cannot reach.
  */
 export interface Results {
   readonly families: Readonly<Record<string, readonly ScenarioResult[]>>;
   readonly notPresent: readonly { readonly family: string; readonly folder: string }[];
   readonly unknown: readonly { readonly file: string; readonly reason: string }[];
+  readonly unreplayed: readonly { readonly name: string; readonly reason: string }[];
 }
 
 export interface Selection {
@@ -55,6 +66,7 @@ function resultOf(recording: Recording): ScenarioResult | undefined {
       return replayCeph(recording.recording);
     case 'ha':
       return compareHa(recording.recording);
+    case 'pve':
     case 'facts':
     case 'unknown':
       return undefined;
@@ -75,6 +87,24 @@ function replayUpstreamSuite({ family, withUpstream }: Selection): Pick<Results,
   return { families: { [UPSTREAM_FAMILY]: results }, notPresent: [] };
 }
 
+/** These recordings are replayed together, because one may continue another. */
+function replayPveTools(
+  recordings: readonly Recording[],
+  selection: Selection,
+): Pick<Results, 'families' | 'unreplayed'> {
+  const own = recordings.filter((one) => one.family === PVE_FAMILY);
+  const all = own.map(({ recording }) => recording);
+  const selected = own
+    .filter(({ file }) => isSelected(selection, PVE_FAMILY, file))
+    .map(({ recording }) => recording);
+  const results = replayPve(all, selected);
+  const unreplayed = selected.flatMap((recording) => {
+    const reason = whyUnreplayed(recording, all);
+    return reason ? { name: recording.name, reason } : [];
+  });
+  return { families: results.length > 0 ? { [PVE_FAMILY]: results } : {}, unreplayed };
+}
+
 /**
  * Replays the selected recordings.
  * @throws when the folder cannot be read
@@ -92,8 +122,10 @@ export function replayAll(selection: Selection): Results {
     families[family] = familyResults;
   }
   const upstreamResults = replayUpstreamSuite(selection);
+  const pve = replayPveTools(recordings, selection);
   return {
-    families: { ...families, ...upstreamResults.families },
+    families: { ...families, ...pve.families, ...upstreamResults.families },
+    unreplayed: pve.unreplayed,
     notPresent: upstreamResults.notPresent,
     unknown: recordings.flatMap((recording) =>
       recording.family === 'unknown' ? [{ file: recording.file, reason: recording.reason }] : [],

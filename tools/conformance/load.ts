@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join, relative } from 'node:path';
 import { parseCephEntries } from './ceph/recording.ts';
 import { parseCsv } from './csv.ts';
+import { parsePveRecording } from './pve/read.ts';
 import { classifyRecording, type Recording } from './recording.ts';
 
 function loadTable(file: string, text: string): Recording {
@@ -31,6 +32,10 @@ function loadFile(root: string, path: string): Recording {
   const file = relative(root, path);
   try {
     const text = readFileSync(path, 'utf8');
+    if (extname(path) === '.txt' && text.startsWith('case: ')) {
+      const name = `${basename(dirname(path))}/${basename(path, '.txt')}`;
+      return { family: 'pve', file, recording: parsePveRecording(name, text) };
+    }
     if (extname(path) === '.txt') return loadCeph(file, path, text);
     return extname(path) === '.csv' ? loadTable(file, text) : classifyRecording(file, JSON.parse(text));
   } catch (error) {

@@ -14,6 +14,8 @@ import {
 import { CEPH_TOLERANCES, CEPH_VERSION } from './ceph/facts.ts';
 import type { Results } from './families.ts';
 import type { KnownDifferences } from './known-differences.ts';
+import { PVE_FAMILY, PVE_MANAGER_VERSION, pveFigures } from './pve/figures.ts';
+import { TOLERANCE_S } from './pve/replay.ts';
 import { type FailedStep, familyReport } from './result.ts';
 import { HA_MANAGER_VERSION, UPSTREAM_FAMILY } from './upstream-suite.ts';
 import { FRAGMENTATION_POINTS, METADATA_TOLERANCE_BYTES, RESILVERED_TOLERANCE } from './zfs/kinds.ts';
@@ -34,14 +36,20 @@ function recordedVersion(family: FamilyName): string {
     const { versions } = recording.parse(readJson('tests/recordings/quorum/n2-cut.json'));
     return versions.corosync.replace(/-.*/, '');
   }
+  if (family === PVE_FAMILY) return PVE_MANAGER_VERSION;
   return family === 'ceph' ? CEPH_VERSION : HA_MANAGER_VERSION;
 }
 
 function exampleOf(failure: FailedStep | undefined): Pick<Difference, 'example'> {
   if (failure?.difference === undefined) return {};
-  const lines = failure.difference.split('\n').map((line) => line.replace(/^([-+ ])\|/, '$1 '));
+  const lines = failure.difference
+    .split('\n')
+    .filter((line) => !line.startsWith('!|'))
+    .map((line) => line.replace(/^([-+ ])\|/, '$1 '));
   return { example: { command: failure.command, lines } };
 }
+
+const lengthOf = ({ difference }: FailedStep): number => difference?.length ?? Number.MAX_SAFE_INTEGER;
 
 function differencesOf(
   family: FamilyName,
@@ -51,6 +59,8 @@ function differencesOf(
   return (known[family] ?? []).flatMap(({ id, kind, steps }) => {
     const matchingFailures = failures.filter(({ scenario, step }) => steps[scenario]?.includes(step));
     if (matchingFailures.length === 0) return [];
+    // Some of these outputs are long, so the shortest difference is the example.
+    if (family === PVE_FAMILY) matchingFailures.sort((a, b) => lengthOf(a) - lengthOf(b));
     return {
       id,
       family,
@@ -87,8 +97,9 @@ export function pageData(
     percent: RESILVERED_TOLERANCE * 100,
     points: FRAGMENTATION_POINTS,
     ...CEPH_TOLERANCES,
+    pveSeconds: TOLERANCE_S,
   };
-  return { families, tolerances, differences };
+  return { families, pve: pveFigures(results[PVE_FAMILY] ?? []), tolerances, differences };
 }
 
 export function readPageData(): ConformanceData {

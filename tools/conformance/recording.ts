@@ -4,6 +4,7 @@
  */
 import * as z from 'zod/mini';
 import type { CephRecording } from './ceph/recording.ts';
+import type { PveRecording } from './pve/read.ts';
 
 const secondsByChange = z.record(z.string(), z.number());
 
@@ -102,6 +103,7 @@ export type Recording =
   | { readonly family: 'zfs-table'; readonly file: string; readonly recording: TableRecording }
   | { readonly family: 'ha'; readonly file: string; readonly recording: HaRecording }
   | { readonly family: 'ceph'; readonly file: string; readonly recording: CephRecording }
+  | { readonly family: 'pve'; readonly file: string; readonly recording: PveRecording }
   | { readonly family: 'facts'; readonly file: string }
   | { readonly family: 'unknown'; readonly file: string; readonly reason: string };
 

@@ -14,6 +14,12 @@ export interface OutputResult {
   readonly difference: string;
 }
 
+/** Whether a guide's sign or mark reads the same on the recorded and the simulated output. */
+export interface DecidingResult {
+  readonly id: string;
+  readonly isEqual: boolean;
+}
+
 /** One compared step. `actual` is a placeholder when the simulator cannot execute the step. */
 export interface StepResult {
   readonly step: number;
@@ -22,6 +28,7 @@ export interface StepResult {
   readonly actual: string;
   readonly isEqual: boolean;
   readonly output?: OutputResult;
+  readonly deciding?: readonly DecidingResult[];
 }
 
 export interface ScenarioResult {

@@ -16,6 +16,7 @@ import { PVE_CLI_SCHEMA, readSchema } from './cli/schema.ts';
 import { FAMILIES, type Results, replayAll, type Selection } from './families.ts';
 import { knownDifferences, renderReasons } from './known-differences.ts';
 import { pageData, readPageData, writePageData } from './page-data.ts';
+import { PVE_FAMILY, renderPve } from './pve/figures.ts';
 import { findRegressions, formatRatchet, parseRatchet, raiseRatchet } from './ratchet.ts';
 import { isClean, type Report, renderReport } from './report.ts';
 import { familyReport } from './result.ts';
@@ -102,7 +103,7 @@ function main(): number {
   console.log(
     json
       ? JSON.stringify(report)
-      : `${renderReport(report, Number(show))}${renderGroups(results.families)}${renderReasons(knownDifferences(), results.families)}`.trimEnd(),
+      : `${renderReport(report, Number(show))}${renderPve(results.families[PVE_FAMILY], results.unreplayed)}${renderGroups(results.families)}${renderReasons(knownDifferences(), results.families)}`.trimEnd(),
   );
   return isClean(report) ? 0 : 1;
 }

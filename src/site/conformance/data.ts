@@ -20,3 +20,7 @@ export function describeDifference(lang: Lang, id: string): string {
   if (text === undefined) throw new Error(`content/i18n/conformance.${lang}.json has no "difference.${id}".`);
   return text;
 }
+
+/** The release of Proxmox VE on which the guides were followed, such as `9.2`. */
+export const RECORDED_RELEASE =
+  conformance.families.find(({ name }) => name === 'pve')?.version.replace(/\.\d+$/, '') ?? '';

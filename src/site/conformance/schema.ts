@@ -1,7 +1,7 @@
 /** The format of `content/conformance.json`, which `npm run conformance -- --accept` writes. */
 import * as z from 'zod/mini';
 
-export const FAMILY_NAMES = ['quorum', 'zfs', 'ceph', 'ha', 'ha-upstream'] as const;
+export const FAMILY_NAMES = ['quorum', 'zfs', 'ceph', 'ha', 'ha-upstream', 'pve'] as const;
 
 /** The kinds of difference: a state or result, only an amount, or only timing, order or format. */
 export const DIFFERENCE_KINDS = ['result', 'amount', 'timing'] as const;
@@ -25,8 +25,12 @@ const difference = z.object({
   example: z.optional(z.object({ command: z.string(), lines: z.array(z.string()) })),
 });
 
+/** The steps of Proxmox VE's tools without the earlier run, and those of them to which a guide's check applies. */
+const pve = z.object({ steps: z.int(), stepsPassed: z.int(), deciding: z.int(), decidingPassed: z.int() });
+
 export const conformanceSchema = z.object({
   families: z.array(family),
+  pve,
   tolerances: z.object({
     mib: z.number(),
     percent: z.number(),
@@ -34,6 +38,7 @@ export const conformanceSchema = z.object({
     seconds: z.number(),
     objectPoints: z.number(),
     groupPoints: z.number(),
+    pveSeconds: z.number(),
   }),
   differences: z.array(difference),
 });
@@ -41,3 +46,4 @@ export const conformanceSchema = z.object({
 export type ConformanceData = z.infer<typeof conformanceSchema>;
 export type FamilyFigures = z.infer<typeof family>;
 export type Difference = z.infer<typeof difference>;
+export type PveFigures = z.infer<typeof pve>;
