@@ -1,4 +1,4 @@
-/** Moves the keyboard focus out of the guide, to where the learner acts next. */
+/** Moves the keyboard focus to where the learner acts next. */
 
 const FOCUSABLE = ':is(button, input, select, textarea, [tabindex]):not(:disabled)';
 
@@ -7,8 +7,8 @@ const WAIT_MS = 10_000;
 
 let frame = 0;
 
-function tryFocus(selector: string): boolean {
-  for (const element of document.querySelectorAll<HTMLElement>(selector)) {
+function tryFocus(selector: string, scope: ParentNode): boolean {
+  for (const element of scope.querySelectorAll<HTMLElement>(selector)) {
     element.focus();
     if (element !== document.activeElement) continue;
     // Flash the element, because the browser draws no focus ring after a mouse click.
@@ -22,13 +22,13 @@ function tryFocus(selector: string): boolean {
  * Focuses the first focusable match. Retries while a pane or page is still loading, unless the learner moves the
  * focus meanwhile.
  */
-function focusFirst(selector: string): void {
+function focusFirst(selector: string, scope: ParentNode = document): void {
   cancelAnimationFrame(frame);
   frame = requestAnimationFrame((startMs) => {
     const origin = document.activeElement;
     const attempt = (nowMs: number) => {
       if (document.activeElement !== origin || nowMs - startMs > WAIT_MS) return;
-      if (!tryFocus(selector)) frame = requestAnimationFrame(attempt);
+      if (!tryFocus(selector, scope)) frame = requestAnimationFrame(attempt);
     };
     attempt(startMs);
   });
@@ -39,6 +39,6 @@ export function focusControl(control: string): void {
   focusFirst(`${marked}, ${marked} ${FOCUSABLE}`);
 }
 
-export function focusTerminal(): void {
-  focusFirst('[data-pane="terminal"] :is(textarea, input)');
+export function focusTerminal(scope?: ParentNode): void {
+  focusFirst('[data-pane="terminal"] :is(textarea, input)', scope);
 }

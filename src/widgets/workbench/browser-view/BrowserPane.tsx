@@ -8,6 +8,7 @@ import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { tabOf } from '../../../course/web-interface/browser.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { browserOf } from '../browser.ts';
+import { focusTerminal } from '../focus.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import type { OutputOptions } from '../terminal/line-style.ts';
 import type { TerminalController } from '../terminal/terminal-controller.ts';
@@ -39,10 +40,8 @@ function NodeShell({ scene, front, terminals, terminal }: Props) {
  * a click, so they do not move the focus.
  */
 function focusShell({ target, currentTarget }: MouseEvent & { readonly currentTarget: HTMLElement }): void {
-  if (!(target instanceof Element && target.closest('[data-control="page:shell"]'))) return;
-  const focus = () => currentTarget.querySelector<HTMLElement>('.term :is(input, textarea)')?.focus();
-  // The first frame shows the pressed entry, and the narrow layout shows the Shell page in the third.
-  requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(focus)));
+  if (target instanceof Element && target.closest('[data-control="page:shell"]'))
+    focusTerminal(currentTarget);
 }
 
 export function BrowserPane(props: Props) {
