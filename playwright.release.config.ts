@@ -5,7 +5,8 @@ import { findChromium, TEST_FLAGS } from './tools/browser/chromium.ts';
 export default defineConfig({
   testDir: 'tests/release',
   fullyParallel: true,
-  workers: 2,
+  // Most of these tests wait for a server, a timer or another browser's frames.
+  workers: 3,
   timeout: 180_000,
   expect: { timeout: 30_000 },
   reporter: [['list']],

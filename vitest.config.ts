@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { ALIAS_FILES } from './tools/check/aliases.mjs';
 import { NODE_FLAGS } from './tools/test/node-flags.ts';
 
@@ -32,6 +33,16 @@ const RELOADING = ['tests/unit/widgets/workbench/scene/on-demand.slow.test.ts'];
 
 /** This test needs a made-up release of Proxmox VE, which only the project `newer release` has. */
 const NEWER_RELEASE = 'tests/unit/released/newer-release.slow.test.ts';
+
+/** This file has a quarter of the sweeps' work. If it began late, it would end long after all others. */
+const LONGEST = 'tests/unit/labs/how-to-matrix.slow.test.ts';
+
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (moduleId.endsWith(LONGEST) ? 0 : 1);
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
+  }
+}
 
 function projectsOf(mode: string) {
   const native = { name: mode, server: { deps: { external: [NATIVE], inline: ALIASES } } };
@@ -74,6 +85,7 @@ export default defineConfig(({ mode }) => ({
     // A shared server would hand modules that one project has transformed to another that needs Node to load them.
     sharedViteServer: mode === 'main',
     setupFiles: ['tests/seed.ts', 'tests/unit/support/settle-imports.ts'],
+    sequence: { sequencer: LongestFirst },
     testTimeout: 60_000,
     // One core is left out otherwise, and on a machine with two of them that is half of the time.
     maxWorkers: '100%',

@@ -26,6 +26,7 @@ const chooseMode = (page: Page, mode: 'click' | 'type') =>
   page.addInitScript((value) => localStorage.setItem('quorate-input-mode', value), mode);
 
 test('the layout check reports a clipped name and overlapping controls', async ({ page }) => {
+  await page.goto('about:blank');
   await page.setContent(`<main>
     <p class="pic-node-name" style="width: 1em; overflow: hidden; text-overflow: ellipsis">PMX1</p>
     <p class="pic-node-name">PMX2</p>

@@ -2,6 +2,7 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { parse } from 'node-html-parser';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { watchNetwork } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 import { chooseWidgetAction, openWidget } from './support/widgets.ts';
 import { chooseInMenu } from './support/workbench.ts';
@@ -81,10 +82,11 @@ test('a folded widget loads nothing until a link with its settings opens the fol
   const island = page.locator('astro-island:has(#shared-blocks-pool)');
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
+  const networkIsQuiet = watchNetwork(page);
   await page.clock.install();
   await page.goto(LESSON);
   await scrollToTop(page, '.in-depth:has(#shared-blocks-pool)');
-  await page.waitForLoadState('networkidle');
+  await networkIsQuiet();
   await page.locator('[data-mark-read]').scrollIntoViewIfNeeded();
   await expect(async () => {
     await page.clock.runFor(21_000);

@@ -4,6 +4,7 @@ import { weightOf } from '../../tools/bench/page-weights.ts';
 import { weighWebInterface } from '../../tools/bench/web-interface-speed.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { seekToStep } from './support/demo.ts';
+import { watchNetwork } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
@@ -242,10 +243,11 @@ test('a lesson loads the styles of its folded terminal only when the section ope
 test('a demo at the bottom edge of the window starts when the reader scrolls to it', async ({ page }) => {
   const kilobytes = watchScripts(page);
   await page.setViewportSize({ width: 1366, height: 768 });
+  const networkIsQuiet = watchNetwork(page);
   await page.goto('/live-demo/operation/', { waitUntil: 'networkidle' });
   await page.locator('#live-demo').evaluate((demo) => scrollBy(0, demo.getBoundingClientRect().top - 700));
   await expect(page.locator('#live-demo')).toBeInViewport();
-  await page.waitForLoadState('networkidle');
+  await networkIsQuiet();
   expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.lesson);
   await page.keyboard.press('PageDown');
   await expect(page.locator('.demo')).toHaveAttribute('data-phase', 'ready', { timeout: 60_000 });

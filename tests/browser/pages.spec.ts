@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { expectUsableGuide, GUIDES } from './support/how-to.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { watchNetwork } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 
 const DOCS = new URL('../../content/docs/', import.meta.url);
@@ -33,6 +34,7 @@ for (const [turn, { root, colorScheme }] of LANGUAGES.entries()) {
       page,
     }) => {
       const complaints = collectPageErrors(page);
+      const networkIsQuiet = watchNetwork(page);
       await page.emulateMedia({ colorScheme });
       await page.setViewportSize({ width: 320, height: 640 });
       await page.goto(root + slug);
@@ -40,7 +42,7 @@ for (const [turn, { root, colorScheme }] of LANGUAGES.entries()) {
       await expectNoSidewaysScroll(page);
       await page.setViewportSize({ width: 1280, height: 720 });
       if (isScanned) await expectNoViolations(page, { bothThemes });
-      else await page.waitForLoadState('networkidle');
+      else await networkIsQuiet();
       if (GUIDES.some((guide) => slug === `how-to/${guide}/`)) await expectUsableGuide(page);
       expect(complaints).toEqual([]);
     });

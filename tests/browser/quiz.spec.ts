@@ -33,6 +33,16 @@ async function currentQuestion(page: Page, lang: 'de' | 'en') {
   return found;
 }
 
+/** Steps through a focused list by the first letter. Typing the whole text fails if a key is a second late. */
+async function chooseByLetter(select: Locator, wanted: string): Promise<void> {
+  const chosen = select.locator('option:checked');
+  for (const _ of await select.locator('option').all()) {
+    await select.page().keyboard.type(wanted[0]);
+    if ((await chosen.and(select.getByText(wanted, { exact: true })).count()) > 0) break;
+  }
+  await expect(chosen).toHaveText(wanted);
+}
+
 /** Answers the focused question by keyboard, correctly or incorrectly. */
 async function answerByKeyboard(page: Page, lang: 'de' | 'en', isRight: boolean): Promise<void> {
   const quiz = quizOf(page);
@@ -46,9 +56,8 @@ async function answerByKeyboard(page: Page, lang: 'de' | 'en', isRight: boolean)
     case 'match':
       for (const [at] of question.pairs.entries()) {
         await page.keyboard.press('Tab');
-        const wanted = question.pairs[isRight ? at : (at + 1) % question.pairs.length]?.right ?? '';
-        await page.keyboard.type(wanted.replaceAll('`', ''));
-        await expect(quiz.locator('.quiz-match select').nth(at).locator('option:checked')).toHaveText(wanted);
+        const { right } = question.pairs[isRight ? at : (at + 1) % question.pairs.length];
+        await chooseByLetter(quiz.locator('.quiz-match select').nth(at), right.replaceAll('`', ''));
       }
       await page.keyboard.press('Tab');
       break;

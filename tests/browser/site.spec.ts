@@ -2,6 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
 import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { watchNetwork } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 
 const LESSON = 'availability/formula/';
@@ -192,9 +193,10 @@ test('the 404 page uses the language of the URL', async ({ page }) => {
 test('the search finds a lesson by keyboard, and loads only on demand', async ({ page }) => {
   const complaints = collectPageErrors(page);
   const fetched: string[] = [];
+  const networkIsQuiet = watchNetwork(page);
   page.on('request', (request) => fetched.push(request.url()));
   await page.goto('/');
-  await page.waitForLoadState('networkidle');
+  await networkIsQuiet();
   expect(fetched.filter((url) => /search(-results|\.json)/.test(url))).toEqual([]);
   await page.keyboard.press('Control+k');
   const dialog = page.getByRole('dialog');

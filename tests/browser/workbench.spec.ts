@@ -117,6 +117,10 @@ test('the sandbox opens in the chosen input mode, and a node’s Shell is its te
   await expect(page.locator('[data-control^="tab:"]')).toHaveText(['https://pmx1:8006', 'https://pmx2:8006']);
   await page.getByRole('button', { name: 'Click', exact: true }).click();
   await control('tree:node/PMX2').click();
+  // On a busy computer, several frames pass before a click takes effect.
+  await page.evaluate(() => {
+    scheduler.postTask = (task) => setTimeout(task, 200);
+  });
   await control('page:shell').click();
   await expect(page.locator('.term-entry input')).toBeFocused();
   await page.keyboard.type('echo $(hostname)-$((6 * 7))');

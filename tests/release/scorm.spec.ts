@@ -178,7 +178,10 @@ test('a lesson, search, a lab, a quiz and a drill work, and the next learner see
   // This button navigates from a script, not through a link.
   await open('drills/');
   await course.locator('astro-island:not([ssr]) .drill-queue-tools > button').click();
-  await expect(course.locator('.xterm-rows')).toContainText('root@');
+  // It picks a case at random. In some, the terminal's node is down and a notice stands in place of the prompt.
+  await expect(course.locator('.xterm-rows')).toContainText(
+    /root@|Quorate: \S+ (is powered off|is still booting|is powered on but cannot boot)/,
+  );
   await close();
 
   const other = await lms.launch(context, newLearner('learner-2'));

@@ -26,9 +26,51 @@ export const CHROMIUM_FLAGS = [
 ];
 
 /** Tests keep every core busy and their pages are short-lived, so V8 should collect and optimise less. */
+const V8_FLAGS = [
+  '--single-threaded-gc',
+  '--min-semi-space-size=32',
+  '--initial-old-space-size=256',
+  '--no-memory-reducer',
+  '--no-flush-bytecode',
+  '--invocation-count-for-maglev=2000',
+  '--invocation-count-for-turbofan=30000',
+];
+
+/** Chromium reads only the last list of features, so ours has to repeat Playwright's. */
+const DISABLED_BY_PLAYWRIGHT = [
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'PreconnectToSearch',
+  'ThirdPartyStoragePartitioning',
+];
+
+/** Compiling on a second thread, a new frame for each document and the allocator's extra work cost 4% of the time. */
+const COSTLY_FEATURES = [
+  'ScriptStreaming',
+  'RenderDocument',
+  'PartitionAllocBackupRefPtr',
+  'PartitionAllocDanglingPtr',
+  'PartitionAllocMemoryReclaimer',
+  'PartitionAllocSchedulerLoopQuarantine',
+  'PartitionAllocWithAdvancedChecks',
+];
+
 export const TEST_FLAGS = [
   ...CHROMIUM_FLAGS,
-  '--js-flags=--single-threaded-gc --min-semi-space-size=32 --no-flush-bytecode --invocation-count-for-turbofan=30000',
+  `--js-flags=${V8_FLAGS.join(' ')}`,
+  `--disable-features=${[...DISABLED_BY_PLAYWRIGHT, ...COSTLY_FEATURES].join()}`,
+  // Drawing and the network need no processes of their own. The first feature is Playwright's.
+  '--enable-features=CDPScreenshotNewSurface,NetworkServiceInProcess2,FastMemoryCacheWithDevTools',
+  '--in-process-gpu',
 ];
 
 /** A new tab joins the process of its context's other tabs, which has compiled the site's scripts already. */

@@ -48,7 +48,7 @@ const ARCHIVE: Step = {
     mkdirSync('build/release', { recursive: true });
   },
 };
-const PACKAGES: Stage = [
+const PACKAGES: readonly Step[] = [
   { name: 'zip archives', command: 'npm run package -- --no-build --module M11' },
   { name: 'site under /kurs/', command: `${EXPORT} build/release/kurs --base /kurs/ ${OPERATOR_LINKS}` },
 ];
@@ -63,9 +63,10 @@ export const SUITES: Readonly<Record<string, (args: readonly string[]) => readon
   browser: ([shard = '1/1']) => [[BUILD], [playwright(`browser tests ${shard}`, `--shard ${shard}`)]],
   release: () => [[ARCHIVE], PACKAGES, [RELEASE_TESTS]],
   all: () => [
-    [CHECKS, ARCHIVE],
-    [UNIT_TESTS],
-    [SWEEPS, ...PACKAGES, EXPORTED_SITE],
+    [
+      [CHECKS, UNIT_TESTS, SWEEPS],
+      [ARCHIVE, ...PACKAGES, EXPORTED_SITE],
+    ],
     [BROWSER_TESTS],
     [RELEASE_TESTS],
   ],

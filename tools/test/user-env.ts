@@ -4,7 +4,7 @@ import { delimiter } from 'node:path';
 export const USER_ENV: NodeJS.ProcessEnv = {
   ...Object.fromEntries(
     Object.entries(process.env).filter(
-      ([name]) => !/^npm_(command|config_local_prefix|package|lifecycle)/.test(name),
+      ([name]) => !/^(npm_(command|config_local_prefix|package|lifecycle)|NODE_COMPILE_CACHE)/.test(name),
     ),
   ),
   PATH: process.env.PATH?.split(delimiter)

@@ -1,6 +1,6 @@
 /** Runs axe without the work that cannot change its result. `axe-scan.spec.ts` compares that with a plain scan. */
 import { readFileSync } from 'node:fs';
-import type { Page } from '@playwright/test';
+import type { CDPSession, Page } from '@playwright/test';
 import type axe from 'axe-core';
 import type { AxeResults, RunOptions } from 'axe-core';
 
@@ -87,11 +87,19 @@ const SOURCE = [
   scanDrawn,
 ].join('\n');
 
+const sessions = new WeakMap<Page, CDPSession>();
+
+/** The page's one DevTools session. It stays attached, because detaching would end the emulation of print. */
+export async function devToolsOf(page: Page): Promise<CDPSession> {
+  const session = sessions.get(page) ?? (await page.context().newCDPSession(page));
+  sessions.set(page, session);
+  return session;
+}
+
 /** Gives the page `axe` and `scanDrawn`, unless it has them. */
 export async function injectAxe(page: Page): Promise<void> {
   if (await page.evaluate(() => 'axe' in window)) return;
-  // Unlike `page.evaluate`, this lets the browser reuse the code that it compiled for an earlier page. The session
-  // stays attached, because detaching would end the emulation of print.
-  const session = await page.context().newCDPSession(page);
+  // Unlike `page.evaluate`, this lets the browser reuse the code that it compiled for an earlier page.
+  const session = await devToolsOf(page);
   await session.send('Runtime.evaluate', { expression: SOURCE });
 }

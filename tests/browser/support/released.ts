@@ -34,7 +34,7 @@ async function importFile(page: Page, { of, name, text }: NonNullable<Sample['fi
     await expect(page.getByRole('status').filter({ hasText: /imported/i })).toBeVisible();
 }
 
-/** Runs in the page. Unlike Playwright's clock, this ends with the tab, so the next test can share the context. */
+/** Runs in the page. Unlike Playwright's clock, this can be removed, so the next test can share the context. */
 function shiftDate(shiftMs: number): void {
   const { now } = Date;
   Date.now = () => now() + shiftMs;

@@ -1,9 +1,12 @@
 /**
- * `test` with a browser context that tests with the same options share, so that the site's files stay cached and
- * compiled. Each test still gets a new tab and empty storage. Tests of loading or storage set `sharesContext: false`.
+ * `test` with a browser context and a tab that tests with the same options share, so that the site's files stay cached
+ * and compiled. Each test still starts with empty storage and history. Tests of loading or storage set
+ * `sharesContext: false`.
  */
-import type { Browser } from '@playwright/test';
+import type { Browser, BrowserContextOptions } from '@playwright/test';
 import { test as base } from './network.ts';
+import { onCall } from './on-call.ts';
+import { IDLE_PAGE, openSharedTab } from './shared-tab.ts';
 
 /** Methods whose effect would outlast the test. A context is not reused after a call of one. */
 const LASTING = {
@@ -19,23 +22,13 @@ const LASTING = {
   clock: ['install', 'setFixedTime', 'setSystemTime', 'pauseAt', 'fastForward', 'runFor'],
 };
 
-function onCall(object: object, names: readonly string[], listener: (result) => unknown): void {
-  for (const name of names) {
-    const method = object[name].bind(object);
-    object[name] = (...args) => {
-      const result = method(...args);
-      listener(result);
-      return result;
-    };
-  }
-}
-
-async function openSharedContext(browser: Browser, permissions: string[] = []) {
+async function openSharedContext(browser: Browser, options: BrowserContextOptions) {
   const context = await browser.newContext();
-  // This tab runs no script, and keeps the site's process alive.
+  // This tab keeps the site's process alive.
   const keeper = await context.newPage();
-  await keeper.goto('/favicon.svg');
+  await keeper.goto(IDLE_PAGE);
   const scripts = [];
+  let tab: Awaited<ReturnType<typeof openSharedTab>> | undefined;
   let isReusable = true;
   const retire = () => {
     isReusable = false;
@@ -43,51 +36,55 @@ async function openSharedContext(browser: Browser, permissions: string[] = []) {
   onCall(context, ['addInitScript'], (script) => scripts.push(script));
   onCall(context, LASTING.context, retire);
   onCall(context.clock, LASTING.clock, retire);
+  onCall(context, ['newCDPSession'], () => tab?.retire());
   context.on('serviceworker', retire);
   return {
     context,
     isReusable: () => isReusable,
-    async closeTabs() {
-      for (const page of context.pages()) if (page !== keeper) await page.close();
+    async page() {
+      tab ??= await openSharedTab(context, options);
+      return tab.page;
     },
     async reset() {
+      if (!tab?.isReusable()) tab = undefined;
+      for (const page of context.pages()) if (page !== keeper && page !== tab?.page) await page.close();
       for (const script of await Promise.all(scripts.splice(0))) await script.dispose();
+      await tab?.reset();
       await context.clearPermissions();
-      if (permissions.length > 0) await context.grantPermissions(permissions);
+      if (options.permissions?.length) await context.grantPermissions(options.permissions);
       await keeper.evaluate(() => localStorage.clear());
     },
   };
 }
 
-/**
- * The contexts of this worker by their options, with the last used one at the end. Playwright starts a new worker after
- * a failure, so a failed test passes nothing on.
- */
-const idleContexts = new Map<string, Awaited<ReturnType<typeof openSharedContext>>>();
+type SharedContext = Awaited<ReturnType<typeof openSharedContext>>;
+
+/** The contexts of this worker by their options, with the last used one at the end. */
+const idleContexts = new Map<string, SharedContext>();
 
 /** Each holds a process of its own. */
-const IDLE_CONTEXTS_MAX = 3;
+const IDLE_CONTEXTS_MAX = 4;
 
-export const test = base.extend<{ sharesContext: boolean }>({
+export const test = base.extend<{ sharesContext: boolean; shared: SharedContext | undefined }>({
   sharesContext: [true, { option: true }],
-  context: async ({ browser, sharesContext, permissions, actionTimeout, _combinedContextOptions }, use) => {
-    if (!sharesContext) {
-      await using context = await browser.newContext();
-      await use(context);
-      return;
-    }
-    const options = JSON.stringify([actionTimeout, _combinedContextOptions]);
-    const idle = idleContexts.get(options);
-    idleContexts.delete(options);
-    await idle?.reset();
-    const shared = idle ?? (await openSharedContext(browser, permissions));
-    await use(shared.context);
-    await shared.closeTabs();
-    if (shared.isReusable()) idleContexts.set(options, shared);
-    else await shared.context.close();
-    for (const [key, { context }] of [...idleContexts].slice(0, -IDLE_CONTEXTS_MAX)) {
-      idleContexts.delete(key);
+  shared: async ({ browser, sharesContext, actionTimeout, _combinedContextOptions: options }, use, info) => {
+    if (!sharesContext) return use(undefined);
+    const key = JSON.stringify([actionTimeout, options]);
+    const shared = idleContexts.get(key) ?? (await openSharedContext(browser, options));
+    idleContexts.delete(key);
+    await use(shared);
+    if (info.status !== 'passed' || !shared.isReusable()) return shared.context.close();
+    await shared.reset();
+    idleContexts.set(key, shared);
+    for (const [oldest, { context }] of [...idleContexts].slice(0, -IDLE_CONTEXTS_MAX)) {
+      idleContexts.delete(oldest);
       await context.close();
     }
   },
+  context: async ({ browser, shared }, use) => {
+    if (shared) return use(shared.context);
+    await using context = await browser.newContext();
+    await use(context);
+  },
+  page: async ({ context, shared }, use) => use(await (shared?.page() ?? context.newPage())),
 });

@@ -124,6 +124,7 @@ test('a custom deck is built, exported, imported and presented with a clicker on
   // Skips the steps of the slide's widget.
   await speaker.keyboard.press('Shift+ArrowRight');
   await expectStep(speaker, 'step-1', 'ready');
+  await expectStep(audience, 'step-1', 'ready');
   await expect(current(audience).locator('.demo-caption')).toHaveText(MARKUP);
   await expect(current(audience).locator('.slide-logo')).toBeInViewport({ ratio: 1 });
   await finishStep(speaker, 'PageDown');

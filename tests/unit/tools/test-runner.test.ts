@@ -36,12 +36,24 @@ it('stops and shows the output when a step fails beside one that passes', async 
     [passing, { name: 'failing', command: 'echo the cause && exit 3' }],
     [passing],
   ]);
-  expect(results.map(({ ok }) => ok)).toEqual([true, false]);
+  expect(results.map(({ ok }) => ok).sort()).toEqual([false, true]);
   expect(printed()).toContain('the cause');
 });
 
+it('runs the steps of a part in order, up to the first one that fails', async () => {
+  captureLog();
+  const steps = [0, 3, 0].map((code, at) => ({ name: `step ${at + 1}`, command: `exit ${code}` }));
+  expect(await runStages([[steps]])).toMatchObject([
+    { name: 'step 1', ok: true },
+    { name: 'step 2', ok: false },
+  ]);
+});
+
 it('has each step of the other suites once in a whole run, which takes its site from the archive', () => {
-  const stepsOf = (suite) => SUITES[suite]([]).flatMap((stage) => stage.map(({ name }) => name));
+  const stepsOf = (suite) =>
+    SUITES[suite]([])
+      .flat(2)
+      .map(({ name }) => name);
   const parts = new Set(['main', 'quick', 'slow', 'unit', 'release'].flatMap(stepsOf));
   const expected = [...parts].map((name) => (name === 'site' ? 'site from the archive' : name));
   expect(stepsOf('all').sort()).toEqual(expected.sort());
