@@ -405,6 +405,12 @@ last-sync:
         de: 'Ein Strich, aber dieser Gast lief nie auf dem Ziel, oder sein Original ist umbenannt'
         en: 'A dash, but that guest never ran on the target, or I have renamed its original'
       says: { de: Auf dem Ziel ist nichts zu retten., en: The target holds nothing to rescue. }
+    - id: restored
+      facts: [nothing-to-rescue]
+      label:
+        de: 'Ein Strich, seit ich diesen Gast wiederhergestellt habe; vorher lief der Job'
+        en: 'A dash since I restored that guest; the job worked before'
+      says: { de: Der Job lief bis zur Wiederherstellung., en: The job worked until the restore. }
     - id: no-job
       facts: [nothing-to-rescue]
       label:

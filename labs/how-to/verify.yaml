@@ -25,9 +25,10 @@ steps:
       {any}# tail -n +1 /etc/pve/nodes/*/*/*.conf
 signs:
   # A node of a pair that has not seen its peer since it booted expects only its own vote and that of the QDevice.
+  # A removed QDevice stays in the list with `votes 0` until Corosync restarts.
   vote-missing:
     in: pvecm status
-    shows: '^Expected votes: +(\d+)\n.*\nTotal votes: +(?!\1$)\d|^Nodes: +1\n[^]*^Flags: .*Qdevice|Cannot init|ipcc_send|undefined value'
+    shows: '^Expected votes: +(\d+)\n.*\nTotal votes: +(?!\1$)\d|^Nodes: +1\n[^]*^Flags: .*Qdevice(?![^]*votes 0)|Cannot init|ipcc_send|undefined value'
   enough-votes: { in: pvecm status, shows: '^Expected votes: +(?:[3-9]|\d\d)' }
   link-down: { in: corosync-cfgtool -s, shows: disconnected }
   lan-lost: { in: grep -oP, shows: 100% packet loss }

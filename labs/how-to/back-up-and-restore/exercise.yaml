@@ -155,7 +155,7 @@ guide:
         not: { replication-fails: '{guest}' }
 variants:
   # On the clusters of the matrix, the guest is on PMX1.
-  - { id: pair-qdevice, values: &first { node: PMX1, lost: PMX2 }, follow: &repair [{ guide: repair-replication }] }
+  - { id: pair-qdevice, values: &first { node: PMX1, lost: PMX2 }, follow: &repair [{ guide: repair-replication, given: [nothing-to-rescue] }] }
   - { id: pair, values: *first, follow: *repair }
   - { id: trio-one-replica, values: *first, follow: *repair }
   - { id: zfs-root, values: *first, follow: *repair }
@@ -166,8 +166,8 @@ variants:
   - id: trio-two-replicas
     values: *first
     follow:
-      - { guide: repair-replication, values: { replica: PMX2 }, goals: [{ id: again, guest-runs: '{guest}' }] }
-      - { guide: repair-replication, values: { job: 100-1 } }
+      - { guide: repair-replication, given: [nothing-to-rescue], values: { replica: PMX2 }, goals: [{ id: again, guest-runs: '{guest}' }] }
+      - { guide: repair-replication, given: [nothing-to-rescue], values: { job: 100-1 } }
   - id: copy
     isUsual: true
     cluster: no-ha

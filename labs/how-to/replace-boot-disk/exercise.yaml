@@ -153,7 +153,7 @@ guide:
     plain-grub: { in: proxmox-boot-tool status, shows: proxmox-boot-uuids does not exist }
     grub: { in: proxmox-boot-tool status, shows: 'is configured with:.*\bgrub\b' }
     more-partitions: { in: 'lsblk -o NAME,FSTYPE,LABEL', shows: '^[├└]\S+4 ' }
-    usual-layout: { in: 'lsblk -o NAME,FSTYPE,LABEL', shows: '2 +vfat .*\n\S+3 +zfs_member +{pool}\s' }
+    usual-layout: { in: 'lsblk -o NAME,FSTYPE,LABEL', shows: '2 +vfat\b.*\n\S+3 +zfs_member +{pool}\s' }
     has-pool: { in: zpool status, shows: '^ +pool: ' }
   goals:
     - id: member

@@ -39,7 +39,7 @@ names:
     hint: Auf der Seite Disks → ZFS des Nodes
   old:
     label: Alte Disk
-    hint: Name oder lange Nummer laut `zpool status`
+    hint: Name oder lange Nummer laut `zpool status`, ohne das `-part1` oder die `1`, die die Weboberfläche anhängt
   new:
     label: Neue Disk
     hint: Ihr Name in /dev/disk/by-id

@@ -39,7 +39,7 @@ names:
     hint: On the node’s page Disks → ZFS
   old:
     label: Old disk
-    hint: Name or long number as `zpool status` prints it
+    hint: Name or long number as `zpool status` prints it, without the `-part1` or `1` that the web interface adds
   new:
     label: New disk
     hint: Its name in /dev/disk/by-id

@@ -45,7 +45,7 @@ function withDisks(spec: ClusterSpec, { bootMirror, largeDisks }: Variant['layou
 const worlds = new Map<string, World>();
 
 export function openCluster(
-  { setup = '', ...rest }: MatrixCluster['start'],
+  { setup = '', ...rest }: Omit<MatrixCluster['start'], 'cluster'> & Pick<Start, 'cluster'>,
   { hasOutsider, hasSingleLink, ...disks }: Variant['layout'] = {},
 ): Simulation<ShellWorld> {
   const linked = hasSingleLink ? withSingleLink(specOf(rest.cluster)) : rest.cluster;

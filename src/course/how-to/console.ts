@@ -77,6 +77,7 @@ export class GuideConsole {
   /** Fills in the fields that a command needs, which must accept the cluster's names. */
   #enter({ command }: Action, { guide, values }: Stage): void {
     const needed = placeholdersIn(`${command?.host} ${command?.text}`);
+    if (needed.length === 0) return;
     for (const name of needed) this.#entered.add(name);
     const typed = Object.fromEntries([...this.#entered].map((name) => [name, String(values[name])]));
     for (const [name, { problem }] of readNames(guide.guide.names, {

@@ -92,12 +92,26 @@ export const PASS = 'pass';
 /** The value of a step's tick. */
 export const DONE = 'done';
 
-export const allInstructions = (instructions: readonly Instruction[]): readonly Instruction[] =>
-  instructions.flatMap((one) => [one, ...('body' in one ? allInstructions(one.body) : [])]);
+type Flatten = (instructions: readonly Instruction[]) => readonly Instruction[];
+
+/** A guide's state is computed again after every answer, and asks for the same lists for each of its parts. */
+function cached(flatten: Flatten): Flatten {
+  const lists = new WeakMap<readonly Instruction[], readonly Instruction[]>();
+  return (instructions) => {
+    const list = lists.get(instructions) ?? flatten(instructions);
+    lists.set(instructions, list);
+    return list;
+  };
+}
+
+export const allInstructions: Flatten = cached((instructions) =>
+  instructions.flatMap((one) => [one, ...('body' in one ? allInstructions(one.body) : [])]),
+);
 
 /** Like `allInstructions`, with those of the shared final check. */
-export const withVerify = (instructions: readonly Instruction[]): readonly Instruction[] =>
-  allInstructions(instructions).flatMap((one) => (one.kind === 'verify' ? allInstructions(one.checks) : one));
+export const withVerify: Flatten = cached((instructions) =>
+  allInstructions(instructions).flatMap((one) => (one.kind === 'verify' ? allInstructions(one.checks) : one)),
+);
 
 export const checksOf = ({ instructions }: Outline): readonly Check[] =>
   withVerify(instructions).filter((one) => one.kind === 'ask');

@@ -46,8 +46,12 @@ export const isRuledOut = (condition: string, facts: Facts): boolean =>
 export const isConfirmed = (condition: string, facts: Facts): boolean =>
   alternativesOf(condition).some((terms) => terms.every(([name, isTrue]) => facts.get(name) === isTrue));
 
-/** Whether the condition holds as far as it is about the facts that questions decide, which are those `asked`. */
+/**
+ * Whether the condition holds as far as it is about the facts that questions decide, which are those `asked`.
+ * Answers cannot settle an alternative that has no such fact.
+ */
 export const isSettled = (condition: string, facts: Facts, asked: readonly string[]): boolean =>
-  alternativesOf(condition).some((terms) =>
-    terms.every(([name, isTrue]) => !asked.includes(name) || facts.get(name) === isTrue),
-  );
+  alternativesOf(condition).some((terms) => {
+    const decided = terms.filter(([name]) => asked.includes(name));
+    return decided.length > 0 && decided.every(([name, isTrue]) => facts.get(name) === isTrue);
+  });

@@ -27,6 +27,7 @@ export function prefixOf(network = ''): string {
 }
 
 /** A test for an address or network that begins in one of the networks. */
-export const within = (...networks: string[]): Pick<RegExp, 'test'> => ({
-  test: (text) => networks.some((network) => bitsOf(text.split('/')[0]).startsWith(prefixOf(network))),
-});
+export function within(...networks: string[]): Pick<RegExp, 'test'> {
+  const prefixes = networks.map((network) => prefixOf(network));
+  return { test: (text) => prefixes.some((prefix) => bitsOf(text.split('/')[0]).startsWith(prefix)) };
+}

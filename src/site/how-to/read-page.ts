@@ -28,7 +28,7 @@ export interface GuidePage {
   readonly code: readonly { readonly text: string; readonly line: number }[];
 }
 
-function prefixesOf(node: MdastNode): readonly string[] | undefined {
+export function prefixesOf(node: MdastNode): readonly string[] | undefined {
   const list = attribute(node, 'commands');
   return list
     ? [...list.matchAll(/(['"])(.+?)\1(?=\s*[,\]])/g)].map(([, , prefix = '']) => prefix)

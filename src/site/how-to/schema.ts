@@ -28,6 +28,8 @@ const guide = z.strictObject({
   /** How long the guide takes and what downtime it causes, for the line under the title. */
   time: z.string().optional(),
   downtime: z.string().optional(),
+  /** Claims that the guide was followed on the real programs, and says on which cluster and with which stand-ins. */
+  followed: z.string().optional(),
   /** The messages that Proxmox VE prints in this situation. Search finds the guide by them. */
   messages: z.array(message).default([]),
   /** Other ways to say the task or its symptom, for search. */

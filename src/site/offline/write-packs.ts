@@ -1,6 +1,7 @@
 /** Writes one offline pack per language. `widgets/study/offline/pack.ts` describes the format. */
 
 import { createHash } from 'node:crypto';
+import { extname } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip, gzipSync } from 'node:zlib';
 import { LANGUAGES, type Lang } from '../../i18n/language.ts';
@@ -47,7 +48,10 @@ function pack(site: SiteFiles, lang: Lang): Buffer {
     const isPage = path.endsWith('.html');
     return { path, isPage, parts: isPage ? withoutPreparedStart(text).split(PAGE_CUT) : [text] };
   });
-  const ofAssets = files.filter(({ isPage }) => !isPage).flatMap(({ parts }) => parts);
+  const ofAssets = files
+    .filter(({ isPage }) => !isPage)
+    .sort((a, b) => extname(a.path).localeCompare(extname(b.path), 'en'))
+    .flatMap(({ parts }) => parts);
   const ofPages = files.filter(({ isPage }) => isPage).flatMap(({ parts }) => parts);
   const pieces = [...new Set([...ofAssets, ...groupedByOpening(ofPages)])];
   const indexes = new Map(pieces.map((piece, index) => [piece, index]));

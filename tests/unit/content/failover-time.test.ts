@@ -77,8 +77,6 @@ const OTHER_MEANINGS: readonly { readonly file: string; readonly part: RegExp }[
   { file: 'how-to/update-node.mdx', part: /^(?:Let two minutes pass|Lassen Sie nach dem Booten)/ },
   // How long a node waits for its HA lock.
   { file: 'docs/how-to/error-messages.mdx', part: /^Nach einem Neustart oder Fencing/ },
-  // How long a start waits for a missing disk.
-  { file: 'how-to/node-down.mdx', part: /^(?:Each attempt|Jeder Versuch)/ },
 ];
 
 /** Retired questions and released labs keep their wording, because stored answers refer to it. */

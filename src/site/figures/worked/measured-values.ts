@@ -15,6 +15,11 @@ export const measuredValues = {
   'ha.other.median': amount(123, 's'),
   'ha.master.count': plain(5, 0),
   'ha.master.median': amount(163, 's'),
+  // pve/earlier/failover-times.txt, from the power cut to "starting service"
+  'failover.other.min': amount(129, 's'),
+  'failover.other.max': amount(141, 's'),
+  'failover.master.min': amount(174, 's'),
+  'failover.master.max': amount(179, 's'),
   // ceph/10-stall-times.txt
   'stall.min': amount(24.5, 's', 1),
   'stall.max': amount(28.5, 's', 1),

@@ -31,7 +31,11 @@ export const ACTION_CASES = [
   },
   {
     name: 'stopping a guest that hangs',
-    places: [`${ERRORS}#shutdown-timeout`, 'how-to/back-up-and-restore#shut-the-guest-down'],
+    places: [
+      `${ERRORS}#shutdown-timeout`,
+      'how-to/back-up-and-restore#shut-the-guest-down',
+      'how-to/unlock-guest#start-the-guest',
+    ],
     lines: ['PMX1# qm stop 100', '@ advance 1m', 'PMX1# qm start 100'],
     costs: ['outage'],
     shows: ['PMX1# ha-manager status', /vm:100 \(PMX1, started\)/],

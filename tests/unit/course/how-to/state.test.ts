@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checksOf, stepsOf, withVerify } from '../../../../src/course/how-to/outline.ts';
+import { isSettled } from '../../../../src/course/how-to/questions.ts';
 import { guideState, nextPart } from '../../../../src/course/how-to/state.ts';
 import { answerSets, stepsAfter } from '../../../../src/site/how-to/cases.ts';
 import { ALL_ANSWERS, SAMPLE, setupOf } from './sample-page.ts';
@@ -104,6 +105,13 @@ it('resumes only when the checks above are answered', () => {
   expect(shown({ 'check:silent': 'begun' }, later)).toMatchObject({ verdicts: [], isPending: true });
   expect(shown({ 'check:silent': 'begun', 'check:first': 'pass' }, later).verdicts).toEqual(['begun']);
 });
+
+it.each(['in-group', '!in-group', 'qdevice|repaired'])(
+  'does not settle the branch %s by a fact that no check asks for, so its label stays',
+  (condition) => {
+    expect(isSettled(condition, new Map(), ['qdevice'])).toBe(false);
+  },
+);
 
 it('tells a done step from one that the answers leave empty, and a settled branch from a confirmed one', () => {
   const { parts: states } = shown({ ...ALL_ANSWERS, 'step:lower': 'done' });

@@ -104,7 +104,7 @@ function witnessItem(
   const name = 'shell' in world ? `QDevice ${part.name}` : 'QDevice';
   const isQDevice = unit.vote !== undefined;
   const isConfigured =
-    isQDevice && nodes.some((node) => quorumView(world, node.part.name)?.device !== undefined);
+    isQDevice && nodes.some((node) => quorumView(world, node.part.name)?.device?.configuredVotes);
   const isLinked = (node: HostUnit) =>
     (context.conceal || node.picture?.hasDeviceVote === true) &&
     Object.keys(world.hardware.networks).some((network) =>
