@@ -1,5 +1,5 @@
-/** After a key press, Chromium may report no idle time until it next draws the page, however long that takes. */
-const LONGEST_WAIT_MS = 3000;
+/** After a key press or on a busy computer, Chromium may report no idle time until it next draws the page. */
+export const LONGEST_WAIT_MS = 3000;
 
 /** Resolves at the first idle moment after `delayMs`. Safari reports no idle time and relies on the delay alone. */
 export async function idleAfter(delayMs: number): Promise<void> {
