@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { ALL_RULES } from './support/accessibility.ts';
 import { injectAxe } from './support/axe-scan.ts';
+import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 
 /** Pale text, crowded buttons, and a part of the header that reaches behind the content. */
@@ -16,7 +17,7 @@ const NAMES = `
 
 test('the shortened scan judges every element as a plain one does', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('/en/clustering/quorum/', { waitUntil: 'networkidle' });
+  await openFully(page, '/en/clustering/quorum/');
   await page.addStyleTag({ content: FLAWS });
   await page.locator('main').evaluate((main, html) => main.insertAdjacentHTML('beforeend', html), NAMES);
   await injectAxe(page);

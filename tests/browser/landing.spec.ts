@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { recordAnnouncements } from './support/announcements.ts';
+import { openFully, watchNetwork } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 
 test('one click on the landing page shows a failover', async ({ page }) => {
@@ -10,7 +11,7 @@ test('one click on the landing page shows a failover', async ({ page }) => {
   });
   const spoken = await recordAnnouncements(page);
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.goto('/en/', { waitUntil: 'networkidle' });
+  await openFully(page, '/en/');
   const cluster = page.getByRole('region', { name: 'Simulated cluster' });
   await expect(cluster).toBeInViewport({ ratio: 1 });
   expect(downloads).toEqual([]);
@@ -33,7 +34,7 @@ test('one click on the landing page shows a failover', async ({ page }) => {
 
 test('the picture works by keyboard at 320 px, and its menu leaves the drawing visible', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
-  await page.goto('/', { waitUntil: 'networkidle' });
+  await openFully(page, '/');
   const cable = page.getByRole('button', { name: 'PMX1, Kabel Corosync 1' });
   await cable.press('Enter');
   await expect(page.getByRole('menuitem', { name: 'Kabel ziehen' })).toBeFocused();
@@ -60,7 +61,7 @@ for (const { lang, root } of LANGUAGES) {
     const primary = page.locator('.button-primary:visible');
     const progress = page.locator('.site-progress .num');
     const expectShortPage = async (): Promise<void> => {
-      await page.goto(root, { waitUntil: 'networkidle' });
+      await openFully(page, root);
       await expect(primary).toHaveCount(1);
       await expect(primary).toBeInViewport();
       // The failover adds a link to the sandbox.
@@ -75,8 +76,10 @@ for (const { lang, root } of LANGUAGES) {
 
     await page.getByRole('link', { name: /short course|Kurzkurs/ }).click();
     await page.waitForURL(`**${root}course/`);
+    const networkIsQuiet = watchNetwork(page);
     await primary.click();
-    await page.waitForURL(/what-a-cluster-is/, { waitUntil: 'networkidle' });
+    await page.waitForURL(/what-a-cluster-is/);
+    await networkIsQuiet();
     await page.locator('a[data-next-step]').click();
     await page.waitForURL(/live-migration/);
     await expectShortPage();

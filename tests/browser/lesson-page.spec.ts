@@ -52,9 +52,14 @@ test('the contents mark the current section and make way for a wide widget and t
 test('on a phone the contents are one closed line', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await page.goto('/zfs/pools/');
-  // A code block that scrolls becomes focusable only once the page is idle.
-  // Check this first: after a key press, Chromium may report no idle time until it next draws the page.
-  await expect(page.locator('pre[data-language=text]').first()).toHaveAttribute('tabindex', '0');
+  // A code block that scrolls becomes focusable once the page is idle. After a key press or on a busy machine, Chromium
+  // may report no idle time until it draws the page again, as it does while a reader moves towards the block.
+  const tabIndexAfterFrame = async (block) => {
+    await new Promise(requestAnimationFrame);
+    return block.getAttribute('tabindex');
+  };
+  const block = page.locator('pre[data-language=text]').first();
+  await expect.poll(() => block.evaluate(tabIndexAfterFrame), { intervals: [100] }).toBe('0');
   const contents = page.getByRole('navigation', { name: 'Auf dieser Seite' });
   expect((await contents.boundingBox())?.height).toBeLessThan(32);
   await contents.locator('summary').press('Enter');

@@ -4,7 +4,7 @@ import { weightOf } from '../../tools/bench/page-weights.ts';
 import { weighWebInterface } from '../../tools/bench/web-interface-speed.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { seekToStep } from './support/demo.ts';
-import { watchNetwork } from './support/quiet-network.ts';
+import { openFully, watchNetwork } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
@@ -85,7 +85,7 @@ test('the tour stays within its budget until the game is touched', async ({ page
 
 test('the terminal page stays within its budgets', async ({ page, network }) => {
   const kilobytes = watchScripts(page);
-  await page.goto('/terminal/', { waitUntil: 'networkidle' });
+  await openFully(page, '/terminal/');
   await expect(page.locator('[data-node=PMX1]')).toBeVisible();
   expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.firstCommand);
   expect(await requestCount(page)).toBeLessThanOrEqual(REQUESTS.terminal);
@@ -112,7 +112,7 @@ for (const lab of ['lab-02', 'lab-09', 'lab-10']) {
     // Disable idle loading, which the first command does not need.
     await page.addInitScript(() => Object.assign(window, { requestIdleCallback: () => 0 }));
     const kilobytes = watchScripts(page);
-    await page.goto(`/labs/${lab}/`, { waitUntil: 'networkidle' });
+    await openFully(page, `/labs/${lab}/`);
     expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.lab);
     expect(await requestCount(page)).toBeLessThanOrEqual(REQUESTS.lab);
     await network.hold('**/*.js');
@@ -128,7 +128,7 @@ test('the first hour preloads all that its first step needs, within its budget',
 }) => {
   const kilobytes = watchScripts(page);
   const control = (name: string) => page.locator(`[data-control="${name}"]`);
-  const html = await (await page.goto('/first-hour/', { waitUntil: 'networkidle' }))?.text();
+  const html = await (await openFully(page, '/first-hour/'))?.text();
   await control('page:cluster').click();
   await control('button:cluster.create').click();
   await control('field:clustername').fill('demo');
@@ -173,7 +173,7 @@ for (const tool of ['availability-calculator', 'vdev-builder', 'vdev-expansion']
     const requested: string[] = [];
     page.on('request', (request) => requested.push(request.url()));
     const kilobytes = watchScripts(page);
-    await page.goto(`/tools/${tool}/`, { waitUntil: 'networkidle' });
+    await openFully(page, `/tools/${tool}/`);
     await expect(page.locator('main astro-island').first()).not.toHaveAttribute('ssr');
     expect(requested.filter((url) => /\/(simulator|shell)\.|\/worker-/.test(url))).toEqual([]);
     expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB[tool]);
@@ -218,7 +218,7 @@ test('without speculation rules, a lesson prefetches its lab when the reader com
   await page.addInitScript(() => Object.assign(HTMLScriptElement, { supports: () => false }));
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(new URL(request.url()).pathname));
-  await page.goto('/en/clustering/what-a-cluster-is/', { waitUntil: 'networkidle' });
+  await openFully(page, '/en/clustering/what-a-cluster-is/');
   expect(fetched).not.toContain('/en/labs/lab-01/');
   await page.locator('a[data-lab]').scrollIntoViewIfNeeded();
   await expect.poll(() => fetched).toContain('/en/labs/lab-01/');
@@ -231,7 +231,7 @@ test('a lesson loads the styles of its folded terminal only when the section ope
       [...document.styleSheets].flatMap(({ cssRules }) => [...cssRules].map(({ cssText }) => cssText)).join(),
     );
   const late = ['.pve-task', '.xterm-viewport', '.wb-pane-tabs'];
-  await page.goto('/en/clustering/quorum/', { waitUntil: 'networkidle' });
+  await openFully(page, '/en/clustering/quorum/');
   const early = await rules();
   expect([...late, 'KaTeX_Main'].filter((name) => early.includes(name))).toEqual([]);
   await page.locator('details:has([data-terminal]) > summary').click();
@@ -243,8 +243,8 @@ test('a lesson loads the styles of its folded terminal only when the section ope
 test('a demo at the bottom edge of the window starts when the reader scrolls to it', async ({ page }) => {
   const kilobytes = watchScripts(page);
   await page.setViewportSize({ width: 1366, height: 768 });
+  await openFully(page, '/live-demo/operation/');
   const networkIsQuiet = watchNetwork(page);
-  await page.goto('/live-demo/operation/', { waitUntil: 'networkidle' });
   await page.locator('#live-demo').evaluate((demo) => scrollBy(0, demo.getBoundingClientRect().top - 700));
   await expect(page.locator('#live-demo')).toBeInViewport();
   await networkIsQuiet();
@@ -274,9 +274,7 @@ test('a link to a lesson’s demo starts no figure above it, and the demo stays 
 
 test('a click on a demo that is still loading takes effect afterwards', async ({ page, network }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.goto('/live-demo/operation/', { waitUntil: 'networkidle' });
-  // On a busy machine the network falls idle before the page's own script has been requested.
-  await page.waitForLoadState('load');
+  await openFully(page, '/live-demo/operation/');
   const release = await network.hold('**/*.js');
   await page.getByRole('button', { name: 'Demo abspielen' }).click();
   release();

@@ -3,6 +3,7 @@ import { parse } from 'node-html-parser';
 import { mergedLessons } from '../../src/site/course/merged-lessons.ts';
 import { ROUTES } from '../released/samples.ts';
 import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 
 /** Pages that open from a shared link or from a script's button. */
@@ -65,7 +66,7 @@ test('the review has the cards and the mixed quiz', async ({ page }) => {
 
 test('each preset of the sandbox keeps its run', async ({ page }) => {
   const node = page.locator('[data-node=PMX1]');
-  await page.goto('/en/sandbox/', { waitUntil: 'networkidle' });
+  await openFully(page, '/en/sandbox/');
   await node.getByRole('button', { name: /power.*: PMX1/i }).click();
   await expect(node).toHaveAttribute('data-power', 'off');
   await page.getByRole('link', { name: 'First commands' }).click();

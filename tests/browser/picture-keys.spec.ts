@@ -1,6 +1,7 @@
 /** The cluster and pool pictures by keyboard. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
+import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 import { expectPictureReady } from './support/workbench.ts';
 
@@ -42,7 +43,7 @@ test('the cluster and the pool picture are one Tab stop each', async ({ page }) 
 });
 
 test('the focus returns from a fault menu and follows a guest to another node', async ({ page }) => {
-  await page.goto('/en/', { waitUntil: 'networkidle' });
+  await openFully(page, '/en/');
   const guestOn = (node: string) => page.locator(`button[data-part="guest ${node} 100"]`);
   await page.getByRole('button', { name: 'Cut power: PMX1' }).press('Enter');
   await expect(page.getByRole('button', { name: 'Turn on: PMX1' })).toBeFocused(PATIENT);

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, type LearnerRecord, readEntry, withEntry } from '../../src/course/record/record.ts';
 import { CORE_LESSONS, LESSONS } from '../../src/site/course/course-map.ts';
+import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 
 const PAGES = ['', 'course/', 'progress/', 'exam/final/', 'labs/', 'drills/'];
@@ -87,7 +88,7 @@ test('no count, percentage or tick on any page falls, in whatever order the lear
   const pages = await Promise.all(
     PAGES.map(async (path) => {
       const page = await browser.newPage();
-      await page.goto(`/en/${path}`, { waitUntil: 'networkidle' });
+      await openFully(page, `/en/${path}`);
       return page;
     }),
   );
