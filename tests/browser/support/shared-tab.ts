@@ -24,7 +24,6 @@ const LASTING = [
 
 export async function openSharedTab(context: BrowserContext, options: BrowserContextOptions) {
   const page = await context.newPage();
-  const devTools = await devToolsOf(page);
   const viewport = page.viewportSize();
   const ownListeners = new Set(page.eventNames().flatMap((event) => page.listeners(event)));
   const scripts = [];
@@ -50,6 +49,8 @@ export async function openSharedTab(context: BrowserContext, options: BrowserCon
         sessionStorage.clear();
         window.name = '';
       });
+      // Not opened earlier, because a second session loses the emulation of print when the tab first enters the site.
+      const devTools = await devToolsOf(page);
       await devTools.send('Page.resetNavigationHistory');
       await page.mouse.move(-1, -1);
       await page.setViewportSize(viewport);

@@ -55,7 +55,8 @@ const NAME = 'Ada <b>Example</b> & "Co" $&';
 const COMPANY = 'Example\vSystems';
 const CONTACT = 'ada@example.org';
 
-test.use({ viewport: PAPER });
+// A handout has a host of its own, and a shared tab loses the emulation of print when it changes hosts.
+test.use({ viewport: PAPER, sharesContext: false });
 
 for (const lang of ['de', 'en'] as const) {
   test(`the printed course has no clipped content or dead links, and ends with the solutions (${lang})`, async ({
