@@ -66,7 +66,9 @@ test('each step of the German first hour and its result fit the screen in both m
     await expectFits(`${step.id} task`);
     await helpUntil(page, /für mich erledigen/);
     for (const { id } of step.questions) {
-      await expect(page.locator('form.question')).toBeVisible(PATIENT);
+      // The question may be there before the help has finished, and a change of mode would stop the help.
+      await expect(page.locator('.guide-help')).toHaveText(/Antwort zeigen/, PATIENT);
+      await expect(page.locator('form.question')).toBeVisible();
       await expectFits(`${step.id} question ${id}`);
       await helpUntil(page, /Antwort zeigen/);
       const name = await page.locator('.lab-answered .answer-text').innerText();
