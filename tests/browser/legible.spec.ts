@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { planOfDeck } from '../../src/course/demo/plan.ts';
 import { LANGUAGES } from './support/accessibility.ts';
-import { expectStep, finishStep } from './support/demo.ts';
+import { expectStep, finishStep, resumeDemoClock, stopDemoClock } from './support/demo.ts';
 import { test } from './support/test.ts';
 import { sheet, tooSmall } from './support/text-sizes.ts';
 
@@ -101,7 +101,10 @@ async function startStep(page: Page, id: string): Promise<void> {
 }
 
 async function skipToResult(page: Page, id: string): Promise<void> {
+  // If the step ended between the check and the key, the key would start the next one.
+  await stopDemoClock(page);
   if (await page.locator('.demo[data-phase="running"]').count()) await page.keyboard.press('PageDown');
+  await resumeDemoClock(page);
   await expectStep(page, id, 'done');
 }
 
@@ -115,8 +118,10 @@ for (const { lang, root } of LANGUAGES) {
       await openDemo(page, `${root}presenter/webinar/#slide-12`, form);
       await expectStep(page, steps[0] ?? '', 'ready');
       for (const id of steps) {
+        const hasDialog = form === 'click' && ['replicate', 'migrate-live', 'arm'].includes(id);
+        if (hasDialog) await stopDemoClock(page, '.slide[data-place="current"] .pve-form');
         await startStep(page, id);
-        if (form === 'click' && ['replicate', 'migrate-live', 'arm'].includes(id)) {
+        if (hasDialog) {
           await expect(sheet(page).locator('.pve-form')).toBeVisible(PATIENT);
           await expectLegibleDemo(page, `the dialog of ${id}`);
         }

@@ -153,13 +153,17 @@ test('the demo opens and seeks without its programs, and replays if a download f
   );
   const kilobytes = watchScripts(page);
   const releaseStep = await network.hold('**/demo-steps/**');
+  await page.clock.install();
   await page.goto('/en/demo/#live-demo?live-demo=step:arm');
   await expect(page.locator('.demo-placeholder')).toBeVisible();
   await field(page).fill('pvecm status');
   await field(page).press('Enter');
   releaseStep();
   await expect(log(page)).toContainText(/Total votes:\s+3/);
+  // A seek loads the programs if its step is slow to arrive, so no time passes during this one.
+  await page.clock.pauseAt(Date.now() + 60_000);
   await seekToStep(page, 'measure');
+  await page.clock.resume();
   await expect(page.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'off');
   expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.demo);
 

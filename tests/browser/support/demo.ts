@@ -12,6 +12,31 @@ export async function expectStep(page: Page, id: string, phase: Phase): Promise<
 /** The browser enters and leaves full screen some time after the page asks for it, so poll this. */
 export const isFullScreen = (page: Page) => page.evaluate(() => document.fullscreenElement !== null);
 
+/**
+ * Stops the demo as soon as an element matches the selector, so that a slow test cannot miss a passing state. The
+ * page then claims to be hidden, and the clock of a hidden page stands still.
+ */
+export function stopDemoClock(page: Page, when = 'body'): Promise<void> {
+  return page.evaluate((selector) => {
+    const stop = () => {
+      if (!document.querySelector(selector)) return;
+      observer.disconnect();
+      Object.defineProperty(document, 'hidden', { value: true, configurable: true });
+      document.dispatchEvent(new Event('visibilitychange'));
+    };
+    const observer = new MutationObserver(stop);
+    observer.observe(document.body, { childList: true, subtree: true });
+    stop();
+  }, when);
+}
+
+export function resumeDemoClock(page: Page): Promise<void> {
+  return page.evaluate(() => {
+    Reflect.deleteProperty(document, 'hidden');
+    document.dispatchEvent(new Event('visibilitychange'));
+  });
+}
+
 /** Jumps to a step of the demo. `name` is the step's number and title. */
 export async function jumpToStep(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Jump to step' }).click();
