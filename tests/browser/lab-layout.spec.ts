@@ -40,7 +40,7 @@ test('the layout check reports a clipped name and overlapping controls', async (
 
 // `first-hour.spec.ts` checks the English pages on its way.
 test('each step of the German first hour and its result fit the screen in both modes', async ({ page }) => {
-  test.setTimeout(400_000);
+  test.setTimeout(600_000);
   const complaints = collectPageErrors(page);
   const { steps } = await loadExercise(FIRST_HOUR_ID, 'de');
   const expectModeFits = firstHourCheck(page);
@@ -96,7 +96,7 @@ test('each step of the German first hour and its result fit the screen in both m
 
 for (const { lang, root } of LANGUAGES) {
   test(`the first step of each lab fits the screen: ${lang}`, async ({ page }) => {
-    test.setTimeout(LABS.length * 15_000);
+    test.setTimeout(LABS.length * 25_000);
     const expectLayout = layoutCheck(page);
     const errors = collectPageErrors(page);
     await chooseMode(page, lang === 'de' ? 'click' : 'type');

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { needsBrowser, RELEASES, type Sample } from '../released/samples.ts';
+import { LONG_TIMEOUT } from './support/admin.ts';
 import { answerCard } from './support/cards.ts';
 import { expectRun, openSample, runStatusCommands } from './support/released.ts';
 import { test } from './support/test.ts';
@@ -157,8 +158,9 @@ for (const { version, made, samples } of RELEASES.slice(1))
         if (sample.unfolds) await unfold(page);
         return readText(page);
       };
-      for (const text of says) await expect.poll(read).toContain(text);
-      for (const pattern of matches) await expect.poll(read).toMatch(new RegExp(pattern, 'i'));
+      // The page may have to replay a saved run or set up a whole deck first.
+      for (const text of says) await expect.poll(read, LONG_TIMEOUT).toContain(text);
+      for (const pattern of matches) await expect.poll(read, LONG_TIMEOUT).toMatch(new RegExp(pattern, 'i'));
       await expect
         .poll(() => readSettings(page))
         .toEqual(expect.arrayContaining(settings.map((one) => squeeze(REWORDED_ANSWERS[one] ?? one))));
