@@ -493,7 +493,7 @@ modules:
           de: Den eigenen Cluster testen
           en: Testing your own cluster
 
-# The numbered parts of the core. Each begins at a module and ends where the next one begins.
+# The table of contents that learners see. Each part begins at a module and ends where the next one begins.
 parts:
   - from: M1
     picture: cluster
@@ -505,6 +505,7 @@ parts:
       de: Danach können Sie eine laufende VM umziehen und erklären, warum zwei Server eine dritte Stimme brauchen.
       en: Afterwards, you can move a running VM, and explain why two servers need a third vote.
   - from: M2
+    with: [M0]
     picture: availability
     title: { de: Verfügbarkeit, en: Availability }
     story:

@@ -14,6 +14,14 @@ clustering/index:
   en:
     what-you-will-learn: [afterwards-you-can]
 
+course/index:
+  de:
+    _top: [die-lektionen]
+    _end: [wie-es-danach-weitergeht]
+  en:
+    _top: [the-lessons]
+    _end: [what-comes-afterwards]
+
 dual-node/index:
   en:
     what-you-will-learn: [afterwards-you-can]

@@ -79,7 +79,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       await front(page).click();
       await expectNoViolations(page, { state: 'back', bothThemes: false });
       await expectNoSidewaysScroll(page);
-      await cardsOf(page).getByRole('combobox').first().selectOption('stages');
+      await cardsOf(page).getByRole('combobox').first().selectOption('part-clustering');
       await finishDeck(page, 3);
       await expect(cardsOf(page).locator('.quiz-score')).toBeVisible();
       await expectNoViolations(page, { state: 'end', bothThemes: false });
@@ -90,7 +90,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
 test('a card returns on its due date', async ({ page }) => {
   await page.clock.setFixedTime(new Date(2026, 11, 24, 20));
   await page.goto('/flash-cards/');
-  await cardsOf(page).getByRole('combobox').first().selectOption('stages');
+  await cardsOf(page).getByRole('combobox').first().selectOption('part-clustering');
   const asked = await term(page).innerText();
   const count = await finishDeck(page, 2);
   await expect(cardsOf(page).locator('.quiz-score')).toHaveText(

@@ -220,7 +220,7 @@ test('a newcomer clicks through the first hour, which fits the screen, and keeps
   await changeLanguage(page, 'Deutsch');
   await expect(page.locator('.tour-end')).toContainText('Ihre Ausfallzeit', LONG_TIMEOUT);
   await expect(figures).toHaveText(measured);
-  await page.getByRole('link', { name: /^Weiter: / }).press('Enter');
+  await page.getByRole('link', { name: 'Den Kurzkurs beginnen' }).press('Enter');
   await expect(page).toHaveURL(/\/clustering\/what-a-cluster-is\//);
   await page.goto('/en/labs/lab-01/');
   await expect(admin.tree).toBeVisible(LONG_TIMEOUT);

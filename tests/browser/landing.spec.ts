@@ -23,7 +23,10 @@ test('one click on the landing page shows a failover', async ({ page }) => {
   expect(downloads).toHaveLength(1);
   await expect(cluster.locator('[data-counter=lost]')).toHaveText('VM 100 data lost 2:00 min');
   await expect.poll(() => spoken.join()).toMatch(/running on PMX2.* downtime: \d min.* data lost: 120 s\./);
-  await expect(cluster.getByRole('link', { name: 'sandbox' })).toHaveAttribute('href', '/en/sandbox/');
+  await expect(cluster.getByRole('link', { name: 'Why does this take' })).toHaveAttribute(
+    'href',
+    '/en/tour/',
+  );
   await expectNoViolations(page);
 
   await cluster.getByRole('button', { name: 'Turn PMX1 back on' }).click();
@@ -64,20 +67,20 @@ for (const { lang, root } of LANGUAGES) {
       await openFully(page, root);
       await expect(primary).toHaveCount(1);
       await expect(primary).toBeInViewport();
-      // The failover adds a link to the sandbox.
+      // The failover adds a link to the tour.
       await page.locator('.failover-run').click();
       await expect(page.locator('.failover a')).toBeVisible();
       expect(await page.locator('a[href]').count()).toBeLessThanOrEqual(45);
     };
     await expectShortPage();
-    await expect(primary).toHaveAttribute('href', `${root}first-hour/`);
+    await expect(primary).toHaveAttribute('href', `${root}tour/`);
     await expect(progress).toBeHidden();
     await expect(page.getByRole('banner')).toContainText('Webinar');
 
-    await page.getByRole('link', { name: /short course|Kurzkurs/ }).click();
-    await page.waitForURL(`**${root}course/`);
-    const networkIsQuiet = watchNetwork(page);
     await primary.click();
+    await page.waitForURL(`**${root}tour/`);
+    const networkIsQuiet = watchNetwork(page);
+    await page.locator('a[data-next-step]').click();
     await page.waitForURL(/what-a-cluster-is/);
     await networkIsQuiet();
     await page.locator('a[data-next-step]').click();
@@ -85,6 +88,11 @@ for (const { lang, root } of LANGUAGES) {
     await expectShortPage();
     await expect(primary).toHaveAttribute('href', `${root}clustering/live-migration/`);
     await expect(progress).toHaveText(/^1 (of|von) 18$/);
+    await expect(page.locator('.path li:has(.read-mark:visible)')).toHaveAttribute('data-stop', 'tour');
+    await expect(page.locator('.path [aria-current]')).toHaveAttribute('data-stop', 'core');
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.evaluate(() => scrollTo(0, 0));
+    await expect(page.locator('main a[href$="/node-down/"]').first()).toBeInViewport({ ratio: 1 });
   });
 }
 

@@ -15,7 +15,7 @@ const sidebarOf = (page: Page): Locator => page.locator('.section-pages');
 test('each of the five sections is marked and has its own sidebar', async ({ page }) => {
   await page.goto('/en/');
   for (const [name, entries] of Object.entries({
-    Course: ['The short course', 'Recap and quiz', 'Quick start', 'demo', 'Placement test'],
+    Course: ['The tour', 'The short course', 'Recap and quiz', 'Quick start', 'demo', 'Placement test'],
     Practice: ['Labs', 'Incident drills', 'Sandbox', 'Review', 'Final exam'],
     Guides: ['All how-to guides', 'Cheat sheet', 'Glossary', 'VMware', 'own hardware', 'Simulator accuracy'],
     Tools: ['Overview', 'Availability calculator', 'capacity', 'Expand', 'planner', 'Remove', 'My cluster'],
@@ -57,10 +57,10 @@ test('the sidebar scrolls to a late lesson', async ({ page }) => {
   await expect(sidebarOf(page).locator('[aria-current]')).toBeInViewport({ ratio: 1 });
 });
 
-test('the review has the cards and the mixed quiz', async ({ page }) => {
+test('the review has the cards and the quizzes', async ({ page }) => {
   await page.goto('/en/flash-cards/');
-  await page.getByRole('link', { name: 'Mixed quiz' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Mixed quiz');
+  await page.getByRole('link', { name: 'Quizzes' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quizzes');
   await expect(sidebarOf(page).locator('[aria-current]')).toHaveText('Review');
 });
 

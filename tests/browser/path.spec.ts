@@ -1,12 +1,12 @@
 import { expect } from '@playwright/test';
 import { formatRecord, parseRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, readSection, withEntry } from '../../src/course/record/record.ts';
-import { CORE_LESSONS, COURSE } from '../../src/site/course/course-map.ts';
+import { CORE_LESSONS } from '../../src/site/course/course-map.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
-test('one button leads from the finished first hour through the core to its three ways on', async ({
+test('one button leads a learner who began with the quick start through the short course', async ({
   page,
 }) => {
   test.setTimeout(180_000);
@@ -17,10 +17,9 @@ test('one button leads from the finished first hour through the core to its thre
   await page.goto('/en/dual-node/qdevice/');
   await page.goto('/en/progress/');
   await expect(page.locator('.progress-totals li')).toHaveText(['Quick start done finished with help']);
-  await expect(page.locator('.progress-modules > li')).toHaveCount(COURSE.length);
   await expectNoViolations(page);
 
-  const next = page.getByRole('link', { name: /^(Continue|Next): / });
+  const next = page.getByRole('link', { name: /^(Start the short course|Next: )/ });
   for (const { slug } of CORE_LESSONS) {
     await next.press('Enter');
     await page.waitForURL(`**/${slug}/`);
@@ -32,15 +31,15 @@ test('one button leads from the finished first hour through the core to its thre
   await expect(page.locator('.site-progress')).toHaveAccessibleName(
     `Progress ${CORE_LESSONS.length} of ${CORE_LESSONS.length}`,
   );
-  await expect(page.locator('.cards a')).toHaveText(['Practise', 'Go deeper', 'Build your own']);
+  await expect(page.locator('.path [aria-current]')).toContainText('18 of 18 lessons');
 
   const stored = parseRecord(await page.evaluate(() => localStorage.getItem('quorate.record /'))).record;
   expect([...readSection(stored, 'required').keys()]).toEqual(['L5.5', 'L7.6', 'L7.5']);
 
-  // The progress page ticks the short course in each module.
-  await page.goto('/en/progress/');
-  await expect(page.locator('.progress-modules > li').first()).toContainText(/Short course 3\/3\s✓/);
-  await expect(page.locator('.progress')).not.toContainText('Already experienced');
+  await page.goto('/en/course/');
+  await expect(page.locator('.map-row > a > .read-mark:visible')).toHaveCount(CORE_LESSONS.length);
+  await expect(page.locator('.map-row[aria-current]')).toContainText('Recap and quiz');
+  await expect(page.getByText('Already experienced')).toBeHidden();
   expect(complaints).toEqual([]);
 });
 

@@ -3,7 +3,7 @@ import { byKey } from '../../src/course/quiz/local-bank.ts';
 import { shownOrder } from '../../src/course/quiz/shuffle.ts';
 import { parseRecord } from '../../src/course/record/format.ts';
 import { readEntry } from '../../src/course/record/record.ts';
-import { CORE_LESSONS, COURSE, LESSONS, PLACEMENT_QUESTIONS } from '../../src/site/course/course-map.ts';
+import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '../../src/site/course/course-map.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { placementModules } from '../../src/site/quizzes/placement.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
@@ -39,8 +39,8 @@ test('the placement test works by keyboard, survives a reload and moves the star
   const complaints = collectPageErrors(page);
   await page.setViewportSize({ width: 320, height: 640 });
   await page.goto('/en/progress/');
-  await expect(page.locator('[data-control=next-step]')).toHaveAttribute('href', '/en/first-hour/');
-  await page.locator('.next-step').getByRole('link', { name: 'Take the placement test' }).press('Enter');
+  await expect(page.locator('a[data-next-step]')).toHaveAttribute('href', '/en/tour/');
+  await page.locator('.path-next').getByRole('link', { name: 'Take the placement test' }).press('Enter');
   const start = page.getByRole('button', { name: 'Start the test' });
   await expect(start).toBeEnabled();
   await expectAccessible(page);
@@ -66,16 +66,17 @@ test('the placement test works by keyboard, survives a reload and moves the star
     `You can skip ${SKIPPED.length} of ${LESSONS.length} lessons.`,
   );
   const next = await page.locator('[data-control=next-step]').innerText();
-  expect(next).toContain(`Continue: ${CORE_LESSONS.find(({ id }) => !SKIPPED.includes(id)).title.en}`);
+  expect(next).toBe('Start the short course');
+  await expect(page.locator('.placement-parts strong')).toHaveText([/^1\. /, /^2\. /, /^3\. /, /^4\. /]);
   await expect(page.locator('.answer-review summary')).toHaveCount(keys.filter((key) => key === '0').length);
   await page.locator('.answer-review summary').first().press('Enter');
   await expect(page.locator('.answer-review .question')).toBeVisible();
   await expectAccessible(page);
 
   await page.goto('/en/progress/');
-  await expect(page.getByRole('link', { name: /placement test/ })).toBeVisible();
-  await expect(page.locator('.progress-level')).toHaveCount(0);
-  await expect(page.locator('[data-control=next-step]')).toHaveText(next);
+  await expect(page.getByRole('main').getByRole('link', { name: /placement test/ })).toBeVisible();
+  await expect(page.locator('[data-list=repeat]')).toHaveCount(0);
+  await expect(page.locator('a[data-next-step]')).toHaveText(next);
   await expect(page.locator('[data-total=lessons]')).toHaveCount(0);
   await expectAccessible(page);
   await page.goto('/en/');

@@ -29,10 +29,11 @@ test('a prepared lab leaves storage untouched until it is opened', async ({ tabs
   const tab = await tabs.create();
   await tab.open('/en/labs/');
   const before = await tab.run(STORED);
-  await tab.hover(`.lab-index a[href="${LAB}"]`);
+  await tab.hover(`.map-row a[href="${LAB}"]`);
   await tabs.prepared(LAB);
   // The first hour saves its input mode as soon as it starts.
-  await tab.open('/en/');
+  await tab.open('/en/course/');
+  await tab.hover('.path a[href="/en/first-hour/"]');
   const lab = await tabs.prepared('/en/first-hour/');
   expect(await tab.run(STORED)).toEqual(before);
   await tab.followTo(lab);

@@ -11,7 +11,7 @@ const PAGES = ['', 'course/', 'progress/', 'exam/final/', 'labs/', 'drills/'];
 const HOUR_MS = 3_600_000;
 /** Each of these is read by itself, and the rest of the page as one. */
 const PLACES =
-  '.site-progress, [data-core], [data-total], .next-step, .progress-modules > li, .exam-coverage, main li[id]';
+  '.site-progress, [data-core], [data-total], [data-stop], [data-list=quizzes] li, .exam-coverage, main li[id]';
 /** Not progress: the exam's rules, the result of one attempt, a lesson's summary and the title of the next step. */
 const IGNORED =
   'script, style, noscript, [hidden], .exam-parts, .exam-page:has(.exam-headline) > :not(.exam-coverage), .recap, .button';
@@ -31,7 +31,7 @@ function show(page: Page, record: LearnerRecord) {
         if (parent.closest(ignored)) continue;
         const place = parent.closest(places);
         const link = (place?.closest('header, nav, main') ?? document.body).localName;
-        const name = `${link} ${place?.id}${place?.dataset.total ?? place?.querySelector('details a')?.pathname ?? place?.className}`;
+        const name = `${link} ${place?.id}${place?.dataset.total ?? place?.dataset.stop ?? place?.dataset.step ?? place?.className}`;
         texts[name] = `${texts[name] ?? ''} ${walker.currentNode.textContent}`;
       }
       const ticks = document.querySelectorAll(
@@ -39,7 +39,7 @@ function show(page: Page, record: LearnerRecord) {
       );
       return {
         texts,
-        ticks: [...ticks].map((tick) => tick.dataset.labId ?? (tick.querySelector('a') ?? tick).pathname),
+        ticks: [...ticks].map((tick) => tick.dataset.labId ?? (tick.querySelector('a') ?? tick).href),
         recap: document.querySelector('.recap')?.textContent ?? '',
       };
     },
@@ -50,16 +50,14 @@ function show(page: Page, record: LearnerRecord) {
 /** The numbers in a text, each named by its place, the word before it and its total. A changed total is thus a loss. */
 function numbersIn(place: string, text: string): [string, number][] {
   const total = CORE_LESSONS.length;
-  const plain = text
-    .replace(/\s+/g, ' ')
-    .replace(/^ Short course (finished ✓ ·|✓)/, (_, end) => (end === '✓' ? ` ${total} of ${total} ✓` : '✓'));
+  const plain = text.replace(/\s+/g, ' ').replace(/^ Short course ✓/, ` ${total} of ${total} ✓`);
   const found = plain.matchAll(
-    /([A-Za-z]+:? )?(\d+) ?(of \d+|\/\d+|%|without help|named correctly)|\+(\d+)/g,
+    /([A-Za-z]+:? )?(\d+) ?(of \d+|\/\d+|%|without help|named correctly|solved)|\+(\d+)/g,
   );
   return [
     [`${place} ticks`, plain.split('✓').length - 1],
     ...[...found].map(([, word = '', value, unit = '+', more]): [string, number] => [
-      `${place} ${/^(without|named|%)/.test(unit) ? '' : word}${unit}`,
+      `${place} ${/^(without|named|solved|%)/.test(unit) ? '' : word}${unit}`,
       Number(value ?? more),
     ]),
   ];

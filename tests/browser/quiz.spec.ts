@@ -120,7 +120,10 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       expect(await quiz.innerText()).not.toMatch(/M\d+-Q\d|quorate\./);
       await page.keyboard.press('Tab');
       await expect(quiz.locator('.button-primary')).toBeFocused();
-      await expect(quiz.locator('.button-primary')).toHaveAttribute('href', `${root}first-hour/`);
+      await expect(quiz.locator('.button-primary')).toHaveAttribute(
+        'href',
+        `${root}clustering/what-a-cluster-is/`,
+      );
       await expect(page.locator('.page-end')).toBeHidden();
       await page.keyboard.press('Tab');
       await page.keyboard.press('Enter');
@@ -178,6 +181,7 @@ test('steps are moved by buttons and by dragging', async ({ page }) => {
   await expect(words.nth(0)).toHaveText(before[1] ?? '');
   await expect(steps.nth(0).getByRole('button').first()).toBeFocused();
   await expect(quiz.getByText(/jetzt an Stelle 1 von 5/)).toBeAttached();
+  await steps.last().scrollIntoViewIfNeeded();
   await steps.nth(0).dragTo(steps.nth(3));
   await expect(words.nth(3)).toHaveText(before[1] ?? '');
 });
@@ -237,10 +241,21 @@ test('a check in a lesson keeps its answer in the other language', async ({ page
   await expect(check).toHaveAttribute('data-verdict', 'wrong');
 });
 
-test('the mixed quiz draws twelve questions from all modules', async ({ page }) => {
-  await page.goto('/quiz/');
+test('the map leads to a part’s quiz under Review, which keeps its round beside the mixed one', async ({
+  page,
+}) => {
+  const label = quizOf(page).locator('.question-label');
+  await page.goto('/course/');
+  await page.locator('#part-3 summary').click();
+  await page.getByRole('link', { name: 'Quiz: ZFS', exact: true }).click();
+  await expect(page.getByRole('radio', { name: '3. ZFS' })).toBeChecked();
   await quizOf(page).getByRole('button').click();
-  await expect(quizOf(page).locator('.question-label')).toHaveText('Frage 1 von 12');
+  await expect(label).toHaveText('Frage 1 von 8');
+  await page.locator('.choice').getByText('Alle Teile').click();
+  await quizOf(page).getByRole('button', { name: 'Quiz starten' }).click();
+  await expect(label).toHaveText('Frage 1 von 12');
+  await page.locator('.choice').getByText('3. ZFS').click();
+  await expect(label).toHaveText('Frage 1 von 8');
 });
 
 test.describe('without JavaScript', () => {
@@ -277,7 +292,9 @@ for (const { right, title, hint } of [
     await expect(page.locator('.quiz-result')).toContainText(hint);
     await expect(page.locator('.core-heading p')).toContainText(right ? 'finished' : 'quiz to pass');
     await expect(page.locator('.site-progress')).toContainText(right ? /Short course\s✓/ : /(\d+) of \1/);
-    await expect(page.locator('.quiz .button-primary')).toHaveText(right ? /^Go deeper: / : /^Retry/);
-    if (right) await expect(page.locator('.cards a').last()).toBeInViewport();
+    await expect(page.locator('.quiz .button-primary')).toHaveText(
+      right ? /^Now build it yourself/ : /^Retry/,
+    );
+    if (right) await expect(page.locator('.path [aria-current]')).toContainText('Quick start');
   });
 }

@@ -66,10 +66,12 @@ const readPictures = (page: Page) =>
     .evaluateAll((all: HTMLImageElement[]) => all.map((img) => `${img.naturalWidth}x${img.naturalHeight}`));
 
 async function expectProgress(page: Page, { expected: { kept } }: Sample) {
-  await expect(page.locator('a[data-next-step]')).toContainText('Continue: ');
+  await expect(page.locator('a[data-next-step]')).toContainText(
+    /^(Continue: |Start the short course|Why two servers)/,
+  );
   const address = page.url();
   await page.goto('/en/progress/');
-  const openedLast = page.locator('.progress-steps li', { hasText: 'opened last' }).locator('a');
+  const openedLast = page.locator('[data-opened-last] a');
   if (kept.goesOnAt) await expect(openedLast).toHaveAttribute('href', `/en${kept.goesOnAt}`);
   await page.goto('/en/getting-started/');
   const read = page.locator('a[data-lesson]:not([data-section=scores]):has(.read-mark:not([hidden]))');

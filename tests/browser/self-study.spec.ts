@@ -53,7 +53,7 @@ async function expectEverything(page: Page): Promise<void> {
   await expect(page.locator('[data-lab-id="LAB-01"]')).toHaveText('Finished without help');
   await page.goto('/en/progress/');
   await expect(page.locator('[data-total=labs] strong')).toHaveText('1');
-  await expect(page.locator('[data-control=next-step]')).toContainText('Continue: Final exam');
+  await expect(page.locator('a[data-next-step]')).toContainText('Continue: Final exam');
 }
 
 test('a lab and an exam survive closing the browser, and export, delete and import', async ({
@@ -89,7 +89,6 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   browser = await launch();
   page = await browser.newPage();
   await expectEverything(page);
-  await page.locator('.progress-modules summary').nth(1).press('Enter');
   await expectAccessible(page);
   const download = page.waitForEvent('download');
   await press(page, 'Export');
@@ -100,7 +99,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await expectRefusal(page, Buffer.from('{"name":"other"}'), 'not an export');
   await expectRefusal(page, Buffer.from('{"format":"quorate-hand-in","version":1}'), 'is a hand-in');
   await expectRefusal(page, Buffer.alloc(5_000_001, ' '), 'larger than');
-  await expect(page.locator('[data-control=next-step]')).toContainText('Begin with the quick start');
+  await expect(page.locator('a[data-next-step]')).toContainText('Why two servers');
 
   await page.goto(unsolved.replace('step:create', 'step:9'));
   await expect(page.locator('.guide-steps > button')).toHaveText('Schritt 1 von 3', PATIENT);
@@ -122,8 +121,8 @@ test('the practical part resumes, is graded on its cluster and ends in a certifi
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/progress/');
   await importFile(page, Buffer.from(file));
-  await expect(page.locator('[data-control=next-step]')).toContainText('Continue: Final exam');
-  await page.locator('[data-control=next-step]').press('Enter');
+  await expect(page.locator('a[data-next-step]')).toContainText('Continue: Final exam');
+  await page.locator('a[data-next-step]').press('Enter');
   await expect(page.locator('.exam-count')).toHaveText('7 of 10 tasks complete', PATIENT);
   await page.locator('.term-entry input').fill(`ssh PMX2 pvesr enable ${vmid}-0`);
   await page.keyboard.press('Enter');

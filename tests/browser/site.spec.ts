@@ -67,7 +67,7 @@ test.describe('reading progress', () => {
     await page.goto('/');
     await expect(page.locator('a[data-next-step]')).toHaveAttribute('href', '/clustering/what-a-cluster-is/');
     await page.goto('/en/course/');
-    await expect(page.locator('.course-map [href$="/formula/"] .read-mark')).toBeVisible();
+    await expect(page.locator('.map-part [href$="/formula/"] .read-mark')).toBeVisible();
     await page.goto('/about/');
     await page.getByRole('button', { name: 'Alles löschen' }).click();
     await page.getByRole('button', { name: 'Endgültig löschen' }).click();
@@ -187,7 +187,7 @@ test('the 404 page uses the language of the URL', async ({ page }) => {
   await page.goto('/keine-lektion/');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Diese Seite gibt es nicht');
   await page.getByRole('link', { name: 'Zur Kursübersicht' }).click();
-  await expect(page.locator('.course-map').first()).toBeVisible();
+  await expect(page.locator('.map-part').first()).toBeVisible();
 });
 
 test('the search finds a lesson by keyboard, and loads only on demand', async ({ page }) => {

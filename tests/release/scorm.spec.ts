@@ -38,7 +38,7 @@ async function passExam(course: Frame): Promise<void> {
     .setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer: Buffer.from(file) });
   await course.getByRole('button', { name: 'Mit meinem Fortschritt zusammenführen' }).click();
   await expect(course.locator('.backup [role=status]')).toContainText('importiert');
-  await course.locator('a[data-control=next-step][href*="exam/final"]').click();
+  await course.locator('a[data-next-step][href*="exam/final"]').click();
   await expect(course.locator('.exam-count')).toContainText('7');
   await course.locator('.term-entry input').fill(`ssh PMX2 pvesr enable ${vmid}-0`);
   await course.page().keyboard.press('Enter');

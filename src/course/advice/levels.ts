@@ -1,5 +1,5 @@
 /** Rates a learner's level in each module from their results (the evidence) in its lessons. */
-import { isQuizPassed, type ModuleOutline } from '../record/progress.ts';
+import type { ModuleOutline } from '../record/progress.ts';
 import { type LearnerRecord, readEntry } from '../record/record.ts';
 import type { Evidence } from './evidence.ts';
 
@@ -68,15 +68,7 @@ export function moduleLevel({ lessons }: ModuleOutline, all: readonly Evidence[]
   return { level, evidence, gaps: [...new Set(mistakes.map(({ lesson }) => lesson))] };
 }
 
-/** What the progress page says about a module: lessons to read again, the quiz to take again, or nothing. */
-export type Review =
-  | { readonly kind: 'lessons'; readonly lessons: readonly string[] }
-  | { readonly kind: 'quiz' | 'none' };
-
-/** Only a lesson that is done can be repeated. The level itself is not shown, because it can fall. */
-export function reviewOf(record: LearnerRecord, { slug }: ModuleOutline, { gaps }: ModuleLevel): Review {
-  const lessons = gaps.filter((id) => readEntry(record, 'lessons', id));
-  if (lessons.length > 0) return { kind: 'lessons', lessons };
-  const score = readEntry(record, 'scores', slug);
-  return { kind: score && !isQuizPassed(score) ? 'quiz' : 'none' };
+/** The lessons to read again. Only one that is done can be repeated. The level itself is not shown, because it can fall. */
+export function lessonsToRepeat(record: LearnerRecord, { gaps }: ModuleLevel): readonly string[] {
+  return gaps.filter((id) => readEntry(record, 'lessons', id));
 }

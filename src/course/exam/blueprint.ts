@@ -88,8 +88,6 @@ export const isInBlock = (block: Block, key: string) => block.modules.includes(m
 export interface WrittenScore extends Score {
   readonly percent: number;
   readonly isPassed: boolean;
-  /** The score in each module that had questions. */
-  readonly modules: readonly (Score & { readonly id: string })[];
   readonly blocks: readonly (Score & { readonly block: Block; readonly isTooLow: boolean })[];
 }
 
@@ -105,9 +103,5 @@ export function scoreWritten(questions: readonly string[], missed: readonly stri
   const { right, total } = scoreOf(questions);
   const percent = (right * 100) / Math.max(1, total);
   const isPassed = percent >= PASS_PERCENT && !blocks.some(({ isTooLow }) => isTooLow);
-  const modules = EXAM_MODULES.map((id) => ({
-    id,
-    ...scoreOf(questions.filter((key) => moduleOfKey(key) === id)),
-  })).filter((score) => score.total > 0);
-  return { right, total, percent, isPassed, modules, blocks };
+  return { right, total, percent, isPassed, blocks };
 }

@@ -13,6 +13,7 @@ const KINDS = {
   exams: 'exams',
   lessons: 'lessons',
   required: 'required',
+  tour: 'tour',
   labs: 'labs',
   drills: 'drills',
   help: 'help',

@@ -12,7 +12,11 @@ export interface ModuleLab {
 export interface ModuleOutline {
   /** The module's slug, which is also the name of its quiz. */
   readonly slug: string;
-  readonly lessons: readonly (ModuleLesson & { readonly labs: readonly ModuleLab[] })[];
+  readonly lessons: readonly (ModuleLesson & {
+    readonly labs: readonly ModuleLab[];
+    /** The ids of the released lessons that were merged into this one. */
+    readonly replaces?: readonly string[] | undefined;
+  })[];
 }
 
 export interface Count {
@@ -31,6 +35,12 @@ export const PASS_PERCENT = 70;
 
 export const isQuizPassed = (score: Score | undefined) =>
   score !== undefined && score.right * 100 >= score.total * PASS_PERCENT;
+
+/** Whether a part's quiz is passed. The quizzes of all its modules together count as well. */
+export function isPartQuizPassed(record: LearnerRecord, quiz: string, modules: readonly string[]): boolean {
+  const isPassed = (id: string): boolean => isQuizPassed(readEntry(record, 'scores', id));
+  return isPassed(quiz) || (modules.length > 0 && modules.every(isPassed));
+}
 
 /** How many of a quiz's `total` questions must be right to pass. */
 export const passMark = (total: number) => Math.ceil((total * PASS_PERCENT) / 100);

@@ -83,6 +83,8 @@ export interface Values {
   readonly lessons: true;
   /** Marks the added lessons that this learner needs, by lesson id. See `added-lessons.ts`. */
   readonly required: true;
+  /** Marks the tour as read, under the key `read`. An LMS does not receive it. */
+  readonly tour: true;
   /** The id of the lesson that was opened last, under the key `lesson`. */
   readonly place: string;
   /** When each lesson was last opened, by lesson id. */
@@ -153,6 +155,7 @@ const isScore = (value: unknown): value is Score =>
 const CHECKS: Readonly<Record<Section, Check>> = {
   lessons: (value) => value === true,
   required: (value) => value === true,
+  tour: (value) => value === true,
   place: isText,
   visits: isCount,
   answers: shape({ isRight: isFlag }),

@@ -8,15 +8,14 @@ interface LinkData {
   readonly lang: Lang;
   readonly path: LearningPath;
   readonly page?: string;
-  readonly startLabel?: string;
 }
 
 export function initNextStepLinks(): void {
   for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-next-step]')) {
-    const { lang, path, page, startLabel }: LinkData = JSON.parse(link.dataset.nextStep ?? '');
+    const { lang, path, page }: LinkData = JSON.parse(link.dataset.nextStep ?? '');
     let shown: string | undefined;
     const draw = (): void => {
-      const { href, label, kind } = nextLink(lang, recordStore.record, pathInPackage(path), page, startLabel);
+      const { href, label, kind } = nextLink(lang, recordStore.record, pathInPackage(path), page);
       link.dataset.kind = kind;
       if (link.textContent !== label) link.textContent = label;
       // Set `href` only if the target changed. A SCORM package rewrites the URL during a click, and the same click

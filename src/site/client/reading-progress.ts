@@ -1,8 +1,9 @@
 /**
  * Marks a lesson as read when the learner presses the button, follows the link to the next step, has answered all its
- * questions, or reaches its end after some reading time.
+ * questions, or reaches its end after some reading time. The tour has no button and no questions.
  */
 import { withLessonRead } from '../../course/record/added-lessons.ts';
+import { FIRST_HOUR_ID } from '../../course/record/progress.ts';
 import { withEntry } from '../../course/record/record.ts';
 import { requestPersistence } from '../../widgets/ui/browser/persist.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
@@ -18,6 +19,8 @@ const END_IN_VIEW_MS = 2_000;
 export function trackReadingProgress(): void {
   const lessonEnd = document.querySelector<HTMLElement>('[data-mark-read]');
   if (lessonEnd) trackLesson(lessonEnd);
+  const tourEnd = document.querySelector<HTMLElement>('[data-tour-end]');
+  if (tourEnd) trackTour(tourEnd);
   const draw = () => {
     drawProgress(recordStore.record);
     if (lessonEnd) renderReadButton(lessonEnd);
@@ -37,6 +40,14 @@ function renderReadButton(lessonEnd: HTMLElement): void {
   // Setting the same text again would announce it again.
   if (note.textContent !== status) note.textContent = status;
   lessonEnd.hidden = false;
+}
+
+function trackTour(tourEnd: HTMLElement): void {
+  const mark = (): void => {
+    if (!recordStore.get('tour', 'read')) recordStore.set('tour', 'read', true);
+  };
+  markWhenSeen(tourEnd, mark);
+  tourEnd.querySelector('a')?.addEventListener('click', mark);
 }
 
 function trackLesson(lessonEnd: HTMLElement): void {
@@ -69,8 +80,8 @@ function trackLesson(lessonEnd: HTMLElement): void {
   markWhenAnswered(mark);
   const next = lessonEnd.parentElement?.querySelector<HTMLElement>('[data-next-step]');
   next?.addEventListener('click', () => {
-    // A learner who returns to the guided first hour has only looked something up.
-    if (next.dataset.kind !== 'first-hour') mark();
+    // A learner who returns to a begun quick start has only looked something up.
+    if (next.dataset.kind !== 'first-hour' || !recordStore.get('runs', `lab:${FIRST_HOUR_ID}`)) mark();
   });
 }
 

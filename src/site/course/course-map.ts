@@ -9,6 +9,7 @@ import {
   parseParts,
   parsePlacement,
 } from './course-schema.ts';
+import { groupParts } from './parts.ts';
 
 export type { CourseLesson, CourseModule } from './course-schema.ts';
 
@@ -18,8 +19,8 @@ export const readCourse = contentFile(COURSE_FILE, parseCourse);
 /** The course's modules, in the order of the talk's agenda. */
 export const COURSE = readCourse();
 
-/** The numbered parts into which the overview groups the core's modules. */
-export const PARTS = contentFile(COURSE_FILE, parseParts)();
+/** The numbered parts, each with its modules and lessons. */
+export const PARTS = groupParts(COURSE, contentFile(COURSE_FILE, parseParts)());
 
 /** The ids of the questions that the placement test draws from. */
 export const PLACEMENT_QUESTIONS = contentFile(COURSE_FILE, parsePlacement)();

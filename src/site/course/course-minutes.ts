@@ -6,7 +6,6 @@
 import { getCollection } from 'astro:content';
 import { CORE_QUIZ_SIZE } from '../../course/quiz/draw.ts';
 import { type CoreOutline, coreProgress } from '../../course/record/core-progress.ts';
-import { FIRST_HOUR_ID } from '../../course/record/progress.ts';
 import { EMPTY_RECORD } from '../../course/record/record.ts';
 import { LANGUAGES, languageFolder } from '../../i18n/language.ts';
 import { LESSON_LABS, minutesOf } from '../labs/catalog.ts';
@@ -41,9 +40,6 @@ export const CORE_OUTLINE: CoreOutline = {
 
 /** The duration of the whole core, including its quiz. */
 export const CORE_MINUTES = coreProgress(EMPTY_RECORD, CORE_OUTLINE).minutesLeft;
-
-/** The quick start's time, rounded up to five minutes. */
-export const FIRST_HOUR_MINUTES = 5 * Math.ceil((await minutesOf(FIRST_HOUR_ID)) / 5);
 
 function moduleMinutes({ lessons }: CourseModule): number {
   return lessons.reduce((sum, { id }) => sum + (reading.get(id) ?? 0) + (labs.get(id) ?? 0), 0);

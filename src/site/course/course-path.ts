@@ -4,9 +4,16 @@ import { PLACEMENT_QUIZ } from '../../course/advice/placement.ts';
 import { CORE_QUIZ } from '../../course/record/core-progress.ts';
 import type { LearningPath, LearningStep } from '../../course/record/learning-path.ts';
 import type { Lang } from '../../i18n/language.ts';
+import { fragmentTo } from '../../widgets/ui/frame/fragment.ts';
 import { FIRST_HOUR_ID } from '../exercises/catalog.ts';
+import { minutesOf } from '../labs/catalog.ts';
+import { TOUR_SLUG } from '../navigation/sections.ts';
 import { navigationTexts } from '../navigation/texts.ts';
-import { CORE_QUIZ_SLUG, COURSE, lessonSlug, quizSlug } from './course-map.ts';
+import { CORE_QUIZ_SLUG, COURSE, lessonSlug, PARTS, quizSlug } from './course-map.ts';
+
+export const TOUR_MINUTES = 12;
+/** The quick start's time, rounded up to five minutes. */
+export const FIRST_HOUR_MINUTES = 5 * Math.ceil((await minutesOf(FIRST_HOUR_ID)) / 5);
 
 /**
  * Builds the learning path in one language.
@@ -34,14 +41,23 @@ export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): Lear
     })),
     step('quiz', module.slug, quizSlug(module), { title: module.title[lang] }),
   ]);
+  const stop = (kind: 'tour' | 'first-hour' | 'drills' | 'exam', id: string, slug: string, minutes = 0) => ({
+    ...step(kind, id, slug),
+    invitation: text(`invitation.${kind}`, { minutes }),
+  });
   return {
-    firstHour: step('first-hour', FIRST_HOUR_ID, 'first-hour'),
+    tour: stop('tour', TOUR_SLUG, TOUR_SLUG, TOUR_MINUTES),
+    firstHour: stop('first-hour', FIRST_HOUR_ID, 'first-hour', FIRST_HOUR_MINUTES),
     placement: step('placement', PLACEMENT_QUIZ, 'placement'),
     steps: steps.filter(({ slug }) => hasPage(slug)),
+    parts: PARTS.map(({ quiz, number, title, modules }) => ({
+      title: text('part', { number, title: title[lang] }),
+      modules: modules.map(({ slug }) => slug),
+      quiz: step('quiz', quiz, `quiz${fragmentTo('quiz', { part: String(number) })}`, { title: title[lang] }),
+    })),
     coreQuiz: step('core-quiz', CORE_QUIZ, CORE_QUIZ_SLUG),
-    labs: step('labs', 'labs', 'labs'),
-    drills: step('drills', 'drills', 'drills'),
-    exam: step('exam', 'exam', 'exam/final'),
+    drills: stop('drills', 'drills', 'drills'),
+    exam: stop('exam', 'exam', 'exam/final'),
     done: step('done', 'done', 'exam/final'),
   };
 }

@@ -87,6 +87,8 @@ const part = z.strictObject(
   {
     /** The id of the part's first module. It ends where the next part begins. */
     from: z.string('expected the id of a module, such as M1'),
+    /** The ids of modules that belong to this part although they lie elsewhere in the talk. */
+    with: z.optional(z.array(z.string('expected the id of a module'), 'expected a list of modules')),
     title: bothLanguages,
     /** What a learner can do afterwards. */
     outcome: bothLanguages,
@@ -175,13 +177,14 @@ const course = z
   )
   .check(
     z.superRefine(({ modules, parts }, context) => {
-      for (const [index, { from }] of parts.entries())
-        if (!modules.some(({ id }) => id === from))
-          context.addIssue({
-            code: 'custom',
-            path: ['parts', index, 'from'],
-            message: `there is no module ${from}`,
-          });
+      for (const [index, part] of parts.entries())
+        for (const named of [part.from, ...(part.with ?? [])])
+          if (!modules.some(({ id }) => id === named))
+            context.addIssue({
+              code: 'custom',
+              path: ['parts', index, named === part.from ? 'from' : 'with'],
+              message: `there is no module ${named}`,
+            });
     }),
   );
 

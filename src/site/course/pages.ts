@@ -15,11 +15,6 @@ export function writtenLessons(module: CourseModule): readonly CourseLesson[] {
   return module.lessons.filter((lesson) => isWritten(module, lesson));
 }
 
-/** Whether the module has its own introduction page. */
-export function hasOverview(module: CourseModule): boolean {
-  return hasPage(module.slug);
-}
-
 /** Whether a page exists at this slug below the language root. */
 export function hasPage(slug: string): boolean {
   return slugs.has(slug);

@@ -36,8 +36,10 @@ export const LESSON_LABS = COURSE.flatMap((module) =>
   ),
 );
 
-/** The ids of the labs in which a how-to guide is practised. */
-export const GUIDE_LABS: readonly string[] = CATALOG.flatMap((entry) => (guideOf(entry) ? entry.id : []));
+/** The ids of the labs in which a how-to guide is practised, including the one that builds the dual node. */
+export const GUIDE_LABS: readonly string[] = CATALOG.filter(
+  (entry) => guideOf(entry) || entry.id === DUAL_NODE_ID,
+).map(({ id }) => id);
 
 export function labPath(lang: Lang, id: string): string {
   return pagePath(lang, labSlug(id));

@@ -19,16 +19,16 @@ interface Section {
   readonly id: 'course' | 'practice' | 'guides' | 'tools' | 'teach';
   /** The slug of the page that the section's header link opens. */
   readonly home: string;
-  /** The section's fixed sidebar entries. The sidebar adds the modules to Course, and the how-to guides to Guides. */
+  /** The section's fixed sidebar entries. The sidebar adds the parts to Course, and the how-to guides to Guides. */
   readonly entries: readonly Entry[];
   /** Further pages and folders that belong to the section. */
   readonly unlisted?: readonly string[];
 }
 
-/** The course overview, which lists the core and everything that goes deeper. */
+/** The course page, with the path and the map. */
 export const OVERVIEW_SLUG = 'course';
 
-/** The article for newcomers. It belongs to no section, and counts for no progress. */
+/** The article for newcomers, and the path's first stop. */
 export const TOUR_SLUG = 'tour';
 
 export const FOOTER_PAGES: readonly PageLink[] = [
@@ -46,7 +46,7 @@ export const SECTIONS: readonly Section[] = [
       { slug: 'demo', label: 'demo' },
       { slug: 'placement', label: 'placement' },
     ],
-    unlisted: ['progress', 'offline', ...[...COURSE, ...FOOTER_PAGES].map(({ slug }) => slug)],
+    unlisted: [TOUR_SLUG, 'progress', 'offline', ...[...COURSE, ...FOOTER_PAGES].map(({ slug }) => slug)],
   },
   {
     id: 'practice',

@@ -8,7 +8,13 @@ import { withLessonRead } from '../../../src/course/record/added-lessons.ts';
 import { CORE_QUIZ } from '../../../src/course/record/core-progress.ts';
 import { drillHelp, withDrillHelp, withDrillResult } from '../../../src/course/record/drills.ts';
 import { type LearnerRecord, readEntry, withEntry } from '../../../src/course/record/record.ts';
-import { CORE_LESSONS, COURSE, LESSONS, requiredWithLesson } from '../../../src/site/course/course-map.ts';
+import {
+  CORE_LESSONS,
+  COURSE,
+  LESSONS,
+  PARTS,
+  requiredWithLesson,
+} from '../../../src/site/course/course-map.ts';
 import { GUIDE_LABS, LESSON_LABS } from '../../../src/site/labs/catalog.ts';
 import { bank, course, idsIn, MODULES, placementResultFor } from '../../unit/course/advice/learners.ts';
 
@@ -95,11 +101,14 @@ export const randomWork: fc.Arbitrary<Work[]> = fc
     fc.array(
       fc.oneof(
         oneOf(idsOf(LESSONS)).map((id) => read(id, [id])),
+        oneOf([work('tour', (record, nowMs) => withEntry(record, 'tour', 'read', true, nowMs))]),
         labs.map((values) => lab(...values)),
-        fc.tuple(oneOf(COURSE.map(({ slug }) => slug)), rights).map((values) => quiz(...values)),
+        fc
+          .tuple(oneOf([...COURSE.map(({ slug }) => slug), ...PARTS.map((part) => part.quiz)]), rights)
+          .map((values) => quiz(...values)),
         rights.map((right) => quiz(CORE_QUIZ, right)),
         fc
-          .tuple(oneOf(course.drills.slice(0, 2)), fc.array(fc.boolean(), { minLength: 4, maxLength: 4 }))
+          .tuple(oneOf(course.drills.slice(0, 4)), fc.array(fc.boolean(), { minLength: 4, maxLength: 4 }))
           .map((values) => drill(...values)),
         fc.subarray(idsOf(MODULES)).map(placement),
         fc.tuple(oneOf([0, 2, 30]), oneOf([undefined, 3, 10]), fc.boolean()).map((values) => exam(...values)),

@@ -6,6 +6,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { DrillCase } from '../../../course/drill/case-number.ts';
 import type { Debrief } from '../../../course/drill/debrief.ts';
+import { DRILLS_BEFORE_EXAM, solvedDrills } from '../../../course/record/learning-path.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
@@ -15,6 +16,7 @@ import type { WorkbenchProps } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
+import { ContinueButton } from '../lab/Credit.tsx';
 import { CauseQuestion } from './CauseQuestion.tsx';
 import { casePath, drawCase } from './cases.ts';
 import { DebriefView } from './DebriefView.tsx';
@@ -36,9 +38,9 @@ interface Props extends CaseProps {
   readonly isGraded?: boolean;
   /**
    * Returns the link that leaves the debrief. Called when the debrief appears, because the target may depend on the
-   * result.
+   * result. `path` is the learner's next step in the course.
    */
-  readonly next: () => { readonly href: string; readonly label: string };
+  readonly next: () => { readonly href: string; readonly label: string } | 'path';
 }
 
 function gradeOf({ isPassed, result }: Debrief, lang: Lang): { isPassed: boolean; text: string } {
@@ -105,11 +107,15 @@ export function TicketWorkbench({
       lessons={lessons}
       earlier={work.earlier}
       grade={isGraded ? gradeOf(closing.debrief, lang) : undefined}
-      exit={(isPrimary) => (
-        <LinkButton isPrimary={isPrimary} href={exit.href}>
-          {exit.label}
-        </LinkButton>
-      )}
+      exit={(isPrimary) =>
+        exit === 'path' ? (
+          <ContinueButton lang={lang} isPrimary={isPrimary} />
+        ) : (
+          <LinkButton isPrimary={isPrimary} href={exit.href}>
+            {exit.label}
+          </LinkButton>
+        )
+      }
     />
   ) : (
     <CauseQuestion lang={lang} incident={incident} onAnswer={(id) => work.answer(id)} />
@@ -147,13 +153,19 @@ export function DrillView({ drillCase, ...props }: CaseProps & { readonly drillC
   const text = drillTexts(lang);
   const back = { href: pagePath(lang, 'drills'), label: text('queue') };
   const link = () => `${location.origin}${casePath(lang, number)}`;
+  const next: Props['next'] = () => {
+    const { record } = recordStore;
+    const endsStop =
+      solvedDrills(record) === DRILLS_BEFORE_EXAM && recordStore.get('drills', drillId)?.isSolved;
+    return endsStop ? 'path' : { href: casePath(lang, drawCase(record, [ticket])), label: text('again') };
+  };
   return (
     <TicketWorkbench
       {...props}
       number={number}
       store={courseTicketStore(recordStore, drillId)}
       heading={{ title: text('case', { number }), back, link }}
-      next={() => ({ href: casePath(lang, drawCase(recordStore.record, [ticket])), label: text('again') })}
+      next={next}
     />
   );
 }

@@ -18,8 +18,8 @@ import { changeAttempt } from './actions.ts';
 import './certificate.css';
 import { Button } from '../../ui/controls/Button.tsx';
 import { type ExamCourseData, ticketTitle } from './course.ts';
-import { moduleName } from './module-names.ts';
 import { dateText, examTexts } from './texts.ts';
+import { blockName } from './topic-names.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -79,10 +79,7 @@ function Parts({ lang, course, attempt, score, result }: Props) {
       <Part
         title={text('written')}
         total={text('score', { right: score.right, total: score.total, percent: Math.floor(score.percent) })}
-        rows={score.modules.map(({ id, right, total }) => [
-          moduleName(course.modules, id),
-          countOf(right, total),
-        ])}
+        rows={score.blocks.map(({ block, right, total }) => [blockName(lang, block), countOf(right, total)])}
       />
       <Part
         title={text('build')}

@@ -1,4 +1,4 @@
-/** Says which lessons the exam asks about and how many of them the learner has done, with a link to the first open one. */
+/** Says that the exam asks about all lessons and how many of them the learner has done, with a link to the first open one. */
 import { countIn } from '../../../course/record/progress.ts';
 import { readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -10,13 +10,19 @@ import { examTexts } from './texts.ts';
 export function Coverage({ lang, course }: { readonly lang: Lang; readonly course: ExamCourseData }) {
   const text = examTexts(lang);
   const { record } = useRecord();
-  const open = course.path.steps.filter(
-    ({ id }) => course.examined.includes(id) && !readEntry(record, 'lessons', id),
-  );
+  const lessons = course.path.steps.filter(({ kind }) => kind === 'lesson');
+  const open = lessons.filter(({ id }) => !readEntry(record, 'lessons', id));
   const next = open.find(({ core }) => core) ?? open[0];
   return (
     <p class="exam-coverage">
-      <strong>{text('covers')}</strong> {text('covered', { ...countIn(record, 'lessons', course.examined) })}{' '}
+      <strong>{text('covers')}</strong>{' '}
+      {text('covered', {
+        ...countIn(
+          record,
+          'lessons',
+          lessons.map(({ id }) => id),
+        ),
+      })}{' '}
       {next ? <a href={pagePath(lang, next.slug)}>{text('nextOpen', { title: next.label })}</a> : null}
     </p>
   );

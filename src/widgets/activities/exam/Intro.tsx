@@ -1,4 +1,5 @@
 /** The rules of the exam, and the button that starts it. */
+import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import {
   BLOCKS,
@@ -16,9 +17,9 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { startExam } from './actions.ts';
 import { Coverage } from './Coverage.tsx';
 import type { ExamCourseData } from './course.ts';
-import { moduleTitle, writtenRule } from './module-names.ts';
 import { StorageWarning } from './StorageWarning.tsx';
 import { examTexts } from './texts.ts';
+import { blockName, writtenRule } from './topic-names.ts';
 
 /** The exam's sizes and time limits, as placeholder values for its texts. */
 export const RULES = {
@@ -71,14 +72,14 @@ export function Intro({ lang, course, isLoaded }: Props) {
           <h2>{text('written')}</h2>
           <p class="exam-size">{text('writtenSize', RULES)}</p>
           <ul class="exam-blocks">
-            {BLOCKS.map((block) => (
-              <li key={block.id}>
-                <div>
-                  {block.modules.map((id) => (
-                    <p key={id}>{moduleTitle(course.modules, id)}</p>
-                  ))}
-                </div>{' '}
-                <span>{sizeOf(block)}</span>
+            {course.parts.map(({ title, modules }) => (
+              <li key={title}>
+                <b>{title}</b>
+                {BLOCKS.filter((block) => modules.includes(block.modules[0] ?? '')).map((block) => (
+                  <Fragment key={block.id}>
+                    <span>{blockName(lang, block)}</span> <span>{sizeOf(block)}</span>{' '}
+                  </Fragment>
+                ))}
               </li>
             ))}
           </ul>

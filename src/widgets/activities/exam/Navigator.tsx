@@ -6,8 +6,8 @@ import { Flag } from 'lucide-preact';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import { BLOCKS, isInBlock } from '../../../course/exam/blueprint.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { blockName } from './module-names.ts';
 import { examTexts } from './texts.ts';
+import { blockName } from './topic-names.ts';
 
 interface Props {
   readonly lang: Lang;

@@ -7,7 +7,7 @@ import { type Attempt, gradeOf } from '../../../course/exam/attempt.ts';
 import { EXAM_MODULES, scoreWritten } from '../../../course/exam/blueprint.ts';
 import { hasIncidents } from '../../../course/exam/incidents.ts';
 import { isPracticalPassed } from '../../../course/exam/tasks.ts';
-import { nextStep } from '../../../course/record/learning-path.ts';
+import { nextStep } from '../../../course/record/next-step.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { NextStepButton } from '../../study/progress/NextStepButton.tsx';
 import { AnswerReview } from '../../study/quiz/AnswerReview.tsx';
@@ -97,7 +97,7 @@ export function Results({ lang, course, attempts, justEnded }: Props) {
       ) : null}
       <StorageWarning lang={lang} />
       <div class="exam-parts">
-        <WrittenResult lang={lang} modules={course.modules} score={score} />
+        <WrittenResult lang={lang} score={score} />
         <PracticalResult
           lang={lang}
           tasks={course.tasks}

@@ -1,8 +1,8 @@
-/** The score of the written part, module by module. */
+/** The score of the written part, topic by topic. */
 import { CORE_PERCENT, type WrittenScore } from '../../../course/exam/blueprint.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { blockName, type ModuleTitles, moduleTitle, writtenRule } from './module-names.ts';
 import { examTexts } from './texts.ts';
+import { blockName, writtenRule } from './topic-names.ts';
 
 export function PassBadge({ lang, isPassed }: { readonly lang: Lang; readonly isPassed: boolean }) {
   return (
@@ -14,11 +14,10 @@ export function PassBadge({ lang, isPassed }: { readonly lang: Lang; readonly is
 
 interface Props {
   readonly lang: Lang;
-  readonly modules: ModuleTitles;
   readonly score: WrittenScore;
 }
 
-export function WrittenResult({ lang, modules, score }: Props) {
+export function WrittenResult({ lang, score }: Props) {
   const low = score.blocks.filter(({ isTooLow }) => isTooLow);
   const text = examTexts(lang);
   return (
@@ -30,9 +29,9 @@ export function WrittenResult({ lang, modules, score }: Props) {
         {text('score', { right: score.right, total: score.total, percent: Math.floor(score.percent) })}
       </p>
       <ul class="exam-blocks">
-        {score.modules.map(({ id, right, total }) => (
-          <li key={id} data-low={low.some(({ block }) => block.modules.includes(id))}>
-            <span>{moduleTitle(modules, id)}</span> <span>{`${right}/${total}`}</span>
+        {score.blocks.map(({ block, right, total, isTooLow }) => (
+          <li key={block.id} data-low={isTooLow}>
+            <span>{blockName(lang, block)}</span> <span>{`${right}/${total}`}</span>
             <span class="exam-meter" aria-hidden="true">
               <span style={{ inlineSize: `${(right * 100) / Math.max(1, total)}%` }} />
             </span>

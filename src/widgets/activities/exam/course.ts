@@ -1,7 +1,6 @@
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import type { LearningPath } from '../../../course/record/learning-path.ts';
 import type { LessonLinks } from '../drill/FurtherReading.tsx';
-import type { ModuleTitles } from './module-names.ts';
 
 /** Course data prepared at build time, so that the exam can show a result without loading the simulator. */
 export interface ExamCourseData {
@@ -13,9 +12,8 @@ export interface ExamCourseData {
    */
   readonly tickets: readonly (TicketEntry & { readonly title: string })[];
   readonly lessons: LessonLinks;
-  readonly modules: ModuleTitles;
-  /** The ids of the lessons that the written part asks about. */
-  readonly examined: readonly string[];
+  /** The parts of the course, each with the ids of its modules. */
+  readonly parts: readonly { readonly title: string; readonly modules: readonly string[] }[];
   readonly path: LearningPath;
   readonly hours: number;
 }

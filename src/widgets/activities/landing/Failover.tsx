@@ -21,10 +21,10 @@ interface Props {
   readonly texts: typeof de;
   /** The picture's initial state, rendered on the server. */
   readonly initial: ClusterView;
-  readonly sandboxHref: string;
+  readonly tourHref: string;
 }
 
-function Failover({ lang, texts, initial, sandboxHref }: Props) {
+function Failover({ lang, texts, initial, tourHref }: Props) {
   const [run] = useState(() => new FailoverRun());
   const [isLoading, setLoading] = useState(false);
   const phase = run.phase.value;
@@ -79,7 +79,7 @@ function Failover({ lang, texts, initial, sandboxHref }: Props) {
         <Button class="failover-run" onClick={onClick}>
           {isLoading ? texts.loading : label}
         </Button>
-        {phase === 'ready' ? <span>{texts.invitation}</span> : <a href={sandboxHref}>{texts.sandbox}</a>}
+        {phase === 'ready' ? <span>{texts.invitation}</span> : <a href={tourHref}>{texts.why}</a>}
         <Button isQuiet aria-label={texts.reset} title={texts.reset} onClick={() => run.reset()}>
           <RotateCcw size={18} aria-hidden="true" />
         </Button>

@@ -8,7 +8,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { costTexts } from '../drill/costs.ts';
-import { writtenRule } from '../exam/module-names.ts';
+import { writtenRule } from '../exam/topic-names.ts';
 import { metText, StatusWord } from './Outcome.tsx';
 import { helpText, isQuestionTask, noteTexts, type ResultsTexts } from './texts.ts';
 

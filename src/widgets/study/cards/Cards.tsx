@@ -20,8 +20,8 @@ import {
   doneSentence,
   dueTextsByGrade,
   KINDS,
-  type Module,
   missedIn,
+  type PartDeck,
   SIDES,
   type Side,
 } from './model.ts';
@@ -33,14 +33,14 @@ interface Props {
   readonly lang: Lang;
   /** All cards, in the order in which the course explains their subjects. */
   readonly cards: readonly CardFace[];
-  readonly modules: readonly Module[];
+  readonly parts: readonly PartDeck[];
 }
 
-function Cards({ lang, cards, modules }: Props) {
+function Cards({ lang, cards, parts }: Props) {
   const text = cardTexts(lang);
   const { memory, nowMs, isReady, notice, read, missed, answer, forgetAll } = useCards(
     lang,
-    modules.map(({ id }) => id),
+    parts.flatMap(({ modules }) => modules),
   );
   const [deckName, setDeckName] = useState('');
   const [side, setSide] = useState<Side>('term');
@@ -49,7 +49,7 @@ function Cards({ lang, cards, modules }: Props) {
   const shouldMoveFocus = useRef(false);
 
   const deck = deckOf(cards, deckName, side, memory, read);
-  const questions = missedIn(missed, deckName, modules);
+  const questions = missedIn(missed, deckName, parts);
   const { queue, due, unseen, next } = dailyCards(
     [...questions.keys(), ...deck.keys()],
     memory,
@@ -76,7 +76,7 @@ function Cards({ lang, cards, modules }: Props) {
   };
 
   const count = (slug: string) =>
-    deckOf(cards, slug, side, memory, read).size + missedIn(missed, slug, modules).size;
+    deckOf(cards, slug, side, memory, read).size + missedIn(missed, slug, parts).size;
   const rating = {
     lang,
     nextDueTexts: dueTextsByGrade(cardHistory, nowMs, lang),
@@ -99,7 +99,7 @@ function Cards({ lang, cards, modules }: Props) {
               value: kind,
               label: text('deckOf', { module: text(`kind.${kind}`), count: count(kind) }),
             })),
-            ...modules.map(({ slug, title }) => ({
+            ...parts.map(({ deck: slug, title }) => ({
               value: slug,
               label: text('deckOf', { module: title, count: count(slug) }),
             })),

@@ -17,6 +17,8 @@ export interface CardFace {
   readonly kind?: 'command' | 'figure';
   readonly id: string;
   readonly module: string;
+  /** The deck of the card's part. */
+  readonly part?: string | undefined;
   readonly term: string;
   /** The full form of the term if it is an abbreviation; otherwise empty. */
   readonly full: string;
@@ -27,10 +29,11 @@ export interface CardFace {
   readonly lesson: { readonly id: string; readonly name: string; readonly href: string };
 }
 
-export interface Module {
-  readonly id: string;
-  readonly slug: string;
+export interface PartDeck {
+  readonly deck: string;
   readonly title: string;
+  /** The ids of the part's modules. */
+  readonly modules: readonly string[];
 }
 
 export const SIDES = ['term', 'meaning'] as const;
@@ -42,9 +45,9 @@ export interface DeckCard extends CardFace {
 }
 
 /**
- * The cards of a deck by their ids in the learner record. `deck` is a module's slug, a kind, or `''` for all.
+ * The cards of a deck by their ids in the learner record. `deck` is a part's deck, a kind, or `''` for all.
  * Each side of a term is a card of its own. `newSide` chooses among the new ones only, so that no due card is hidden.
- * New cards come from the lessons that were `read`, unless none was or the learner has chosen a module.
+ * New cards come from the lessons that were `read`, unless none was or the learner has chosen a part.
  */
 export function deckOf(
   cards: readonly CardFace[],
@@ -53,10 +56,10 @@ export function deckOf(
   schedule: CardSchedule,
   read: readonly string[] = [],
 ): ReadonlyMap<string, DeckCard> {
-  const chosen = cards.filter(({ kind, module }) => ['', module, kind ?? 'term'].includes(deck));
+  const chosen = cards.filter(({ kind, part }) => ['', part, kind ?? 'term'].includes(deck));
   return new Map(
     chosen.flatMap((card): [string, DeckCard][] => {
-      const isOffered = read.length === 0 || card.module === deck || read.includes(card.lesson.id);
+      const isOffered = read.length === 0 || card.part === deck || read.includes(card.lesson.id);
       const sides: readonly Side[] = card.kind ? ['term'] : SIDES;
       return sides.flatMap((side): [string, DeckCard][] => {
         const id = `${card.kind ?? side}/${card.id}`;
@@ -71,10 +74,10 @@ export function deckOf(
 export function missedIn(
   missed: readonly LocalQuestion[],
   deck: string,
-  modules: readonly Module[],
+  parts: readonly PartDeck[],
 ): ReadonlyMap<string, LocalQuestion> {
-  const slugOf = (key: string) => modules.find(({ id }) => id === moduleOfKey(key))?.slug;
-  const chosen = missed.filter(({ id }) => ['', 'question', slugOf(id)].includes(deck));
+  const partOf = (key: string) => parts.find(({ modules }) => modules.includes(moduleOfKey(key)))?.deck;
+  const chosen = missed.filter(({ id }) => ['', 'question', partOf(id)].includes(deck));
   return new Map(chosen.map((question) => [missedCardId(question.id), question]));
 }
 

@@ -1,7 +1,8 @@
 /** The placement test: its start, the questions without feedback, and the result. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { type PlacementModule, questionCount } from '../../../course/advice/placement.ts';
-import { isNewcomer } from '../../../course/record/learning-path.ts';
+import { lessonsIn } from '../../../course/record/learning-path.ts';
+import { nextStep } from '../../../course/record/next-step.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
@@ -45,7 +46,9 @@ function Placement({ lang, course, modules }: Props) {
   };
 
   const count = modules.reduce((sum, module) => sum + questionCount(module), 0);
-  const module = course.modules.find(({ lessons }) => lessons.some(({ id }) => id === question?.lesson));
+  const part = course.path.parts.find((one) =>
+    lessonsIn(course.path, one).some(({ id }) => id === question?.lesson),
+  );
   return (
     <section class="quiz placement not-content" aria-label={text('title')} ref={frame} data-pagefind-ignore>
       <p class="quiz-notice" role="status">
@@ -60,7 +63,7 @@ function Placement({ lang, course, modules }: Props) {
             id={`placement-${round.at}`}
             question={question}
             seed={round.seed}
-            label={`${quizText('progress', { at: round.at + 1, count: round.queue.length })} · ${module?.title}`}
+            label={`${quizText('progress', { at: round.at + 1, count: round.queue.length })} · ${part?.title}`}
             onAnswer={(given) => withFocusMove(() => answer(given))}
           />
           <div class="quiz-foot placement-foot">
@@ -79,9 +82,9 @@ function Placement({ lang, course, modules }: Props) {
             <>
               <p>{text('intro', { count })}</p>
               <p>{text('noGuessing')}</p>
-              {isNewcomer(record, course.path) ? (
+              {nextStep(record, course.path).kind === 'tour' ? (
                 <p>
-                  {text('newcomer')} <a href={pagePath(lang, 'first-hour')}>{text('firstHour')}</a>
+                  {text('newcomer')} <a href={pagePath(lang, course.path.tour.slug)}>{text('tour')}</a>
                 </p>
               ) : null}
             </>

@@ -1,9 +1,10 @@
-/** The result of the placement test: the next step, the lessons to skip in each module, and the answers. */
+/** The result of the placement test: the next step, the lessons to skip in each part, and the answers. */
 import { BookOpen, SkipForward } from 'lucide-preact';
 import type { JSX } from 'preact';
 import { isGuessed, placementScore } from '../../../course/advice/placement.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
 import { parseRound } from '../../../course/quiz/saved-round.ts';
+import { lessonsIn } from '../../../course/record/learning-path.ts';
 import type { PlacementResult as Result } from '../../../course/record/sections.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { NextStepButton } from '../progress/NextStepButton.tsx';
@@ -21,19 +22,20 @@ interface Props {
   readonly result: Result;
 }
 
-function Modules({ lang, course, result }: Props): JSX.Element {
+function Parts({ lang, course, result }: Props): JSX.Element {
   const text = placementTexts(lang);
   return (
-    <ul class="plain-list placement-modules">
-      {course.modules.map(({ slug, title, lessons }, number) => {
+    <ul class="plain-list placement-parts">
+      {course.path.parts.map((part) => {
+        const lessons = lessonsIn(course.path, part);
         const ids = lessons.map(({ id }) => id);
         const score = placementScore(ids, result, (key) => course.lessonOf.question[idOfKey(key)]);
-        const skipped = lessons.filter(({ id }) => result.skipped.includes(id)).map((lesson) => lesson.title);
+        const skipped = lessons.filter(({ id }) => result.skipped.includes(id)).map((lesson) => lesson.label);
         return (
-          <li key={slug} data-skipped={skipped.length > 0}>
+          <li key={part.title} data-skipped={skipped.length > 0}>
             {skipped.length > 0 ? <SkipForward /> : <BookOpen />}
             <div>
-              <strong>{`${number} ${title}`}</strong>{' '}
+              <strong>{part.title}</strong>{' '}
               <p>{score.total > 0 ? text('score', { ...score }) : text('notTested')}</p>{' '}
               {skipped.length > 0 ? <p>{text('skip', { lessons: skipped.join(' · ') })}</p> : null}
             </div>
@@ -62,7 +64,7 @@ export function PlacementResult({ lang, course, result }: Props): JSX.Element {
       <p>
         <NextStepButton lang={lang} path={course.path} />
       </p>
-      <Modules lang={lang} course={course} result={result} />
+      <Parts lang={lang} course={course} result={result} />
       <p class="question-hint">
         {text(round ? 'rule' : 'earlierRule')} {text('effect')}
       </p>

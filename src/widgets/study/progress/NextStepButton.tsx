@@ -28,7 +28,7 @@ async function loadPath(lang: Lang): Promise<LearningPath> {
 }
 
 /**
- * Links to the learner's next step. Until the learning path has loaded, or if that fails, it links to the progress
+ * Links to the learner's next step. Until the learning path has loaded, or if that fails, it links to the course
  * page, which names the same step.
  */
 export function NextStepButton({ lang, from, path: known, isSkip, isPrimary = true }: Props): JSX.Element {
@@ -39,7 +39,7 @@ export function NextStepButton({ lang, from, path: known, isSkip, isPrimary = tr
   }, [lang]);
   const { href, label } = path
     ? linkAfterActivity(lang, record, pathInPackage(path), isLoaded ? location.pathname : '', from, isSkip)
-    : { href: pagePath(lang, 'progress'), label: pathTexts(lang)('unknown') };
+    : { href: pagePath(lang, 'course'), label: pathTexts(lang)('unknown') };
   if (isSkip) return <a href={href}>{label}</a>;
   return (
     <LinkButton isPrimary={isPrimary} href={href} data-control="next-step">

@@ -1,17 +1,17 @@
-/** The progress page: the learner's next step, totals so far, and what to repeat in each module. */
-import { Fragment } from 'preact';
+/** The progress page's results: totals so far, the best score of each quiz, and the lessons to repeat. */
 import { evidenceOf } from '../../../course/advice/evidence.ts';
+import { lessonsToRepeat, moduleLevel } from '../../../course/advice/levels.ts';
 import { savedAssignmentIds } from '../../../course/assignment/saved-ids.ts';
+import { isQuizPassed } from '../../../course/record/progress.ts';
+import { readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { EarlierPlacement } from './EarlierPlacement.tsx';
-import { ModuleRow } from './ModuleRow.tsx';
 import type { TitledCourse } from './outline.ts';
 import './progress.css';
-import { Recommendation } from './Recommendation.tsx';
 import { Totals } from './Totals.tsx';
 import { progressTexts } from './texts.ts';
 
@@ -20,50 +20,51 @@ interface Props {
   readonly course: TitledCourse;
 }
 
-/** The modules in the order of the overview: those of each part, and then the rest. */
-function groupsOf(lang: Lang, { parts, modules }: TitledCourse) {
-  const inParts = parts.flatMap((part) => part.modules);
-  return [
-    ...parts.map((part) => ({ ...part, modules: modules.filter(({ slug }) => part.modules.includes(slug)) })),
-    { title: progressTexts(lang)('further'), modules: modules.filter(({ slug }) => !inParts.includes(slug)) },
-  ].filter((group) => group.modules.length > 0);
-}
-
 function Progress({ lang, course }: Props) {
+  const text = progressTexts(lang);
   const { record } = useRecord();
+  const { steps, parts } = course.path;
   const evidence = evidenceOf(record, course);
-  const coreIds = course.path.steps.filter((step) => step.core).map(({ id }) => id);
+  const gaps = course.modules.flatMap((module) => lessonsToRepeat(record, moduleLevel(module, evidence)));
+  const quizzes = [...parts.map(({ quiz }) => quiz), ...steps].flatMap((step) => {
+    const score = readEntry(record, 'scores', step.id);
+    const verdict = text(isQuizPassed(score) ? 'passed' : 'failed');
+    return score ? [{ ...step, note: `${text('score', { ...score })}, ${verdict}` }] : [];
+  });
+  const openedLast = steps.find(({ id }) => id === readEntry(record, 'place', 'lesson'));
+  const lists = [
+    ['quizzes', quizzes],
+    ['repeat', steps.filter(({ id }) => gaps.includes(id)).map((step) => ({ ...step, note: '' }))],
+  ] as const;
   return (
     <div class="progress not-content" data-pagefind-ignore>
       {savedAssignmentIds(record).length > 0 ? (
         <p>
-          <LinkButton href={pagePath(lang, 'assignment')}>{progressTexts(lang)('assignments')}</LinkButton>
+          <LinkButton href={pagePath(lang, 'assignment')}>{text('assignments')}</LinkButton>
         </p>
       ) : null}
-      <Recommendation lang={lang} course={course} record={record} coreIds={coreIds} />
-      <Totals lang={lang} course={course} record={record} coreIds={coreIds} />
-      <section aria-labelledby="progress-modules">
-        <h2 id="progress-modules">{progressTexts(lang)('modules')}</h2>
-        {groupsOf(lang, course).map(({ title, modules }) => (
-          <Fragment key={title}>
-            <h3>{title}</h3>
-            <ol class="plain-list progress-modules">
-              {modules.map((module) => (
-                <ModuleRow
-                  key={module.slug}
-                  lang={lang}
-                  module={module}
-                  record={record}
-                  evidence={evidence}
-                  coreIds={coreIds}
-                />
+      <Totals lang={lang} course={course} record={record} />
+      {lists
+        .filter(([, items]) => items.length > 0)
+        .map(([name, items]) => (
+          <section key={name} data-list={name}>
+            <h2>{text(name)}</h2>
+            <p class="progress-note">{text(`${name}.rule`)}</p>
+            <ul>
+              {items.map(({ id, slug, label, note }) => (
+                <li key={id} data-step={id}>
+                  <a href={pagePath(lang, slug)}>{label}</a> <span class="progress-note">{note}</span>
+                </li>
               ))}
-            </ol>
-          </Fragment>
+            </ul>
+          </section>
         ))}
-        <EarlierPlacement lang={lang} record={record} />
-        <p class="progress-note">{progressTexts(lang)('levelRule')}</p>
-      </section>
+      {openedLast && (
+        <p data-opened-last>
+          {text('openedLast')} <a href={pagePath(lang, openedLast.slug)}>{openedLast.label}</a>
+        </p>
+      )}
+      <EarlierPlacement lang={lang} record={record} />
     </div>
   );
 }

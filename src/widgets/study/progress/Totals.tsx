@@ -22,7 +22,6 @@ interface Props {
   readonly lang: Lang;
   readonly course: TitledCourse;
   readonly record: LearnerRecord;
-  readonly coreIds: readonly string[];
 }
 
 /**
@@ -86,7 +85,7 @@ function lessonTile({ lang, course, record }: Props) {
 }
 
 export function Totals(props: Props) {
-  const { lang, course, record, coreIds } = props;
+  const { lang, course, record } = props;
   const text = progressTexts(lang);
   const labIds = course.modules.flatMap(({ lessons }) =>
     lessons.flatMap(({ labs }) => labs.map(({ id }) => id)),
@@ -96,6 +95,7 @@ export function Totals(props: Props) {
   const lessons = lessonTile(props);
   const quiz = readEntry(record, 'scores', CORE_QUIZ);
   const firstHour = labStatus(record, course.path.firstHour.id);
+  const coreIds = course.path.steps.filter((step) => step.core).map(({ id }) => id);
   const core = countIn(record, 'lessons', coreIds);
   const hasAny = (section: Section): boolean => readSection(record, section).size > 0;
   const isBegun = {

@@ -1,13 +1,7 @@
 /** Computes the URL and label of the button that leads to the learner's next step in the course. */
-import {
-  isNewcomer,
-  type LearningPath,
-  type LearningStep,
-  nextStep,
-  routeStep,
-  stepAfter,
-} from '../../../course/record/learning-path.ts';
-import { type LearnerRecord, readEntry, readSection } from '../../../course/record/record.ts';
+import type { LearningPath, LearningStep } from '../../../course/record/learning-path.ts';
+import { hasBegun, nextStep, routeStep, stepAfter } from '../../../course/record/next-step.ts';
+import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { pathTexts } from './path-texts.ts';
@@ -27,69 +21,41 @@ export interface LabOrigin {
 
 function linkTo(
   lang: Lang,
-  { kind, slug, label }: LearningStep,
-  verb: 'begin' | 'continue' | 'next' | 'deeper' = 'continue',
+  record: LearnerRecord,
+  { steps }: LearningPath,
+  step: LearningStep,
+  verb: 'continue' | 'next' = 'continue',
 ): NextLink {
+  const text = pathTexts(lang);
+  const startsCore = step.core && !steps.some(({ id, core }) => core && readEntry(record, 'lessons', id));
+  const invitation = hasBegun(record, step) ? undefined : step.invitation;
   return {
-    kind,
-    href: pagePath(lang, slug),
-    label: pathTexts(lang)(verb, { step: label }),
+    kind: step.kind,
+    href: pagePath(lang, step.slug),
+    label:
+      invitation ??
+      text(startsCore && step === steps.find(({ core }) => core) ? 'startCore' : verb, { step: step.label }),
   };
 }
 
-/** Whether the step is the learner's first lesson beyond the core. */
-function leavesCore(record: LearnerRecord, { steps }: LearningPath, step: LearningStep): boolean {
-  const deeper = steps.filter(({ kind, core }) => kind === 'lesson' && !core);
-  return (
-    steps.some(({ core }) => core) &&
-    deeper.includes(step) &&
-    !deeper.some(({ id }) => readEntry(record, 'lessons', id))
-  );
-}
-
-/** Whether the step leads from a deeper lesson into the core, of which the learner has read nothing. */
-function entersCore(
-  record: LearnerRecord,
-  { steps }: LearningPath,
-  page: string,
-  step: LearningStep,
-): boolean {
-  return (
-    step.core === true &&
-    steps.some(({ slug, core }) => slug === page && !core) &&
-    !steps.some(({ id, core }) => core && readEntry(record, 'lessons', id))
-  );
-}
-
-/** The LMS package of one module is scored on that module, so there the route follows the order of its lessons. */
+/** The LMS package of one module is scored on that module, so there the route follows the modules and their quizzes. */
 export function pathInPackage(path: LearningPath): LearningPath {
   if (typeof window === 'undefined' || !window.quorateIsModulePackage) return path;
-  return { ...path, steps: path.steps.map((step) => ({ ...step, core: false })) };
+  const steps = path.steps.map((step) => ({ ...step, core: false }));
+  const parts = steps
+    .filter(({ kind }) => kind === 'quiz')
+    .map((quiz) => ({ title: quiz.label, modules: [quiz.id], quiz }));
+  return { ...path, steps, parts };
 }
 
 /**
  * Returns the link to the learner's next step.
- * @param page The slug of the lesson, quiz or overview at whose end the link appears.
+ * @param page The slug of the tour, lesson, quiz or module at whose end the link appears.
  */
-export function nextLink(
-  lang: Lang,
-  record: LearnerRecord,
-  path: LearningPath,
-  page?: string,
-  startLabel = pathTexts(lang)('start'),
-): NextLink {
-  const resume = (step: LearningStep): NextLink =>
-    linkTo(lang, step, leavesCore(record, path, step) ? 'deeper' : 'continue');
-  if (page !== undefined) {
-    const isStart = page === 'course' && readSection(record, 'lessons').size === 0;
-    const step = stepAfter(record, path, page);
-    if (page === 'course' && !isStart) return resume(step);
-    const onward = linkTo(lang, step, isStart ? 'begin' : 'next');
-    if (page.endsWith('/quiz')) return { ...onward, label: pathTexts(lang)('skipQuiz') };
-    return entersCore(record, path, page, step) ? { ...onward, label: pathTexts(lang)('startCore') } : onward;
-  }
-  const link = resume(nextStep(record, path));
-  return isNewcomer(record, path) ? { ...link, label: startLabel } : link;
+export function nextLink(lang: Lang, record: LearnerRecord, path: LearningPath, page?: string): NextLink {
+  if (page === undefined) return linkTo(lang, record, path, nextStep(record, path));
+  const link = linkTo(lang, record, path, stepAfter(record, path, page), 'next');
+  return page.endsWith('/quiz') ? { ...link, label: pathTexts(lang)('skipQuiz') } : link;
 }
 
 /**
@@ -107,11 +73,14 @@ export function linkAfterActivity(
   const text = pathTexts(lang);
   if (from?.isHowTo) return { href: from.href, label: text('backToGuide') };
   const lesson = path.steps.find(({ slug }) => from?.path.includes(`/${slug}/`));
-  if (from && lesson && !readEntry(record, 'lessons', lesson.id))
-    return isSkip
-      ? linkTo(lang, stepAfter(record, path, lesson.slug))
-      : { href: from.href, label: text('back') };
-  const link = nextLink(lang, record, path);
+  const isUnread = lesson !== undefined && !readEntry(record, 'lessons', lesson.id);
+  if (from && isUnread && !isSkip) return { href: from.href, label: text('back') };
+  if (lesson && (isUnread || !lesson.core))
+    return linkTo(lang, record, path, stepAfter(record, path, lesson.slug));
+  const step = nextStep(record, path);
+  if (pathname.startsWith(pagePath(lang, 'quiz')) && step === path.exam)
+    return linkTo(lang, record, path, stepAfter(record, path, 'quiz'));
   // A run from a shared link earns no credit, so the activity that has just ended may still count as unfinished.
-  return pathname.startsWith(link.href) ? linkTo(lang, routeStep(record, path)) : link;
+  const isOwnPage = step === path.tour || pathname.startsWith(pagePath(lang, step.slug));
+  return linkTo(lang, record, path, isOwnPage ? routeStep(record, path) : step);
 }

@@ -12,12 +12,12 @@ import { Result } from './Result.tsx';
 import { quizTexts } from './texts.ts';
 import { type QuizSpec, useRound } from './useRound.ts';
 
-interface Props extends QuizSpec {
+export interface QuizProps extends QuizSpec {
   /** The number of questions that the quiz draws from. */
   readonly pool: number;
 }
 
-function Quiz(props: Props) {
+function Quiz(props: QuizProps) {
   const { lang, size, pool, quiz, lessons = [] } = props;
   const { record } = useRecord();
   const text = quizTexts(lang);

@@ -27,7 +27,7 @@ import { addMissedCard } from './missed.ts';
 
 export interface QuizSpec {
   readonly lang: Lang;
-  /** The quiz's id in the learner record: the module's slug, `course` or `mixed`. */
+  /** The quiz's id in the learner record: a module's slug, a part's `quiz`, `course` or `mixed`. */
   readonly quiz: string;
   /** The ids of the modules from which the questions are drawn. */
   readonly modules: readonly string[];

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { nextStep } from '../../../../src/course/record/learning-path.ts';
+import { finishedStops, stopOf } from '../../../../src/course/record/learning-path.ts';
+import { nextStep } from '../../../../src/course/record/next-step.ts';
 import { EMPTY_RECORD } from '../../../../src/course/record/record.ts';
 import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
 import { CORE_LESSONS } from '../../../../src/site/course/course-map.ts';
@@ -9,6 +10,7 @@ import {
   nextLink,
   pathInPackage,
 } from '../../../../src/widgets/study/progress/next-link.ts';
+import { pagePath } from '../../../../src/widgets/ui/frame/page-path.ts';
 import {
   answerCorrectly,
   course,
@@ -31,12 +33,11 @@ const { path } = course;
 const MODULE_0 = course.modules[0].lessons.map(({ id }) => id);
 const CORE = CORE_LESSONS.map(({ id }) => id);
 const CORE_DONE = [...read(...CORE), score('course', 8)];
-/** The lessons in the order of the route, which ends with the introduction. */
-const ROUTE = [...new Set([...CORE, ...LESSONS.filter((id) => !MODULE_0.includes(id)), ...MODULE_0])];
-/** The first lesson of the route that the placement test does not ask about in these modules. */
+/** The first core lesson that the placement test does not ask about in these modules. */
 const firstUntested = (modules: typeof MODULES) =>
-  ROUTE.find((id) => !modules.some(({ lessons }) => lessons.includes(id)));
+  CORE.find((id) => !modules.some(({ lessons }) => lessons.includes(id)));
 const FIRST_HOUR = [lab('first-hour', { solutions: 19 })];
+const TOUR = [['tour', 'read', true]];
 const BEGUN = [['runs', 'lab:first-hour', { done: 'create' }]];
 const TESTING = [['quizzes', 'placement', {}]];
 const EVERYTHING = [
@@ -52,9 +53,12 @@ const failed = (percent: number) => [
 ];
 
 const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
-  ['first-hour', 'for a newcomer', []],
-  ['first-hour', 'after only a bet', [[['bet', 'bet', 'v1']]]],
-  ['first-hour', 'after a placement test without any knowledge', [placementEntries(placementResultFor())]],
+  ['tour', 'for a newcomer', []],
+  ['tour', 'after only a bet', [[['bet', 'bet', 'v1']]]],
+  ['L1.1', 'after the tour', [TOUR]],
+  ['L1.1', 'for someone who left the first hour for the tour', [BEGUN, TOUR]],
+  ['first-hour', 'for someone who went from the tour into it', [TOUR, BEGUN]],
+  ['tour', 'after a placement test without any knowledge', [placementEntries(placementResultFor())]],
   ['first-hour', 'while it is unfinished', [read('L0.1'), BEGUN]],
   ['first-hour', 'after reading one of the lessons that it links to', [BEGUN, read('L7.3')]],
   ['L1.1', 'after only the quiz of the core', [[score('course', 5)]]],
@@ -63,7 +67,9 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
   ['L1.1', 'for someone who began with the introduction', [read('L0.1')]],
   ['L1.2', 'for someone who began with the core', [BEGUN, read('L1.1')]],
   ['L1.1', 'for someone who gave up the first hour', [BEGUN, read('L4.1', 'L4.2')]],
-  ['L1.1', 'for someone who solves drills', [DRILLS]],
+  ['drills', 'for someone who began with a drill', [DRILLS.slice(0, 1)]],
+  ['L1.2', 'for someone who read on after a drill', [DRILLS.slice(0, 1), read('L1.1')]],
+  ['L1.1', 'for someone who has only solved three drills', [DRILLS]],
   ['L3.1', 'halfway through the earlier order', [read(...LESSONS.slice(0, LESSONS.indexOf('L2.3')))]],
   ['course', 'after the core lessons', [read(...CORE)]],
   ['course', 'after failing their quiz', [read(...CORE), [score('course', 1)]]],
@@ -73,9 +79,13 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
     'after failing it and doing a deeper lab',
     [read(...CORE), [score('course', 1)], [lab('LAB-10'), ['lessons', 'L7.4', true]]],
   ],
-  ['L1.4', 'after passing their quiz', [read(...CORE), [score('course', 8)]]],
-  ['clustering', 'after the deeper lessons of a module', [CORE_DONE, read('L1.4')]],
-  ['L3.3', 'after reading on without the quizzes', [CORE_DONE, read('L1.4'), read('L2.3'), read('L3.2')]],
+  ['first-hour', 'after passing their quiz', [read(...CORE), [score('course', 8)]]],
+  ['first-hour', 'after a deeper lesson too', [CORE_DONE, read('L1.4')]],
+  ['first-hour', 'when it was begun before the short course', [BEGUN, CORE_DONE]],
+  ['drills', 'after the short course and the first hour', [FIRST_HOUR, CORE_DONE]],
+  ['drills', 'after two drills, without the first hour', [CORE_DONE, DRILLS.slice(1), read('L1.4')]],
+  ['exam', 'after three drills, without the first hour', [CORE_DONE, DRILLS]],
+  ['L1.4', 'after the short course and a failed written part', [CORE_DONE, failed(20)]],
   ['placement', 'while the test is running', [BEGUN, TESTING]],
   ['L1.1', 'when the test was abandoned', [TESTING, read('L0.1')]],
   [
@@ -83,16 +93,12 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
     'when later modules can be skipped',
     [BEGUN, placementEntries(placementResultFor('M1', 'M3', 'M4'))],
   ],
-  [
-    firstUntested(MODULES),
-    'after a perfect placement test',
-    [placementEntries(takePlacement(answerCorrectly))],
-  ],
+  ['first-hour', 'after a perfect placement test', [placementEntries(takePlacement(answerCorrectly))]],
   ['exam', 'while a part is open', [[['exams', '1', { clock: {} }]]]],
   ['exam', 'after a failed practical part', [failed(90)]],
   ['L1.1', 'after a failed written part', [read('L0.1'), failed(20)]],
-  ['labs', 'after all lessons and quizzes', [EVERYTHING.filter(([section]) => section !== 'labs')]],
-  ['drills', 'at the end of the course', [EVERYTHING]],
+  ['first-hour', 'after all lessons, labs and quizzes', [EVERYTHING]],
+  ['exam', 'after all lessons and a failed written part', [EVERYTHING, failed(20)]],
   ['exam', 'after three drills', [EVERYTHING, DRILLS]],
   ['done', 'after the exam', [[PASS]]],
 ];
@@ -104,11 +110,11 @@ describe('the next step', () => {
       expect(nextStep(recordOf(...sessions, open(lesson)), path).id).toBe(expected);
   });
 
-  it('is never a lesson beyond the first unread one of the route', () => {
+  it('is never a lesson beyond the first unread one of the short course', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(LESSONS), (lessons) => {
         const { kind, id } = nextStep(recordOf(FIRST_HOUR, ...lessons.map((one) => read(one))), path);
-        if (kind === 'lesson') expect(id).toBe(ROUTE.find((one) => !lessons.includes(one)));
+        if (kind === 'lesson') expect(id).toBe(CORE.find((one) => !lessons.includes(one)));
       }),
     );
   });
@@ -119,33 +125,83 @@ describe('the next step', () => {
   });
 });
 
+describe('the stops', () => {
+  it.each([
+    [[], []],
+    [TOUR, ['tour']],
+    [read(...CORE), []],
+    [CORE_DONE, ['core']],
+    [BEGUN, []],
+    [FIRST_HOUR, ['first-hour']],
+    [[...DRILLS.slice(1), drill('reboot-1', { isSolved: false })], []],
+    [DRILLS, ['drills']],
+    [failed(90), []],
+    [[PASS], ['exam']],
+  ])('are ticked only by their own results (%#)', (entries, ticked) => {
+    const finished = finishedStops(recordOf(entries), path);
+    expect(Object.keys(finished).filter((stop) => finished[stop])).toEqual(ticked);
+  });
+
+  it('keep the tour out of what an LMS stores', () => {
+    expect(summarize(recordOf(TOUR, read('L1.1')))).toBe(summarize(recordOf([], read('L1.1'))));
+  });
+});
+
 describe('the button', () => {
-  it('leads through the core, its quiz and then every other step, and agrees with the landing page', () => {
-    const sessions: unknown[][] = [FIRST_HOUR];
+  it('leads through the five stops in order, and the end of each page agrees with the landing page', () => {
+    const sessions: unknown[][] = [];
     const visited: string[] = [];
-    for (const _ of [...path.steps, path.coreQuiz]) {
-      const { kind, id, slug } = nextStep(recordOf(...sessions), path);
-      const atEnd = nextLink('en', recordOf(...sessions), path, slug);
+    const drills = [...DRILLS];
+    for (
+      let step = nextStep(EMPTY_RECORD, path);
+      step !== path.done;
+      step = nextStep(recordOf(...sessions), path)
+    ) {
+      const before = recordOf(...sessions);
+      const { kind, id, slug } = step;
+      const work = { tour: TOUR, 'core-quiz': [score(id, 8)], 'first-hour': FIRST_HOUR, exam: [PASS] };
+      visited.push(stopOf(step));
+      sessions.push(kind === 'drills' ? [drills.pop()] : (work[kind] ?? read(id)));
+      const after = recordOf(...sessions);
+      const atEnd = ['tour', 'lesson'].includes(kind)
+        ? nextLink('en', before, path, slug)
+        : linkAfterActivity('en', after, path, `/en/${slug}/`);
+      expect(atEnd.href).toBe(nextLink('en', after, path).href);
+    }
+    expect([...new Set(visited)]).toEqual(['tour', 'core', 'first-hour', 'drills', 'exam']);
+    expect(visited).toHaveLength(1 + CORE.length + 1 + 1 + DRILLS.length + 1);
+    expect(Object.values(finishedStops(recordOf(...sessions), path))).not.toContain(false);
+  });
+
+  it('leads from the first deeper lesson through all the others and each part’s quiz to the exam', () => {
+    const sessions: unknown[][] = [CORE_DONE, DRILLS];
+    const steps = [...path.steps, ...path.parts.map(({ quiz }) => quiz)];
+    const visited: string[] = [];
+    for (let href = '/en/clustering/central-management/'; href !== '/en/exam/final/'; ) {
+      const { kind, id, slug } = steps.find((step) => pagePath('en', step.slug) === href);
       visited.push(id);
       sessions.push(kind === 'lesson' ? read(id) : [score(id, 8)]);
-      expect(atEnd.href).toBe(nextLink('en', recordOf(...sessions), path).href);
+      const record = recordOf(...sessions);
+      ({ href } =
+        kind === 'lesson'
+          ? nextLink('en', record, path, slug)
+          : linkAfterActivity('en', record, path, '/en/quiz/'));
     }
-    expect(visited.slice(0, CORE.length + 1)).toEqual([...CORE, 'course']);
-    expect(visited.slice(CORE.length + 1).filter((id) => LESSONS.includes(id))).toEqual(
-      ROUTE.slice(CORE.length),
-    );
-    expect(new Set(visited).size).toBe(path.steps.length + 1);
-    expect(nextStep(recordOf(...sessions), path).id).toBe('labs');
+    const deeper = LESSONS.filter((id) => !CORE.includes(id));
+    expect(visited.toSorted()).toEqual([...deeper, ...path.parts.map(({ quiz }) => quiz.id)].toSorted());
   });
 
   it.each([
-    [undefined, [], 'Begin with the quick start'],
+    [undefined, [], expect.stringMatching(/^Why two servers are not enough · 12\smin$/)],
+    ['tour', [], 'Start the short course'],
+    ['tour', read('L1.1'), 'Next: Live migration'],
     [undefined, BEGUN, 'Continue: Quick start'],
     ['dual-node/qdevice', BEGUN, 'Next: Quick start'],
     ['clustering/what-a-cluster-is', [], `Next: ${CORE_LESSONS[1].title.en}`],
     ['ceph/zfs-or-ceph', read(...CORE), 'Next: Recap and quiz'],
-    [undefined, CORE_DONE, 'Go deeper: What a cluster shares, and what it does not'],
-    ['course', CORE_DONE, 'Go deeper: What a cluster shares, and what it does not'],
+    [undefined, CORE_DONE, expect.stringMatching(/^Now build it yourself: Quick start · 30\smin$/)],
+    [undefined, [...CORE_DONE, ...FIRST_HOUR], 'Now repair it: Incident drills'],
+    [undefined, [...CORE_DONE, DRILLS[0]], 'Continue: Incident drills'],
     [undefined, [...read(...CORE), score('course', 2)], 'Continue: Recap and quiz'],
     ['clustering/central-management', [], 'Start the short course'],
     ['clustering/central-management', read('L2.3'), 'Start the short course'],
@@ -153,7 +209,7 @@ describe('the button', () => {
     ['zfs/quiz', [], 'Skip the quiz'],
     ['clustering/quiz', [], 'Skip the quiz'],
   ])('has the expected label at the end of %s (%#)', (page, entries, label) => {
-    expect(nextLink('en', recordOf(entries), path, page).label).toBe(label);
+    expect(nextLink('en', recordOf(entries), path, page).label).toEqual(label);
   });
 
   it.each([
@@ -161,16 +217,16 @@ describe('the button', () => {
     ['clustering/quorum', read(...LESSONS), 'availability/formula'],
     ['ceph/zfs-or-ceph', [], 'course/quiz'],
     ['zfs/copy-on-write', [], 'zfs/pools'],
-    ['zfs/pools', read('L1.1'), 'clustering/live-migration'],
-    ['zfs/pools', CORE_DONE, 'zfs/quiz'],
-    ['zfs/quiz', CORE_DONE, 'zfs-limits/usable-capacity'],
-    ['course/quiz', read(...CORE), 'clustering/central-management'],
-    ['course', [], 'clustering/what-a-cluster-is'],
+    ['zfs/pools', read('L1.1', 'L5.2'), 'clustering/live-migration'],
+    ['zfs/pools', CORE_DONE, 'zfs-limits/usable-capacity'],
+    ['clustering/central-management', CORE_DONE, 'quiz#quiz?quiz=part:1'],
+    ['clustering/central-management', [...CORE_DONE, score('clustering', 8)], 'first-hour'],
+    ['zfs/quiz', CORE_DONE, 'first-hour'],
     ['zfs-limits', [], 'zfs-limits/growing'],
     ['zfs-limits', read('L6.3'), 'zfs-limits/usable-capacity'],
     ['getting-started/arriving', [], 'clustering/what-a-cluster-is'],
   ])('leads on from %s (%#)', (page, entries, target) => {
-    expect(nextLink('en', recordOf(entries), path, page).href).toBe(`/en/${target}/`);
+    expect(nextLink('en', recordOf(entries), path, page).href).toBe(pagePath('en', target));
   });
 
   it('stays in the module until its quiz in the LMS package of one module', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { moduleLevel, reviewOf } from '../../../../src/course/advice/levels.ts';
+import { lessonsToRepeat, moduleLevel } from '../../../../src/course/advice/levels.ts';
 import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
 
 const MODULE = { slug: 'raid', lessons: ['L4.1', 'L4.2'].map((id) => ({ id, labs: [] })) };
@@ -17,31 +17,16 @@ const result = (source, lesson, isDone, weight = 1) => ({
 });
 
 it.each([
+  ['nothing about an unopened module after one drill', EMPTY_RECORD, [result('drill', 'L4.1', true, 3)], []],
+  ['nothing about mistakes on an unread lesson', READ, [result('placement', 'L4.2', false, 3)], []],
+  ['which lesson to repeat after one wrong answer', READ, [result('check', 'L4.1', false)], ['L4.1']],
   [
-    'nothing about an unopened module after one drill',
-    EMPTY_RECORD,
-    [result('drill', 'L4.1', true, 3)],
-    { kind: 'none' },
-  ],
-  [
-    'nothing about mistakes on an unread lesson',
-    READ,
-    [result('placement', 'L4.2', false, 3)],
-    { kind: 'none' },
-  ],
-  [
-    'which lesson to repeat after one wrong answer',
-    READ,
-    [result('check', 'L4.1', false)],
-    { kind: 'lessons', lessons: ['L4.1'] },
-  ],
-  [
-    'to repeat a quiz that was not passed',
+    'nothing about a lesson when only a quiz’s total is known',
     withQuiz(2),
     [result('score', 'L4.1', false, 8)],
-    { kind: 'quiz' },
+    [],
   ],
-  ['nothing after a passed quiz', withQuiz(8), [result('score', 'L4.1', true, 8)], { kind: 'none' }],
+  ['nothing after a passed quiz', withQuiz(8), [result('score', 'L4.1', true, 8)], []],
 ])('the progress page says %s', (_, record, evidence, review) => {
-  expect(reviewOf(record, MODULE, moduleLevel(MODULE, evidence))).toEqual(review);
+  expect(lessonsToRepeat(record, moduleLevel(MODULE, evidence))).toEqual(review);
 });

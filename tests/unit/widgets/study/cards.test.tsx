@@ -12,9 +12,10 @@ import {
 import { QuestionCard } from '../../../../src/widgets/study/cards/QuestionCard.tsx';
 
 describe('new cards', () => {
-  const card = (id: string, module: string, lesson: string): CardFace => ({
+  const card = (id: string, part: string, lesson: string): CardFace => ({
     id,
-    module,
+    module: part,
+    part,
     term: id,
     full: '',
     meaning: '',
@@ -30,7 +31,7 @@ describe('new cards', () => {
     expect([ids('', ['L1.1']), ids('term', ['L1.1'])]).toEqual([['term/node'], ['term/node']]);
   });
 
-  it('come from any lesson of a chosen module, or if no lesson was read', () => {
+  it('come from any lesson of a chosen part, or if no lesson was read', () => {
     expect([ids('basics', ['L1.1']), ids('', [])]).toEqual([['term/rto'], ['term/rto', 'term/node']]);
   });
 

@@ -23,7 +23,7 @@ export function Outcome(sheet: QuestionSheet & { readonly isExam: boolean }) {
     <div class="exam exam-page learner-narrow">
       <div ref={score} tabIndex={-1}>
         {isExam ? (
-          <WrittenResult lang={lang} modules={sheet.modules} score={scoreWritten(keys, missed)} />
+          <WrittenResult lang={lang} score={scoreWritten(keys, missed)} />
         ) : (
           <p class="exam-size">{text('score', { right: keys.length - missed.length, count: keys.length })}</p>
         )}

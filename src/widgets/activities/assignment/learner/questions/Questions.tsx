@@ -46,7 +46,6 @@ export function Questions({ context: { lang, syllabus, record, id }, task }: Pro
               questions={questions}
               work={work}
               change={change}
-              modules={syllabus.modules}
               seed={task.seed}
               backHref={savedAssignmentFragment(id)}
             />

@@ -2,7 +2,6 @@ import type { Attempt } from '../../../../../course/exam/attempt.ts';
 import type { QuestionWork } from '../../../../../course/quiz/question-work.ts';
 import type { Questions } from '../../../../../course/quiz/round.ts';
 import type { Lang } from '../../../../../i18n/language.ts';
-import type { ModuleTitles } from '../../../exam/module-names.ts';
 
 /** The props shared by an assigned quiz and an assigned exam: the questions and the learner's answers. */
 export interface QuestionSheet {
@@ -14,7 +13,6 @@ export interface QuestionSheet {
   readonly work: QuestionWork;
   /** Updates the work. The callback receives the latest state, including changes from other tabs. */
   readonly change: (change: (work: QuestionWork) => QuestionWork) => void;
-  readonly modules: ModuleTitles;
   /** The URL of the assignment's overview. */
   readonly backHref: string;
 }

@@ -1,25 +1,10 @@
-/**
- * Formats the names of course modules and of blocks (groups of modules), by which the written exam groups its
- * questions.
- */
+/** Names the topics (blocks) by which the written exam groups its questions, and its pass rule. */
 import { BLOCKS, type Block, CORE_PERCENT } from '../../../course/exam/blueprint.ts';
 import { PASS_PERCENT } from '../../../course/record/progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { examTexts } from './texts.ts';
 
-export type ModuleTitles = readonly { readonly id: string; readonly title: string }[];
-
-/** Returns a module's title, as the sidebar shows it. */
-export function moduleTitle(modules: ModuleTitles, id: string): string {
-  return modules.find((module) => module.id === id)?.title ?? '';
-}
-
-/** Returns a module's number and title, such as "6 ZFS: limitations". */
-export function moduleName(modules: ModuleTitles, id: string): string {
-  return `${id.slice(1)} ${moduleTitle(modules, id)}`;
-}
-
-/** Returns the topic of a question block, such as "Dual node and live demo". */
+/** Returns the topic of a question block, such as "Availability and architectures". */
 export function blockName(lang: Lang, block: Block): string {
   return examTexts(lang)(`block.${block.id}`);
 }
