@@ -102,13 +102,11 @@ getting-started/arriving:
 
 clustering/what-a-cluster-is:
   de:
-    ein-server-ein-shop: [figure-cluster-one-server]
     corosync-verbindet-server-zum-cluster: [corosync-verbindet-die-nodes, aus-zwei-servern-wird-ein-cluster, corosync-wer-ist-da, durchgezählt]
     jeder-node-hat-dieselbe-konfiguration: [pmxcfs-verteilt-die-konfiguration, die-datei-verschieben-heißt-den-gast-verschieben, pmxcfs-was-gilt]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, zwei-fragen]
     _end: [übung, weiter]
   en:
-    one-server-one-shop: [figure-cluster-one-server]
     corosync-joins-servers-into-a-cluster: [corosync-connects-the-nodes, two-servers-become-a-cluster, corosync-who-is-there, worked-through]
     every-node-has-the-same-configuration: [pmxcfs-replicates-the-configuration, moving-the-file-is-moving-the-guest, pmxcfs-what-is-in-force]
     check-yourself: [common-misconceptions, two-questions]

@@ -167,6 +167,21 @@ function illegibleWords(stage: Element): string[] {
   ]);
 }
 
+for (const [root, width, height] of [
+  ['/', 390, 844],
+  ['/en/', 1366, 768],
+] as const) {
+  test(`the first lesson opens with a figure on the first screen (${root} at ${width} px)`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto(`${root}clustering/what-a-cluster-is/`);
+    const stage = page.locator('#figure-cluster-one-server .live-stage:visible');
+    await expect(stage.getByRole('button', { name: /PMX1/ })).toBeInViewport({ ratio: 1 });
+    await expect(stage).toBeInViewport({ ratio: 0.99 });
+  });
+}
+
 const LIVE_COMPONENTS = [...figureComponents().keys()];
 const LESSONS = lessonSlugs().filter((slug) =>
   LIVE_COMPONENTS.some((name) => readPage('en', slug).source.includes(`\n<${name} `)),

@@ -7,15 +7,16 @@ import {
   type Frame,
   type FrameInput,
   type Handle,
+  Label,
+  LabelledShop,
   liveFigureTexts,
   momentAt,
   nextOf,
   powerSwitchOf,
   Server,
-  Shop,
   textsOfFigure,
   timeOf,
-  WIDTHS,
+  twoServers,
 } from '../authoring.ts';
 import { configurationTexts } from './texts.ts';
 
@@ -24,11 +25,14 @@ const SHUTTER_S = 0.5;
 function frame(input: FrameInput): Frame {
   const { lang, layout, time } = input;
   const [text, common] = [configurationTexts(lang), liveFigureTexts(lang)];
+  const { left, middle } = twoServers(layout, 50, 136);
   // The handle's label needs room on the right.
-  const middle = WIDTHS[layout] / 2 - 24;
-  const server = { x: middle - 63, y: 46, width: 126, height: 126 };
+  const server = { ...left, x: middle - 24 - left.width / 2 };
   const off = timeOf(input, 'off');
-  const state = time >= off ? 'off' : 'on';
+  const isOff = time >= off;
+  const state = isOff ? 'off' : 'on';
+  const open = 1 - eased(time, off, SHUTTER_S);
+  const status = common(isOff ? 'shop.closed' : 'shop.open');
   const powerSwitch: Handle = {
     action: 'off',
     ...powerSwitchOf(server),
@@ -40,21 +44,24 @@ function frame(input: FrameInput): Frame {
   return {
     picture: (
       <>
-        <Customers x={middle} y={22} areTurnedAway={state === 'off'} />
+        <Customers x={server.x + 40} y={26} areTurnedAway={isOff} />
+        <Label x={server.x + 80} y={isOff ? 22 : 32} anchor="start" colour={isOff ? 'failed' : 'muted'}>
+          {common(isOff ? 'customers.turnedAway' : 'customers')}
+        </Label>
         <Server {...server} name="PMX1" state={state} />
-        <Shop x={middle} y={90} open={1 - eased(time, off, SHUTTER_S)} />
+        <LabelledShop lang={lang} layout={layout} server={server} open={open} status={status} />
       </>
     ),
     result: text(`oneServer.${state}.result`),
     detail: text(`oneServer.${state}.detail`),
-    handles: state === 'on' ? [powerSwitch] : [],
+    handles: isOff ? [] : [powerSwitch],
     nextStop: nextOf(time, [off + SHUTTER_S]),
   };
 }
 
 export const ONE_SERVER: Figure = {
   texts: textsOfFigure(configurationTexts, 'oneServer'),
-  heights: { wide: 180, narrow: 180 },
+  heights: { wide: 194, narrow: 194 },
   frame,
   stills: [momentAt(0), momentAt(1, { off: 0 })],
 };

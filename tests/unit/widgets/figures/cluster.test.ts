@@ -46,6 +46,9 @@ it('leaves PMX2 with the settings and without the disk once PMX1 is off, as the 
 it('shows one server, on and then off, in "one-server"', () => {
   const figure = FIGURES['one-server'];
   const frames = figure.stills.map((moment) => frameOf(figure, moment));
-  expect(frames.map(textsIn)).toEqual([['PMX1'], ['PMX1']]);
+  expect(frames.map(textsIn)).toEqual([
+    ['Customers', 'PMX1', 'Shop', 'open'],
+    ['Customers are', 'turned away', 'PMX1', 'Shop', 'closed'],
+  ]);
   expect(frames.map(({ result }) => result)).toEqual(['The shop is online.', 'The shop is offline.']);
 });
