@@ -1,8 +1,8 @@
-/** A node's copy of /etc/pve, and the sheets that lie in it. */
+/** A node's folder, such as its copy of /etc/pve, and the sheets that lie in it. */
 import { At, type Box, Label, type Layout, type Placement, type Point, type Tone } from '../authoring.ts';
 
 export const FOLDER_HEIGHT = 110;
-const TAB = { width: 74, height: 19 } as const;
+const TAB = { perLetter: 9.25, height: 19 } as const;
 const SHEET = { widths: { wide: 144, narrow: 108 }, height: 38, pitch: 42, fold: 8 } as const;
 
 /** The centre of a sheet in a folder, counted from 0. */
@@ -11,8 +11,8 @@ export const sheetSlotOf = ({ x, y, width }: Box, at: number): Point => ({
   y: y + TAB.height + 25 + at * SHEET.pitch,
 });
 
-export function Folder({ x, y, width, height }: Box) {
-  const tab = `M0 5q0-5 5-5H${TAB.width}l12 ${TAB.height}`;
+export function Folder({ x, y, width, height, name = '/etc/pve' }: Box & { readonly name?: string }) {
+  const tab = `M0 5q0-5 5-5H${Math.min(TAB.perLetter * name.length, width - 17)}l12 ${TAB.height}`;
   return (
     <At x={x} y={y}>
       <path
@@ -22,7 +22,7 @@ export function Folder({ x, y, width, height }: Box) {
         stroke-width={1.2}
       />
       <Label x={7} y={16} anchor="start" isBold>
-        /etc/pve
+        {name}
       </Label>
     </At>
   );
@@ -30,6 +30,7 @@ export function Folder({ x, y, width, height }: Box) {
 
 const ICONS = {
   settings: 'M-9-6H9M-9 0H9M-9 6H9M-4-8.5v5M4-2.5v5M-2 3.5v5',
+  bridge: 'M-9-7H9V4H5V8H-5V4H-9zM-4-7v4M0-7v4M4-7v4',
   user: 'M-10-8H10V8H-10zM-6.5-2a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0M-7 5q3-4 6 0M3-2h4M3 2h4',
 } as const;
 

@@ -1,5 +1,5 @@
-/** A user who is added on PMX2 appears on PMX1. With PMX1 off, PMX2 has the shop's settings, but not its disk. */
-import { Power, UserPlus } from 'lucide-preact';
+/** What the nodes share: a change in /etc/pve reaches the other node, but a disk or a bridge stays where it is. */
+import { Plus, Power, UserPlus } from 'lucide-preact';
 import { withFileWritten } from '../../explorables/cluster/quorum/model.ts';
 import { clusterSettings } from '../../explorables/cluster/quorum/settings.ts';
 import {
@@ -19,6 +19,7 @@ import {
   type Layout,
   liveFigureTexts,
   momentAt,
+  NetworkSwitch,
   nextOf,
   Order,
   orderSlotOf,
@@ -32,12 +33,12 @@ import { overCable, Pair, pairLayout } from './Pair.tsx';
 import { configurationTexts } from './texts.ts';
 
 const ORDERS = [1, 2, 3] as const;
-/** In seconds after the user is added. */
+/** In seconds after the user or the bridge is added. */
 const ADDING = { sent: 0.8, travel: 2.2, done: 3 } as const;
 /** In seconds after PMX1 is switched off. */
 const FAILURE = { noticed: 0.6, done: 1.2 } as const;
 
-/** The quorum explorer's model decides whether a change on PMX2 reaches PMX1. */
+/** The quorum explorer's model decides whether a change on one node reaches the other. */
 const VERSIONS = withFileWritten(clusterSettings(2), 2)?.versions;
 const IS_SHARED = new Set(VERSIONS).size === 1;
 
@@ -49,11 +50,16 @@ function layoutOf(layout: Layout) {
   };
   const userY = sheetSlotOf(folderIn({ x: 0, y: 0, width: 0, height: 0 }), 1).y;
   const servers = pairLayout(layout, folderY + FOLDER_HEIGHT + 8, userY);
-  return { ...servers, folders: [folderIn(servers.left), folderIn(servers.right)] as const };
+  const { left, right } = servers;
+  const networkIn = (server: Box): Box => ({ ...folderIn(server), y: diskOf(server, layout).y, height: 71 });
+  const networks = [networkIn(left), networkIn(right)] as const;
+  return { ...servers, folders: [folderIn(left), folderIn(right)] as const, networks };
 }
 
 interface Props {
   readonly input: FrameInput;
+  /** What the reader adds: a user on PMX2, or a bridge for the shop on PMX1. */
+  readonly added: 'user' | 'bridge';
 }
 
 function Disks({ input }: Props) {
@@ -81,14 +87,40 @@ function Disks({ input }: Props) {
   );
 }
 
-function Folders({ input }: Props) {
+function Networks({ input }: Props) {
+  const { lang, layout, time } = input;
+  const text = configurationTexts(lang);
+  const [first, second] = layoutOf(layout).networks;
+  const add = timeOf(input, 'add');
+  return (
+    <>
+      <Folder {...first} name="/etc/network" />
+      <Folder {...second} name="/etc/network" />
+      <At {...sheetSlotOf(first, 0)} opacity={eased(time, add, 0.4)}>
+        <NetworkSwitch x={0} y={-9} />
+        <Label x={0} y={17}>
+          {text('bridge.present')}
+        </Label>
+      </At>
+      <At {...sheetSlotOf(second, 0)} opacity={eased(time, add + ADDING.done - 0.4, 0.4)}>
+        <ToneSign x={0} y={-9} tone="failed" scale={1.8} />
+        <Label x={0} y={17} colour="failed" isBold>
+          {text('bridge.missing')}
+        </Label>
+      </At>
+    </>
+  );
+}
+
+function Folders({ input, added }: Props) {
   const { lang, layout, time } = input;
   const text = configurationTexts(lang);
   const { folders, cable } = layoutOf(layout);
   const [first, second] = folders;
   const [add, off] = [timeOf(input, 'add'), timeOf(input, 'off')];
   const sent = IS_SHARED ? eased(time, add + ADDING.sent, ADDING.travel) : 0;
-  const user = { layout, icon: 'user', tone: time < off ? 'healthy' : undefined } as const;
+  const [from, to] = added === 'user' ? [second, first] : [first, second];
+  const entry = { layout, icon: added, tone: time < off ? 'healthy' : undefined } as const;
   const kept = time >= off + FAILURE.noticed ? 'healthy' : undefined;
   return (
     <>
@@ -96,25 +128,26 @@ function Folders({ input }: Props) {
       <Sheet {...sheetSlotOf(second, 0)} layout={layout} icon="settings" tone={kept}>
         {text('sheet.settings')}
       </Sheet>
-      <Sheet {...sheetSlotOf(second, 1)} {...user} opacity={eased(time, add, 0.4)}>
-        {text('sheet.user')}
-      </Sheet>
       <At x={0} y={0} opacity={1 - 0.35 * eased(time, off, 0.5)}>
         <Folder {...first} />
         <Sheet {...sheetSlotOf(first, 0)} layout={layout} icon="settings">
           {text('sheet.settings')}
         </Sheet>
         {sent > 0 && (
-          <Sheet {...overCable(cable, sheetSlotOf(second, 1), sheetSlotOf(first, 1), sent)} {...user}>
-            {text('sheet.user')}
+          <Sheet {...overCable(cable, sheetSlotOf(from, 1), sheetSlotOf(to, 1), sent)} {...entry}>
+            {text(`sheet.${added}`)}
           </Sheet>
         )}
       </At>
+      <Sheet {...sheetSlotOf(from, 1)} {...entry} opacity={eased(time, add, 0.4)}>
+        {text(`sheet.${added}`)}
+      </Sheet>
     </>
   );
 }
 
-function ConfigurationScene({ input }: Props) {
+function ConfigurationScene(props: Props) {
+  const { input, added } = props;
   const { lang, layout, time } = input;
   const servers = layoutOf(layout);
   const { left, cable, cableLabel } = servers;
@@ -133,16 +166,16 @@ function ConfigurationScene({ input }: Props) {
       >
         {liveFigureTexts(lang)('server.off')}
       </Badge>
-      <Disks input={input} />
-      <Folders input={input} />
+      {added === 'user' ? <Disks {...props} /> : <Networks {...props} />}
+      <Folders {...props} />
     </>
   );
 }
 
-function frame(input: FrameInput): Frame {
+function frame({ input, added }: Props): Frame {
   const { lang, layout, time } = input;
   const [text, common] = [configurationTexts(lang), liveFigureTexts(lang)];
-  const { left, folders } = layoutOf(layout);
+  const { left, folders, networks } = layoutOf(layout);
   const [add, off] = [timeOf(input, 'add'), timeOf(input, 'off')];
   const phases = [
     ['failed', off],
@@ -151,19 +184,20 @@ function frame(input: FrameInput): Frame {
   ] as const;
   const phase = phases.find(([, from]) => time >= from)?.[0] ?? 'before';
   const isWide = layout === 'wide';
-  const slot = sheetSlotOf(folders[1], 1);
+  const isUser = added === 'user';
+  const slot = isUser ? sheetSlotOf(folders[1], 1) : sheetSlotOf(networks[0], 0);
   const handles: Handle[] = [];
   if (phase === 'before')
     handles.push({
       action: 'add',
       x: slot.x - (isWide ? 54 : 36),
       y: slot.y + 1,
-      icon: UserPlus,
-      name: text('add.name'),
-      label: text('add.label'),
+      icon: isUser ? UserPlus : Plus,
+      name: text(`add.${added}.name`),
+      label: text(`add.${added}.label`),
       labelSide: 'right',
     });
-  if (phase === 'added')
+  if (phase === 'added' && isUser)
     handles.push({
       action: 'off',
       ...powerSwitchOf(left),
@@ -173,10 +207,12 @@ function frame(input: FrameInput): Frame {
       label: common('switchOff'),
       labelSide: isWide ? 'right' : 'above',
     });
+  const story =
+    isUser || phase === 'failed' ? (`configuration.${phase}` as const) : (`bridge.${phase}` as const);
   return {
-    picture: <ConfigurationScene input={input} />,
-    result: text(`configuration.${phase}.result`),
-    detail: text(`configuration.${phase}.detail`),
+    picture: <ConfigurationScene input={input} added={added} />,
+    result: text(`${story}.result`),
+    detail: text(`${story}.detail`),
     handles,
     nextStop: nextOf(time, [add + ADDING.done, off + FAILURE.done]),
   };
@@ -188,7 +224,14 @@ const FAILED = momentAt(6, { add: 0, off: 4 });
 export const CONFIGURATION: Figure = {
   texts: textsOfFigure(configurationTexts, 'configuration'),
   heights: { wide: layoutOf('wide').height, narrow: layoutOf('narrow').height },
-  frame,
+  frame: (input) => frame({ input, added: 'user' }),
   stills: [ADDED, FAILED],
   states: [momentAt(0), ADDED, FAILED],
+};
+
+export const BRIDGE: Figure = {
+  texts: textsOfFigure(configurationTexts, 'bridge'),
+  heights: CONFIGURATION.heights,
+  frame: (input) => frame({ input, added: 'bridge' }),
+  stills: [momentAt(0), ADDED],
 };

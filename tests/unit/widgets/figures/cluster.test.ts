@@ -43,6 +43,23 @@ it('leaves PMX2 with the settings and without the disk once PMX1 is off, as the 
   expect(texts).toEqual(expect.arrayContaining(['closed', 'turned away', 'No disk', 'cannot start']));
 });
 
+it('shares the setting that names a new bridge, but not the bridge, as the simulator does', () => {
+  const lab = new Console('pair');
+  lab.run('PMX1', 'qm create 100');
+  expect(shownAfter('bridge').join()).not.toContain('vmbr1');
+  for (const line of ['auto vmbr1', 'iface vmbr1 inet manual', '  bridge-ports none'])
+    lab.run('PMX1', `echo '${line}' >> /etc/network/interfaces`);
+  lab.run('PMX1', 'qm set 100 --net0 virtio,bridge=vmbr1');
+  const withSetting = nodesWith(lab, 'cat /etc/pve/nodes/PMX1/qemu-server/100.conf', 'vmbr1');
+  expect(nodesWith(lab, 'cat /etc/network/interfaces', 'vmbr1')).toEqual(['PMX1']);
+  lab.run('PMX1', 'mv /etc/pve/nodes/PMX1/qemu-server/100.conf /etc/pve/nodes/PMX2/qemu-server/');
+  expect(lab.run('PMX2', 'qm start 100').text).toContain("bridge 'vmbr1' does not exist");
+
+  const texts = shownAfter('bridge', 'add');
+  expect(countOf(texts, 'uses vmbr1')).toBe(withSetting.length);
+  expect([countOf(texts, 'Bridge vmbr1'), countOf(texts, 'No vmbr1')]).toEqual([1, 1]);
+});
+
 it('shows one server, on and then off, in "one-server"', () => {
   const figure = FIGURES['one-server'];
   const frames = figure.stills.map((moment) => frameOf(figure, moment));
