@@ -45,7 +45,8 @@ export const TALK_POINTS = {
       'Wartung Mit Downtime Im Betrieb Im Betrieb',
       'Datenverlust Hohe Wahrscheinlichkeit',
       'Datendelta durch asynchrone Spiegelung Kein Datendelta',
-      'Einfache Verfügbarkeit Cluster-Verfügbarkeit Hochverfügbarkeit',
+      'Zielklasse Einfache Verfügbarkeit Cluster-Verfügbarkeit Hochverfügbarkeit',
+      'Ceph beseitigt den Datenverlust, nicht die Ausfallzeit',
     ],
     en: [
       'Single node',
@@ -56,7 +57,8 @@ export const TALK_POINTS = {
       'Maintenance With downtime While running While running',
       'Data loss High probability',
       'Data delta from asynchronous mirroring No data delta',
-      'Basic availability Cluster availability High availability',
+      'Class aimed at Basic availability Cluster availability High availability',
+      'Ceph removes the data loss, not the downtime',
     ],
   },
   'slide-8': {
