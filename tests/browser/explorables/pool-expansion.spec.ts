@@ -117,6 +117,11 @@ test('the clicker steps through the three ways to grow a pool', async ({ page })
     await page.keyboard.press('PageDown');
     await expect(extras).toHaveText([new RegExp(command)]);
     await expect(slide.locator('.game-facts b').first()).toContainText(capacity);
+    const [body, pool] = await Promise.all(
+      ['.slide-body', '.pool-drawing:visible'].map((part) => slide.locator(part).boundingBox()),
+    );
+    expect(pool.height / body.height).toBeGreaterThan(0.6);
+    expect(pool.y).toBeGreaterThanOrEqual(body.y);
   }
 });
 
