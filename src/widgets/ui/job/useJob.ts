@@ -52,6 +52,7 @@ export function useJob<Request, Part>(name: JobName, { keepsWorker = true } = {}
   };
 
   const run = (request: Request) => {
+    if (typeof Worker === 'undefined') return setState({ phase: 'broken', parts: [] });
     let activeWorker = worker.current;
     const send = (onDone: () => void, onFailed: (event: Event) => void) => {
       // The job was cancelled or replaced while it waited for a retry.
