@@ -22,27 +22,54 @@ test('the landing page leads to the tour, which begins with the bicycle and coun
 test.describe('at 320 px with reduced motion', () => {
   test.use({ viewport: { width: 320, height: 700 }, reducedMotion: 'reduce' });
 
-  test('a reader wins the three challenges by keyboard, and hears each outcome', async ({ page }) => {
+  test('a reader wins each challenge by keyboard, and hears each outcome', async ({ page }) => {
     const said = await recordAnnouncements(page);
     await page.goto('/en/course/quiz/');
     const game = page.locator(GAME);
-    const press = (name: string) => game.getByRole('button', { name }).press('Enter');
-    await press('Cut the power of PMX1');
-    await expect.poll(() => said.join(), ANSWERING).toMatch(/3 orders are lost.*Challenge 1 is solved/);
-    await expect(game.getByRole('button', { name: 'Restore the power of PMX1' })).toBeFocused();
-    await press('Again');
-    await press('Cut LAN 1 of PMX1');
-    await press('Cut LAN 2 of PMX1');
-    await expect(resultOf(page)).toContainText(/HA does not watch the LAN.*Challenge 2 is solved/, ANSWERING);
-    await press('Again');
+    const press = async (...names: string[]) => {
+      for (const name of names) await game.getByRole('button', { name }).press('Enter');
+    };
+    const hear = (text: RegExp) => expect.poll(() => said.join(), ANSWERING).toMatch(text);
+    await press('Cut LAN 1 of PMX1', 'Cut LAN 2 of PMX1');
+    await hear(/HA does not watch the LAN/);
+    await hear(/solved: Close the shop with two faults/);
+    await expect(game.getByRole('button', { name: 'Repair LAN 2 of PMX1' })).toBeFocused();
+    await press('Next challenge');
+    await hear(/Challenge 2 of 5/);
+    await press('Cut the power of PMX1', 'Restore the power of PMX1', 'Next challenge');
+    await press('Skip challenge', 'Cut the replication cable', 'Cut the power of PMX1', 'Next challenge');
+    await press('Cut link 0', 'Cut link 1', 'Safeguards');
+    await game.getByRole('checkbox', { name: 'Majority rule' }).press('Space');
+    await hear(/both sell the last bicycle/);
+    await press('Next challenge');
+    await hear(/solved: Sell the bicycle twice.*Challenge 3 of 5/);
     await press('Cut the power of PMX2');
-    await expect(resultOf(page)).toContainText('The shop stays open', ANSWERING);
     await game.getByRole('checkbox', { name: 'QDevice' }).press('Space');
-    await expect(resultOf(page)).toContainText('That solves all three challenges', ANSWERING);
+    await hear(/Who else can do it/);
     await expect(page).toHaveURL(/\?shop=without:qdevice,moves:pmx2$/);
     await expectNoSidewaysScroll(page);
     await expectNoViolations(page, { within: GAME });
   });
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
+
+  test('the challenge, the cluster and a long verdict fit below the header', async ({ page }) => {
+    await page.goto(`/tour/${GAME}?shop=moves:replication.pmx1`);
+    await expect(resultOf(page)).toContainText('HA-Master', ANSWERING);
+    const parts = [page.getByRole('banner'), page.locator(`${GAME} .live-ask:visible`), resultOf(page)];
+    const [header, challenge, verdict] = await Promise.all(parts.map((part) => part.boundingBox()));
+    expect(verdict.y + verdict.height - challenge.y).toBeLessThan(844 - header.height);
+  });
+});
+
+test('without Web Workers, the game says that it cannot play the move', async ({ page }) => {
+  await page.goto('/en/course/quiz/');
+  await page.evaluate(() => Reflect.deleteProperty(window, 'Worker'));
+  await page.getByRole('button', { name: 'Cut the power of PMX1' }).click();
+  await expect(resultOf(page)).toContainText('The simulator could not play this move');
+  await expect(page.getByText('Check your connection')).toBeHidden();
 });
 
 test('a link replays its moves, "Copy link" passes them on, and a damaged link says so', async ({
@@ -64,7 +91,7 @@ test.describe('without scripts', () => {
 
   test('the game shows a failover and a shop that stays closed', async ({ page }) => {
     await page.goto('/en/tour/');
-    await expect(page.locator(GAME).locator('p:visible')).toHaveText([/3 orders are lost/, /closed.*LAN/]);
+    await expect(page.locator(GAME).locator('p:visible')).toHaveText([/3 orders are missing/, /closed.*LAN/]);
     await expect(page.locator('.live-figure').getByRole('button')).toHaveCount(0);
   });
 });

@@ -103,7 +103,8 @@ test.each([
   expect(brokenParts(game).toSorted()).toEqual(broken);
   const labelsOf = (safeguards) => safeguards.map((one) => gameTexts('en')(`safeguard.${one}`));
   expect(labelsOf(SAFEGUARDS.filter((one) => !game.without.includes(one)))).toEqual(
-    sample.expected.kept.settings ?? labelsOf(SAFEGUARDS),
+    // These links are older than the switch for the majority rule, which stays on.
+    sample.expected.kept.settings?.concat(labelsOf(['majority'])) ?? labelsOf(SAFEGUARDS),
   );
 });
 

@@ -1,9 +1,10 @@
 /** The parts, safeguards and moves of the game "Try to close the shop", as plain data. Loads no simulator. */
 
-export const SAFEGUARDS = ['mirror', 'replication', 'link', 'qdevice', 'ha', 'bond'] as const;
+/** Without `majority`, Corosync has `two_node: 1`, which it refuses together with a QDevice. */
+export const SAFEGUARDS = ['mirror', 'replication', 'link', 'qdevice', 'ha', 'bond', 'majority'] as const;
 export type Safeguard = (typeof SAFEGUARDS)[number];
 
-export const CHALLENGES = ['loseOrder', 'closeShop', 'spareServer'] as const;
+export const CHALLENGES = ['closeShop', 'loseOrder', 'spareServer', 'missTen', 'sellTwice'] as const;
 export type Challenge = (typeof CHALLENGES)[number];
 
 export const NODES = ['PMX1', 'PMX2'] as const;
@@ -41,7 +42,7 @@ export type PartId = keyof typeof PARTS;
 export interface Game {
   /** The safeguards that are switched off. */
   readonly without: readonly Safeguard[];
-  /** Each move breaks a part, or repairs it if it is broken. */
+  /** Each move breaks a part, or repairs it if it is broken. A repaired disk is a new one. */
   readonly moves: readonly PartId[];
 }
 
@@ -59,17 +60,11 @@ export function brokenParts({ moves }: Pick<Game, 'moves'>): readonly PartId[] {
   return [...new Set(moves)].filter((id) => moves.filter((move) => move === id).length % 2 === 1);
 }
 
-/** Whether a node has no working disk, or no working LAN cable. */
-export function hasLostAll(game: Game, node: NodeName, kind: 'disk' | 'lan'): boolean {
-  const broken = brokenParts(game);
-  return partsIn(game)
-    .filter((id) => partOf(id).kind === kind && partOf(id).node === node)
-    .every((id) => broken.includes(id));
-}
-
 /** The same moves with one safeguard switched over. Moves on a part that goes with it are dropped. */
 export function withSafeguard(game: Game, safeguard: Safeguard, isOn: boolean): Game {
-  const without = SAFEGUARDS.filter((one) => (one === safeguard ? !isOn : game.without.includes(one)));
+  const isCoupled = safeguard === (isOn ? 'qdevice' : 'majority');
+  const switched: readonly Safeguard[] = isCoupled ? ['qdevice', 'majority'] : [safeguard];
+  const without = SAFEGUARDS.filter((one) => (switched.includes(one) ? !isOn : game.without.includes(one)));
   const parts = partsIn({ without });
   return { without, moves: game.moves.filter((move) => parts.includes(move)) };
 }

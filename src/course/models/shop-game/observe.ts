@@ -1,25 +1,20 @@
 /** Watches the simulated cluster as the shop's customers would, and keeps track of where their orders are. */
-import type { World } from '../../../simulator/cluster.ts';
-import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
+import { isReachedByClients } from '../../../simulator/guests/client-reach.ts';
 import { findGuest } from '../../../simulator/guests/config.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { guestStates, targetId } from '../../../simulator/replication/state.ts';
 import { GUEST } from '../../worlds/start.ts';
-import { newestDataMs } from '../faults/copies.ts';
-import { START_MS } from './cluster.ts';
+import { poolDisksOf, START_MS } from './cluster.ts';
 import { NODES, type NodeName } from './game.ts';
 import { CUSTOMER_S, type NodeView, otherNode, type Snapshot } from './rounds.ts';
 
 const CUSTOMER_MS = CUSTOMER_S * 1000;
-/** So many orders have come in before the first move. */
-const FIRST_ORDERS = 8;
-
-function servingNode(world: World): NodeName | undefined {
-  const span = answeredSpans(world, GUEST).at(-1);
-  return span?.untilAtMs === undefined ? NODES.find((node) => node === span?.host) : undefined;
-}
+/** When each of the eight orders before the first move was confirmed. */
+const FIRST_ORDERS_MS = Array.from({ length: 8 }, (_, at) => START_MS - (7.5 - at) * CUSTOMER_MS);
 
 /** Whether the node's watchdog has reset it, and it has not finished booting. */
-function isResetting({ os, events }: World, node: NodeName): boolean {
+function isResetting({ os, events }: ShellWorld, node: NodeName): boolean {
   if (os[node]?.boot === 'up') return false;
   const last = events.findLast(
     ({ host, type }) => host === node && (type === 'ha.watchdog-expired' || type === 'os.booted'),
@@ -27,61 +22,67 @@ function isResetting({ os, events }: World, node: NodeName): boolean {
   return last?.type === 'ha.watchdog-expired';
 }
 
-function stateOf(world: World, node: NodeName): NodeView['state'] {
+function stateOf(world: ShellWorld, node: NodeName): NodeView['state'] {
   if (isResetting(world, node)) return 'fenced';
   if (world.hardware.hosts[node]?.power === 'off') return 'off';
   return world.os[node]?.boot !== 'up' || isWritable(world, node) ? 'on' : 'blocked';
 }
 
-function shopOn(world: World, node: NodeName, owner: NodeName): NodeView['shop'] {
+function shopOn(world: ShellWorld, node: NodeName, owner: NodeName): NodeView['shop'] {
   const guest = world.guests.running[node]?.[GUEST];
   if (!guest) return node === owner ? 'stopped' : undefined;
-  if (node === servingNode(world)) return 'open';
+  if (guest.phase === 'up' && !guest.isHanging && isReachedByClients(world, node)) return 'open';
   return guest.phase === 'up' || guest.isHanging ? 'stuck' : 'booting';
 }
 
-/** Returns a function that takes a snapshot. Call it at least twice a minute, as the World's time passes. */
-export function observe(world: World): () => Snapshot {
-  /** When each order was confirmed. The first has the number 1. */
-  const confirmedMs = Array.from(
-    { length: FIRST_ORDERS },
-    (_, at) => START_MS - (FIRST_ORDERS - at - 0.5) * CUSTOMER_MS,
-  );
-  const everyOrder = () => confirmedMs.map((_, at) => at + 1);
-  const orders: Record<NodeName, readonly number[]> = { PMX1: everyOrder(), PMX2: [] };
-  const copiedMs: Record<NodeName, number> = { PMX1: 0, PMX2: 0 };
-  let nextCustomerMs = START_MS + CUSTOMER_MS / 2;
-  let turnedAway = 0;
-  let lost: readonly number[] = [];
-  let owner: NodeName = NODES[0];
+const numbersOf = (confirmedMs: readonly number[]): number[] => confirmedMs.map((_, at) => at + 1);
 
-  /** Data that is newer than anything the node wrote itself has come by replication, and replaces its own. */
-  const followReplication = (node: NodeName): void => {
-    const wrote = world.guests.answering[GUEST]?.findLast(({ host }) => host === node);
-    const ownMs = wrote ? (wrote.untilAtMs ?? world.kernel.nowMs) : 0;
-    const newestMs = newestDataMs(world, node, GUEST) ?? 0;
-    if (newestMs <= Math.max(ownMs, copiedMs[node])) return;
-    copiedMs[node] = newestMs;
-    orders[node] = orders[otherNode(node)].filter((order) => (confirmedMs[order - 1] ?? 0) <= newestMs);
+/** What a node's disks hold. A replication run replaces that with what the other node had at its start. */
+function dataOn(world: ShellWorld, node: NodeName, { nodes, confirmedMs }: Snapshot) {
+  const source = otherNode(node);
+  const lastSyncS = guestStates(world, source, GUEST)[targetId({ target: node })]?.last_sync ?? 0;
+  const syncedMs = Math.max(nodes[node].syncedMs, lastSyncS * 1000 - world.kernel.startEpochMs);
+  if (poolDisksOf(world, node).length === 0) return { syncedMs, orders: [] };
+  if (syncedMs === nodes[node].syncedMs) return { syncedMs, orders: nodes[node].orders };
+  return {
+    syncedMs,
+    orders: nodes[source].orders.filter((order) => (confirmedMs[order - 1] ?? 0) <= syncedMs),
   };
+}
 
-  return () => {
-    const serving = servingNode(world);
-    // A node without quorum may have an outdated configuration.
-    const quorate = NODES.find((node) => isWritable(world, node));
-    owner = NODES.find((node) => quorate && findGuest(world, quorate, GUEST)?.node === node) ?? owner;
-    for (const node of NODES) if (!world.guests.running[node]?.[GUEST]) followReplication(node);
-    if (world.kernel.nowMs >= nextCustomerMs) {
-      if (serving) orders[serving] = [...orders[serving], confirmedMs.push(nextCustomerMs)];
-      else turnedAway++;
-      nextCustomerMs += CUSTOMER_MS;
-    }
-    if (serving) lost = everyOrder().filter((order) => !orders[serving].includes(order));
-    const viewOf = (node: NodeName): NodeView => ({
-      state: stateOf(world, node),
-      shop: shopOn(world, node, owner),
-      orders: orders[node],
-    });
-    return { nodes: { PMX1: viewOf('PMX1'), PMX2: viewOf('PMX2') }, turnedAway, lost };
+const BEFORE_START: Snapshot = {
+  nodes: {
+    PMX1: { state: 'on', syncedMs: 0, orders: numbersOf(FIRST_ORDERS_MS) },
+    PMX2: { state: 'on', syncedMs: 0, orders: [] },
+  },
+  owner: 'PMX1',
+  confirmedMs: FIRST_ORDERS_MS,
+  turnedAway: 0,
+  missing: [],
+  lost: [],
+};
+
+/** Takes the next snapshot. Call it every `SAMPLE_S`, as the World's time passes. */
+export function observe(world: ShellWorld, before = BEFORE_START): Snapshot {
+  // A node without quorum may have an outdated configuration.
+  const quorate = NODES.find((node) => isWritable(world, node));
+  const owner =
+    NODES.find((node) => quorate && findGuest(world, quorate, GUEST)?.node === node) ?? before.owner;
+  const open = NODES.filter((node) => shopOn(world, node, owner) === 'open');
+  const hasCustomer = world.kernel.nowMs % CUSTOMER_MS === CUSTOMER_MS / 2;
+  // Two open shops take turns.
+  const seller = hasCustomer ? open[before.confirmedMs.length % open.length] : undefined;
+  const confirmedMs = seller ? [...before.confirmedMs, world.kernel.nowMs] : before.confirmedMs;
+  const viewOf = (node: NodeName): NodeView => {
+    const data = dataOn(world, node, before);
+    const orders = node === seller ? [...data.orders, confirmedMs.length] : data.orders;
+    return { ...data, orders, state: stateOf(world, node), shop: shopOn(world, node, owner) };
   };
+  const nodes = { PMX1: viewOf('PMX1'), PMX2: viewOf('PMX2') };
+  const lacking = (holders: readonly NodeName[]) =>
+    numbersOf(confirmedMs).filter((order) => !holders.some((node) => nodes[node].orders.includes(order)));
+  const lost = lacking(NODES);
+  const missing = (open.length > 0 ? lacking(open) : before.missing).filter((order) => !lost.includes(order));
+  const turnedAway = before.turnedAway + Number(hasCustomer && !seller);
+  return { nodes, owner, confirmedMs, turnedAway, missing, lost };
 }

@@ -1,47 +1,49 @@
 /** Plays a game in the simulator. Runs in the worker, in the build and in tests. */
 import type { ShellWorld } from '../../../shell/types.ts';
 import { clientView, downtimeMs } from '../../../simulator/experiments/client-view.ts';
+import { masterOf } from '../../../simulator/experiments/failover.ts';
 import type { Engine } from '../../../simulator/kernel/engine.ts';
 import { GUEST } from '../../worlds/start.ts';
 import { isWon } from './challenges.ts';
-import { applyMove, startEngine } from './cluster.ts';
+import { applyMove, setUpNewDisk, startEngine } from './cluster.ts';
 import { CHALLENGES, type Game, NODES, type PartId } from './game.ts';
 import { observe } from './observe.ts';
-import { explain } from './reason.ts';
-import { ROUND_S, type Round, SAMPLE_S, type Snapshot } from './rounds.ts';
+import { explain, noteOn } from './reason.ts';
+import { ROUND_S, type Round, SAMPLE_S } from './rounds.ts';
 
 interface Session {
   readonly engine: Engine<ShellWorld>;
-  readonly takeSnapshot: () => Snapshot;
   readonly game: Game;
   readonly round: Round;
 }
 
-function newSession({ without }: Game): Session {
+export function newSession({ without }: Game): Session {
   const engine = startEngine({ without });
-  const takeSnapshot = observe(engine.world);
-  const end = takeSnapshot();
+  const end = observe(engine.world);
   const round: Round = { snapshots: [], end, closedS: 0, reason: 'start', node: NODES[0], won: [] };
-  return { engine, takeSnapshot, game: { without, moves: [] }, round };
+  return { engine, game: { without, moves: [] }, round };
 }
 
-function afterMove(session: Session, move: PartId): Session {
-  const { engine, takeSnapshot, round: previous } = session;
+export function afterMove(session: Session, move: PartId): Session {
+  const { engine, round: previous } = session;
   const { world } = engine;
   const game = { ...session.game, moves: [...session.game.moves, move] };
   const sinceMs = world.kernel.nowMs;
+  const master = masterOf(world);
   applyMove(engine, game, move);
   const snapshots = [previous.end];
   let { end } = previous;
   for (let passedS = SAMPLE_S; passedS <= ROUND_S; passedS += SAMPLE_S) {
     engine.runUntil(sinceMs + passedS * 1000);
-    end = takeSnapshot();
+    for (const node of NODES) setUpNewDisk(engine, game, node);
+    end = observe(world, end);
     snapshots.push(end);
   }
   const closedMs = downtimeMs(clientView(world, GUEST, { sinceMs, untilMs: world.kernel.nowMs }));
   const won = CHALLENGES.filter((one) => previous.won.includes(one) || isWon(one, game, previous.end, end));
   const facts = { snapshots, end, closedS: Math.round(closedMs / 1000), won };
-  return { ...session, game, round: { ...facts, ...explain(world, game, move, facts) } };
+  const round = { ...facts, ...explain(world, game, move, facts) };
+  return { engine, game, round: { ...round, note: noteOn(world, round, master) } };
 }
 
 const leadsTo = ({ without, moves }: Game, game: Game): boolean =>

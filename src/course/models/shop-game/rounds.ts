@@ -12,12 +12,20 @@ export interface NodeView {
   readonly shop?: 'open' | 'booting' | 'stuck' | 'stopped' | undefined;
   /** The numbers of the orders on the node's disks. */
   readonly orders: readonly number[];
+  /** When the last replication run to this node began. */
+  readonly syncedMs: number;
 }
 
 export interface Snapshot {
   readonly nodes: Readonly<Record<NodeName, NodeView>>;
+  /** The node that the shop's configuration names. */
+  readonly owner: NodeName;
+  /** When each order was confirmed. The first has the number 1. */
+  readonly confirmedMs: readonly number[];
   readonly turnedAway: number;
-  /** The confirmed orders that the shop's disk lacked when it last opened. */
+  /** The orders that the shop lacked when it was last open, but that the other node's disks still hold. */
+  readonly missing: readonly number[];
+  /** The orders that no disk holds any more. */
   readonly lost: readonly number[];
 }
 
@@ -32,6 +40,11 @@ export const REASONS = {
   tie: 'dual-node/qdevice',
   notFenced: 'clustering/quorum',
   replicaAges: 'dual-node/replication',
+  replicaGone: 'dual-node/replication',
+  newDisk: 'how-to/replace-data-disk',
+  twoNode: 'dual-node/qdevice',
+  splitBrain: 'dual-node/qdevice',
+  splitOver: 'clustering/quorum',
   notNeeded: 'dual-node/architecture',
   repaired: 'dual-node/architecture',
   overwritten: 'how-to/after-failover',
@@ -40,6 +53,7 @@ export const REASONS = {
   fenced: 'live-demo/failure',
   diverged: 'clustering/quorum',
   disks: 'zfs/basics',
+  emptyDisk: 'zfs/basics',
   lan: 'dual-node/networks',
   reset: 'dual-node/qdevice',
   noQuorum: 'clustering/quorum',
@@ -61,6 +75,8 @@ export interface Round {
   readonly reason: Reason;
   /** The node that the reason is about. */
   readonly node: NodeName;
+  /** A second sentence: why a failover was slow, or what has become of the shop's data. */
+  readonly note?: 'master' | 'overwritten' | 'onlyReplica' | 'onlyBackup' | undefined;
   /** The challenges that this move or an earlier one has won. */
   readonly won: readonly Challenge[];
 }
@@ -68,5 +84,8 @@ export interface Round {
 /** The node on which customers reach the shop. */
 export const openNodeOf = ({ nodes }: Snapshot): NodeName | undefined =>
   nodes.PMX1.shop === 'open' ? 'PMX1' : nodes.PMX2.shop === 'open' ? 'PMX2' : undefined;
+
+export const isOpenTwice = ({ nodes }: Snapshot): boolean =>
+  nodes.PMX1.shop === 'open' && nodes.PMX2.shop === 'open';
 
 export const otherNode = (node: NodeName): NodeName => (node === 'PMX1' ? 'PMX2' : 'PMX1');

@@ -8,7 +8,12 @@ import {
   partOf,
   partsIn,
 } from '../../../course/models/shop-game/game.ts';
-import { openNodeOf, otherNode, type Snapshot } from '../../../course/models/shop-game/rounds.ts';
+import {
+  isOpenTwice,
+  openNodeOf,
+  otherNode,
+  type Snapshot,
+} from '../../../course/models/shop-game/rounds.ts';
 import {
   along,
   Badge,
@@ -46,8 +51,10 @@ interface StateProps {
 function Node({ lang, layout, game, snapshot, node }: StateProps & { readonly node: NodeName }) {
   const { state, shop, orders } = snapshot.nodes[node];
   const inside = insideOf(layout);
-  const missing = shop === 'open' ? snapshot.lost : [];
-  const shown = [...orders, ...missing].toSorted((a, b) => a - b).slice(-ORDERS_SHOWN);
+  // The shop keeps its lost orders in view, and leaves a place for its newest one.
+  const lost = node === snapshot.owner ? snapshot.lost.slice(Math.sign(orders.length) - ORDERS_SHOWN) : [];
+  const shown = [...lost, ...orders.slice(lost.length - ORDERS_SHOWN)].toSorted((a, b) => a - b);
+  const uncopied = isOpenTwice(snapshot) ? 'conflicting' : 'single';
   const isCopied = (order: number) => snapshot.nodes[otherNode(node)].orders.includes(order);
   const server = serverOf(layout, node);
   // On a phone, a badge can be wider than its server.
@@ -67,7 +74,7 @@ function Node({ lang, layout, game, snapshot, node }: StateProps & { readonly no
           x={inside.orders.x + (at - (ORDERS_SHOWN - 1) / 2) * 25}
           y={inside.orders.y}
           number={order}
-          state={missing.includes(order) ? 'lost' : isCopied(order) ? 'stored' : 'single'}
+          state={lost.includes(order) ? 'lost' : isCopied(order) ? 'stored' : uncopied}
           opacity={state === 'off' ? 0.55 : 1}
         />
       ))}

@@ -1,5 +1,6 @@
-/** What stands around the game's picture: the challenges, the switches and the counters. */
-import { Circle, CircleCheck } from 'lucide-preact';
+/** What stands around the game's picture: the challenge, the switches and the counters. */
+import { ChevronDown } from 'lucide-preact';
+import { useEffect, useState } from 'preact/hooks';
 import {
   CHALLENGES,
   type Challenge,
@@ -7,52 +8,67 @@ import {
   SAFEGUARDS,
   withSafeguard,
 } from '../../../course/models/shop-game/game.ts';
+import { announced } from '../../ui/announce/announced.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { type Lang, memoized } from '../authoring.ts';
 import { gameTexts } from './texts.ts';
 
-export const Challenges = memoized(
-  ({ lang, won }: { readonly lang: Lang; readonly won: readonly Challenge[] }) => {
-    const text = gameTexts(lang);
-    return (
-      <ol class="game-challenges" aria-label={text('challenges')}>
-        {CHALLENGES.map((challenge) => (
-          <li key={challenge} data-won={won.includes(challenge) || undefined}>
-            {won.includes(challenge) ? <CircleCheck role="img" aria-label={text('solved')} /> : <Circle />}
-            {text(`challenge.${challenge}`)}
-          </li>
-        ))}
-      </ol>
-    );
-  },
-);
-
-interface SwitchProps {
+interface Props {
   readonly lang: Lang;
   readonly game: Game;
+  /** The challenges that the game has won, once its round is over. */
+  readonly won: readonly Challenge[];
   readonly onChange: (game: Game) => void;
+  readonly onRestart: () => void;
 }
 
-export function Safeguards({ lang, game, onChange }: SwitchProps) {
+/** One challenge at a time, and the safeguards. A solved challenge stays solved when the reader starts again. */
+export function Header({ lang, game, won, onChange, onRestart }: Props) {
   const text = gameTexts(lang);
+  const [challenge, setChallenge] = useState<Challenge>(CHALLENGES[0]);
+  const [solved, setSolved] = useState<readonly Challenge[]>([]);
+  const [isUnfolded, setUnfolded] = useState(false);
+  const [isSolved, isWon] = [solved.includes(challenge), won.includes(challenge)];
+  useEffect(() => setSolved(isWon && !isSolved ? [...solved, challenge] : solved), [isWon, challenge]);
+  const number = CHALLENGES.indexOf(challenge) + 1;
+  const next = [...CHALLENGES.slice(number), ...CHALLENGES].find((one) => !solved.includes(one));
+  const goOn = (): void => {
+    onRestart();
+    setChallenge(next ?? challenge);
+  };
   return (
-    <fieldset class="game-safeguards">
-      <legend>{text('safeguards')}</legend>
-      {SAFEGUARDS.map((safeguard) => (
-        <label key={safeguard}>
-          <input
-            type="checkbox"
-            autocomplete="off"
-            checked={!game.without.includes(safeguard)}
-            onChange={({ currentTarget }) => onChange(withSafeguard(game, safeguard, currentTarget.checked))}
-          />
-          {text(`safeguard.${safeguard}`)}
-        </label>
-      ))}
-    </fieldset>
+    <>
+      <p class="live-ask" data-solved={isSolved || undefined} {...announced}>
+        {text(isSolved ? 'solved' : 'challenge', { number, count: CHALLENGES.length })}{' '}
+        {text(next ? `challenge.${challenge}` : 'wonAll')}
+      </p>
+      <div class="game-options">
+        <Button isQuiet class="game-fold" aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
+          {text(game.without.length > 0 ? 'safeguardsOff' : 'safeguards', { count: game.without.length })}
+          <ChevronDown aria-hidden="true" />
+        </Button>
+        {next && next !== challenge && (
+          <Button isPrimary={isSolved} isQuiet={!isSolved} onClick={goOn}>
+            {text(isSolved ? 'next' : 'skip')}
+          </Button>
+        )}
+        <fieldset class="choice-options" aria-label={text('safeguards')}>
+          {SAFEGUARDS.map((safeguard) => (
+            <Checkbox
+              key={safeguard}
+              label={text(`safeguard.${safeguard}`)}
+              value={!game.without.includes(safeguard)}
+              onChange={(isOn) => onChange(withSafeguard(game, safeguard, isOn))}
+            />
+          ))}
+        </fieldset>
+      </div>
+    </>
   );
 }
 
-const COUNTERS = ['minutes', 'turnedAway', 'lost'] as const;
+const COUNTERS = ['minutes', 'turnedAway', 'missing', 'lost'] as const;
 
 export const Counters = memoized(
   ({ lang, ...counts }: { readonly lang: Lang } & Readonly<Record<(typeof COUNTERS)[number], number>>) => (

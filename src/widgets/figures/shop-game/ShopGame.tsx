@@ -1,12 +1,6 @@
 /** The game "Try to close the shop". The reader breaks parts and switches safeguards, and the simulator answers. */
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import {
-  CHALLENGES,
-  type Challenge,
-  type Game,
-  MOVES_MAX,
-  partsIn,
-} from '../../../course/models/shop-game/game.ts';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { type Game, MOVES_MAX, partsIn } from '../../../course/models/shop-game/game.ts';
 import { REASONS, ROUND_S, type Round } from '../../../course/models/shop-game/rounds.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { writeAnchor } from '../../ui/frame/address.ts';
@@ -20,7 +14,7 @@ import { type Lang, type Layout, type Moment, timeOf, withErrorBoundary } from '
 import { gameFrame, moveText } from './frame.tsx';
 import { HEIGHTS } from './layout.ts';
 import { GAME_ANCHOR, GAME_CODEC } from './link.ts';
-import { Challenges, Counters, Safeguards } from './Panels.tsx';
+import { Counters, Header } from './Panels.tsx';
 import './shop-game.css';
 import { gameTexts } from './texts.ts';
 import { useRounds } from './useRounds.ts';
@@ -53,16 +47,6 @@ function ShopGame({ lang, start, titles }: Props) {
   const { snapshot, share, result, detail } = frameIn(shown ?? 'wide', playback.moment);
   const isOver = status === 'ready' && share === 1;
 
-  // A solved challenge stays solved when the reader starts again.
-  const [won, setWon] = useState<readonly Challenge[]>([]);
-  const [wonBefore, setWonBefore] = useState(won);
-  useEffect(() => {
-    if (!isOver) return;
-    setWonBefore(won);
-    setWon(CHALLENGES.filter((challenge) => won.includes(challenge) || round.won.includes(challenge)));
-  }, [isOver, played]);
-  const solved = won.find((challenge) => !wonBefore.includes(challenge));
-
   const [replayed, setReplayed] = useState<Game>();
   const change = (next: Game): void => {
     if (next.without !== game.without && next.moves.length > 0) setReplayed(next);
@@ -78,14 +62,17 @@ function ShopGame({ lang, start, titles }: Props) {
   const notices = [
     replayed === game && text('replayed'),
     linked.isDamaged && text('damagedLink'),
-    status === 'failed' && text('failed'),
     isFull && text('full', { count: MOVES_MAX }),
   ];
   return (
     <div class="live-player shop-game" ref={root}>
-      <p class="live-ask">{text('ask')}</p>
-      <Challenges lang={lang} won={won} />
-      <Safeguards lang={lang} game={game} onChange={change} />
+      <Header
+        lang={lang}
+        game={game}
+        won={isOver ? round.won : []}
+        onChange={change}
+        onRestart={linked.reset}
+      />
       <div class="live-stages" ref={stages}>
         {LAYOUTS.map((layout) => (
           <Stage
@@ -102,24 +89,18 @@ function ShopGame({ lang, start, titles }: Props) {
         lang={lang}
         minutes={Math.floor(((played.game.moves.length - 1 + share) * ROUND_S) / 60)}
         turnedAway={snapshot.turnedAway}
+        missing={snapshot.missing.length}
         lost={snapshot.lost.length}
       />
       <div class="live-result" role="status" {...announced}>
         <p>
-          <b>{status === 'ready' ? result : moveText(game, lang)}</b>{' '}
+          <b>{{ ready: result, waiting: moveText(game, lang), failed: text('failed') }[status]}</b>{' '}
           {isOver && (
             <>
               {detail} <a href={pagePath(lang, lesson)}>{text('lesson', { title: titles[lesson] ?? '' })}</a>
             </>
           )}
         </p>
-        {isOver && solved && (
-          <p class="game-solved">
-            {text(won.length < CHALLENGES.length ? 'won' : 'wonAll', {
-              number: CHALLENGES.indexOf(solved) + 1,
-            })}
-          </p>
-        )}
         {notices.map((notice) => notice && <p key={notice}>{notice}</p>)}
       </div>
       <Controls lang={lang} playback={{ ...playback, steps: [], restart: linked.reset }} />

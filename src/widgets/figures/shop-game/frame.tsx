@@ -10,7 +10,9 @@ import {
 } from '../../../course/models/shop-game/game.ts';
 import {
   CUSTOMER_S,
+  isOpenTwice,
   openNodeOf,
+  otherNode,
   ROUND_S,
   type Round,
   type Snapshot,
@@ -59,19 +61,30 @@ export function moveText(game: Game, lang: Lang): string {
   if (!move) return text('building');
   const { kind, node, number } = namesOf(move);
   const part = text(`${kind}.part`, { node, number });
-  return text(brokenParts(game).includes(move) ? 'broken' : 'repaired', { part });
+  return text(brokenParts(game).includes(move) ? 'broken' : kind === 'disk' ? 'replaced' : 'repaired', {
+    part,
+  });
 }
 
-function outcomeText({ snapshots, end, closedS }: Round, lang: Lang): string {
-  const text = gameTexts(lang);
+function stateOf({ snapshots, end }: Round) {
   const [before] = snapshots;
-  const node = openNodeOf(end);
-  if (!node) return text('closed');
-  if (!before) return text('open', { node });
-  const state = !openNodeOf(before) ? 'openAgain' : closedS > 0 ? 'wasClosed' : 'staysOpen';
-  const lost = end.lost.filter((order) => !before.lost.includes(order)).length;
-  const outcome = text(state, { node, duration: durationText(closedS) });
-  return lost > 0 ? `${outcome} ${text.plural('lost', lost)}` : outcome;
+  if (!openNodeOf(end)) return 'closed';
+  if (isOpenTwice(end)) return 'openTwice';
+  if (!before) return 'open';
+  return !openNodeOf(before) ? 'openAgain' : snapshots.every(openNodeOf) ? 'staysOpen' : 'wasClosed';
+}
+
+const holderOf = ({ nodes }: Snapshot, order = 1) => (nodes.PMX1.orders.includes(order) ? 'PMX1' : 'PMX2');
+
+/** Whether the shop is open, and the orders that this round has cost. */
+function outcomeText(round: Round, lang: Lang): string {
+  const text = gameTexts(lang);
+  const { snapshots, end, closedS, node } = round;
+  const harms = (['missing', 'lost'] as const).flatMap((harm) => {
+    const added = end[harm].filter((order) => !snapshots[0]?.[harm].includes(order));
+    return added.length > 0 ? text.plural(harm, added.length, { holder: holderOf(end, added[0]) }) : [];
+  });
+  return [text(stateOf(round), { node, duration: durationText(closedS) }), ...harms].join(' ');
 }
 
 /** The replication run that is about to arrive at this position among the snapshots. */
@@ -79,7 +92,8 @@ function copyingAt(snapshots: readonly Snapshot[], position: number) {
   for (let at = Math.floor(position) + 1; at < position + COPY_SAMPLES; at++) {
     const [earlier, later] = [snapshots[at - 1]?.nodes, snapshots[at]?.nodes];
     const to = NODES.find(
-      (node) => later && !later[node].shop && later[node].orders.at(-1) !== earlier?.[node].orders.at(-1),
+      (node) =>
+        later && !later[node].shop && (later[node].orders.at(-1) ?? 0) > (earlier?.[node].orders.at(-1) ?? 0),
     );
     if (to) return { to, share: 1 - (at - position) / COPY_SAMPLES };
   }
@@ -104,7 +118,8 @@ interface Input {
 
 export function gameFrame({ lang, layout, game, round, time, startedAt }: Input): GameFrame {
   const text = gameTexts(lang);
-  const { snapshots, end, reason, node } = round;
+  const { snapshots, end, reason, node, note } = round;
+  const names = { node, other: otherNode(node), holder: holderOf(end) };
   const isIdling = snapshots.length === 0;
   const isEventful = new Set(snapshots.map(openNodeOf)).size > 1 && openNodeOf(end) !== undefined;
   const endsAt = startedAt + PLAYBACK_S[isEventful || reason === 'reset' ? 'eventful' : 'quiet'];
@@ -128,7 +143,9 @@ export function gameFrame({ lang, layout, game, round, time, startedAt }: Input)
       />
     ),
     result: isOver ? outcomeText(round, lang) : moveText(game, lang),
-    detail: isOver ? text(`why.${reason}`, { node }) : '',
+    detail: isOver
+      ? [text(`why.${reason}`, names), ...(note ? [text(`note.${note}`, names)] : [])].join(' ')
+      : '',
     handles: partsIn(game).map((id) => handleOf(game, id, lang, layout)),
     nextStop: isOver ? undefined : endsAt,
     isIdling,

@@ -23,6 +23,7 @@ export const GAME_CODEC: SettingsCodec<Game> = {
     const [off, names] = [namesIn(fields.without), namesIn(fields.moves)];
     const without = SAFEGUARDS.filter((safeguard) => off.includes(safeguard));
     if (without.length < new Set(off).size || names.length > MOVES_MAX) return null;
+    if (without.includes('majority') && !without.includes('qdevice')) return null;
     const parts = partsIn({ without });
     const moves = names.flatMap((name) => parts.filter((part) => part === name));
     return moves.length === names.length ? { without, moves } : null;

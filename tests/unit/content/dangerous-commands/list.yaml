@@ -206,7 +206,7 @@ simulatorOnly:
   src/course/web-interface/actions/ha: [ha-manager groupremove]
   src/course/web-interface/actions/node: [ifreload, shutdown, systemctl poweroff, systemctl reboot]
   src/course/web-interface/actions/storage: [pvesm remove]
-  src/course/models/shop-game: [echo, zpool clear]
+  src/course/models/shop-game: [echo, zpool attach, zpool create, zpool detach]
   src/course/worlds: [echo, pvecm expected, qm rollback, qm stop]
   src/my-cluster/twin: [sed, systemctl stop]
   src/widgets/explorables/cluster/quorum: [pvecm expected]

@@ -17,13 +17,21 @@ describe('a frame of the game', () => {
   it('names the move while time passes, and then gives the outcome and its reason', () => {
     const playing = frameOf(['pmx1'], 1);
     expect(playing).toMatchObject({ result: 'PMX1 has failed. Ten minutes pass.', detail: '' });
-    expect(playing.snapshot.lost).toEqual([]);
+    expect(playing.snapshot.missing).toEqual([]);
     const end = frameOf(['pmx1'], playing.nextStop);
     expect(end.result).toMatch(
-      /^After 3\smin\s\d+\ss, the shop is open again, on PMX2\. 3 orders are lost\.$/,
+      /^After 3\smin\s\d+\ss, the shop is open again, on PMX2\. 3 orders are missing, and lie only on PMX1\.$/,
     );
-    expect(end.detail).toContain('from its last copy on PMX2');
+    expect(end.detail).toMatch(/started the replica\. PMX1 was also the HA master/);
     expect(end.nextStop).toBeUndefined();
+  });
+
+  it('crosses out the orders that go with the last disk, and says what is left', () => {
+    const crossesIn = ({ picture }) => render(picture).split('stroke-dasharray="2 3"').length - 1;
+    const end = frameOf(['disk1a', 'disk1b'], 60);
+    expect(end.result).toBe('The shop is closed. 3 orders are lost for good.');
+    expect(end.detail).toContain('Only the replica on PMX2 is left.');
+    expect([end, frameOf(['pmx1'], 60), frameOf(['pmx1', 'pmx1'], 60)].map(crossesIn)).toEqual([3, 0, 3]);
   });
 
   it('reports lost orders only in the round that lost them', () => {
@@ -46,14 +54,14 @@ describe('a frame of the game', () => {
     },
   );
 
-  it.each(LANGUAGES)('has one sentence for each reason in %s', (lang) => {
+  it.each(LANGUAGES)('has a sentence for each reason in %s', (lang) => {
     for (const reason of Object.keys(REASONS))
-      expect(gameTexts(lang)(`why.${reason}`, { node: 'PMX1' })).toMatch(/^[^.{]+\.$/);
+      expect(gameTexts(lang)(`why.${reason}`, { node: 'PMX1', other: 'PMX2' })).toMatch(/^[^{]+\.$/);
   });
 });
 
 describe('a link to a game', () => {
-  it.each([NEW_GAME, { without: ['qdevice', 'bond'], moves: ['pmx2', 'lan1a', 'pmx2'] }])(
+  it.each([NEW_GAME, { without: ['qdevice', 'bond', 'majority'], moves: ['pmx2', 'lan1a', 'pmx2'] }])(
     'keeps %j',
     (game) => {
       expect(GAME_CODEC.decode(GAME_CODEC.encode(game))).toEqual(game);
@@ -71,6 +79,7 @@ describe('a link to a game', () => {
     { moves: 'pmx3' },
     { moves: 'constructor' },
     { without: 'ups' },
+    { without: 'majority' },
     { without: 'bond', moves: 'lan1b' },
     { moves: 'pmx1.'.repeat(MOVES_MAX + 1) },
   ])('is refused if it has %j', (fields) => expect(GAME_CODEC.decode(fields)).toBeNull());

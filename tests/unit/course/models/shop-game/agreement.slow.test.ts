@@ -48,19 +48,24 @@ function simulate(game) {
   }
   const client = clientView(world, '100', { sinceMs: 0, untilMs: world.kernel.nowMs });
   const openOn = client.isAnswered ? world.guests.answering[100].at(-1).host : undefined;
-  known.set(key, { openOn, lost: Math.round(missingRecords(client) / 60) });
+  known.set(key, { openOn, lost: openOn ? Math.round(missingRecords(client) / 60) : 0 });
   return known.get(key);
 }
 
 function expectAgreement(game) {
   const { end, reason } = playGame(game);
   const name = game.moves.join();
-  expect({ openOn: openNodeOf(end), lost: end.lost.length }, name).toEqual(simulate(game));
+  expect(
+    { openOn: openNodeOf(end), lost: openNodeOf(end) ? end.missing.length + end.lost.length : 0 },
+    name,
+  ).toEqual(simulate(game));
   expect(reason, name).not.toBe('starting');
 }
 
-const SETS = Array.from({ length: 2 ** SAFEGUARDS.length }, (_, bits) =>
-  SAFEGUARDS.filter((_one, at) => bits & (1 << at)),
+// The simulator's client follows only one of two shops, so the majority rule stays on.
+const SWITCHED = SAFEGUARDS.filter((one) => one !== 'majority');
+const SETS = Array.from({ length: 2 ** SWITCHED.length }, (_, bits) =>
+  SWITCHED.filter((_one, at) => bits & (1 << at)),
 );
 const ALL_PARTS = partsIn({ without: [] });
 
