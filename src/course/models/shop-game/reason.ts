@@ -69,7 +69,8 @@ export function explain(world: ShellWorld, game: Game, move: PartId, observed: O
   const other = otherNode(node);
   if (isRunning(end.nodes[other])) return { reason: 'splitBrain', node };
   if (NODES.every((one) => isRunning(before.nodes[one]))) return { reason: 'splitOver', node };
-  if (isRunning(before.nodes[other])) return { reason: WHY_MOVED[end.nodes[other].state], node };
+  if (isRunning(before.nodes[other]) && partOf(move).kind !== 'disk')
+    return { reason: WHY_MOVED[end.nodes[other].state], node };
   if (before.nodes[other].orders.length > 0 && poolDisksOf(world, other).length === 0)
     return { reason: 'replicaGone', node };
   if (end.lost.length > before.lost.length) return { reason: 'overwritten', node };
