@@ -23,10 +23,10 @@ interface Props {
 function Progress({ lang, course }: Props) {
   const text = progressTexts(lang);
   const { record } = useRecord();
-  const { steps, parts } = course.path;
+  const { steps, parts, coreQuiz } = course.path;
   const evidence = evidenceOf(record, course);
   const gaps = course.modules.flatMap((module) => lessonsToRepeat(record, moduleLevel(module, evidence)));
-  const quizzes = [...parts.map(({ quiz }) => quiz), ...steps].flatMap((step) => {
+  const quizzes = [coreQuiz, ...parts.map(({ quiz }) => quiz), ...steps].flatMap((step) => {
     const score = readEntry(record, 'scores', step.id);
     const verdict = text(isQuizPassed(score) ? 'passed' : 'failed');
     return score ? [{ ...step, note: `${text('score', { ...score })}, ${verdict}` }] : [];

@@ -6,10 +6,9 @@ import { INCIDENTS_TO_PASS, scoreWritten } from '../../../course/exam/blueprint.
 import { passedIncidents } from '../../../course/exam/incidents.ts';
 import { labStatus } from '../../../course/exercise/credit.ts';
 import { waivedLessons } from '../../../course/record/added-lessons.ts';
-import { CORE_QUIZ } from '../../../course/record/core-progress.ts';
 import { drillTally } from '../../../course/record/drills.ts';
 import { mergedLessonsRead } from '../../../course/record/merged-lessons.ts';
-import { countIn, isQuizPassed } from '../../../course/record/progress.ts';
+import { countIn } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry, readSection } from '../../../course/record/record.ts';
 import type { Section } from '../../../course/record/sections.ts';
 import { bestExam } from '../../../course/record/standing.ts';
@@ -93,15 +92,11 @@ export function Totals(props: Props) {
   const labs = countIn(record, 'labs', labIds);
   const guideLabs = countIn(record, 'labs', course.guideLabs);
   const lessons = lessonTile(props);
-  const quiz = readEntry(record, 'scores', CORE_QUIZ);
   const firstHour = labStatus(record, course.path.firstHour.id);
-  const coreIds = course.path.steps.filter((step) => step.core).map(({ id }) => id);
-  const core = countIn(record, 'lessons', coreIds);
   const hasAny = (section: Section): boolean => readSection(record, section).size > 0;
   const isBegun = {
     firstHour: firstHour !== 'new',
-    core: core.done > 0 || quiz !== undefined,
-    lessons: lessons.value > core.done,
+    lessons: lessons.value > 0,
     labs: labs.done + guideLabs.done > 0,
     drills: hasAny('drills'),
     cards: hasAny('cards'),
@@ -114,17 +109,6 @@ export function Totals(props: Props) {
       name: 'firstHour',
       value: text(firstHour === 'started' ? 'status.started' : 'status.finished'),
       notes: firstHour === 'helped' || firstHour === 'unaided' ? [text(`status.${firstHour}`)] : [],
-    },
-    {
-      slug: 'course',
-      name: 'core',
-      value: core.done,
-      notes: [
-        text('ofLessons', { total: core.total }),
-        ...(quiz
-          ? [`${text('part.quiz', { ...quiz })}, ${text(isQuizPassed(quiz) ? 'passed' : 'failed')}`]
-          : []),
-      ],
     },
     { slug: 'course', name: 'lessons', ...lessons },
     {

@@ -165,7 +165,6 @@ simulatorOnly:
   dual-node/fencing#when-a-node-reboots-by-itself: [shut down a node]
   index#*: [shut down a node]
   sandbox: [shut down a node]
-  tour#*: [shut down a node]
   terminal: [systemctl stop corosync]
   content/i18n/arena#kind.expected-votes: [pvecm expected]
   content/i18n/demo#*: [shut down a node]

@@ -8,11 +8,11 @@ import {
   slugOf,
 } from '../../../../src/site/navigation/sections.ts';
 
-it('puts every page except the landing page and the tour into a section', () => {
+it('puts every page except the landing page into a section', () => {
   const slugs = readdirSync('content/docs', { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.mdx') && !file.startsWith('en/'))
     .map((file) => file.replace(/(\/?index)?\.mdx$/, ''));
-  expect(slugs.filter((slug) => !sectionOf(slug))).toEqual(['', 'tour']);
+  expect(slugs.filter((slug) => !sectionOf(slug))).toEqual(['']);
 });
 
 it.each([
