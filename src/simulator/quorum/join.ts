@@ -1,8 +1,7 @@
 /**
  * Totem join messages, with which nodes in the gather phase agree on a membership. Follows totemsrp in corosync 3.1.
  */
-import { isSameRing } from './rings.ts';
-import type { CorosyncProcess } from './state.ts';
+import { type CorosyncProcess, isSameRing } from './state.ts';
 
 /** The part of a node's state its join messages carry and change. */
 type Gatherer = Pick<CorosyncProcess, 'nodeId' | 'phase' | 'ring' | 'procList' | 'failedList' | 'agreedWith'>;

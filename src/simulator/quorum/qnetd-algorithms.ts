@@ -1,6 +1,5 @@
 /** The vote algorithms of corosync-qnetd 3.0, ffsplit and lms, as pure functions. */
-import { isSameRing } from './rings.ts';
-import type { Ballot, QnetdClient, QnetdCluster, Ring } from './state.ts';
+import { type Ballot, isSameRing, type QnetdClient, type QnetdCluster, type Ring } from './state.ts';
 
 function clientsOf(cluster: QnetdCluster): QnetdClient[] {
   return Object.values(cluster.clients);

@@ -1,11 +1,7 @@
 /** Traces the token's path through a Totem ring, to check whether the ring is intact. */
 import { areConnected, type RunningCorosync, runningProcesses } from './paths.ts';
-import type { Ring } from './state.ts';
+import { isSameRing } from './state.ts';
 import type { QuorumWorld } from './types.ts';
-
-export function isSameRing(a: Ring, b: Ring): boolean {
-  return a.counter === b.counter && a.lowestNodeId === b.lowestNodeId;
-}
 
 export function areInSameRing(a: RunningCorosync, b: RunningCorosync): boolean {
   return isSameRing(a.process.ring, b.process.ring);

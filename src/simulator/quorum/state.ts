@@ -18,6 +18,10 @@ export interface Ring extends RingId {
   readonly members: readonly number[];
 }
 
+export function isSameRing(a: Ring, b: Ring): boolean {
+  return a.counter === b.counter && a.lowestNodeId === b.lowestNodeId;
+}
+
 /** One knet link to one peer as this node sees it. */
 export interface KnetLink {
   isUp: boolean;

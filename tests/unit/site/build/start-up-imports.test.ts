@@ -47,3 +47,8 @@ test.each(['simulator/cluster.ts', 'simulator/scenario.ts', 'shell/simulation.ts
   '%s brings all rules, because its callers cannot wait for a download',
   (path) => expect(reachable([`src/${path}`], importsOf)).toContain('src/simulator/all-rules.ts'),
 );
+
+test('the figures on quorum load only the rules that count votes', () => {
+  const modules = [...reachable(['src/widgets/figures/quorum/QuorumFigures.tsx'], importsOf)];
+  expect(modules.filter((path) => /simulator\/(?!quorum\/)/.test(path))).toEqual([]);
+});
