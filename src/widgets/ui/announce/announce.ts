@@ -1,7 +1,7 @@
 /** The page's shared live region. It has no name, because Orca would repeat that before each message. */
 import { AnnouncementQueue, type Message } from './queue.ts';
 
-/** How long a message stays in the region. After that, somebody who reads the page does not come across it again. */
+/** A message stays so long, and then until the next action, because a screen reader may be far behind. */
 const KEPT_MS = 7000;
 
 let live: { readonly host: HTMLElement; readonly region: HTMLElement } | undefined;
@@ -27,7 +27,10 @@ export function announceNow(text: string): void {
   // A new element each time, because Orca skips a changed text that equals the previous one.
   const paragraph = Object.assign(document.createElement('p'), { textContent: text });
   prepareLiveRegion().append(paragraph);
-  setTimeout(() => paragraph.remove(), KEPT_MS);
+  setTimeout(() => {
+    for (const action of ['keydown', 'click', 'focusin'])
+      addEventListener(action, () => paragraph.remove(), { capture: true, once: true });
+  }, KEPT_MS);
 }
 
 const queue = new AnnouncementQueue(announceNow);
