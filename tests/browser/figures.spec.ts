@@ -44,8 +44,7 @@ test('a reader causes a split-brain by keyboard, and hears each press, step and 
   await page.keyboard.press('Enter');
   await expect
     .poll(() => said.join(), PLAYING)
-    .toMatch(/Done: Cut the cable.*PMX2 hears nothing.*New button: Start the shop on PMX2/);
-  await page.keyboard.press('Tab');
+    .toMatch(/Done: Cut the cable.*PMX2 hears nothing.*Next: Start the shop on PMX2/);
   await expect(figure.getByRole('button', { name: 'Start the shop on PMX2' })).toBeFocused();
   await page.keyboard.press('Space');
   await expect.poll(() => said.join(), PLAYING).toContain('Split-brain');

@@ -27,15 +27,15 @@ const Dots = memoized(({ lang, steps, current, goTo }: DotsProps) => {
   };
   return (
     <div class="live-steps" role="radiogroup" aria-label={text('steps')}>
-      {steps.map(({ moment }, at) => (
+      {steps.map(({ moment, frame: { result } }, at) => (
         <input
           key={at}
           type="radio"
           name={name}
           hidden={!isAmong(MOST_DOTS.wide, at)}
           data-wide-only={!isAmong(MOST_DOTS.narrow, at) || undefined}
-          title={text('step', { number: at + 1 })}
-          aria-label={text('step', { number: at + 1 })}
+          title={text('step', { number: at + 1, result })}
+          aria-label={text('step', { number: at + 1, result })}
           checked={at === current}
           // A click on the current dot sends no input event, and the replay of an early click sends nothing else.
           onClick={() => goTo(moment)}

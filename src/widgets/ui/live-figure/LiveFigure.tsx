@@ -4,6 +4,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Controls } from './Controls.tsx';
 import { type Figure, type Figures, figureNamed, type Layout, type Moment, type Setting } from './figure.ts';
 import './live-figure.css';
+import { promptOf } from './prompt.ts';
 import { Spoken } from './Spoken.tsx';
 import { Stage } from './Stage.tsx';
 import { liveFigureTexts } from './texts.ts';
@@ -29,11 +30,13 @@ export function useShownLayout(stages: RefObject<HTMLElement>, first?: Layout): 
   return layout;
 }
 
-/** When the focused handle or dot disappears, the focus goes to the picture instead of falling to the page. */
-function useKeptFocus(stages: RefObject<HTMLElement>): void {
+/** When the focused handle or dot disappears, the focus waits on the picture until the figure rests with a handle. */
+function useKeptFocus(stages: RefObject<HTMLElement>, isPlaying: boolean): void {
   const focused = stages.current?.parentElement?.querySelector(':focus');
   useLayoutEffect(() => {
-    if (focused && !focused.isConnected) stages.current?.focus({ preventScroll: true });
+    if (!focused || (focused.isConnected && focused !== stages.current)) return;
+    const handle = isPlaying ? null : stages.current?.querySelector('button');
+    (handle ?? stages.current)?.focus({ preventScroll: true });
   });
 }
 
@@ -46,16 +49,21 @@ function LiveFigure({
   const shown = useShownLayout(stages, firstLayout);
   const frameAt = (moment: Moment) => figure.frame({ ...setting, ...moment, layout: shown ?? 'wide' });
   const playback = usePlayback(frameAt, figure.stills, stages);
-  useKeptFocus(stages);
-  const { ask, description } = useMemo(() => figure.texts(setting.lang), [figure, setting.lang]);
+  const { ask = '', description } = useMemo(() => figure.texts(setting.lang), [figure, setting.lang]);
   const { frame, moment, isPlaying, isWaiting, lastResult } = playback;
+  useKeptFocus(stages, isPlaying);
+  const prompt = promptOf(setting.lang, ask, playback);
   const frameIn = (layout: Layout) => {
     if (layout === (shown ?? 'wide')) return frame;
     return shown ? undefined : figure.frame({ ...setting, ...moment, layout });
   };
   return (
     <div class="live-player">
-      <p class="live-ask">{ask}</p>
+      <p class="live-ask" data-first={ask}>
+        <span class="live-prompt" data-retired={prompt.isRetired || undefined}>
+          {prompt.text}
+        </span>
+      </p>
       <div class="live-stages" ref={stages} tabIndex={-1} data-waiting-for-reader={isWaiting || undefined}>
         {LAYOUTS.map((layout) => (
           <Stage
@@ -72,7 +80,7 @@ function LiveFigure({
         <b>{frame.result}</b> {!isPlaying && frame.detail}
       </p>
       <p class="live-last">{lastResult && liveFigureTexts(setting.lang)('last', { result: lastResult })}</p>
-      <Spoken lang={setting.lang} playback={playback} frameAt={frameAt} />
+      <Spoken lang={setting.lang} playback={playback} frameAt={frameAt} prompt={prompt.text} />
       <Controls lang={setting.lang} playback={playback} />
     </div>
   );
@@ -91,13 +99,8 @@ async function prepare(_props: PlayerProps, island: HTMLElement): Promise<Partia
 
 /** The component that plays one of these figures. Wrap it in `withErrorBoundary` to make it an island. */
 export function playerOf(figures: Figures): FunctionComponent<PlayerProps> {
-  const Player = ({ view, lang, timeouts, firstLayout }: PlayerProps) => (
-    <LiveFigure
-      figure={figureNamed(figures, view)}
-      lang={lang}
-      timeouts={timeouts}
-      firstLayout={firstLayout}
-    />
+  const Player = ({ view, ...props }: PlayerProps) => (
+    <LiveFigure figure={figureNamed(figures, view)} {...props} />
   );
   return Object.assign(Player, { prepare });
 }

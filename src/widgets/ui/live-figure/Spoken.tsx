@@ -6,15 +6,13 @@ import { pressesOf } from './steps.ts';
 import { liveFigureTexts } from './texts.ts';
 import type { Playback } from './usePlayback.ts';
 
-/** A row of bits is not read out one by one. */
-const MOST_NAMES = 3;
-
 interface Props extends Pick<Setting, 'lang'> {
   readonly playback: Playback;
   readonly frameAt: (moment: Moment) => Frame;
+  readonly prompt: string;
 }
 
-export function Spoken({ lang, playback: { moment, frame, isSettled, isPlaying }, frameAt }: Props) {
+export function Spoken({ lang, playback: { moment, frame, isSettled, isPlaying }, frameAt, prompt }: Props) {
   const text = liveFigureTexts(lang);
   const press = pressesOf(moment.actions).at(-1);
   const earlier = useMemo(
@@ -23,16 +21,15 @@ export function Spoken({ lang, playback: { moment, frame, isSettled, isPlaying }
     [press],
   );
   const pressed = earlier?.find(({ action }) => action === press?.name);
-  const appeared = (frame.handles ?? []).filter(({ action }) =>
-    earlier?.every((one) => one.action !== action),
-  );
-  const names = appeared.slice(0, MOST_NAMES).map(({ name }) => name);
+  const offered = (frame.handles ?? []).map(({ action }) => action);
+  // A handle that takes the focus can cut off the result, so the reason repeats it.
+  const repeats = isSettled && pressed && offered.length > 0 && !offered.includes(pressed.action);
   return (
     <div class="sr-only" role="status" {...announced}>
       {pressed && <p key="pressed">{text('pressed', { name: pressed.name })}</p>}
-      {(isSettled || moment.actions.length > 0) && <p key="result">{frame.result}</p>}
-      {isSettled && <p key="detail">{frame.detail}</p>}
-      {!isPlaying && names.length > 0 && <p key="next">{text('appeared', { names: names.join(', ') })}</p>}
+      {(isSettled || moment.actions.length > 0) && !repeats && <p key="result">{frame.result}</p>}
+      {isSettled && <p key="detail">{repeats ? `${frame.result} ${frame.detail}` : frame.detail}</p>}
+      {press && !isPlaying && <p key="prompt">{prompt}</p>}
     </div>
   );
 }

@@ -1,5 +1,5 @@
 /** One layout of a live figure's picture, with the controls that lie on it. */
-import { useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { Point } from '../drawings/cast/geometry.ts';
 import { memoized } from '../drawings/cast/memoized.ts';
 import { Picture } from '../drawings/cast/Picture.tsx';
@@ -7,7 +7,7 @@ import { type Frame, type Handle, type Layout, type Scrubber, WIDTHS } from './f
 import type { Playback } from './usePlayback.ts';
 
 /** Handles need only `act`. The rest serves a frame's sliders. */
-type Operations = Pick<Playback, 'act'> & Partial<Pick<Playback, 'moment' | 'seek' | 'slide'>>;
+type Operations = Pick<Playback, 'act'> & Partial<Playback>;
 
 interface Props {
   readonly layout: Layout;
@@ -37,24 +37,28 @@ interface SliderProps {
   readonly style: Readonly<Record<string, string>>;
 }
 
-/** The thumb glides with the playback, so the input itself has no steps. Only the arrow keys move by `step`. */
+/** In playback the thumb glides by style, and the value follows at each sentence. A stream of values silences Orca. */
 function TimeSlider({ scrubber: { from, to, step, name, valueText }, playback, style }: SliderProps) {
-  const time = playback.moment?.time ?? from;
+  const { isPlaying, frame, moment } = playback;
+  const time = moment?.time ?? from;
   const steps = Math.round((to - from) / step);
   const position = (time - from) / step;
+  const held = useMemo(() => ({ position, valueText }), [isPlaying || position, frame?.result]);
+  const lead = (Number.parseFloat(style['--track'] ?? '0') * (position - held.position)) / steps;
   const seek = (at: number): void => playback.seek?.(at >= steps ? to : from + Math.max(0, at) * step);
   const pause = (): void => playback.seek?.(time);
   return (
     <input
       type="range"
       class="live-scrubber"
-      style={style}
+      style={{ ...style, '--lead': `${lead.toFixed(2)}cqi` }}
       min={0}
       max={steps}
       step="any"
-      value={position}
+      // Preact writes any other notation again in each frame.
+      value={String(Number(held.position.toFixed(3)))}
       aria-label={name}
-      aria-valuetext={valueText}
+      aria-valuetext={`${held.valueText}: ${frame?.result}`}
       onFocus={pause}
       onPointerDown={pause}
       onInput={({ currentTarget }) => seek(currentTarget.valueAsNumber)}
@@ -97,7 +101,7 @@ export function Stage({ layout, height, description, frame, playback }: Props) {
           style={trackOf(track)}
           min={0}
           max={values.length - 1}
-          value={values.indexOf(value)}
+          value={String(values.indexOf(value))}
           aria-label={name}
           aria-valuetext={valueText}
           onInput={({ currentTarget }) =>
@@ -113,6 +117,8 @@ export function Stage({ layout, height, description, frame, playback }: Props) {
           style={positionOf(point)}
           title={label ? undefined : name}
           aria-label={name}
+          // A held key must not press the handle that takes the focus next.
+          onKeyDown={(event) => event.repeat && event.key === 'Enter' && event.preventDefault()}
           onClick={({ detail }) => press(action, detail)}
         >
           <Icon icon={icon} />

@@ -23,18 +23,6 @@ function useShareInView(ref: RefObject<Element>): number {
   return share;
 }
 
-function usePrefersReducedMotion(): boolean {
-  const [isReduced, setReduced] = useState(false);
-  useEffect(() => {
-    const query = matchMedia('(prefers-reduced-motion: reduce)');
-    const update = (): void => setReduced(query.matches);
-    update();
-    query.addEventListener('change', update);
-    return () => query.removeEventListener('change', update);
-  }, []);
-  return isReduced;
-}
-
 export interface Playback {
   readonly moment: Moment;
   readonly frame: Frame;
@@ -86,7 +74,7 @@ export function usePlayback(
   const [isPaused, setPaused] = useState(false);
   const [lastResult, setLastResult] = useState<string>();
   const shareInView = useShareInView(stage);
-  const isReduced = usePrefersReducedMotion();
+  const isReduced = globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches === true;
   const steps = useMemo(() => stepsOf(frameAt, stills, story), [stills, story]);
   // Going back on the time slider keeps the later actions, so that going forward replays them.
   const momentAt = (time: number): Moment => ({

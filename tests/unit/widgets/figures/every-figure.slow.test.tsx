@@ -3,6 +3,7 @@ import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
 import { figureNamed, WIDTHS } from '../../../../src/widgets/ui/live-figure/figure.ts';
+import { promptOf } from '../../../../src/widgets/ui/live-figure/prompt.ts';
 import { advance } from '../../../../src/widgets/ui/live-figure/reading.ts';
 import { currentStep, stepsOf } from '../../../../src/widgets/ui/live-figure/steps.ts';
 import { frameOf, reachableMoments, stopsFrom } from './frames.ts';
@@ -79,6 +80,16 @@ describe.each(FIGURES)('%s', (_, figure) => {
       expect(speeds.filter(([, wordsPerMinute]) => wordsPerMinute > 180)).toEqual([]);
     },
   );
+
+  it.runIf(isLive).each(LANGUAGES)('has no prompt that is longer than its first (%s)', (lang) => {
+    const { ask } = figure.texts(lang);
+    const prompts = [...reached, ...figure.stills].flatMap((moment) =>
+      [true, false].map(
+        (isPlaying) => promptOf(lang, ask, { moment, frame: frameOf(figure, moment, lang), isPlaying }).text,
+      ),
+    );
+    expect([...new Set(prompts)].filter(({ length }) => length > ask.length)).toEqual([]);
+  });
 
   it.runIf(isLive)('has dots that lead to the end of each story, and marks the one that is shown', () => {
     const frameAt = (moment) => frameOf(figure, moment);

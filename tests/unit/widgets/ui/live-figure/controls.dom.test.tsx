@@ -9,7 +9,9 @@ const range = (first, last) => Array.from({ length: last - first + 1 }, (_, at) 
 const control = (name) => within(document.body).queryByLabelText(name);
 /** The numbers of the steps whose dots match. */
 const dots = (selector = '') =>
-  [...document.querySelectorAll(`[type=radio]${selector}`)].map(({ title }) => Number(title.split(' ')[1]));
+  [...document.querySelectorAll(`[type=radio]${selector}`)].map(({ title }) =>
+    Number(title.split(/[ :]/)[1]),
+  );
 
 function open({ count = 3, current = 1, ...own } = {}) {
   const steps = range(0, count - 1).map(stepAt);
@@ -48,7 +50,7 @@ describe('the dots', () => {
   it.each(['click', 'input'])('go to their step on %s, even the current one', (event) => {
     const { goTo, steps } = open({ current: 2 });
     for (const number of [2, 3]) {
-      fireEvent[event](control(`Step ${number}`));
+      fireEvent[event](control(`Step ${number}: ${number - 1}`));
       expect(goTo).toHaveBeenLastCalledWith(steps[number - 1].moment);
     }
   });

@@ -50,7 +50,7 @@ const Player = playerOf({
   })),
 });
 
-const control = (name) => within(document.body).getByLabelText(name);
+const control = (name) => within(document.body).getByLabelText(new RegExp(`^${name}(:|$)`));
 const press = (name, detail = 1) => fireEvent.click(control(name), { detail });
 const slide = (name, value) => fireEvent.input(control(name), { target: { value } });
 const stages = () => document.querySelector('.live-stages');
@@ -166,13 +166,13 @@ describe('a story', () => {
     expect(sentence()).toBe('It is silent. cut');
   });
 
-  it('speaks the press and the sentence at once, and the reason and the new handle at the end', () => {
+  it('speaks the press and the sentence at once, and the reason and the next handle at the end', () => {
     open({ view: 'captions' });
     expect(spoken()).toEqual([]);
     press('cut');
     expect(spoken()).toEqual(['Done: cut', 'Six words need two whole seconds.']);
     playFrames(2200);
-    expect(spoken()).toEqual(['Done: cut', 'It is silent.', 'cut', 'New button: start']);
+    expect(spoken()).toEqual(['Done: cut', 'It is silent. cut', 'Next: start']);
   });
 
   it('has the steps of its stills from the start, which go back and forth', () => {
@@ -220,7 +220,7 @@ it('goes from step to step with reduced motion', () => {
   expect([isMoving(), sentence(), dots()]).toEqual([false, '1 cut', '○●○○']);
   for (const stop of [2, 3, 1]) {
     press(`Step ${stop + 1}`);
-    expect([isMoving(), spoken().slice(1, 3)]).toEqual([false, [String(stop), 'cut']]);
+    expect([isMoving(), spoken()[1]]).toEqual([false, `${stop} cut`]);
   }
 });
 
