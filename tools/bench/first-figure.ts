@@ -1,6 +1,7 @@
 /**
  * Measures the time from opening a page with an empty cache until its first figure has answered a press, on a throttled
- * CPU and network. The handle is pressed as soon as it is drawn. Runs alternate between the two builds.
+ * CPU and network. The handle is pressed as soon as it is drawn, or in an `early` case as soon as it exists. Runs
+ * alternate between the cases and the two builds.
  */
 import type { Browser } from '@playwright/test';
 import { openThrottledPage, withBrowser } from './browser.ts';
@@ -30,9 +31,35 @@ async function pressFirstFigure(): Promise<void> {
   setTimeout(() => console.log(`answered ${drawnMs} ${performance.now()}`));
 }
 
-async function loadOnce(browser: Browser, url: string) {
+/** Runs in the page: the same for a press that precedes the figure's scripts, and has to be replayed. */
+async function pressEarly(): Promise<void> {
+  const result = () => document.querySelector('.live-player .live-result b')?.textContent;
+  const until = (isMet: () => unknown) =>
+    new Promise<void>((resolve) => {
+      const observer = new MutationObserver(() => {
+        if (!isMet()) return;
+        observer.disconnect();
+        resolve();
+      });
+      observer.observe(document, { subtree: true, childList: true, characterData: true });
+    });
+  const drawnMs = new Promise(requestAnimationFrame).then(() => performance.now());
+  await until(() => document.querySelector('.live-last'));
+  const before = result();
+  document.querySelector<HTMLElement>('.live-handle')?.click();
+  await until(() => result() !== before);
+  await new Promise(requestAnimationFrame);
+  setTimeout(async () => console.log(`answered ${await drawnMs} ${performance.now()}`));
+}
+
+const CASES = PAGES.flatMap((path) => [
+  { name: path, path, press: pressFirstFigure },
+  { name: `${path} early`, path, press: pressEarly },
+]);
+
+async function loadOnce(browser: Browser, url: string, press: () => Promise<void>) {
   const { page, responses } = await openThrottledPage(browser);
-  await page.addInitScript(pressFirstFigure);
+  await page.addInitScript(press);
   const [message] = await Promise.all([
     page.waitForEvent('console', {
       predicate: (one) => one.text().startsWith('answered '),
@@ -60,16 +87,18 @@ function summary([, ...loads]: readonly Load[]) {
 export function measureFirstFigure(base: string, otherBase?: string, only = '') {
   return withBrowser(async (browser) => {
     const results: Record<string, unknown> = {};
-    for (const path of PAGES) {
-      if (!path.includes(only) || !(await fetch(base + path)).ok) continue;
-      const loads: Load[] = [];
-      const otherLoads: Load[] = [];
-      for (let run = 0; run <= RUNS; run++) {
-        loads.push(await loadOnce(browser, base + path));
-        if (otherBase) otherLoads.push(await loadOnce(browser, otherBase + LESSON));
+    const cases = [];
+    for (const one of CASES)
+      if (one.name.includes(only) && (await fetch(base + one.path)).ok)
+        cases.push({ ...one, loads: [] as Load[], otherLoads: [] as Load[] });
+    for (let run = 0; run <= RUNS; run++)
+      for (const { path, press, loads, otherLoads } of cases) {
+        loads.push(await loadOnce(browser, base + path, press));
+        if (otherBase) otherLoads.push(await loadOnce(browser, otherBase + LESSON, press));
       }
+    for (const { name, loads, otherLoads } of cases) {
       const [result, beside] = [summary(loads), summary(otherLoads)];
-      results[path] = otherBase ? { ...result, beside, ratio: result.medianMs / beside.medianMs } : result;
+      results[name] = otherBase ? { ...result, beside, ratio: result.medianMs / beside.medianMs } : result;
     }
     return results;
   });

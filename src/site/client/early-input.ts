@@ -62,8 +62,9 @@ export function bufferEarlyInput(): void {
     const waiting = () => [...entries].filter(([element]) => element.closest('astro-island') === island);
     if (waiting().length === 0) return;
     replaying.add(island);
-    // Wait until the widget's effects have run, which happens after the next paint.
-    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    // A widget needs its effects, which run after the next paint. The first figure can answer in that paint.
+    if (!island.matches('[data-first-figure] > .live-card > *'))
+      await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
     replaying.delete(island);
     for (const [element, enter] of waiting()) {
       entries.delete(element);
