@@ -28,6 +28,11 @@ export const PLACEMENT_QUESTIONS = contentFile(COURSE_FILE, parsePlacement)();
 /** Every lesson in reading order. */
 export const LESSONS: readonly CourseLesson[] = COURSE.flatMap((module) => module.lessons);
 
+/** Every lesson with its module and its page, in reading order. */
+export const LESSON_PAGES = COURSE.flatMap((module) =>
+  module.lessons.map((lesson) => ({ module, lesson, slug: lessonSlug(module, lesson) })),
+);
+
 /** The lessons of the short route through the talk, in reading order. */
 export const CORE_LESSONS: readonly CourseLesson[] = LESSONS.filter(({ core }) => core);
 

@@ -10,19 +10,16 @@ import { EMPTY_RECORD } from '../../course/record/record.ts';
 import { LANGUAGES, languageFolder } from '../../i18n/language.ts';
 import { LESSON_LABS, minutesOf } from '../labs/catalog.ts';
 import type { siteTexts } from '../lang.ts';
-import { CORE_LESSONS, COURSE, type CourseModule, lessonSlug } from './course-map.ts';
+import { CORE_LESSONS, LESSON_PAGES } from './course-map.ts';
 import { MINUTES_PER_CHECK, readingMinutes } from './reading-minutes.ts';
 
 const sources = new Map((await getCollection('docs')).map(({ id, body }) => [id, body ?? '']));
 
 const reading = new Map(
-  COURSE.flatMap((module) =>
-    module.lessons.map((lesson) => {
-      const slug = lessonSlug(module, lesson);
-      const both = LANGUAGES.map((lang) => readingMinutes(sources.get(languageFolder(lang) + slug) ?? ''));
-      return [lesson.id, Math.max(...both)] as const;
-    }),
-  ),
+  LESSON_PAGES.map(({ lesson, slug }) => {
+    const both = LANGUAGES.map((lang) => readingMinutes(sources.get(languageFolder(lang) + slug) ?? ''));
+    return [lesson.id, Math.max(...both)] as const;
+  }),
 );
 
 const labs = new Map<string, number>();
@@ -41,11 +38,9 @@ export const CORE_OUTLINE: CoreOutline = {
 /** The duration of the whole core, including its quiz. */
 export const CORE_MINUTES = coreProgress(EMPTY_RECORD, CORE_OUTLINE).minutesLeft;
 
-function moduleMinutes({ lessons }: CourseModule): number {
-  return lessons.reduce((sum, { id }) => sum + (reading.get(id) ?? 0) + (labs.get(id) ?? 0), 0);
-}
-
-export const COURSE_HOURS = Math.round(COURSE.reduce((sum, module) => sum + moduleMinutes(module), 0) / 60);
+export const COURSE_HOURS = Math.round(
+  [...reading.values(), ...labs.values()].reduce((a, b) => a + b, 0) / 60,
+);
 
 /** Formats a lesson's duration, such as "9 min + 10 min lab". */
 export function lessonMinutesText(text: ReturnType<typeof siteTexts>, id: string): string {

@@ -6,7 +6,7 @@ import { FALLBACK_LANGUAGE, type Lang } from '../../i18n/language.ts';
 import type { LessonLink, StepLessons } from '../../widgets/activities/lab/guide-props.ts';
 import { labTexts } from '../../widgets/activities/lab/texts.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
-import { COURSE, type CourseLesson, lessonSlug } from '../course/course-map.ts';
+import { type CourseLesson, LESSON_PAGES, lessonSlug } from '../course/course-map.ts';
 import { currentLessonId } from '../course/merged-lessons.ts';
 import { DUAL_NODE_ID, FIRST_HOUR_ID, guideOf, isLessonLab, labSlug } from '../exercises/catalog.ts';
 import { CATALOG, labName, loadExercise } from '../exercises/index.ts';
@@ -24,16 +24,14 @@ function labsOf(lesson: CourseLesson) {
  * labs of a lesson add a letter: 7.4, 7.4b. A lab that came from another module with a merged lesson `isOptional`, so
  * that a finished module stays finished.
  */
-export const LESSON_LABS = COURSE.flatMap((module) =>
-  module.lessons.flatMap((lesson) =>
-    labsOf(lesson).map(({ id, formerPage }, index) => ({
-      id,
-      number: lesson.id.slice(1) + (index === 0 ? '' : String.fromCharCode('a'.charCodeAt(0) + index)),
-      isOptional: formerPage !== undefined && !formerPage.startsWith(`${module.slug}/`),
-      module,
-      lesson,
-    })),
-  ),
+export const LESSON_LABS = LESSON_PAGES.flatMap(({ module, lesson }) =>
+  labsOf(lesson).map(({ id, formerPage }, index) => ({
+    id,
+    number: lesson.id.slice(1) + (index === 0 ? '' : String.fromCharCode('a'.charCodeAt(0) + index)),
+    isOptional: formerPage !== undefined && !formerPage.startsWith(`${module.slug}/`),
+    module,
+    lesson,
+  })),
 );
 
 /** The ids of the labs in which a how-to guide is practised, including the one that builds the dual node. */
@@ -78,13 +76,12 @@ export function lessonLink(lang: Lang, id: string): LessonLink {
  * @throws RangeError when a step names a lesson that does not exist.
  */
 export function stepLessons({ id, lang, steps }: Exercise): StepLessons {
-  const all = COURSE.flatMap((module) => module.lessons.map((lesson) => ({ module, lesson })));
   const links = steps
     .flatMap((step) => step.lesson ?? [])
     .map((named) => {
-      const found = all.find(({ lesson }) => lesson.id === currentLessonId(named));
+      const found = LESSON_PAGES.find(({ lesson }) => lesson.id === currentLessonId(named));
       if (!found) throw new RangeError(`A step of '${id}' names the lesson ${named}, which does not exist.`);
-      const href = pagePath(lang, lessonSlug(found.module, found.lesson));
+      const href = pagePath(lang, found.slug);
       return [named, { href, label: labTexts(lang)('lesson', { title: found.lesson.title[lang] }) }] as const;
     });
   return Object.fromEntries(links);

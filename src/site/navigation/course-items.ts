@@ -1,9 +1,9 @@
 /** The lessons and quizzes of the course, as the map and the sidebar list them. */
 import { CORE_QUIZ } from '../../course/record/core-progress.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { CORE_LESSONS, CORE_QUIZ_SLUG, lessonSlug } from '../course/course-map.ts';
+import { CORE_LESSONS, CORE_QUIZ_SLUG, LESSON_PAGES } from '../course/course-map.ts';
 import { CORE_OUTLINE, lessonMinutes } from '../course/course-minutes.ts';
-import { writtenLessons } from '../course/pages.ts';
+import { hasPage } from '../course/pages.ts';
 import type { Part } from '../course/parts.ts';
 import { navigationTexts } from './texts.ts';
 
@@ -26,16 +26,14 @@ export const partTitle = (lang: Lang, { number, title }: Part): string =>
   navigationTexts(lang)('part', { number, title: title[lang] });
 
 export function lessonItems(lang: Lang, { modules }: Part): Record<'core' | 'deeper', CourseItem[]> {
-  const items = modules.flatMap((module) =>
-    writtenLessons(module).map(
-      (lesson): CourseItem => ({
-        slug: lessonSlug(module, lesson),
-        title: lesson.title[lang],
-        ...(lesson.core && { number: CORE_LESSONS.indexOf(lesson) + 1 }),
-        minutes: lessonMinutes(lesson.id),
-        entry: { section: 'lessons', id: lesson.id },
-      }),
-    ),
+  const items = LESSON_PAGES.filter(({ module, slug }) => modules.includes(module) && hasPage(slug)).map(
+    ({ lesson, slug }): CourseItem => ({
+      slug,
+      title: lesson.title[lang],
+      ...(lesson.core && { number: CORE_LESSONS.indexOf(lesson) + 1 }),
+      minutes: lessonMinutes(lesson.id),
+      entry: { section: 'lessons', id: lesson.id },
+    }),
   );
   return { core: items.filter(({ number }) => number), deeper: items.filter(({ number }) => !number) };
 }

@@ -3,14 +3,8 @@
 import { getEntry, render } from 'astro:content';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { type Lang, languageFolder } from '../../i18n/language.ts';
-import { COURSE, lessonSlug } from '../course/course-map.ts';
+import { LESSON_PAGES } from '../course/course-map.ts';
 import { oldAnchorsOf, targetOf } from '../course/old-anchors.ts';
-
-const LESSONS = new Map(
-  COURSE.flatMap((module) =>
-    module.lessons.map((lesson) => [lesson.id, { lesson, slug: lessonSlug(module, lesson) }]),
-  ),
-);
 
 /**
  * Adds `place` to a question: the slug of its lesson and the title of the section.
@@ -18,7 +12,7 @@ const LESSONS = new Map(
  */
 export async function withLessonSection(question: LocalQuestion, lang: Lang): Promise<LocalQuestion> {
   const { id, anchor } = question;
-  const found = LESSONS.get(question.lesson);
+  const found = LESSON_PAGES.find(({ lesson }) => lesson.id === question.lesson);
   const entry = found && (await getEntry('docs', languageFolder(lang) + found.slug));
   if (!found || !entry) return question;
   const { lesson, slug } = found;

@@ -5,7 +5,7 @@ import { stopwords as german } from '@orama/stopwords/german';
 import chapters from '../../../content/admin-guide.json' with { type: 'json' };
 import { type Lang, splitLanguage } from '../../i18n/language.ts';
 import type { SiteFiles } from '../build/site-files.ts';
-import { COURSE, lessonSlug } from '../course/course-map.ts';
+import { COURSE, LESSON_PAGES } from '../course/course-map.ts';
 import { builtInCatalog, guideOf } from '../exercises/catalog.ts';
 import { loadTickets } from '../exercises/tickets.ts';
 import { MESSAGES_SLUG } from '../how-to/messages.ts';
@@ -15,7 +15,9 @@ import { readSearchFile, termsFor } from './search-file.ts';
 
 const STOP_WORDS: Readonly<Record<Lang, readonly string[]>> = { de: [...german, ...english], en: english };
 
-const LESSON_PATHS = COURSE.flatMap((module) => module.lessons.map((one) => `${lessonSlug(module, one)}/`));
+const LESSON_PATHS = LESSON_PAGES.map(({ slug }) => `${slug}/`);
+/** A module's own pages serve packages and trainers. Learners find its lessons. */
+const MODULE_PATHS = COURSE.flatMap(({ slug }) => [`${slug}/`, `${slug}/quiz/`]);
 
 function kindOf(path: string): PageKind {
   if (path === 'glossary/') return 'term';
@@ -58,10 +60,11 @@ export async function buildIndex(site: SiteFiles, lang: Lang): Promise<SearchInd
   const guideExercises = builtInCatalog()
     .filter(guideOf)
     .map(({ id }) => `labs/${id}/`);
+  const omitted = [...guideExercises, ...MODULE_PATHS];
   const built = [...site].flatMap(([file, html]) => {
     const place = splitLanguage(file);
     const path = place.rest.replace(/index\.html$/, '');
-    if (place.lang !== lang || path === place.rest || guideExercises.includes(path)) return [];
+    if (place.lang !== lang || path === place.rest || omitted.includes(path)) return [];
     return readPage(html.toString(), path, kindOf(path));
   });
   const pages = [...withCausesInGuides(built), ...(await ticketPages(lang))];

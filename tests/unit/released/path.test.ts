@@ -1,0 +1,47 @@
+/** What learners finished in a released version stays finished on the path. */
+import { expect, test } from 'vitest';
+import { parseRecord } from '../../../src/course/record/format.ts';
+import { finishedStops } from '../../../src/course/record/learning-path.ts';
+import { withSuccessors } from '../../../src/course/record/merged-lessons.ts';
+import { migrate } from '../../../src/course/record/migrate.ts';
+import { nextStep } from '../../../src/course/record/next-step.ts';
+import { EMPTY_RECORD, readSection } from '../../../src/course/record/record.ts';
+import { withSummary } from '../../../src/course/record/summary.ts';
+import { coursePath } from '../../../src/site/course/course-path.ts';
+import { recordSuccessors } from '../../../src/site/course/merged-lessons.ts';
+import { ALL_SAMPLES } from '../../released/samples.ts';
+
+const path = coursePath('en', () => true);
+
+function recordOf({ local = {}, suspendData }) {
+  const text = local['quorate.record /'];
+  const stored = text ? parseRecord(text).record : migrate(local).record;
+  return withSuccessors(suspendData ? withSummary(EMPTY_RECORD, suspendData) : stored, recordSuccessors());
+}
+
+const learners = ALL_SAMPLES.map((sample) => ({ ...sample, record: recordOf(sample) }));
+
+test('nobody who has read a lesson is sent back to the tour', () => {
+  const readers = learners.filter(({ record }) => readSection(record, 'lessons').size > 0);
+  expect(readers.length).toBeGreaterThan(5);
+  expect(
+    readers.filter(({ record }) => nextStep(record, path) === path.tour).map(({ name }) => name),
+  ).toEqual([]);
+});
+
+test('a passed exam keeps its tick and leads to the certificate', () => {
+  const passed = learners.filter(({ record }) =>
+    [...readSection(record, 'grades').values()].some(({ isPassed }) => isPassed),
+  );
+  expect(passed.length).toBeGreaterThan(0);
+  for (const { name, record } of passed)
+    expect([finishedStops(record, path).exam, nextStep(record, path).slug], name).toEqual([
+      true,
+      'exam/final',
+    ]);
+});
+
+test('the short course that an LMS has as passed keeps its tick and leads to the quick start', () => {
+  const { record } = learners.find(({ completion }) => completion === 'short-course');
+  expect([finishedStops(record, path).core, nextStep(record, path)]).toEqual([true, path.firstHour]);
+});
