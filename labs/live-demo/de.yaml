@@ -82,7 +82,7 @@ steps:
   replicate:
     chapter: Replikation
     title: Replikation einrichten
-    task: Auf PMX1 haben wir zwei Gäste gestartet, VM 100 und Container 101. Die Replikation soll ihre Disks alle fünf Minuten nach PMX2 kopieren.
+    task: Auf PMX1 haben wir zwei Gäste gestartet, den Shop (VM 100) und Container 101. Die Replikation soll ihre Disks alle fünf Minuten nach PMX2 kopieren.
     done: Beide Gäste haben ein Replikat auf PMX2. Neuere Daten folgen erst mit dem nächsten Lauf.
     notes: "Auf dem ZFS-Pool von PMX1 laufen jetzt VM 100 und Container 101. Solange jeder Lauf gelingt, begrenzt der Zeitplan den Datenverlust: ein Intervall plus die Dauer eines Laufs. Der Scheduler startet Jobs zur vollen Minute."
   snapshots:
@@ -130,7 +130,7 @@ steps:
   measure:
     title: Ausfall messen
     task: Wie lange stand VM 100, und was fehlt? Das zeigt explain, ein Befehl nur des Simulators.
-    done: Es fehlt wenig, weil die Migration das Replikat eben erneuert hat. „explain“ gibt es nur im Simulator.
+    done: Es fehlt wenig, weil die Migration das Replikat eben erneuert hat.
     notes: Die Ausfallzeit besteht aus dem Warten auf das Fencing und dem Booten. Alles, was die VM seit der letzten Replikation geschrieben hat, fehlt auf PMX2. Planen Sie mit dem Höchstwert, einem ganzen Intervall plus einem Transfer.
   hold:
     chapter: Failback
@@ -161,5 +161,5 @@ steps:
   tidy:
     title: Den Cluster kontrollieren
     task: Wir aktivieren Failback wieder und prüfen Pool, Quorum und Replikation.
-    done: Der Cluster ist wieder redundant. So lange stand VM 100, und so viel hat sie verloren.
+    done: Der Cluster ist wieder redundant.
     notes: Prüfen Sie Pool, Quorum und Replikation nach jedem Ausfall, auch wenn die Anwender längst wieder arbeiten.

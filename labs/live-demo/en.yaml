@@ -82,7 +82,7 @@ steps:
   replicate:
     chapter: Replication
     title: Set up replication
-    task: We have started two guests on PMX1, VM 100 and container 101. Replication will copy their disks to PMX2 every five minutes.
+    task: We have started two guests on PMX1, the shop (VM 100) and container 101. Replication will copy their disks to PMX2 every five minutes.
     done: Both guests have a replica on PMX2. Anything written since waits for the next run.
     notes: "PMX1 now runs VM 100 and container 101 on its ZFS pool. The schedule determines how much data you can lose if no run fails: one interval plus the duration of a run. The scheduler starts jobs on the minute."
   snapshots:
@@ -130,7 +130,7 @@ steps:
   measure:
     title: Measure the outage
     task: How long was VM 100 down, and what did it lose? We ask the simulator’s own explain command.
-    done: Little is lost because the migration just updated the replica. “explain” exists only in the simulator.
+    done: Little is lost because the migration just updated the replica.
     notes: The downtime is the wait for fencing plus the boot. Everything the VM wrote after the last replication is missing on PMX2. Plan with the worst case, a whole interval plus one transfer.
   hold:
     chapter: Failback
@@ -161,5 +161,5 @@ steps:
   tidy:
     title: Run the final checks
     task: We turn failback on again and check the pool, quorum and replication.
-    done: The cluster is redundant again. Here is what the power cut cost VM 100.
+    done: The cluster is redundant again.
     notes: Check the pool, quorum and replication after every outage, even if your users are already back at work.

@@ -43,8 +43,10 @@ test('the whole demo plays by keyboard on one screen, and ends with its result b
   const outage = page.locator('.demo-outage');
   await expect(outage).toBeInViewport({ ratio: 1 });
   await expect(outage).toContainText(/Ausfallzeit.+Ihre Wette: 7.min.*Datenverlust.+Ihre Wette: 13.s/);
-  for (const value of await outage.locator('.demo-measured').allInnerTexts())
+  for (const value of await outage.locator('.demo-measured').allInnerTexts()) {
+    await expect(page.locator('.demo-result')).toContainText(value);
     expect(report.replace(/\s/g, '')).toContain(value.replace(/\s/g, ''));
+  }
   await expect(button(page, 'Nächster Schritt')).toBeFocused();
   await expect(button(page, 'Erneut abspielen')).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);

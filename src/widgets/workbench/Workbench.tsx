@@ -69,9 +69,10 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const host = hosts.find((one) => one === terminals.active.value) ?? hosts[0] ?? '';
   const screen = useScreenChoice(scene);
   const nodes = useNodes(scene, props.hosts);
-  const front = useFrontTab(props, nodes);
+  const chosenTab = useFrontTab(props, nodes);
+  const front = props.isOpening ? undefined : chosenTab;
   const node = front ?? (nodes.includes(host) ? host : nodes[0]);
-  const browserView = useModule(loadBrowserView, front !== undefined);
+  const browserView = useModule(loadBrowserView, chosenTab !== undefined);
   const [isFullSize = props.isFullSize ?? false, setFullSize] = useFullSize(name);
   const [isGuideLarge, setGuideLarge] = useState(false);
   const mode = useInputMode(scene);
@@ -90,7 +91,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const isSlide = layout === 'slide';
   useEffect(() => (isSlide ? undefined : pauseWhenIdle(scene, isGraded)), [scene, isSlide, isGraded]);
   const hasGuide = layout === 'dock' || (Boolean(guide) && !isSlide);
-  const firstPicture = showsFirstPicture(scene) ? props.firstPicture : undefined;
+  const firstPicture = (props.isPreview ?? showsFirstPicture(scene)) ? props.firstPicture : undefined;
   const root = useRef<HTMLElement>(null);
   useEffect(() => {
     const element = root.current;
@@ -114,7 +115,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
         highlight={props.highlight}
         marksHighlight={props.marksHighlight}
         outputFrom={props.outputFrom}
-        hideStates={Boolean(props.picture)}
+        hideStates={Boolean(props.picture || props.isPreview)}
         isScripted={props.isScripted}
         waysOut={waysOutOfTerminal({ lang, layout, hasGuide })}
         onChooseHost={panes.revealTerminal}
@@ -133,6 +134,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
         showsDescription={showsDescription}
         picture={props.picture}
         firstPicture={firstPicture}
+        isPreview={props.isPreview}
         adaptPicture={props.adaptPicture}
       />
       <Splitter label={text('resizeCluster')} orientation="horizontal" property="--cluster-size" />

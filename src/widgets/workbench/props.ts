@@ -43,6 +43,8 @@ export interface WorkbenchProps {
   readonly picture?: ComponentChildren;
   /** The cluster picture computed at build time, shown until the simulator has loaded. */
   readonly firstPicture?: ClusterView | undefined;
+  /** Whether the picture is still `firstPicture`, and so inert. By default, it is until the first run has opened. */
+  readonly isPreview?: boolean | undefined;
   /** Transforms the cluster picture's view model before it is drawn. Must be memoized. */
   readonly adaptPicture?: (view: ClusterView) => ClusterView;
   /** Selects the phases shown on the timeline's strip. By default, all are shown. */
@@ -87,7 +89,7 @@ export interface WorkbenchProps {
   readonly isScripted?: boolean;
   /** The demo's caption and controls, below the panes. */
   readonly player?: ComponentChildren;
-  /** Set while the demo's opening card takes the place of the panes. */
+  /** Set while the demo's opening card is shown. The cluster picture is then the only pane. */
   readonly isOpening?: boolean;
   /** Tells the cluster's clock apart from the player's time. While a script runs, the clock then has no controls. */
   readonly clockLabel?: string | undefined;

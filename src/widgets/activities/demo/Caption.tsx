@@ -1,6 +1,7 @@
 /** The demo's caption: describes the current step and, once it has run, its result. */
 import type { ComponentChildren, RenderableProps } from 'preact';
 import type { DemoLayout } from '../../../course/demo/plan.ts';
+import { spanText } from '../../../i18n/duration.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { PlayerProps } from './controls.ts';
@@ -22,7 +23,14 @@ function CaptionText({ lang, play, playback, steps, layout }: Props) {
   const shown = stepAt(steps, shownIndex(play));
   const step = playback?.selection.steps[shownIndex(play)];
   const { title, task } = step ?? shown ?? {};
-  const result = showsResult(play) ? step?.done : undefined;
+  const done = showsResult(play) ? step?.done : undefined;
+  const powerCut = done && step?.showsOutage ? play.powerCut : undefined;
+  const result = powerCut
+    ? text(step?.id === 'measure' ? 'result' : 'result.earlier', {
+        downtime: spanText(powerCut.downtimeMs, lang),
+        lost: spanText(powerCut.lostMs, lang),
+      })
+    : done;
   const notice = noticeOf(text, lang, play);
   const shellNote = play.shellReason && playback?.screen.clicks.value?.shellNote(play.shellReason, lang);
   const chapter = play.state.kind === 'finished' ? text('finished') : shown?.chapter;
@@ -33,6 +41,7 @@ function CaptionText({ lang, play, playback, steps, layout }: Props) {
         <span class="demo-progress">{layout ? progress : chapter}</span>
         <span class="sr-only">:</span> <span class="demo-title">{title}</span>
       </p>
+      {powerCut ? <p class="demo-lead">{done}</p> : null}
       {notice ? (
         <p class="demo-notice">
           <InlineMarkdown text={notice} />
@@ -40,7 +49,7 @@ function CaptionText({ lang, play, playback, steps, layout }: Props) {
       ) : (
         <p class={result ? 'demo-result' : 'demo-caption'}>{result || task}</p>
       )}
-      {shellNote ? (
+      {shellNote && !powerCut ? (
         <p class="demo-shell-note">{layout ? shellNote : text('inTerminal', { reason: shellNote })}</p>
       ) : null}
     </>

@@ -2,26 +2,20 @@
  * Shows the downtime and data loss of the demo's power cut. Beside them are the viewer's bet (an earlier guess at
  * these figures for a two-node cluster) and the worst-case loss.
  */
-import { useEffect, useRef } from 'preact/hooks';
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { guessKinds } from '../../study/bet/model.ts';
 import { usePlacedBet } from '../../study/bet/usePlacedBet.ts';
-import { announce } from '../../ui/announce/announce.ts';
-import { isPerceivable } from '../../ui/announce/announced.ts';
 import { demoTexts } from './texts.ts';
 
 export function OutageResult({ lang, powerCut }: { readonly lang: Lang; readonly powerCut: PowerCut }) {
   const text = demoTexts(lang);
   const bet = usePlacedBet()?.['dual-node'];
   const measuredMs = { downtime: powerCut.downtimeMs, lostData: powerCut.lostMs };
-  const section = useRef<HTMLElement>(null);
-  const spoken = guessKinds.map((kind) => `${text(kind)}: ${spanText(measuredMs[kind], lang)}.`).join(' ');
-  useEffect(() => announce(section, () => (isPerceivable(section.current) ? spoken : '')), [spoken]);
   return (
-    <section ref={section} class="demo-outage" aria-label={text('outage')}>
+    <section class="demo-outage" aria-label={text('outage')}>
       <p>{text('outage')}</p>
       <dl>
         {guessKinds.map((kind) => (

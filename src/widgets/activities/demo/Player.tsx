@@ -8,7 +8,7 @@ import { Menu } from '../../ui/frame/Menu.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { workbenchTexts } from '../../workbench/texts.ts';
 import { Caption } from './Caption.tsx';
-import { focusPlayButton, isPlaying, type PlayerProps } from './controls.ts';
+import { isPlaying, type PlayerProps, withFocusOnPlay } from './controls.ts';
 import { isLoading, shownIndex } from './model.ts';
 import { OpeningCard } from './OpeningCard.tsx';
 import { skippedTitles } from './outline.ts';
@@ -32,14 +32,7 @@ function Ending({ lang, size, isInLesson }: Props) {
   if (!isInLesson)
     return <LinkButton href={pagePath(lang, 'labs/build-dual-node')}>{text('buildIt')}</LinkButton>;
   return size.isFullSize ? (
-    <Button
-      onClick={({ currentTarget }) => {
-        focusPlayButton(currentTarget);
-        size.setFullSize(false);
-      }}
-    >
-      {text('backToLesson')}
-    </Button>
+    <Button onClick={withFocusOnPlay(() => size.setFullSize(false))}>{text('backToLesson')}</Button>
   ) : null;
 }
 
@@ -54,11 +47,10 @@ function Discarded({ lang, playback, controls }: Props) {
           <span>{text('discarded')}</span>
           <Button
             isQuiet
-            onClick={({ currentTarget }) => {
-              focusPlayButton(currentTarget);
+            onClick={withFocusOnPlay(() => {
               controls.pause();
               void playback.kept.undo();
-            }}
+            })}
           >
             <Undo2 />
             {workbenchTexts(lang)('undo')}
@@ -94,14 +86,7 @@ function Aside(props: Props) {
     <>
       {isTakenOver ? <p>{text('discards')}</p> : (skipped ?? hint)}
       {isTakenOver ? (
-        <Button
-          onClick={({ currentTarget }) => {
-            focusPlayButton(currentTarget);
-            playback?.handBack();
-          }}
-        >
-          {text('resume')}
-        </Button>
+        <Button onClick={withFocusOnPlay(() => playback?.handBack())}>{text('resume')}</Button>
       ) : null}
       <Menu class="demo-input" label={label}>
         {() => <StepInput {...props} step={step} detail="all" />}
@@ -124,7 +109,8 @@ function FullScreenButton({ lang, size, isInLesson }: Props) {
 /** The demo's caption or opening card, and its control bar. */
 export function Player(props: Props) {
   const { lang, play, controls, announced, onUse } = props;
-  const onPlay = (): void => {
+  const onPlay = (from?: number): void => {
+    if (from !== undefined) controls.seek(from);
     controls.toggle();
     onUse?.();
   };

@@ -41,9 +41,12 @@ export function useElapsedMs({ play, playback, steps, isTimed }: PlayerProps): n
   return elapsedMs(steps, play, isTimed ? offsetMs.value : 0);
 }
 
-/** Moves the focus to the player's main button, from a control that is about to disappear. */
-export function focusPlayButton(control: Element): void {
-  control.closest('.demo-player')?.querySelector<HTMLElement>('.demo-play')?.focus();
+/** Returns the click handler of a control that `act` removes. It first moves the focus to the player's main button. */
+export function withFocusOnPlay(act: () => void): (event: { readonly currentTarget: Element }) => void {
+  return ({ currentTarget }) => {
+    currentTarget.closest('.demo-player')?.querySelector<HTMLElement>('.demo-play')?.focus();
+    act();
+  };
 }
 
 export function isPlaying({ play, controls }: PlayerProps): boolean {

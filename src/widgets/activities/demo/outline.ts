@@ -41,6 +41,19 @@ export function chaptersOf<Shown extends ShownStep>(steps: readonly Shown[]): re
   return chapters;
 }
 
+/** The parts of the demo that have an opening card of their own, with their first and last steps. */
+const PARTS = [
+  ['short', 'two-of-two', 'measure'],
+  ['whole', 'look-around', 'tidy'],
+  ['setup', 'look-around', 'qdevice'],
+  ['operation', 'pools', 'migrate-restart'],
+  ['failure', 'arm', 'measure'],
+] as const;
+
+export function partOf(steps: readonly OutlineStep[]): (typeof PARTS)[number][0] | 'other' {
+  return PARTS.find(([, first, last]) => first === steps[0]?.id && last === steps.at(-1)?.id)?.[0] ?? 'other';
+}
+
 /** The shown step at or after `index`, or else the last. */
 export function stepAt<Shown extends ShownStep>(steps: readonly Shown[], index: number): Shown | undefined {
   return steps.find((step) => step.index >= index) ?? steps.at(-1);

@@ -11,7 +11,7 @@ export const TIME_LAPSE = 10;
 /** The reading time per character, at 15 characters a second as for subtitles. */
 const CHARACTER_MS = 1000 / 15;
 /** Extra time to find and read the highlighted line or the measured figures. */
-const EXTRA_MS = { line: 2000, outage: 8000 } as const;
+const EXTRA_MS = { line: 2000, outage: 10_000 } as const;
 const ENTER_PAUSE_MS = 350;
 /** Time for the pointer to move to a control and pause there before it clicks. */
 const POINT_MS = 800;

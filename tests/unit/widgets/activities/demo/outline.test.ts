@@ -13,6 +13,7 @@ import {
   chaptersOf,
   indexAfterKey,
   outlineOf,
+  partOf,
   shownSteps,
 } from '../../../../../src/widgets/activities/demo/outline.ts';
 
@@ -76,4 +77,14 @@ it('opens a lesson’s part, unless the link may lead outside it', () => {
   ];
   const versions = links.map((fields) => versionOf(outline, fields, ['arm', 'plug']));
   expect(versions).toEqual(['short', 'short', 'whole', 'whole', 'whole']);
+});
+
+it('chooses the opening card by the first step as well as the last', () => {
+  const from = (id: string, steps = outline) => steps.slice(steps.findIndex((step) => step.id === id));
+  expect([short, from('arm', short), outline, from('pools')].map(partOf)).toEqual([
+    'short',
+    'failure',
+    'whole',
+    'other',
+  ]);
 });
