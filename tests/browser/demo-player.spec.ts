@@ -1,7 +1,7 @@
 /** The demo as a film: its opening card, playing time, speed, full screen, and what a reload keeps. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { expectStep, finishStep, isFullScreen, seekToStep } from './support/demo.ts';
+import { expectStep, finishStep, isFullScreen, seekToStep, stopDemoClock } from './support/demo.ts';
 import { test } from './support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -34,14 +34,18 @@ test('the card says what will happen before any script has loaded, and Play star
   const release = await network.hold('**/*.js');
   await page.goto('/en/demo/', { waitUntil: 'commit' });
   await expect(page.locator('.demo-opening')).toContainText(
-    /pull the plug.+PMX1 and PMX2.+QDevice.+VM 100 and CT 101.+about \d minutes/,
+    /First we build the cluster.+pull the plug.+about \d minutes/,
   );
+  const node = page.locator('[data-node=PMX1]');
+  await expect(node).toBeInViewport({ ratio: 1 });
+  await expect(node).toContainText(/2\/2.votes.*No guests/);
   await expect(page.locator('#live-demo .button-primary:visible')).toHaveText('Play the demo');
   release();
   await expectStep(page, 'two-of-two', 'ready');
   await expectNoViolations(page);
   await button(page, 'Full').click();
   await expect(page.locator('.demo-opening')).toContainText(/two empty servers.+about \d\d minutes/);
+  await expect(node).not.toContainText('2/2');
   await button(page, 'Short').click();
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
@@ -78,19 +82,60 @@ test('a seek lands where it is dropped, and the rest plays at the chosen speed i
   expect(speed).toBeGreaterThan(1.5);
   expect(speed).toBeLessThan(2.1);
   expect(await readTimes(page)).toEqual([total, total]);
+  await expect(page.locator('.demo-text > :last-child')).toHaveText(
+    /^The shop is back after \d.min.+, and \d+.s of data are lost\.$/,
+  );
   await page.keyboard.press('Escape');
   await expect.poll(() => isFullScreen(page)).toBe(false);
 });
 
-test('a link to a later step shows a placeholder until its cluster is there', async ({ page, network }) => {
+test('“Skip to the power cut” plays from there, even if it is pressed before the scripts have loaded', async ({
+  page,
+  network,
+}) => {
+  await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
+  const release = await network.hold('**/*.js');
+  await page.goto('/en/live-demo/failure/#live-demo', { waitUntil: 'commit' });
+  await expect(page.locator('#live-demo [data-part="guest PMX1 100"]')).toBeInViewport();
+  await button(page, 'Skip to the power cut').press('Enter');
+  await stopDemoClock(page);
+  release();
+  await expect(page.locator('.demo-player')).toHaveAttribute('data-state', 'playing', PATIENT);
+  await expect(page.locator('.demo')).toHaveAttribute('data-step', 'plug');
+});
+
+test('a link to a lesson’s step shows its cluster from the HTML, and keeps it while the demo opens', async ({
+  page,
+  network,
+}) => {
   const releaseStep = await network.hold('**/demo-steps/**/type-*');
   const releaseScripts = await network.hold('**/*.js');
-  await page.goto('/en/demo/#live-demo?live-demo=step:plug', { waitUntil: 'commit' });
+  await page.goto('/en/live-demo/failure/#live-demo?live-demo=step:recovery', { waitUntil: 'commit' });
+  const node = page.locator('#live-demo [data-node=PMX1]');
+  await expect(node).toBeInViewport();
+  await expect(node).toHaveAttribute('data-power', 'off');
+  const [element, text] = [await node.elementHandle(), await node.textContent()];
+  releaseScripts();
+  await expect(page.locator('astro-island:has(#live-demo)')).not.toHaveAttribute('ssr', PATIENT);
+  await expect(page.locator('#live-demo .wb-view')).toHaveAttribute('inert');
+  releaseStep();
+  await expectStep(page, 'recovery', 'ready');
+  await expect(page.locator('#live-demo .wb-view')).not.toHaveAttribute('inert');
+  expect(await element?.evaluate((one) => one.isConnected && one.textContent)).toBe(text);
+});
+
+test('a link to any other position shows a placeholder until its cluster is there', async ({
+  page,
+  network,
+}) => {
+  const releaseStep = await network.hold('**/demo-steps/**/type-*');
+  const releaseScripts = await network.hold('**/*.js');
+  await page.goto('/en/demo/#live-demo?live-demo=step:plug,version:whole', { waitUntil: 'commit' });
   await expect(page.locator('.demo-bar')).toBeVisible();
   await expect(card(page)).toBeHidden();
   releaseScripts();
   await expect(page.locator('.demo-title')).toHaveText('Cut the power to PMX1');
-  await expect(page.locator('.demo-placeholder')).toBeVisible();
+  await expect(page.getByText('Loading the cluster')).toBeVisible();
   await expect(page.locator('[data-node]')).toHaveCount(0);
   releaseStep();
   await expect(page.locator('[data-part="guest PMX1 100"]')).toBeVisible(PATIENT);

@@ -155,7 +155,7 @@ test('the demo opens and seeks without its programs, and replays if a download f
   const releaseStep = await network.hold('**/demo-steps/**');
   await page.clock.install();
   await page.goto('/en/demo/#live-demo?live-demo=step:arm');
-  await expect(page.locator('.demo-placeholder')).toBeVisible();
+  await expect(page.locator('astro-island:has(#live-demo)')).not.toHaveAttribute('ssr');
   await field(page).fill('pvecm status');
   await field(page).press('Enter');
   releaseStep();

@@ -42,6 +42,7 @@ const LAB = ['src/widgets/activities/lab/Lab.tsx', ...LAB_RUNTIME, ...TERMINAL];
 const QUORUM_FIGURES = 'src/widgets/figures/quorum/QuorumFigures.tsx';
 const CEPH_MODEL = 'src/course/models/architecture/ceph-model.ts';
 const CALCULATOR = 'src/widgets/explorables/availability/calculator/Calculator.tsx';
+const DEMO = 'src/widgets/activities/demo/Demo.tsx';
 const families = (...names: string[]): string[] =>
   names.map((name) => `src/shell/programs/families/${name}.ts`);
 const QM = families('vms');
@@ -109,6 +110,15 @@ const RULES: readonly ChunkRule[] = [
     chunk: 'fields',
     from: [CALCULATOR],
     path: /controls\/(useDraft|typing|reading-note|issue-text|TextField|NotationField)\./,
+  },
+
+  // The demo shares these small modules with the decks.
+  { chunk: 'architectures', from: [DEMO], path: /worlds\/architectures/ },
+  { chunk: 'bet', from: [DEMO], path: /study\/bet\// },
+  {
+    chunk: 'demo-base',
+    from: [DEMO],
+    path: /demo\/(model|(page-)?plan|page-playbacks|demo-input|texts|typed-|slide-|Outage)|i18n\/demo\./,
   },
 
   // The player, and the drawings that most figures have.

@@ -2,6 +2,7 @@
 import renderer from '@astrojs/preact/server.js';
 import type { NamedSSRLoadedRendererValue } from 'astro';
 import { options, type VNode } from 'preact';
+import { renderToString } from 'preact-render-to-string';
 
 // Preact needs `translate={false}` in the browser, but leaves it out of the HTML, and hydration adds no attributes.
 const { vnode: nextHook } = options;
@@ -9,6 +10,13 @@ options.vnode = (vnode: VNode<{ translate?: boolean | 'no' }>) => {
   if (typeof vnode.type === 'string' && vnode.props.translate === false) vnode.props.translate = 'no';
   nextHook?.(vnode);
 };
+
+/** The number in a prerendered island's generated ids. Astro numbers a page's other islands from 0. */
+const PRERENDERED_ISLAND = 999;
+
+/** Renders HTML for an island's `prerendered` prop. `__m` is where Preact's `useId` looks for the number. */
+export const renderIsland = <Props>(root: VNode<Props>): string =>
+  renderToString(Object.assign(root, { __m: [PRERENDERED_ISLAND, 0] }));
 
 export default {
   ...renderer,
@@ -23,7 +31,6 @@ export default {
       return renderer.renderToStaticMarkup.call(this, component, props, slots, metadata);
     // Astro would otherwise repeat the HTML in the island's serialised props.
     delete props.prerendered.html;
-    // A tree that Preact renders on its own numbers its generated ids as island 0 does.
-    return { html, attrs: { 'data-preact-island-id': '0' } };
+    return { html, attrs: { 'data-preact-island-id': String(PRERENDERED_ISLAND) } };
   },
 } satisfies NamedSSRLoadedRendererValue;

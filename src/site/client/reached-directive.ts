@@ -33,7 +33,12 @@ const reached: ClientDirective = (load, _options, island) => {
     },
     { rootMargin: '0px 0px -25%' },
   );
-  for (const child of island.children) observer.observe(child);
+  const observe = (): void => {
+    if (!listeners.signal.aborted) for (const child of island.children) observer.observe(child);
+  };
+  observe();
+  // `labs/choose-first-view.ts` may replace the children.
+  new MutationObserver(observe).observe(island, { childList: true });
   for (const type of ['pointerover', 'focusin']) island.addEventListener(type, start, listeners);
 };
 

@@ -46,14 +46,16 @@ function buildEmbedPage(
     .filter(({ rawText }) => !rawText.includes('dataset.lessonPage'));
   const astroRuntime = page
     .querySelectorAll('body :is(script:not([type]), style)')
-    .filter(({ rawText }) => /self\.Astro|astro-island|dataset\.demoResumes/.test(rawText));
+    .filter(({ rawText }) => /self\.Astro|astro-island/.test(rawText) && !rawText.includes('first-views'));
+  const views = `[data-first-views][data-name="${widget.getAttribute('data-embed')}"]`;
+  const firstViews = page.querySelectorAll(`${views}, ${views} + script`);
   const heading = page.querySelector('h1')?.rawText;
   const credit = page.querySelectorAll('.credit > p:not(.footer-links)').map(({ innerHTML }) => innerHTML);
   return `<!doctype html><html lang="${page.querySelector('html')?.getAttribute('lang')}" data-theme="light" data-embed-page><head>
 ${markup(head)}<title>${widget.querySelector('.widget-title')?.rawText ?? heading} | Quorate</title>
 <meta name="robots" content="noindex">${STYLE}<script src="${base}embed/frame.js"></script></head><body>
 ${markup([page.querySelector('#old-browser'), page.querySelector('#old-browser + script'), ...astroRuntime])}
-<main class="sl-markdown-content"><h1 class="sr-only">Quorate</h1>${markup([widget.closest('astro-island')])}</main>
+<main class="sl-markdown-content"><h1 class="sr-only">Quorate</h1>${markup([widget.closest('astro-island'), ...firstViews])}</main>
 <footer class="embed-credit"><a href="${base}${source.replace(/index\.html$/, '')}">Quorate · ${heading}</a>
 ${credit.join(' ')} ${markup(page.querySelectorAll('[data-operator-link]'))}</footer>
 ${markup(page.querySelectorAll('#page-scripts, #page-scripts + script'))}</body></html>`;

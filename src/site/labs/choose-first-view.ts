@@ -1,32 +1,36 @@
 /**
- * Puts the right one of a lab's prerendered views into its island before the first paint. Step 1 is shown only to a
- * learner who cannot have saved work; when in doubt, the loading view is. `Lab.prepare` reads the choice.
+ * Puts the right prerendered view of a lab or the demo into its island before the first paint. A step is shown only to
+ * a learner who cannot have saved work; when in doubt, the loading view is. The island's `prepare` reads the choice.
  * It is inlined as source text after the views, and must not refer to anything outside itself.
  */
 export function chooseFirstView(): void {
-  const island = document.querySelector('astro-island:has([data-workbench])');
   const views = document.querySelector<HTMLElement>('[data-first-views]');
+  const { firstViews: shown = '', name = '', page = '', canBeOlder } = views?.dataset ?? {};
+  const island = document.getElementById(name)?.closest('astro-island');
   if (!island || !views) return;
-  const { firstViews: shown = '', name = '', canBeOlder } = views.dataset;
   const wanted = (): string => {
+    const work = new RegExp(`${page}(/|/index.html)? ${name}("|$)`);
     const hasRecord = Object.keys(localStorage).some(
-      (key) => key.startsWith('quorate.record') && localStorage.getItem(key)?.includes(` ${name}"`),
+      (key) => key.startsWith('quorate.record') && work.test(localStorage.getItem(key) ?? ''),
     );
-    const wasOpenInTab = Object.keys(sessionStorage).some((key) => key.endsWith(` ${name}`));
+    const wasOpenInTab = Object.keys(sessionStorage).some((key) => work.test(key));
     const hasOtherRelease = canBeOlder !== undefined && localStorage.getItem('quorate-release') !== null;
     // In a frame, a learning management system may hold the record.
-    const isFramed = parent !== window;
-    if (hasRecord || wasOpenInTab || hasOtherRelease || isFramed || location.hash) return 'loading';
-    return localStorage.getItem('quorate-input-mode') ?? shown;
+    const isFramed = parent !== window && !document.documentElement.hasAttribute('data-embed-page');
+    if (hasRecord || wasOpenInTab || hasOtherRelease || isFramed) return 'loading';
+    if (!page) return location.hash ? 'loading' : (localStorage.getItem('quorate-input-mode') ?? shown);
+    const step = new RegExp(`${name}=step:([\\w-]+)(,form:type)?(,version:short)?$`).exec(location.hash)?.[1];
+    return location.hash.includes(`${name}=`) ? (step ?? 'loading') : shown;
   };
   let view = 'loading';
   try {
     view = wanted();
   } catch {
-    // Storage is denied, so the lab decides what to open.
+    // Storage is denied, so the widget decides what to open.
   }
-  const template = [...views.querySelectorAll('template')].find(({ dataset }) => dataset.view === view);
-  if (template) island.replaceChildren(template.content);
-  island.setAttribute('data-view', template?.dataset.view ?? shown);
+  const find = (id: string) => [...views.querySelectorAll('script')].find((one) => one.dataset.view === id);
+  const other = view === shown ? undefined : (find(view) ?? find('loading'));
+  if (other) island.innerHTML = other.text;
+  island.setAttribute('data-view', other?.dataset.view ?? shown);
   views.remove();
 }

@@ -17,9 +17,9 @@ const PAGE_CUT =
   /(?=<(?:script|style|template|link|header|nav|details|li|svg|main|footer|section|figure|div|astro-island|pre|label|p|h\d)[ >])|(?<=<\/(?:script|style|svg)>)/;
 
 const PREPARED_WORLD = /<script[^>]* data-prepared-start="[^"]*">[^<]*<\/script>/;
-/** Matches a lab's island and its other first views, and captures the island's tags and the loading view. */
+/** Matches a workbench's island and its other first views, and captures the island's tags and the loading view. */
 const FIRST_VIEWS =
-  /(<astro-island [^>]*>).*?((?:<!--astro:end-->)?<\/astro-island>)\s*<div hidden data-first-views.*?<template data-view="loading">(.*?)<\/template>\s*<\/div>/s;
+  /(<astro-island [^>]*>)(?:(?!<astro-island ).)*?((?:<!--astro:end-->)?<\/astro-island>)\s*<div hidden data-first-views.*? data-view="loading">(.*?)<\/script>\s*<\/div>/s;
 
 /**
  * Removes what only speeds up a workbench's start, because it would add a fifth to the download. The page then shows

@@ -4,6 +4,7 @@
  */
 import { useCallback, useLayoutEffect, useState } from 'preact/hooks';
 import { chosenIndexes, type DemoPlan } from '../../../course/demo/plan.ts';
+import { isParsing, whenParsed } from '../../ui/browser/parsing.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { linkWith } from '../../ui/frame/address.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
@@ -50,7 +51,7 @@ import { usePlayerKeys } from './usePlayerKeys.ts';
 import { useSavedDemo } from './useSavedDemo.ts';
 import { VersionSwitch } from './VersionSwitch.tsx';
 
-interface DemoProps extends DemoSource {
+export interface DemoProps extends DemoSource {
   /**
    * The steps to show and their pane layouts. On a slide, the default comes from the slide deck; elsewhere, from the
    * selected version of the demo (short or whole).
@@ -61,10 +62,12 @@ interface DemoProps extends DemoSource {
   readonly shortFrom?: number | undefined;
   /** Absent on a slide. */
   readonly times?: StepTimes | undefined;
+  /** The step that the HTML shows, and its cluster picture, which stays until the demo has opened. */
+  readonly firstView?: { readonly stepIndex: number; readonly picture: ClusterView } | undefined;
 }
 
 function Demo(props: DemoProps) {
-  const { lang, scene: name, hosts, outline, from, part, layout } = props;
+  const { lang, scene: name, hosts, outline, from, part, layout, firstView } = props;
   const text = demoTexts(lang);
   const onSlide = layout === 'slide';
   const isPage = layout === 'page';
@@ -78,8 +81,9 @@ function Demo(props: DemoProps) {
   const shown = shownSteps(outline, playback?.selection.chosen ?? chosenIndexes(outline, plan?.steps));
   const first = stepAt(shown, from)?.index ?? from;
   const status = playback?.play.value ?? NOT_LOADED_STATUS;
-  const play =
-    status.state.kind === 'asleep' ? { ...status, stepIndex: first, ...openingOf(outline, linked) } : status;
+  const stepIndex = firstView && version === 'short' ? firstView.stepIndex : first;
+  const opening = { stepIndex, ...openingOf(outline, linked) };
+  const play = status.state.kind === 'asleep' ? { ...status, ...opening } : status;
   const steps = timelineOf(shown, play.form, props.times);
 
   // Opening a step clears the scene's notice, so this has to come after it.
@@ -152,9 +156,11 @@ function Demo(props: DemoProps) {
   const panes = onSlide ? layoutOf(step, play, step && plan?.layouts?.[step.id]) : undefined;
   const stepStartMs = playback?.shown.memory.marks[shownIndex(play)]?.atMs ?? Number.POSITIVE_INFINITY;
   const isOnScript = !isOffScript(play);
+  const fitsFirstView = firstView && isAtStart(play, firstView.stepIndex) && linked?.run === undefined;
+  const preview = !isOpen && fitsFirstView ? firstView.picture : undefined;
   const adaptPicture = useCallback(
-    (view: ClusterView) => withoutPastDowntime(view, stepStartMs, isOnScript),
-    [stepStartMs, isOnScript],
+    (view: ClusterView) => preview ?? withoutPastDowntime(view, stepStartMs, isOnScript),
+    [preview, stepStartMs, isOnScript],
   );
   const isPictureOnlyStep = step && !hasCommands(step) && play.phase !== 'done';
   return (
@@ -170,7 +176,11 @@ function Demo(props: DemoProps) {
       link={link}
       isGuided={isPage}
       isOpening={announced !== undefined}
-      picture={isOpen ? undefined : <p class="demo-placeholder">{text('loading')}</p>}
+      // In Click mode, a fault would replace the card's picture by the web interface, and lose the focus.
+      canFault={!announced || play.form === 'type'}
+      firstPicture={preview}
+      isPreview={preview !== undefined}
+      picture={isOpen || preview ? undefined : <p class="pic-empty">{text('loading')}</p>}
       guide={
         onSlide ? (
           <Caption
@@ -198,4 +208,13 @@ function Demo(props: DemoProps) {
   );
 }
 
-export default withErrorBoundary(Demo);
+/** Reads the data that ends a prerendered view; see `site/demo/first-views.ts`. */
+async function prepare(_props: DemoProps, island: HTMLElement): Promise<Pick<DemoProps, 'firstView'>> {
+  // The script that chooses the view follows the island.
+  if (isParsing()) await whenParsed();
+  const data = island.querySelector<HTMLTemplateElement>(':scope > template');
+  data?.remove();
+  return data ? { firstView: JSON.parse(data.content.textContent) } : {};
+}
+
+export default withErrorBoundary(Demo, prepare);

@@ -40,14 +40,14 @@ it('leaves out prepared Worlds', async () => {
   expect(await file.text()).toBe('<p>a</p><p>b</p>');
 });
 
-it('replaces a lab’s first step by its loading view', async () => {
+it('replaces a workbench’s first step by its loading view, and keeps the islands before it', async () => {
   const island = (view) => `<astro-island ssr><p>${view}</p><!--astro:end--></astro-island>`;
   const views =
-    '<template data-view="click"><p>b\n</p></template><template data-view="loading"><p>c</p></template>';
-  const page = `${island('a')}<div hidden data-first-views="type">${views}</div><p>d</p>`;
+    '<script type="text/plain" data-view="click"><p>b\n</p></script><script type="text/plain" data-view="loading"><p>c</p></script>';
+  const page = `${island('e')}${island('a')}<div hidden data-first-views="type">${views}</div><p>d</p>`;
   const { content } = packOf(new Map([['index.html', Buffer.from(page)]]), 'de');
   const [[, file]] = await Array.fromAsync(unpack(new Response(content)));
-  expect(await file.text()).toBe(`${island('c')}<p>d</p>`);
+  expect(await file.text()).toBe(`${island('e')}${island('c')}<p>d</p>`);
 });
 
 it('changes the version of a language only when one of its files changes', () => {
