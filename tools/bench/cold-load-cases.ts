@@ -55,8 +55,8 @@ function demoAtFailover(path: string): ColdLoadCase {
 }
 
 /**
- * Builds a case that waits for the cluster picture of a lesson's demo, and of `/demo/` at the same step. The step must
- * not be the lesson's first, where the opening card covers the picture.
+ * Builds a case that waits until the cluster picture of a lesson's demo can be operated, and that of `/demo/` at the same
+ * step. The step must not be the lesson's first, where the opening card of older builds covers the picture.
  */
 function clusterInLesson(lesson: string, step: string): ColdLoadCase {
   const link = `#live-demo?live-demo=step:${step}`;
@@ -68,6 +68,33 @@ function clusterInLesson(lesson: string, step: string): ColdLoadCase {
     moves: [],
     answer: { selector: `${picture} .pic-node-name`, text: 'PMX1', mustBeInView: true },
   };
+}
+
+/**
+ * Builds the cases for entering a lesson's demo: until its cluster is painted, operable or not, at the start and at a
+ * linked step; and until a press on Play has changed the button, and has started the first step.
+ */
+function lessonEntrances(lesson: string, step: string): readonly ColdLoadCase[] {
+  const path = `/live-demo/${lesson}/#live-demo`;
+  const moves = [{ selector: '.demo-opening .button-primary' }];
+  const picture = (caption: string) => ({
+    selector: `.demo-player:has(${caption}) ~ * .wb-view .pic-node-name`,
+    text: 'PMX1',
+    mustBeInView: true,
+  });
+  const answer = (selector: string) => ({ selector, text: '', mustBeInView: true });
+  return [
+    // In older builds, the opening card covers the picture until Play is pressed.
+    { path, name: 'demo painted', moves, answer: picture('.demo') },
+    {
+      path: `${path}?live-demo=step:${step}`,
+      name: 'demo painted',
+      moves: [],
+      answer: picture(`.demo[data-step=${step}]`),
+    },
+    { path, name: 'demo pressed', moves, answer: answer('.demo-play[data-action=pause]') },
+    { path, name: 'demo playing', moves, answer: answer('.demo-player[data-state=playing] .demo-caption') },
+  ];
 }
 
 export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
@@ -99,6 +126,9 @@ export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
   clusterInLesson('setting-up', 'qdevice'),
   clusterInLesson('operation', 'migrate-live'),
   clusterInLesson('failure', 'plug'),
+  ...lessonEntrances('setting-up', 'qdevice'),
+  ...lessonEntrances('operation', 'migrate-live'),
+  ...lessonEntrances('failure', 'plug'),
 ];
 
 /**

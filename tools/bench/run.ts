@@ -66,6 +66,8 @@ const GOALS = {
   labScriptBytes: 490_000,
   demoColdLoadRatio: 0.45,
   lessonDemoRatio: 1.2,
+  lessonDemoPaintedRatio: 0.6,
+  lessonDemoPressRatio: 1,
   demoSeekMs: 500,
   demoHeapBytes: 150_000_000,
   refusalMs: 1000,
