@@ -15,7 +15,16 @@ const sidebarOf = (page: Page): Locator => page.locator('.section-pages');
 test('each of the five sections is marked and has its own sidebar', async ({ page }) => {
   await page.goto('/en/');
   for (const [name, entries] of Object.entries({
-    Course: ['The tour', 'The short course', 'Recap and quiz', 'Quick start', 'demo', 'Placement test'],
+    Course: [
+      'The tour',
+      'The short course',
+      'Recap and quiz',
+      'Quick start',
+      'drills',
+      'exam',
+      'demo',
+      'Placement test',
+    ],
     Practice: ['Labs', 'Incident drills', 'Sandbox', 'Review', 'Final exam'],
     Guides: ['All how-to guides', 'Cheat sheet', 'Glossary', 'VMware', 'own hardware', 'Simulator accuracy'],
     Tools: ['Overview', 'Availability calculator', 'capacity', 'Expand', 'planner', 'Remove', 'My cluster'],

@@ -76,6 +76,7 @@ test('passed quizzes of modules keep their ticks, and together tick their partâ€
     'Quiz: Clustering: the benefits',
     'Quiz: Where traditional RAID falls short',
   ]);
+  await expect(page.locator('#part-3 summary')).toContainText('Â· 1 done');
   await expect(page.locator('[data-module-quiz]:not([hidden])')).toHaveCount(passed.length);
 });
 

@@ -66,9 +66,7 @@ const readPictures = (page: Page) =>
     .evaluateAll((all: HTMLImageElement[]) => all.map((img) => `${img.naturalWidth}x${img.naturalHeight}`));
 
 async function expectProgress(page: Page, { expected: { kept } }: Sample) {
-  await expect(page.locator('a[data-next-step]')).toContainText(
-    /^(Continue: |Start the short course|Why two servers)/,
-  );
+  await expect(page.locator('a[data-next-step]')).toContainText(/^(Continue: |Start the )/);
   const address = page.url();
   await page.goto('/en/progress/');
   const openedLast = page.locator('[data-opened-last] a');

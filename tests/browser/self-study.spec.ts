@@ -99,7 +99,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await expectRefusal(page, Buffer.from('{"name":"other"}'), 'not an export');
   await expectRefusal(page, Buffer.from('{"format":"quorate-hand-in","version":1}'), 'is a hand-in');
   await expectRefusal(page, Buffer.alloc(5_000_001, ' '), 'larger than');
-  await expect(page.locator('a[data-next-step]')).toContainText('Why two servers');
+  await expect(page.locator('a[data-next-step]')).toContainText('Start the tour');
 
   await page.goto(unsolved.replace('step:create', 'step:9'));
   await expect(page.locator('.guide-steps > button')).toHaveText('Schritt 1 von 3', PATIENT);

@@ -150,7 +150,9 @@ export function nextStep(record: LearnerRecord, path: LearningPath): LearningSte
   const finished = finishedStops(record, path);
   if (finished.exam) return path.done;
   const isNew = countResultsSince(record, NEVER) === 0 && skippableLessons(record).length === 0;
-  return isNew && !finished.tour ? path.tour : routeStep(record, path);
+  const hasOpenedCore =
+    readEntry(record, 'visits', path.steps.find(({ core }) => core)?.id ?? '') !== undefined;
+  return isNew && !hasOpenedCore && !finished.tour ? path.tour : routeStep(record, path);
 }
 
 /** The way on from a deeper lesson or a quiz. With only the exam left, it leads through the lessons that it asks about. */

@@ -46,8 +46,9 @@ function trackTour(tourEnd: HTMLElement): void {
   const mark = (): void => {
     if (!recordStore.get('tour', 'read')) recordStore.set('tour', 'read', true);
   };
-  markWhenSeen(tourEnd, mark);
-  tourEnd.querySelector('a')?.addEventListener('click', mark);
+  markWhenSeen(tourEnd, mark, 0);
+  for (const wayOn of [tourEnd, document.querySelector('[data-path]')])
+    wayOn?.addEventListener('click', mark);
 }
 
 function trackLesson(lessonEnd: HTMLElement): void {
@@ -96,13 +97,13 @@ function markWhenAnswered(mark: () => void): void {
   });
 }
 
-function markWhenSeen(lessonEnd: HTMLElement, mark: () => void): void {
+function markWhenSeen(lessonEnd: HTMLElement, mark: () => void, readingMs = MIN_READING_MS): void {
   const openedMs = performance.now();
   let timer: ReturnType<typeof setTimeout> | undefined;
   const observer = new IntersectionObserver((entries) => {
     clearTimeout(timer);
     if (!entries.some((entry) => entry.isIntersecting)) return;
-    const waitMs = Math.max(END_IN_VIEW_MS, MIN_READING_MS - (performance.now() - openedMs));
+    const waitMs = Math.max(END_IN_VIEW_MS, readingMs - (performance.now() - openedMs));
     timer = setTimeout(() => {
       observer.disconnect();
       mark();

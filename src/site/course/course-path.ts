@@ -4,7 +4,7 @@ import { PLACEMENT_QUIZ } from '../../course/advice/placement.ts';
 import { CORE_QUIZ } from '../../course/record/core-progress.ts';
 import type { LearningPath, LearningStep } from '../../course/record/learning-path.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { fragmentTo } from '../../widgets/ui/frame/fragment.ts';
+import { formatFragment, parseFragment, withPart } from '../../widgets/ui/frame/fragment.ts';
 import { FIRST_HOUR_ID } from '../exercises/catalog.ts';
 import { minutesOf } from '../labs/catalog.ts';
 import { TOUR_SLUG } from '../navigation/sections.ts';
@@ -53,7 +53,12 @@ export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): Lear
     parts: PARTS.map(({ quiz, number, title, modules }) => ({
       title: text('part', { number, title: title[lang] }),
       modules: modules.map(({ slug }) => slug),
-      quiz: step('quiz', quiz, `quiz${fragmentTo('quiz', { part: String(number) })}`, { title: title[lang] }),
+      quiz: step(
+        'quiz',
+        quiz,
+        `quiz${formatFragment(withPart(parseFragment(''), 'quiz', { part: String(number) }))}`,
+        { title: title[lang] },
+      ),
     })),
     coreQuiz: step('core-quiz', CORE_QUIZ, CORE_QUIZ_SLUG),
     drills: stop('drills', 'drills', 'drills'),

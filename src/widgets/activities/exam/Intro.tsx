@@ -67,6 +67,7 @@ export function Intro({ lang, course, isLoaded }: Props) {
   const text = examTexts(lang);
   return (
     <div class="exam-page">
+      <Coverage lang={lang} course={course} />
       <div class="exam-parts">
         <section class="exam-card">
           <h2>{text('written')}</h2>
@@ -98,7 +99,6 @@ export function Intro({ lang, course, isLoaded }: Props) {
           <p>{text('incidentsRule')}</p>
         </section>
       </div>
-      <Coverage lang={lang} course={course} />
       <StorageWarning lang={lang} />
       <StartButton lang={lang} label={text('start')} isPrimary isDisabled={!isLoaded} />
       <p class="exam-prose">{text('timeRule', RULES)}</p>

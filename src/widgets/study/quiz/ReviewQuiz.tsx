@@ -18,7 +18,7 @@ export default function ReviewQuiz({ lang, quizzes }: Props): JSX.Element {
   const linked = useLinkedSettings(linkCodec('quiz', { part: 0 }, { part: whole(0, quizzes.length - 1) }));
   const chosen = quizzes[linked.settings.part];
   return (
-    <div id="quiz" class="quiz-review not-content" data-pagefind-ignore>
+    <div class="quiz-review not-content" data-pagefind-ignore>
       <Choice
         legend={quizTexts(lang)('topic')}
         options={quizzes.map(({ title }, value) => ({ value, label: title }))}

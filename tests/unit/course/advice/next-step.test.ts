@@ -55,6 +55,7 @@ const failed = (percent: number) => [
 const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
   ['tour', 'for a newcomer', []],
   ['tour', 'after only a bet', [[['bet', 'bet', 'v1']]]],
+  ['L1.1', 'for someone who passed the tour by and opened it', [open('L1.1')]],
   ['L1.1', 'after the tour', [TOUR]],
   ['L1.1', 'for someone who left the first hour for the tour', [BEGUN, TOUR]],
   ['first-hour', 'for someone who went from the tour into it', [TOUR, BEGUN]],
@@ -104,9 +105,9 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
 ];
 
 describe('the next step', () => {
-  it.each(LEARNERS)('is %s %s, whichever lesson is opened in between', (expected, _, sessions) => {
+  it.each(LEARNERS)('is %s %s, whichever later lesson is opened in between', (expected, _, sessions) => {
     expect(nextStep(recordOf(...sessions), path).id).toBe(expected);
-    for (const lesson of LESSONS)
+    for (const lesson of LESSONS.filter((id) => id !== CORE[0]))
       expect(nextStep(recordOf(...sessions, open(lesson)), path).id).toBe(expected);
   });
 
@@ -192,7 +193,7 @@ describe('the button', () => {
   });
 
   it.each([
-    [undefined, [], expect.stringMatching(/^Why two servers are not enough · 12\smin$/)],
+    [undefined, [], expect.stringMatching(/^Start the tour · 12\smin$/)],
     ['tour', [], 'Start the short course'],
     ['tour', read('L1.1'), 'Next: Live migration'],
     [undefined, BEGUN, 'Continue: Quick start'],
@@ -219,7 +220,7 @@ describe('the button', () => {
     ['zfs/copy-on-write', [], 'zfs/pools'],
     ['zfs/pools', read('L1.1', 'L5.2'), 'clustering/live-migration'],
     ['zfs/pools', CORE_DONE, 'zfs-limits/usable-capacity'],
-    ['clustering/central-management', CORE_DONE, 'quiz#quiz?quiz=part:1'],
+    ['clustering/central-management', CORE_DONE, 'quiz#?quiz=part:1'],
     ['clustering/central-management', [...CORE_DONE, score('clustering', 8)], 'first-hour'],
     ['zfs/quiz', CORE_DONE, 'first-hour'],
     ['zfs-limits', [], 'zfs-limits/growing'],
