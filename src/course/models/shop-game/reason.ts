@@ -34,9 +34,10 @@ function whyClosed(world: ShellWorld, { snapshots, end }: Observed): Explanation
   const { owner } = end;
   const node = 'node' in obstacle ? nodeNamed(obstacle.node) : owner;
   const last = lastNodeOf(world);
+  const withNewDisk = obstacle.kind === 'error' ? 'gaveUp' : 'emptyDisk';
   // Unless HA has moved on to a replica, the shop has gone with the data that it last ran on.
   if (end.nodes[last].orders.length === 0 && (last === owner || end.nodes[owner].orders.length === 0))
-    return { reason: poolDisksOf(world, last).length === 0 ? 'disks' : 'emptyDisk', node: last };
+    return { reason: poolDisksOf(world, last).length === 0 ? 'disks' : withNewDisk, node: last };
   if (obstacle.kind === 'no-quorum' && snapshots.some(({ nodes }) => nodes[owner].state === 'fenced'))
     return { reason: 'reset', node: owner };
   const reason = WHY_CLOSED[obstacle.kind] ?? 'starting';

@@ -53,6 +53,7 @@ export const REASONS = {
   fenced: 'live-demo/failure',
   diverged: 'clustering/quorum',
   disks: 'zfs/basics',
+  gaveUp: 'how-to/start-from-replica',
   emptyDisk: 'zfs/basics',
   lan: 'dual-node/networks',
   reset: 'dual-node/qdevice',

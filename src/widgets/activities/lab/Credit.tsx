@@ -35,15 +35,11 @@ export function ContinueButton({
   lang,
   lesson,
   isSkip = false,
-  isPrimary = true,
 }: {
   readonly lang: Lang;
   readonly lesson?: LessonLink | undefined;
   readonly isSkip?: boolean;
-  readonly isPrimary?: boolean;
 }) {
   const next = useModule(() => import('../../study/progress/NextStepButton.tsx'), true);
-  return next ? (
-    <next.NextStepButton lang={lang} from={lesson} isSkip={isSkip} isPrimary={isPrimary} />
-  ) : null;
+  return next ? <next.NextStepButton lang={lang} from={lesson} isSkip={isSkip} /> : null;
 }

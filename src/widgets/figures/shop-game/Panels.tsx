@@ -33,14 +33,15 @@ export function Header({ lang, game, won, onChange, onRestart }: Props) {
   useEffect(() => setSolved(isWon && !isSolved ? [...solved, challenge] : solved), [isWon, challenge]);
   const number = CHALLENGES.indexOf(challenge) + 1;
   const next = [...CHALLENGES.slice(number), ...CHALLENGES].find((one) => !solved.includes(one));
-  const goOn = (): void => {
+  const goOn = ({ detail: clicks }: MouseEvent): void => {
+    if (clicks > 1) return;
     onRestart();
     setChallenge(next ?? challenge);
   };
   return (
     <>
       <p class="live-ask" data-solved={isSolved || undefined} {...announced}>
-        {text(isSolved ? 'solved' : 'challenge', { number, count: CHALLENGES.length })}{' '}
+        {next && text(isSolved ? 'solved' : 'challenge', { number, count: CHALLENGES.length })}{' '}
         {text(next ? `challenge.${challenge}` : 'wonAll')}
       </p>
       <div class="game-options">

@@ -24,7 +24,7 @@ describe('a round', () => {
     ['', 'disk1a disk1a', 'PMX1', 'newDisk'],
     ['', 'disk2a disk2b', 'PMX1', 'replicaGone'],
     ['mirror replication', 'disk2a', 'PMX1', 'notNeeded'],
-    ['', 'disk1a disk1b disk1b', undefined, 'emptyDisk'],
+    ['', 'disk1a disk1b disk1b', undefined, 'gaveUp'],
     ['mirror link', 'disk1a link0 disk1a', 'PMX2', 'reopened'],
     ['mirror', 'disk2a pmx1', undefined, 'noReplica'],
     ['qdevice majority', 'pmx2', 'PMX1', 'twoNode'],
