@@ -90,14 +90,14 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
 test('a card returns on its due date', async ({ page }) => {
   await page.clock.setFixedTime(new Date(2026, 11, 24, 20));
   await page.goto('/flash-cards/');
-  await cardsOf(page).getByRole('combobox').first().selectOption('part-clustering');
   const asked = await term(page).innerText();
   const count = await finishDeck(page, 2);
-  await expect(cardsOf(page).locator('.quiz-score')).toHaveText(
-    `Für heute fertig. Weiter geht es übermorgen mit ${count} Karten.`,
-  );
+  await page.clock.setFixedTime(new Date(2026, 11, 25, 8));
+  await page.reload();
+  await expect(cardsOf(page)).toContainText('0 fällig');
   await page.clock.setFixedTime(new Date(2026, 11, 26, 8));
   await page.reload();
+  await expect(cardsOf(page)).toContainText(`(${count} fällig`);
   await expect(term(page)).toHaveText(asked);
 });
 

@@ -197,7 +197,7 @@ test('a newcomer clicks through the first hour, which fits the screen, and keeps
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/');
-  await page.getByRole('link', { name: 'Build and break a cluster' }).click();
+  await page.getByRole('link', { name: 'Build it Quick start' }).click();
   await expect(page.locator('.guide h2')).toHaveText('Create a cluster', LONG_TIMEOUT);
   await expect(page.locator('.lab-where')).toContainText('demo');
   await expect(admin.tree).toBeVisible(LONG_TIMEOUT);

@@ -30,7 +30,8 @@ function show(page: Page, record: LearnerRecord) {
         const parent = walker.currentNode.parentElement;
         if (parent.closest(ignored)) continue;
         const place = parent.closest(places);
-        const link = (place?.closest('header, nav, main') ?? document.body).localName;
+        const { localName, className } = place?.closest('header, nav, main') ?? document.body;
+        const link = `${localName}.${className}`;
         const name = `${link} ${place?.id}${place?.dataset.total ?? place?.dataset.stop ?? place?.dataset.step ?? place?.className}`;
         texts[name] = `${texts[name] ?? ''} ${walker.currentNode.textContent}`;
       }

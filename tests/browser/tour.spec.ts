@@ -9,11 +9,9 @@ const GAME = '#figure-dual-node-finished';
 
 const resultOf = (page: Page) => page.locator(GAME).getByRole('status');
 
-test('the landing page leads to the tour, which begins with the bicycle and counts for no progress', async ({
-  page,
-}) => {
+test('the landing page leads to the tour, which begins with the bicycle', async ({ page }) => {
   await page.goto('/en/');
-  await page.getByRole('link', { name: 'Why two servers are not enough' }).click();
+  await page.getByRole('link', { name: 'Start the tour' }).click();
   await expect(page.locator('#figure-quorum-silence .cast:visible')).toBeInViewport({ ratio: 0.9 });
   await expect(page.locator('#starlight__sidebar, .mark-read, .question, .session')).toHaveCount(0);
   await expect(page.locator('.live-figure').last()).toHaveId(GAME.slice(1));

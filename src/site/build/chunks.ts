@@ -41,6 +41,7 @@ const TERMINAL = ['src/widgets/workbench/FreeWorkbench.tsx', ...WORKBENCH_RUNTIM
 const LAB = ['src/widgets/activities/lab/Lab.tsx', ...LAB_RUNTIME, ...TERMINAL];
 const QUORUM_FIGURES = 'src/widgets/figures/quorum/QuorumFigures.tsx';
 const CEPH_MODEL = 'src/course/models/architecture/ceph-model.ts';
+const NEXT_STEP = 'src/widgets/study/progress/next-link.ts';
 const CALCULATOR = 'src/widgets/explorables/availability/calculator/Calculator.tsx';
 const DEMO = 'src/widgets/activities/demo/Demo.tsx';
 const families = (...names: string[]): string[] =>
@@ -59,7 +60,7 @@ const RULES: readonly ChunkRule[] = [
   {
     chunk: 'page-base',
     from: ['src/site/client/check-question.ts'],
-    path: /format-number|text\/backticks|announce/,
+    path: /format-number|text\/backticks|announce|quiz\/(key|missed)\./,
   },
   { chunk: 'simulator', from: SIMULATOR, alsoFrom: [...LAB, ...CLICK_RUNTIME, ...QM], isLazy: true },
   // The landing page needs the rest at once, and a lab only when a guest is replicated or migrated.
@@ -80,6 +81,7 @@ const RULES: readonly ChunkRule[] = [
     path: /src\/(widgets|simulator\/(kernel|hardware|story))\/.*\.tsx?$/,
     isTiny: true,
   },
+  { chunk: 'next-step', from: [NEXT_STEP], path: /next-(step|link)|learning-path|\/path[.-]|standing/ },
   { chunk: 'zfs-basics', from: LAB, path: /simulator\/zfs\// },
   // The figures on Ceph would otherwise load the next chunk, and zod with it.
   { chunk: 'host-rules', from: [CEPH_MODEL], alsoFrom: TERMINAL, path: /simulator\/|pure-rand/ },

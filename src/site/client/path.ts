@@ -9,11 +9,33 @@ import {
 import { nextStep } from '../../course/record/next-step.ts';
 import { fillPlaceholders } from '../../i18n/placeholders.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
+import { drawProgress } from './progress-marks.ts';
 
 interface PathData {
   readonly path: LearningPath;
   /** The texts for the number of solved drills. */
   readonly counts: Readonly<Record<'open' | 'finished', string>>;
+}
+
+/** Counts the ticks in each fold, and lists the modules' quizzes that concern this learner. */
+function drawFolds(): void {
+  drawProgress(recordStore.record);
+  for (const count of document.querySelectorAll<HTMLElement>('[data-fold-done]')) {
+    const done = count.closest('details')?.querySelectorAll('.map-row > a > .read-mark:not([hidden])').length;
+    count.textContent = done ? fillPlaceholders(count.dataset.foldDone ?? '', { done }) : '';
+  }
+  for (const row of document.querySelectorAll<HTMLElement>('[data-module-quiz]')) {
+    const id = row.dataset.moduleQuiz ?? '';
+    const isBegun = recordStore.get('scores', id) ?? recordStore.get('quizzes', id);
+    row.hidden = !isBegun && !window.quorateIsModulePackage;
+  }
+}
+
+/** The tour ends with the path, so it is read once the path comes into view or the reader goes on. */
+function trackTour(path: Element): void {
+  const mark = (): unknown => recordStore.get('tour', 'read') ?? recordStore.set('tour', 'read', true);
+  new IntersectionObserver((entries) => entries.some((one) => one.isIntersecting) && mark()).observe(path);
+  document.querySelector('[data-next-step]')?.addEventListener('click', mark);
 }
 
 export function initPaths(): void {
@@ -32,6 +54,7 @@ export function initPaths(): void {
         if (isNext && next.kind !== 'done') item.setAttribute('aria-current', 'step');
         else item.removeAttribute('aria-current');
       }
+      drawFolds();
       const done = solvedDrills(record);
       const count = fillPlaceholders(counts[finished.drills ? 'finished' : 'open'], {
         done,
@@ -39,6 +62,7 @@ export function initPaths(): void {
       });
       if (drills) drills.textContent = done > 0 ? count : noDrills;
     };
+    if (document.querySelector('[data-tour]')) trackTour(nav);
     draw();
     recordStore.subscribe(draw);
   }

@@ -1,6 +1,6 @@
 /**
  * Marks a lesson as read when the learner presses the button, follows the link to the next step, has answered all its
- * questions, or reaches its end after some reading time. The tour has no button and no questions.
+ * questions, or reaches its end after some reading time.
  */
 import { withLessonRead } from '../../course/record/added-lessons.ts';
 import { FIRST_HOUR_ID } from '../../course/record/progress.ts';
@@ -19,8 +19,6 @@ const END_IN_VIEW_MS = 2_000;
 export function trackReadingProgress(): void {
   const lessonEnd = document.querySelector<HTMLElement>('[data-mark-read]');
   if (lessonEnd) trackLesson(lessonEnd);
-  const tourEnd = document.querySelector<HTMLElement>('[data-tour-end]');
-  if (tourEnd) trackTour(tourEnd);
   const draw = () => {
     drawProgress(recordStore.record);
     if (lessonEnd) renderReadButton(lessonEnd);
@@ -40,15 +38,6 @@ function renderReadButton(lessonEnd: HTMLElement): void {
   // Setting the same text again would announce it again.
   if (note.textContent !== status) note.textContent = status;
   lessonEnd.hidden = false;
-}
-
-function trackTour(tourEnd: HTMLElement): void {
-  const mark = (): void => {
-    if (!recordStore.get('tour', 'read')) recordStore.set('tour', 'read', true);
-  };
-  markWhenSeen(tourEnd, mark, 0);
-  for (const wayOn of [tourEnd, document.querySelector('[data-path]')])
-    wayOn?.addEventListener('click', mark);
 }
 
 function trackLesson(lessonEnd: HTMLElement): void {
@@ -97,13 +86,13 @@ function markWhenAnswered(mark: () => void): void {
   });
 }
 
-function markWhenSeen(lessonEnd: HTMLElement, mark: () => void, readingMs = MIN_READING_MS): void {
+function markWhenSeen(lessonEnd: HTMLElement, mark: () => void): void {
   const openedMs = performance.now();
   let timer: ReturnType<typeof setTimeout> | undefined;
   const observer = new IntersectionObserver((entries) => {
     clearTimeout(timer);
     if (!entries.some((entry) => entry.isIntersecting)) return;
-    const waitMs = Math.max(END_IN_VIEW_MS, readingMs - (performance.now() - openedMs));
+    const waitMs = Math.max(END_IN_VIEW_MS, MIN_READING_MS - (performance.now() - openedMs));
     timer = setTimeout(() => {
       observer.disconnect();
       mark();

@@ -18,7 +18,10 @@ const labsOf = (lessonId: string) =>
   }));
 
 export function moduleOutline({ slug, lessons }: CourseModule): ModuleOutline {
-  return { slug, lessons: lessons.map(({ id, added }) => ({ id, added, labs: labsOf(id) })) };
+  const outlines = lessons.map(({ id, added, splitFrom, replaces }) => {
+    return { id, added, splitFrom, replaces: replaces?.map((merged) => merged.id), labs: labsOf(id) };
+  });
+  return { slug, lessons: outlines };
 }
 
 function lessonsById(entries: readonly { readonly id: string; readonly lesson?: string | undefined }[]) {
@@ -33,16 +36,7 @@ export async function courseOutline(lang: Lang, hasPage: (slug: string) => boole
     summary.drills.map((id, cause) => ({ id, lesson: compiled.variants?.[cause]?.lesson })),
   );
   return {
-    modules: COURSE.map(({ slug, lessons }) => ({
-      slug,
-      lessons: lessons.map(({ id, added, splitFrom, replaces }) => ({
-        id,
-        added,
-        splitFrom,
-        replaces: replaces?.map((merged) => merged.id),
-        labs: labsOf(id),
-      })),
-    })),
+    modules: COURSE.map(moduleOutline),
     path: coursePath(lang, hasPage),
     lessonOf: {
       question: lessonsById([...BANK.values()].flat()),

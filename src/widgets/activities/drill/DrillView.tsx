@@ -8,6 +8,7 @@ import type { DrillCase } from '../../../course/drill/case-number.ts';
 import type { Debrief } from '../../../course/drill/debrief.ts';
 import { DRILLS_BEFORE_EXAM, solvedDrills } from '../../../course/record/learning-path.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { NextStepButton } from '../../study/progress/NextStepButton.tsx';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { recordStore } from '../../ui/record/store.ts';
@@ -16,7 +17,6 @@ import type { WorkbenchProps } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
-import { ContinueButton } from '../lab/Credit.tsx';
 import { CauseQuestion } from './CauseQuestion.tsx';
 import { casePath, drawCase } from './cases.ts';
 import { DebriefView } from './DebriefView.tsx';
@@ -109,7 +109,7 @@ export function TicketWorkbench({
       grade={isGraded ? gradeOf(closing.debrief, lang) : undefined}
       exit={(isPrimary) =>
         exit === 'path' ? (
-          <ContinueButton lang={lang} isPrimary={isPrimary} />
+          <NextStepButton lang={lang} isPrimary={isPrimary} />
         ) : (
           <LinkButton isPrimary={isPrimary} href={exit.href}>
             {exit.label}

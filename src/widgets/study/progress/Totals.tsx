@@ -93,10 +93,13 @@ export function Totals(props: Props) {
   const guideLabs = countIn(record, 'labs', course.guideLabs);
   const lessons = lessonTile(props);
   const firstHour = labStatus(record, course.path.firstHour.id);
+  const coreIds = course.path.steps.filter((step) => step.core).map(({ id }) => id);
+  const core = countIn(record, 'lessons', coreIds);
   const hasAny = (section: Section): boolean => readSection(record, section).size > 0;
   const isBegun = {
     firstHour: firstHour !== 'new',
-    lessons: lessons.value > 0,
+    core: core.done > 0,
+    lessons: lessons.value > core.done,
     labs: labs.done + guideLabs.done > 0,
     drills: hasAny('drills'),
     cards: hasAny('cards'),
@@ -110,6 +113,7 @@ export function Totals(props: Props) {
       value: text(firstHour === 'started' ? 'status.started' : 'status.finished'),
       notes: firstHour === 'helped' || firstHour === 'unaided' ? [text(`status.${firstHour}`)] : [],
     },
+    { slug: 'course', name: 'core', value: core.done, notes: [text('ofLessons', { total: core.total })] },
     { slug: 'course', name: 'lessons', ...lessons },
     {
       slug: 'labs',
