@@ -1,4 +1,5 @@
 /** Says that the exam asks about all lessons and how many of them the learner has done, with a link to the first open one. */
+import { lessonsIn } from '../../../course/record/learning-path.ts';
 import { countIn } from '../../../course/record/progress.ts';
 import { readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -10,7 +11,7 @@ import { examTexts } from './texts.ts';
 export function Coverage({ lang, course }: { readonly lang: Lang; readonly course: ExamCourseData }) {
   const text = examTexts(lang);
   const { record } = useRecord();
-  const lessons = course.path.steps.filter(({ kind }) => kind === 'lesson');
+  const lessons = course.path.parts.flatMap((part) => lessonsIn(course.path, part));
   const open = lessons.filter(({ id }) => !readEntry(record, 'lessons', id));
   const next = open.find(({ core }) => core) ?? open[0];
   return (
