@@ -4,6 +4,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { Choice } from '../../ui/controls/Choice.tsx';
 import '../../ui/controls/fields.css';
 import { linkCodec, whole } from '../../ui/controls/link-fields.ts';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLinkedSettings } from '../../ui/frame/useLinkedSettings.ts';
 import Quiz, { type QuizProps } from './Quiz.tsx';
 import { quizTexts } from './texts.ts';
@@ -14,7 +15,7 @@ interface Props {
   readonly quizzes: readonly (QuizProps & { readonly title: string })[];
 }
 
-export default function ReviewQuiz({ lang, quizzes }: Props): JSX.Element {
+function ReviewQuiz({ lang, quizzes }: Props): JSX.Element {
   const linked = useLinkedSettings(linkCodec('quiz', { part: 0 }, { part: whole(0, quizzes.length - 1) }));
   const chosen = quizzes[linked.settings.part];
   return (
@@ -28,3 +29,5 @@ export default function ReviewQuiz({ lang, quizzes }: Props): JSX.Element {
     </div>
   );
 }
+
+export default withErrorBoundary(ReviewQuiz);

@@ -167,7 +167,6 @@ simulatorOnly:
   sandbox: [shut down a node]
   terminal: [systemctl stop corosync]
   content/i18n/arena#kind.expected-votes: [pvecm expected]
-  content/i18n/demo#*: [shut down a node]
   content/i18n/exam#*: [shut down a node]
   content/i18n/expansion-game#*: [pull a disk, delete data]
   content/i18n/figure-*: [shut down a node, restart something, pull a cable, delete data]
