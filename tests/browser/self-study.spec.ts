@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync, statSync } from 'node:fs';
 import { chromium, expect, type Page } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { findChromium, TEST_FLAGS } from '../../tools/browser/chromium.ts';
@@ -42,6 +42,11 @@ async function importFile(page: Page, buffer: Buffer): Promise<void> {
   await expect(page.locator('.backup [role=status]')).toContainText('has been imported');
 }
 
+function lastStorageWrite(profile: string): number {
+  const files = globSync(`${profile}/Default/Local*Storage*/**`);
+  return Math.max(...files.map((file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0));
+}
+
 async function expectEverything(page: Page): Promise<void> {
   await page.goto('/en/exam/final/');
   await expect(page.getByText('1 of 40 answered')).toBeVisible();
@@ -82,8 +87,13 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await page.keyboard.press('1');
   await page.getByRole('checkbox', { name: 'Für später markieren' }).press('Space');
   await page.getByRole('button', { name: 'Zeit verlängern' }).press('Enter');
+  const changedAtMs = Date.now();
   await expectAccessible(page);
   await page.close({ runBeforeUnload: true });
+  // Chromium writes the storage some time after the tab has closed, and Playwright would end it before that.
+  await expect
+    .poll(() => lastStorageWrite(info.outputPath('profile')), PATIENT)
+    .toBeGreaterThanOrEqual(changedAtMs);
   await browser.close();
 
   browser = await launch();
