@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 const WIDGET_FOLDERS: Readonly<Record<string, string>> = {
   'block-builder/BlockBuilder.tsx': 'explorables/availability/block-builder',
   'calculator/Calculator.tsx': 'explorables/availability/calculator',
-  'expansion-game/ExpansionGame.tsx': 'explorables/zfs/expansion-game',
+  'expansion-game/ExpansionGame.tsx': 'explorables/zfs/pool-tool',
   'fill-level/FillLevel.tsx': 'explorables/zfs/fill-level',
   'from-a-to-b/FromAToB.tsx': 'explorables/zfs/pool-planner',
   'my-cluster/MyCluster.tsx': 'activities/my-cluster',

@@ -5,8 +5,8 @@ import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { presetDesigns } from '../../../src/course/models/pool-design/presets.ts';
 import { LANGUAGES } from '../../../src/i18n/language.ts';
-import ExpansionGame from '../../../src/widgets/explorables/zfs/expansion-game/ExpansionGame.tsx';
 import FromAToB from '../../../src/widgets/explorables/zfs/pool-planner/FromAToB.tsx';
+import ExpansionGame from '../../../src/widgets/explorables/zfs/pool-tool/ExpansionGame.tsx';
 import RemoveCheck from '../../../src/widgets/explorables/zfs/remove-check/RemoveCheck.tsx';
 import { NextMoves } from '../../../src/widgets/explorables/zfs/vdev-builder/NextMoves.tsx';
 

@@ -10,7 +10,7 @@ import { navigationTexts } from '../../../src/site/navigation/texts.ts';
 const TOOLS = {
   'availability-calculator': { titles: ['calculator:title', 'landing:calculator'], links: [] },
   'vdev-builder': { titles: ['vdev-builder:title'], links: ['my-cluster:pool.builder'] },
-  'vdev-expansion': { titles: ['expansion-game:title', 'landing:pool'], links: [] },
+  'vdev-expansion': { titles: ['pool-tool:title', 'landing:pool'], links: [] },
   'pool-planner': { titles: ['from-a-to-b:title'], links: ['my-cluster:pool.planner'] },
   'vdev-removal': { titles: ['remove-check:title'], links: [] },
 };

@@ -24,10 +24,10 @@ import { codecFor as cephCodec } from '../../../src/widgets/explorables/cluster/
 import { codec as migrationCodec } from '../../../src/widgets/explorables/cluster/migration/settings.ts';
 import { codecFor as votesCodec } from '../../../src/widgets/explorables/cluster/quorum/settings.ts';
 import { codec as replicationCodec } from '../../../src/widgets/explorables/cluster/replication/settings.ts';
-import { gameCodec } from '../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
 import { fillCodec } from '../../../src/widgets/explorables/zfs/fill-level/settings.ts';
 import { planRequestCodec } from '../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
 import { decodePool, encodePool } from '../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
+import { gameCodec } from '../../../src/widgets/explorables/zfs/pool-tool/settings.ts';
 import { codec as rebuildCodec } from '../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
 import { removeCodec } from '../../../src/widgets/explorables/zfs/remove-check/settings.ts';
 import { builderCodec } from '../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';

@@ -168,7 +168,7 @@ simulatorOnly:
   terminal: [systemctl stop corosync]
   content/i18n/arena#kind.expected-votes: [pvecm expected]
   content/i18n/exam#*: [shut down a node]
-  content/i18n/expansion-game#*: [pull a disk, delete data]
+  content/i18n/pool-tool#*: [pull a disk, delete data]
   content/i18n/figure-*: [shut down a node, restart something, pull a cable, delete data]
   content/i18n/placement#lost: [restart something]
   content/i18n/power-cut#*: [shut down a node]

@@ -4,9 +4,9 @@ import BlockBuilder from '../../../../src/widgets/explorables/availability/block
 import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
 import NinesRuler from '../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
 import TimelineScale from '../../../../src/widgets/explorables/availability/timeline-scale/TimelineScale.tsx';
-import ExpansionGame from '../../../../src/widgets/explorables/zfs/expansion-game/ExpansionGame.tsx';
 import FillLevel from '../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
 import FromAToB from '../../../../src/widgets/explorables/zfs/pool-planner/FromAToB.tsx';
+import ExpansionGame from '../../../../src/widgets/explorables/zfs/pool-tool/ExpansionGame.tsx';
 import RemoveCheck from '../../../../src/widgets/explorables/zfs/remove-check/RemoveCheck.tsx';
 import VdevBuilder from '../../../../src/widgets/explorables/zfs/vdev-builder/VdevBuilder.tsx';
 import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';

@@ -4,15 +4,15 @@ import { commandsOf } from '../../../../../src/course/models/expansion/commands.
 import { positionOf } from '../../../../../src/course/models/expansion/game.ts';
 import { parseMove } from '../../../../../src/course/models/expansion/move.ts';
 import { poolKey } from '../../../../../src/simulator/zfs/planner/state.ts';
-import { drop, grab, OUTSIDE } from '../../../../../src/widgets/explorables/zfs/expansion-game/draft.ts';
-import { factsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/facts.ts';
-import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
+import { drop, grab, OUTSIDE } from '../../../../../src/widgets/explorables/zfs/pool-tool/draft.ts';
+import { factsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/facts.ts';
+import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/feedback.ts';
 import {
   failureTestInput,
   gameViewOf,
-} from '../../../../../src/widgets/explorables/zfs/expansion-game/game-view.ts';
-import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
-import { gameCodec } from '../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
+} from '../../../../../src/widgets/explorables/zfs/pool-tool/game-view.ts';
+import { groupsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/groups.ts';
+import { gameCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/settings.ts';
 
 const drawnDisks = (scene) =>
   groupsOf('en', scene).flatMap(({ disks }) => disks.map((disk) => ({ sectors: [], ...disk })));

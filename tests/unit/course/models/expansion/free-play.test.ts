@@ -2,10 +2,10 @@ import { assert, expect, it } from 'vitest';
 import { usableBytes } from '../../../../../src/course/models/expansion/capacity.ts';
 import { positionOf } from '../../../../../src/course/models/expansion/game.ts';
 import { parseMove } from '../../../../../src/course/models/expansion/move.ts';
-import { factsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/facts.ts';
-import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
-import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/game-view.ts';
-import { gameCodec } from '../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
+import { factsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/facts.ts';
+import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/feedback.ts';
+import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/game-view.ts';
+import { gameCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/settings.ts';
 
 function viewOf(fields: Record<string, string>, planned?: string) {
   const game = gameCodec('game', 'free').decode({ level: 'free', ...fields });

@@ -2,13 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { type Game, positionOf, withSetup } from '../../../../../src/course/models/expansion/game.ts';
 import { requirementsOf } from '../../../../../src/course/models/expansion/goal.ts';
 import { LEVEL_IDS, LEVELS, type LevelId } from '../../../../../src/course/models/expansion/levels.ts';
-import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
-import {
-  gameViewOf,
-  initialInput,
-} from '../../../../../src/widgets/explorables/zfs/expansion-game/game-view.ts';
-import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
-import { gameCodec } from '../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
+import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/feedback.ts';
+import { gameViewOf, initialInput } from '../../../../../src/widgets/explorables/zfs/pool-tool/game-view.ts';
+import { groupsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/groups.ts';
+import { gameCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/settings.ts';
 
 const codec = gameCodec('game', 'protect');
 

@@ -7,9 +7,9 @@ import { replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import { allDisks } from '../../../../../src/course/models/expansion/pool.ts';
 import { lostBlocks } from '../../../../../src/course/models/pool-design/blocks.ts';
 import { isData } from '../../../../../src/course/models/pool-design/purpose.ts';
-import { factsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/facts.ts';
-import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
-import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
+import { factsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/facts.ts';
+import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/feedback.ts';
+import { groupsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/groups.ts';
 import { games, gestures, playGestures } from './random-play.ts';
 
 const drawnDisks = (scene) =>

@@ -13,9 +13,9 @@ import {
   OUTSIDE,
   pick,
   suggestType,
-} from '../../../../../src/widgets/explorables/zfs/expansion-game/draft.ts';
-import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/game-view.ts';
-import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
+} from '../../../../../src/widgets/explorables/zfs/pool-tool/draft.ts';
+import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/game-view.ts';
+import { groupsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/groups.ts';
 
 /** A random disk size. 4e12 is included because it is slightly less than the catalogue's 4 TB. */
 const size = fc.constantFrom(...Object.values(diskCatalogue), 4e12, 240e9, 18e12);

@@ -30,7 +30,6 @@ import { removalAdapter } from '../../../../../../src/course/models/remove-check
 import { presets } from '../../../../../../src/course/models/remove-check/case.ts';
 import { removeView } from '../../../../../../src/course/models/remove-check/model.ts';
 import { planPool } from '../../../../../../src/simulator/zfs/planner/plan.ts';
-import { gameCodec } from '../../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
 import { planRequestCodec } from '../../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
 import { drawnDisks } from '../../../../../../src/widgets/explorables/zfs/pool-setup/drawn-disks.ts';
 import {
@@ -38,6 +37,7 @@ import {
   decodePool,
   encodePool,
 } from '../../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
+import { gameCodec } from '../../../../../../src/widgets/explorables/zfs/pool-tool/settings.ts';
 import { removeCodec } from '../../../../../../src/widgets/explorables/zfs/remove-check/settings.ts';
 import { summaryText } from '../../../../../../src/widgets/explorables/zfs/remove-check/verdict-text.ts';
 import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';

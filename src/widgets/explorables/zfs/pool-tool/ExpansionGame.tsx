@@ -31,7 +31,7 @@ import { exampleOf, gameCodec } from './settings.ts';
 import { gameTexts } from './texts.ts';
 import { Ways } from './Ways.tsx';
 import '../../../ui/controls/fields.css';
-import './game.css';
+import './pool-tool.css';
 
 interface Props {
   readonly lang: Lang;
