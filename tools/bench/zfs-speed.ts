@@ -1,7 +1,8 @@
 /** Benchmarks `zpool status`, the pool planner and the capacity calculation in Node.js. */
 import fc from 'fast-check';
-import { taskOf } from '../../src/course/models/pool-planner/model.ts';
-import { puzzleNames, puzzles } from '../../src/course/models/pool-planner/plan-request.ts';
+import { runSync } from '../../src/course/base/task.ts';
+import { planLayout } from '../../src/course/models/pool-planner/model.ts';
+import { gameOfRequest, puzzleNames, puzzles } from '../../src/course/models/pool-planner/plan-request.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
 import { LAB, labNode } from '../../src/simulator/scenarios/lab-world.ts';
 import { planPool } from '../../src/simulator/zfs/planner/plan.ts';
@@ -94,7 +95,10 @@ export function measureZfs(): ZfsSpeed {
   return {
     statusOf100DisksMs: { p50: quantile(status, 0.5), p95: quantile(status, 0.95) },
     puzzleMs: Object.fromEntries(
-      puzzleNames.map((name) => [name, measureWallMs(() => planPool(taskOf(puzzles[name])))]),
+      puzzleNames.map((name) => [
+        name,
+        measureWallMs(() => runSync(planLayout(gameOfRequest(puzzles[name]), puzzles[name].wanted))),
+      ]),
     ),
     eightDisksMs: { p50: quantile(plans, 0.5), p95: quantile(plans, 0.95), max: Math.max(...plans) },
     capacityUs: capacityUs(),

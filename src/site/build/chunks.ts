@@ -74,7 +74,7 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'workbench-base', from: TERMINAL, onlyWith: /page-scenes/ },
 
   // The rest of a terminal is shared with smaller widgets. It is split by topic, so that each loads only its part.
-  { chunk: 'pool-rules', from: SIMULATOR, onlyWith: /\/remove-check\/|presenter\/builder\// },
+  { chunk: 'pool-rules', from: SIMULATOR, onlyWith: /presenter\/builder\// },
   {
     chunk: 'page-base',
     from: TERMINAL,

@@ -98,8 +98,6 @@ export const SECTIONS: readonly Section[] = [
         tabs: [
           { slug: 'tools/vdev-builder', label: 'pools.capacity' },
           { slug: 'tools/vdev-expansion', label: 'pools.expand' },
-          { slug: 'tools/pool-planner', label: 'pools.plan' },
-          { slug: 'tools/vdev-removal', label: 'pools.remove' },
         ],
       },
       { slug: 'my-cluster', label: 'myCluster' },

@@ -13,8 +13,8 @@ const OWN_PREVIEWS = {
   'tools/availability-calculator': 'calculator',
   'tools/vdev-builder': 'capacity',
   'tools/vdev-expansion': 'expansion',
-  'tools/pool-planner': 'planner',
-  'tools/vdev-removal': 'removal',
+  'tools/pool-planner': 'expansion',
+  'tools/vdev-removal': 'expansion',
 } as const;
 
 type NameIn<Key> = Key extends `${infer Name}.alt` ? Name : never;

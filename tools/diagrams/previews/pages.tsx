@@ -10,7 +10,7 @@ import { Picture } from '../../../src/widgets/ui/drawings/cast/Picture.tsx';
 import { readPage } from '../../content/lesson-page.ts';
 import { Audience, CutCable, DualNode, Failover, Report } from './cluster-scenes.tsx';
 import { FIGURE_PREVIEWS, type FigurePreview, figureScene } from './figure-scenes.tsx';
-import { Downtimes, Expansion, Layouts, Plan, Removal } from './tool-scenes.tsx';
+import { Downtimes, Expansion, Layouts } from './tool-scenes.tsx';
 
 export interface PreviewPage {
   /** The picture's path below `public/`. */
@@ -47,8 +47,6 @@ function scenesOf(lang: Lang): Record<DrawnPreview, readonly [string, FunctionCo
     calculator: [name('calculator'), Downtimes],
     capacity: [name('pools.capacity'), Layouts],
     expansion: [name('pools.expand'), Expansion],
-    planner: [name('pools.plan'), Plan],
-    removal: [name('pools.remove'), Removal],
   };
 }
 

@@ -1,4 +1,4 @@
-/** Implements `zpool add` for the pool expansion game, with the checks in the same order as the real command. */
+/** Implements `zpool add` for the pool tool, with the checks in the same order as the real command. */
 
 import { addErrorText } from '../../../shell/programs/zpool/pool-refusal-text.ts';
 import { overridableText, poolMismatchText, specErrorText } from '../../../shell/programs/zpool/spec-text.ts';
@@ -7,7 +7,7 @@ import { sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import { replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
 import { isAuxiliary, isData, isEssential, purposeProperty } from '../pool-design/purpose.ts';
 import { ASHIFT, POOL } from './levels.ts';
-import { type AddMove, LAYOUTS } from './move.ts';
+import { type AddMove, layoutOfMove } from './move.ts';
 import { emptyVdev, type Pool } from './pool.ts';
 import { type MoveResult, refused } from './result.ts';
 
@@ -31,7 +31,7 @@ function checkRedundancy(current: readonly PlanVdev[], added: readonly PlanVdev[
 export function applyAdd(pool: Pool, move: AddMove): MoveResult | undefined {
   const chosen = move.disks.flatMap((name) => pool.free.filter((disk) => disk.name === name));
   if (new Set(chosen).size !== move.disks.length) return undefined;
-  const layout = LAYOUTS[move.type];
+  const layout = layoutOfMove(move);
   const tooFew = sizeRefusal(layout, chosen.length);
   if (tooFew) return refused('too-few', specErrorText(tooFew));
   const groups = layout.type === 'disk' ? chosen.map((disk) => [disk]) : [chosen];

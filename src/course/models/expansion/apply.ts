@@ -1,11 +1,12 @@
 /**
- * Applies a move (a `zpool` command) to the pool of the expansion game. A unit test compares results and messages
+ * Applies a move (a `zpool` command) to the pool of the pool tool. A unit test compares results and messages
  * with the simulated shell's `zpool`.
  */
 
 import { reasonText } from '../../../shell/programs/zpool/refusal-text.ts';
-import { attachRefusal } from '../../../simulator/zfs/next-moves.ts';
+import { attachRefusal, removeRefusal } from '../../../simulator/zfs/next-moves.ts';
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
+import { hasParity } from '../../../simulator/zfs/planner/goal.ts';
 import { acceptsSize, vdevBytes } from '../../../simulator/zfs/planner/space.ts';
 import { smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanTask } from '../../../simulator/zfs/planner/task.ts';
@@ -18,7 +19,13 @@ import type { Move } from './move.ts';
 import { type Pool, type PoolVdev, vdevOfDisk } from './pool.ts';
 import { type Effect, type MoveResult, type Rule, refused } from './result.ts';
 
-export type Conditions = Pick<PlanTask, 'version' | 'usedBytes'>;
+/** What can be the matter with a pool. The missing disk and the running removal are those of its first vdev. */
+export const TROUBLES = ['none', 'missing-disk', 'checkpoint', 'removal'] as const;
+
+export interface Conditions extends Pick<PlanTask, 'version' | 'usedBytes'> {
+  /** Only `zpool remove` looks at this, because the tool offers no other move on a pool in trouble. */
+  readonly trouble?: (typeof TROUBLES)[number] | undefined;
+}
 
 interface Target extends Conditions {
   readonly pool: Pool;
@@ -48,6 +55,7 @@ function insert(target: Target, disk: PlanDisk, effect: 'attach' | 'expand' | 'r
 
 function attach(target: Target, disk: PlanDisk): MoveResult {
   const { vdev, member, version, refuse } = target;
+  if (vdev.layout.type === 'draid') return refuse('draid-fixed', 'attach.not-attachable');
   if (vdev.layout.type !== 'raidz') {
     return member ? insert(target, disk, 'attach') : refuse('needs-disk', 'attach.not-attachable');
   }
@@ -82,19 +90,39 @@ function detach(target: Target): MoveResult {
   return withDisks(target, remaining, 'detach');
 }
 
-function remove({ pool, vdev, member, usedBytes, refuse }: Target): MoveResult {
+/** Why the layout rules out moving this vdev's data elsewhere. Special vdevs count only if one of them is removed. */
+function layoutRule({ pool, vdev }: Target): Rule | undefined {
+  const compared = pool.vdevs.filter((other) => isData(other) || other.purpose === vdev.purpose);
+  if (compared.some(({ ashift }) => ashift !== vdev.ashift)) return 'ashift-differs';
+  return pool.vdevs.some(hasParity) ? 'raidz-present' : undefined;
+}
+
+/** Checks in the order of `spa_vdev_remove_top_check()`, which decides the message. */
+function evacuationRefusal(target: Target): MoveResult | undefined {
+  const { pool, vdev, usedBytes, version, trouble, refuse } = target;
+  const isFirst = vdev === pool.vdevs[0];
+  const isLast = isData(vdev) && pool.vdevs.filter(isData).length === 1;
+  const rule = layoutRule(target);
+  if (removeRefusal([], version)?.rule === 'remove.version')
+    return refuse('no-removal', 'remove.not-removable');
+  if (trouble === 'removal' && isFirst) return refuse('busy', 'remove.already-running');
+  // ZFS reports the lack of space first, but freeing space would not help against the layout.
+  if (isData(vdev) && !hasSpaceToRemove(pool.vdevs, vdev, usedBytes))
+    return refuse(isLast ? 'last-vdev' : (rule ?? 'no-space'), 'remove.no-space');
+  if (trouble === 'removal' || (trouble === 'missing-disk' && isFirst))
+    return refuse(rule ?? 'busy', 'remove.pool-busy');
+  return rule && refuse(rule, 'remove.raidz-present');
+}
+
+function remove(target: Target): MoveResult {
+  const { pool, vdev, member, trouble, refuse } = target;
+  if (trouble === 'checkpoint') return refuse('checkpoint', 'checkpoint.exists');
   if (member && vdev.layout.type !== 'disk') return refuse('not-top-level', 'remove.not-removable');
   const others = pool.vdevs.filter((other) => other !== vdev);
   const free = [...pool.free, ...vdev.disks];
   if (!isEssential(vdev)) return { ok: true, pool: { ...pool, vdevs: others, free }, effect: 'release' };
-  const hasRaidz = pool.vdevs.some(({ layout }) => 'parity' in layout);
-  // OpenZFS checks space first, but freeing space would not help a pool with RAIDZ.
-  if (isData(vdev) && !hasSpaceToRemove(pool.vdevs, vdev, usedBytes))
-    return refuse(
-      !others.some(isData) ? 'last-vdev' : hasRaidz ? 'raidz-present' : 'no-space',
-      'remove.no-space',
-    );
-  if (hasRaidz) return refuse('raidz-present', 'remove.raidz-present');
+  const refusal = evacuationRefusal(target);
+  if (refusal) return refusal;
   const vdevs = spreadBlocks(others, vdev.blocks);
   return {
     ok: true,

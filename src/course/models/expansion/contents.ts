@@ -1,30 +1,24 @@
 /** Places a pool's sample blocks at the start, and redistributes them after moves. */
 
 import { vdevBytes } from '../../../simulator/zfs/planner/space.ts';
-import { type PlanState, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
+import { diskSizes, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
-import {
-  type Block,
-  blockName,
-  dataSectorsOf,
-  type FilledDisk,
-  fillDisks,
-  type Scale,
-  sampleBlocks,
-  scaleOf,
-} from '../pool-design/blocks.ts';
+import { type Block, type FilledDisk, fillDisks, type Scale, sampleBlocks } from '../pool-design/blocks.ts';
 import { isAuxiliary, isData } from '../pool-design/purpose.ts';
-import { allDisks, emptyVdev, isWidened, type Pool, type PoolVdev } from './pool.ts';
+import { emptyVdev, type Pool, type PoolVdev } from './pool.ts';
 
-const ROWS = 8;
-
-export const poolScale = (pool: Pick<PlanState, 'vdevs' | 'free'>): Scale => scaleOf(allDisks(pool), ROWS);
+/** The smallest data disk holds four rows of sectors, unless the largest would then hold more than eight. */
+function scaleFor(data: readonly PlanVdev[]): Scale {
+  const sizes = data.flatMap(({ disks }) => diskSizes(disks));
+  return { largestBytes: Math.max(Math.min(...sizes), Math.max(...sizes) / 2), rows: 4 };
+}
 
 /** Creates a pool whose data vdevs, which must come first, are filled to the same share with sample blocks. */
 export function createPool(vdevs: readonly PlanVdev[], free: readonly PlanDisk[], usedBytes: number): Pool {
   const empty = vdevs.map(emptyVdev);
   const share = usedBytes / empty.filter(isData).reduce((sum, vdev) => sum + vdevBytes(vdev), 0);
-  const blocks = sampleBlocks(vdevs.filter(isData), share, poolScale({ vdevs, free }));
+  const scale = scaleFor(vdevs.filter(isData));
+  const blocks = sampleBlocks(vdevs.filter(isData), share, scale);
   return {
     vdevs: empty.map((vdev, at) => ({
       ...vdev,
@@ -32,6 +26,7 @@ export function createPool(vdevs: readonly PlanVdev[], free: readonly PlanDisk[]
       blocks: blocks[at] ?? [],
     })),
     free,
+    scale,
     nextId: vdevs.filter((vdev) => !isAuxiliary(vdev)).length,
   };
 }
@@ -48,12 +43,6 @@ export function spreadBlocks(vdevs: readonly PoolVdev[], blocks: readonly Block[
   return filled;
 }
 
-/** The disks of each vdev. An empty data vdev and a widened RAIDZ also show one block that is yet to be written. */
-export function contentsOf({ vdevs }: Pool): FilledDisk[][] {
-  let count = vdevs.reduce((sum, { blocks }) => sum + blocks.length, 0);
-  return vdevs.map((vdev) => {
-    if (!isData(vdev) || (vdev.blocks.length > 0 && !isWidened(vdev))) return fillDisks(vdev, vdev.blocks);
-    const next: Block = { name: blockName(count++), dataSectors: dataSectorsOf(vdev), isNew: true };
-    return fillDisks(vdev, [...vdev.blocks, next]);
-  });
-}
+/** The disks of each vdev, with their sectors. */
+export const contentsOf = ({ vdevs }: Pool): FilledDisk[][] =>
+  vdevs.map((vdev) => fillDisks(vdev, vdev.blocks));

@@ -1,28 +1,25 @@
 /**
- * The state of the pool expansion game: a level or a free-play pool, an OpenZFS version and a list of moves.
+ * The pool tool's pool: a puzzle level or the reader's own (`free`), an OpenZFS version and a list of moves.
  * Everything else is computed by replaying the moves.
  */
 import { poolKey } from '../../../simulator/zfs/planner/state.ts';
-import type { PoolSetup } from '../pool-design/setup.ts';
+import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { applyMove, type Conditions } from './apply.ts';
 import { usableBytes } from './capacity.ts';
 import { poolSurvival } from './failure.ts';
 import type { Goal } from './goal.ts';
 import { initialPool, LEVELS, type LevelId } from './levels.ts';
 import type { Move } from './move.ts';
-import { startOf } from './own-pool.ts';
+import { type OwnPool, startOf } from './own-pool.ts';
 import type { Pool } from './pool.ts';
 import type { MoveResult } from './result.ts';
 import { solve } from './solver.ts';
 
-/** The OpenZFS version of the original talk, which cannot widen a RAIDZ, and the current one. */
-export const GAME_VERSIONS = ['2.1', '2.4'] as const;
-
-export interface Game {
+export interface Game extends Pick<Conditions, 'trouble'> {
   readonly level: LevelId | 'free';
   /** The initial pool in free play. */
-  readonly setup: PoolSetup;
-  readonly version: (typeof GAME_VERSIONS)[number];
+  readonly setup: OwnPool;
+  readonly version: OpenZfsVersion;
   readonly moves: readonly Move[];
 }
 
@@ -64,9 +61,9 @@ export interface Position extends Replay {
  * Applies the game's moves to its initial pool. It stops at the first rejected move, so the same moves can be
  * compared between versions.
  */
-export function replayGame({ level, setup, version, moves }: Game): Replay {
+export function replayGame({ level, setup, version, moves, trouble = 'none' }: Game): Replay {
   const start = level === 'free' ? startOf(setup) : { ...LEVELS[level], pool: initialPool(LEVELS[level]) };
-  const conditions = { version, usedBytes: start.usedBytes };
+  const conditions = { version, usedBytes: start.usedBytes, trouble };
   const accepted: Move[] = [];
   const history: Attempt[] = [];
   let { pool } = start;
@@ -87,7 +84,7 @@ export function replayGame({ level, setup, version, moves }: Game): Replay {
  * Changes the free-play setup. If only free disks or the fill level change, the moves that still apply are kept.
  * Changed vdevs start a new game.
  */
-export function withSetup(game: Game, setup: PoolSetup): Game {
+export function withSetup<State extends Game>(game: State, setup: OwnPool): State {
   const keepsVdevs = poolKey(startOf(setup).pool) === poolKey(startOf(game.setup).pool);
   return { ...game, setup, moves: keepsVdevs ? replayGame({ ...game, setup }).accepted : [] };
 }

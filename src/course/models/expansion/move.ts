@@ -1,4 +1,4 @@
-/** Formats and parses the moves of the pool expansion game. A move is named by its first `zpool` command. */
+/** Formats and parses the moves of the pool tool. A move is named by its first `zpool` command. */
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import {
   type HasPurpose,
@@ -21,9 +21,19 @@ export const LAYOUTS: Readonly<Record<VdevType, Layout>> = {
   raidz3: { type: 'raidz', parity: 3 },
 };
 
+const DRAID_TYPE = /^draid([123]):(\d{1,2})d:(\d{1,2})s$/;
+const isDraidType = (word = ''): word is `draid${string}` => DRAID_TYPE.test(word);
+
+export function layoutOfMove({ type }: AddMove): Layout {
+  if (!isDraidType(type)) return LAYOUTS[type];
+  const [, parity = 0, data = 0, spares = 0] = DRAID_TYPE.exec(type)?.map(Number) ?? [];
+  return { type: 'draid', parity, data, spares };
+}
+
 export interface AddMove extends HasPurpose {
   readonly verb: 'add';
-  readonly type: VdevType;
+  /** The word in front of the disks, such as `mirror` or `draid2:4d:1s`. */
+  readonly type: VdevType | `draid${string}`;
   readonly disks: readonly string[];
   readonly isForced: boolean;
 }
@@ -57,7 +67,8 @@ export function typesFor(vdev: HasPurpose): readonly VdevType[] {
 function parseAdd(words: readonly string[], isForced: boolean): AddMove | undefined {
   const purpose = purposes.slice(1).find((known) => known === words[0]) ?? 'data';
   const vdev = purpose === 'data' ? words : words.slice(1);
-  const type = typesFor({ purpose }).find((known) => known === vdev[0]);
+  const [word] = vdev;
+  const type = isDraidType(word) ? word : typesFor({ purpose }).find((known) => known === word);
   const disks = type ? vdev.slice(1) : vdev;
   return disks.length > 0
     ? { verb: 'add', ...purposeProperty({ purpose }), type: type ?? 'stripe', disks, isForced }
@@ -74,4 +85,13 @@ export function parseMove(command: string): Move | undefined {
   if (extra.length > 0) return undefined;
   if (disk) return verb === 'attach' || verb === 'replace' ? { verb, target, disk } : undefined;
   return verb === 'detach' || verb === 'remove' ? { verb, target } : undefined;
+}
+
+/** The moves in one of the planner's commands. One `zpool add` can name several vdevs, each of which is a move. */
+export function movesIn(command: string): Move[] {
+  const [start = '', ...vdevs] = command.split(/ (?=(?:mirror|raidz\d|draid\S+) )/);
+  const isAddition = start.startsWith('zpool add') && vdevs.length > 0;
+  return (isAddition ? vdevs.map((vdev) => `${start} ${vdev}`) : [command]).flatMap(
+    (one) => parseMove(one) ?? [],
+  );
 }

@@ -3,7 +3,7 @@
 import { newVdev } from '../../../simulator/zfs/planner/space.ts';
 import type { PlanState } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanVdev, SizedVdev } from '../../../simulator/zfs/planner/task.ts';
-import type { Block } from '../pool-design/blocks.ts';
+import type { Block, Scale } from '../pool-design/blocks.ts';
 
 export interface PoolVdev extends SizedVdev {
   /** The data that it held before the first move. */
@@ -13,6 +13,8 @@ export interface PoolVdev extends SizedVdev {
 
 export interface Pool extends PlanState {
   readonly vdevs: readonly PoolVdev[];
+  /** The scale at which its blocks were laid out. It stays the same when disks come and go. */
+  readonly scale: Scale;
 }
 
 export function emptyVdev(vdev: PlanVdev): PoolVdev {

@@ -1,5 +1,5 @@
 /**
- * The result of a move in the pool expansion game: its effect, or the ZFS rule that rejects it. The widget's texts
+ * The result of a move in the pool tool: its effect, or the ZFS rule that rejects it. The widget's texts
  * explain each effect and rule.
  */
 import type { Pool } from './pool.ts';
@@ -34,7 +34,12 @@ export type Rule =
   | 'spare-for-data'
   | 'last-vdev'
   | 'no-space'
-  | 'raidz-present';
+  | 'raidz-present'
+  | 'ashift-differs'
+  | 'no-removal'
+  | 'draid-fixed'
+  | 'checkpoint'
+  | 'busy';
 
 export type MoveResult =
   | { readonly ok: true; readonly pool: Pool; readonly effect: Effect }

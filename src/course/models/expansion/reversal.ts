@@ -1,7 +1,8 @@
-/** Finds out whether a move can be reversed by trying the opposite commands. */
+/** Finds out whether moves can be reversed by trying the opposite commands. */
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
 import { purposeProperty } from '../pool-design/purpose.ts';
 import { applyMove, type Conditions } from './apply.ts';
+import type { Attempt } from './game.ts';
 import type { Move } from './move.ts';
 import type { Pool } from './pool.ts';
 import type { Rule } from './result.ts';
@@ -32,7 +33,7 @@ function oppositeOf(before: Pool, move: Move, after: Pool): Move[] {
       ];
 }
 
-export function reversalOf(before: Pool, move: Move, after: Pool, conditions: Conditions): Reversal {
+function reversalOf(before: Pool, move: Move, after: Pool, conditions: Conditions): Reversal {
   const moves = oppositeOf(before, move, after);
   let pool = after;
   for (const opposite of moves) {
@@ -42,4 +43,19 @@ export function reversalOf(before: Pool, move: Move, after: Pool, conditions: Co
     pool = result.pool;
   }
   return { ok: true, moves };
+}
+
+/** The way back from these moves, beginning with the last, or the first rule that blocks it. */
+export function wayBack(attempts: readonly Attempt[], conditions: Conditions): Reversal {
+  const reversals = attempts
+    .toReversed()
+    .flatMap(({ before, move, result }) =>
+      result.ok ? reversalOf(before, move, result.pool, conditions) : [],
+    );
+  return (
+    reversals.find(({ ok }) => !ok) ?? {
+      ok: true,
+      moves: reversals.flatMap((one) => (one.ok ? one.moves : [])),
+    }
+  );
 }

@@ -17,7 +17,6 @@ function withFreeDisks(rack: readonly number[], received: SharedPool): readonly 
 
 export const builderAdapter: PoolAdapter<Design> = {
   maxDisks: maxRackSlots,
-  hasPurposes: true,
   fromPool({ rack, vdevs, ashift, version }) {
     const design = { ...presetDesigns['six-raidz2'], rack, vdevs: normalizeVdevs(vdevs), ashift, version };
     // The pool exists, so the builder must not refuse mixed vdevs.

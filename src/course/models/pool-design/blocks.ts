@@ -13,8 +13,6 @@ export interface Block {
   readonly dataSectors: number;
   /** The empty sectors that RAIDZ adds to a small block. */
   readonly paddingSectors?: number;
-  /** Marks a preview block, which shows how data would be written from now on. */
-  readonly isNew?: boolean;
 }
 
 export interface Sector {

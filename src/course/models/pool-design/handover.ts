@@ -13,12 +13,10 @@ export interface SharedPool extends PoolSetup {
   readonly isWidened?: boolean;
 }
 
-export type SetupProblem = 'empty' | 'too-large' | 'draid' | 'impossible';
+export type SetupProblem = 'empty' | 'too-large' | 'impossible';
 
 export interface PoolAdapter<Settings extends object> {
   readonly maxDisks: number;
-  /** Whether the tool knows special, log, cache and spare vdevs. If not, it receives the data vdevs alone. */
-  readonly hasPurposes?: boolean;
   readonly fromPool: (pool: SharedPool) => Settings | SetupProblem;
   /**
    * Converts the tool's settings to a shared pool. Values that the tool has no setting for come from `received`, the
@@ -27,26 +25,12 @@ export interface PoolAdapter<Settings extends object> {
   readonly toPool: (settings: Settings, received?: SharedPool) => SharedPool;
 }
 
-/** Converts a shared pool to a tool's settings, without the vdevs and their disks that the tool does not know. */
-export function importPool<Settings extends object>(
-  { fromPool, hasPurposes }: PoolAdapter<Settings>,
-  pool: SharedPool,
-): Settings | SetupProblem {
-  if (hasPurposes) return fromPool(pool);
-  const omitted = pool.vdevs.flatMap((vdev) => (isData(vdev) ? [] : vdev.disks));
-  const rack = pool.rack.map((bytes, place) => (omitted.includes(place) ? 0 : bytes));
-  return fromPool({ ...pool, rack, vdevs: pool.vdevs.filter(isData) });
-}
-
-export const hasDraid = ({ vdevs }: PoolSetup): boolean =>
-  vdevs.some(({ layout }) => layout.type === 'draid');
-
 /**
  * Reports a pool that has no data vdev, too many disks for the tool, or a vdev with an invalid number of disks
  * (`impossible`).
  */
-export function sizeProblem({ rack, vdevs }: PoolSetup, maxDisks: number): SetupProblem | undefined {
+export function sizeProblem({ vdevs }: PoolSetup, maxDisks: number): SetupProblem | undefined {
   if (!vdevs.some(isData)) return 'empty';
-  if (rack.filter((bytes) => bytes > 0).length > maxDisks) return 'too-large';
+  if (vdevs.flatMap(({ disks }) => disks).length > maxDisks) return 'too-large';
   return vdevs.some(({ layout, disks }) => sizeRefusal(layout, disks.length)) ? 'impossible' : undefined;
 }

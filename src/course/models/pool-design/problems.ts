@@ -33,13 +33,16 @@ export function topLevelsOf({ vdevs }: Pick<Design, 'vdevs'>): readonly DesignVd
   );
 }
 
-function refusalOf({ purpose, layout, disks }: DesignVdev, { version }: Design): VdevRefusal | undefined {
+function refusalOf(
+  { purpose, layout, disks }: DesignVdev,
+  { version }: Pick<Design, 'version'>,
+): VdevRefusal | undefined {
   const since = SPECIAL_SINCE['parity' in layout ? 'parity' : 'any'];
   if (purpose === 'special' && !isAtLeast(version, since)) return { rule: 'special.version', since };
   return sizeRefusal(layout, disks.length) ?? addRefusal(layout, version);
 }
 
-export function problemsOf(design: Design): Problems {
+export function problemsOf(design: Pick<Design, 'rack' | 'vdevs' | 'version'>): Problems {
   const impossible = design.vdevs.flatMap((one, vdev) => {
     const refusal = refusalOf(one, design);
     return refusal ? [{ vdev, refusal }] : [];

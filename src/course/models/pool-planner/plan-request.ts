@@ -1,9 +1,9 @@
-/** The pool planner's input, as plain data: a starting pool, free disks and the target layout. */
+/** A pool with a target layout, as `<FromAToB>` and its links describe it. */
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
+import type { Game } from '../expansion/game.ts';
 import { type CatalogueDisk, diskCatalogue } from '../pool-design/design.ts';
 import type { VdevKind } from '../pool-design/edit.ts';
-import { type DiskRow, fromRows, MAX_USED, type PoolRows, type VdevRow } from '../pool-design/rows.ts';
-import type { PoolSetup } from '../pool-design/setup.ts';
+import { type DiskRow, fromRows, type PoolRows, type VdevRow } from '../pool-design/rows.ts';
 
 export interface PlanRequest extends Pick<PoolRows, 'places'> {
   readonly ashift: number;
@@ -14,8 +14,6 @@ export interface PlanRequest extends Pick<PoolRows, 'places'> {
   /** The percentage of the starting pool's usable space that holds data. */
   readonly used: number;
 }
-
-export const limits = { disks: 24, used: MAX_USED } as const;
 
 export const puzzleNames = ['grow', 'expand', 'undo-mirror', 'undo-raidz', 'swap', 'parity'] as const;
 export type PuzzleName = (typeof puzzleNames)[number];
@@ -68,6 +66,7 @@ export const puzzles: Readonly<Record<PuzzleName, PlanRequest>> = {
   },
 };
 
-export function startSetup({ start, free, places, ashift, used }: PlanRequest): PoolSetup {
-  return { ...fromRows({ vdevs: start, free, places }), ashift, used };
+export function gameOfRequest({ start, free, places, ashift, used, version }: PlanRequest): Game {
+  const setup = { ...fromRows({ vdevs: start, free, places }), ashift, used };
+  return { level: 'free', setup, version, moves: [] };
 }

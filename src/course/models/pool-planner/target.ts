@@ -1,7 +1,7 @@
-/** Suggests an initial target layout for a pool received from another tool. */
+/** Suggests an initial target layout for the reader's pool. */
+import { MAX_DISKS } from '../expansion/own-pool.ts';
 import { isData } from '../pool-design/purpose.ts';
 import { diskCount, diskRow, type PoolRows, sizesOf, type VdevRow } from '../pool-design/rows.ts';
-import { limits } from './plan-request.ts';
 
 type Target = readonly VdevRow[];
 
@@ -53,7 +53,7 @@ export function suggestTarget({ vdevs: all, free }: PoolRows): Target {
     const sizes = disks.flatMap(sizesOf).sort((a, b) => a - b);
     for (const strategy of [mirrorSingleDisks, addMatchingVdev, widenRaidz]) {
       const target = strategy(vdevs, sizes)?.concat(others);
-      if (target && diskCount(target) <= limits.disks) return target;
+      if (target && diskCount(target) <= MAX_DISKS) return target;
     }
   }
   return all;

@@ -23,7 +23,9 @@ export function formatVdevSpec(layout: Layout, names: readonly string[]): string
 
 /** The vdev's name in `zpool status`; the disk's name for a single disk. */
 export function vdevName({ layout, id, disks }: PlanVdev): string {
-  return layout.type === 'disk' ? (disks[0]?.name ?? '') : `${layoutKeyword(layout)}-${id}`;
+  if (layout.type === 'disk') return disks[0]?.name ?? '';
+  // A dRAID's name also has the number of its disks: `draid1:4d:6c:1s-0`.
+  return `${layoutKeyword(layout).replace('d:', `d:${disks.length}c:`)}-${id}`;
 }
 
 /** Precedes a RAIDZ expansion. It changes nothing in a pool that already has the feature. */

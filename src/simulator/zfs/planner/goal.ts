@@ -53,7 +53,8 @@ function goalWith(task: PlanTask, largestFor: (size: number) => number): Goal {
     task,
     vdevs: task.wanted.map((wanted) => ({ wanted, places: placesOf(wanted) })),
     // A raidz forbids removals, and a removal forbids adding a raidz (`spa_vdev_add()`).
-    canEvacuate: !evacuationRefusal(task.start, task.version) && !task.wanted.some(hasParity),
+    canEvacuate:
+      !task.keepsVdevs && !evacuationRefusal(task.start, task.version) && !task.wanted.some(hasParity),
     distances: new WeakMap(),
   };
 }

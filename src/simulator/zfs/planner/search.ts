@@ -22,9 +22,9 @@ export type SearchResult =
   | { readonly found: 'plan'; readonly moves: readonly PlannedMove[]; readonly state: SearchState }
   | { readonly found: 'nothing' | 'too-large' };
 
-export function startState({ start, free }: PlanTask): SearchState {
+export function startState({ start, free, nextId }: PlanTask): SearchState {
   const ids = start.filter((vdev) => !isAuxiliary(vdev)).map(({ id }) => id);
-  return { vdevs: start.map(newVdev), free, nextId: Math.max(-1, ...ids) + 1 };
+  return { vdevs: start.map(newVdev), free, nextId: nextId ?? Math.max(-1, ...ids) + 1 };
 }
 
 const isBetter = (a: SearchPath, b: SearchPath): boolean =>

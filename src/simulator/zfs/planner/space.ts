@@ -13,7 +13,8 @@ export function geometryOf(vdev: PlanVdev): TopLevelVdev {
   return { layout, disks: disks.length, sectorBytes: 2 ** ashift, memberBytes };
 }
 
-export const newVdev = (vdev: PlanVdev): SizedVdev => ({ ...vdev, created: geometryOf(vdev) });
+/** Counts the vdev as created in its present shape, unless it already has an earlier one. */
+export const newVdev = (vdev: PlanVdev): SizedVdev => ({ created: geometryOf(vdev), ...vdev });
 
 /** The size of a metaslab is fixed at creation, so a vdev grows by getting more of them. */
 function metaslabsOf(vdev: SizedVdev): Metaslabs {

@@ -48,6 +48,10 @@ export interface PlanTask {
   readonly wanted: readonly WantedVdev[];
   /** The bytes in use, as `zfs list` counts them. They must still fit after a vdev is removed. */
   readonly usedBytes: number;
+  /** The number of the next vdev. It is not the highest in `start` plus one if the newest vdev has been removed. */
+  readonly nextId?: number;
+  /** Rules out plans that remove a data or special vdev. */
+  readonly keepsVdevs?: boolean;
 }
 
 /** The kind of command. `expand` attaches a disk to a raidz vdev, `enable` allows that, and `grow` is `zpool online -e`. */

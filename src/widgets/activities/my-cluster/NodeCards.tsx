@@ -11,9 +11,9 @@ import { guestLabel, guestSummary } from '../../../my-cluster/sentences/names.ts
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { GuestPill, NodeBox, QDeviceMark } from '../../ui/drawings/Node.tsx';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
-import { fragmentTo } from '../../ui/frame/fragment.ts';
+import { encodeFields, fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { builderFields, plannerFields } from './pool-links.ts';
+import { builderFields, poolToolFields } from './pool-links.ts';
 
 const GUESTS_PER_NODE = 24;
 /** The maximum number of guests shown in total, divided evenly among the nodes. */
@@ -29,20 +29,15 @@ function PoolLine({
   readonly diskGb: number;
 }) {
   const text = myClusterTexts(lang);
-  const planner = plannerFields(pool, diskGb);
   const links = [
     {
       label: text('pool.builder'),
       href: pagePath(lang, 'tools/vdev-builder') + fragmentTo('vdev-builder', builderFields(pool, diskGb)),
     },
-    ...(planner
-      ? [
-          {
-            label: text('pool.planner'),
-            href: pagePath(lang, 'tools/pool-planner') + fragmentTo('from-a-to-b', planner),
-          },
-        ]
-      : []),
+    {
+      label: text('pool.expand'),
+      href: `${pagePath(lang, 'tools/vdev-expansion')}#?pool=${encodeFields(poolToolFields(pool, diskGb))}`,
+    },
   ];
   return (
     <p class="mc-pool">

@@ -10,12 +10,13 @@ interface Props {
   readonly note?: string;
   /** Expands the section. The reader can still collapse it. */
   readonly isOpen?: boolean;
+  readonly onToggle?: () => void;
   readonly children: ComponentChildren;
 }
 
-export function Disclosure({ title, note, isOpen, children }: Props) {
+export function Disclosure({ title, note, isOpen, onToggle, children }: Props) {
   return (
-    <details class="widget-fold" open={isOpen}>
+    <details class="widget-fold" open={isOpen} onToggle={onToggle}>
       <summary>
         {title} {note ? <small>{note}</small> : null}
       </summary>

@@ -23,6 +23,7 @@ interface Props<Settings>
     | 'details'
     | 'more'
     | 'notice'
+    | 'actions'
   > {
   readonly linked: LinkedSettings<Settings>;
   /** The widget's texts. `noScript` is shown below the content if JavaScript is off. */

@@ -46,14 +46,14 @@ export function DiskFace({ lang, disk, purpose, scale, lostBlocks, action }: Pro
           {sectors.map(({ label, block, isParity, isPadding }, row) => (
             <span
               key={isPadding ? row : label}
-              class={`pool-sector${isParity ? ' pool-parity' : ''}${isPadding ? ' pool-padding' : ''}${block.isNew ? ' pool-new' : ''}`}
+              class={`pool-sector${isParity ? ' pool-parity' : ''}${isPadding ? ' pool-padding' : ''}`}
               data-label={label}
               data-lost={lostBlocks.includes(block.name) || undefined}
             />
           ))}
         </span>
       </span>
-      {!disk.isUnnamed && <b>{name}</b>} <span class="pool-size">{diskSizeText(lang, sizeBytes)}</span>{' '}
+      <b>{disk.label ?? name}</b> <span class="pool-size">{diskSizeText(lang, sizeBytes)}</span>{' '}
       {tag && <span class="pool-tag">{tag}</span>}
     </>
   );

@@ -1,4 +1,4 @@
-/** The legend of the pool drawing. It lists the kinds of sector shown: data, parity, padding and newly written. */
+/** The legend of the pool drawing. It lists the kinds of sector shown: data, parity and padding. */
 import type { JSX } from 'preact';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
@@ -22,7 +22,5 @@ export function PoolLegend({ lang, groups }: Props): JSX.Element {
     });
   if (sectors.some(({ isPadding }) => isPadding))
     entries.push({ swatch: 'pool-sector pool-padding', label: text('padding') });
-  if (sectors.some(({ block }) => block.isNew))
-    entries.push({ swatch: 'pool-sector pool-new', label: text('new') });
   return <Legend class="pool-legend" entries={entries} />;
 }

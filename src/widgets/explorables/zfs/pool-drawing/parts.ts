@@ -5,8 +5,8 @@ import type { PlanDisk } from '../../../../simulator/zfs/planner/task.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 
 export interface DrawnDisk extends PlanDisk, Partial<Pick<FilledDisk, 'sectors' | 'usableBytes'>> {
-  /** True for a placeholder that represents any disk of its size. */
-  readonly isUnnamed?: boolean;
+  /** Shown in place of the name. */
+  readonly label?: string;
   readonly state?: 'arriving' | 'leaving' | 'failed' | 'standing-in' | undefined;
 }
 

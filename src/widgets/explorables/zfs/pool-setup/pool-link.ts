@@ -1,10 +1,6 @@
 /** The key in the URL fragment under which the pool tools pass a pool to each other. */
 import { ashiftRange, versions } from '../../../../course/models/pool-design/design.ts';
-import {
-  importPool,
-  type PoolAdapter,
-  type SharedPool,
-} from '../../../../course/models/pool-design/handover.ts';
+import type { PoolAdapter, SharedPool } from '../../../../course/models/pool-design/handover.ts';
 import {
   readRack,
   readVdevs,
@@ -57,7 +53,7 @@ export function currentPool<Settings extends object>(
   received: SharedPool | undefined,
 ): SharedPool {
   const { toPool } = adapter;
-  const importedSettings = received && importPool(adapter, received);
+  const importedSettings = received && adapter.fromPool(received);
   if (!received || typeof importedSettings !== 'object') return toPool(settings);
   const pool = toPool(settings, received);
   const isUnchanged =

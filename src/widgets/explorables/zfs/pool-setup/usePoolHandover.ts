@@ -3,13 +3,11 @@
  * the links that lead to the other tools.
  */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import {
-  importPool,
-  type PoolAdapter,
-  type SetupProblem,
-  type SharedPool,
+import type {
+  PoolAdapter,
+  SetupProblem,
+  SharedPool,
 } from '../../../../course/models/pool-design/handover.ts';
-import { isData } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
 import { formatFragment, parseFragment, withPart } from '../../../ui/frame/fragment.ts';
@@ -55,7 +53,7 @@ export function usePoolHandover<Settings extends object>(
       const part = partInAddress(POOL_FRAGMENT_KEY);
       if (part.kind === 'absent') return;
       const pool = part.kind === 'fields' ? decodePool(part.fields) : undefined;
-      const importResult = pool ? importPool(adapter, pool) : 'damaged';
+      const importResult = pool ? adapter.fromPool(pool) : 'damaged';
       setReceived({ pool, problem: typeof importResult === 'string' ? importResult : undefined });
       // Do not import if the URL already has this tool's own settings: after a reload or a return, they hold the
       // reader's changes.
@@ -80,12 +78,6 @@ export function usePoolHandover<Settings extends object>(
   const text = setupTexts(lang);
   if (problem) return { pool, notice: text(`handover.${problem}`, { limit: adapter.maxDisks }) };
   if (pool !== received.pool) return { pool, notice: undefined };
-  const { version } = adapter.toPool(settings);
-  const notes = [
-    pool.isWidened && text('handover.widened'),
-    !adapter.hasPurposes && !pool.vdevs.every(isData) && text('handover.dataOnly'),
-    pool.isPartial && text('handover.partial'),
-    version !== pool.version && text('handover.version', { shown: version, own: pool.version }),
-  ];
+  const notes = [pool.isWidened && text('handover.widened'), pool.isPartial && text('handover.partial')];
   return { pool, notice: notes.filter(Boolean).join(' ') || undefined };
 }

@@ -1,16 +1,16 @@
 /**
- * The expansion game's controls for the two options of `zpool add` that dragging disks cannot set: the vdev's type or
+ * The pool tool's controls for the two options of `zpool add` that dragging disks cannot set: the vdev's type or
  * role, and `-f`.
  */
 import type { JSX } from 'preact';
-import { type AddMove, VDEV_TYPES, type VdevType } from '../../../../course/models/expansion/move.ts';
+import { type AddMove, VDEV_TYPES } from '../../../../course/models/expansion/move.ts';
 import type { Pool } from '../../../../course/models/expansion/pool.ts';
 import { isData, type Purpose, purposeOf, purposes } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { SelectInput } from '../../../ui/controls/Select.tsx';
 import { suggestType } from './draft.ts';
-import { gameTexts } from './texts.ts';
+import { toolTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -21,21 +21,22 @@ interface Props {
 
 const CHOICES = [...VDEV_TYPES, ...purposes.filter((purpose) => purpose !== 'data')];
 
-const isType = (choice: VdevType | Purpose): choice is VdevType => VDEV_TYPES.some((type) => type === choice);
+const isType = (choice: AddMove['type'] | Purpose): choice is AddMove['type'] =>
+  purposes.every((purpose) => purpose !== choice);
 
 export function AddOptions({ lang, pool, move, onChange }: Props): JSX.Element {
-  const text = gameTexts(lang);
+  const text = toolTexts(lang);
   const { verb, disks } = move;
   // A forced command must not stay forced when it becomes a different one.
-  const choose = (choice: VdevType | Purpose): void => {
+  const choose = (choice: AddMove['type'] | Purpose): void => {
     const vdev = isType(choice)
       ? { type: choice }
       : { purpose: choice, type: suggestType(pool, { purpose: choice }, disks.length) };
     onChange({ verb, ...vdev, disks, isForced: false });
   };
   return (
-    <div class="game-inline game-options">
-      <SelectInput<VdevType | Purpose>
+    <div class="pool-links">
+      <SelectInput<AddMove['type'] | Purpose>
         aria-label={text('type')}
         value={isData(move) ? move.type : purposeOf(move)}
         options={CHOICES.map((value) => ({

@@ -1,101 +1,113 @@
 /**
- * The expansion game's pool drawing. Picking a disk starts planning a move (a `zpool` command). During a failure
- * test, it fails or repairs the disk instead.
+ * The picture of the pool. Picking or dragging a disk plans a move (a `zpool` command). During a failure test, it fails
+ * or repairs the disk instead.
  */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { contentsOf, poolScale } from '../../../../course/models/expansion/contents.ts';
+import { contentsOf } from '../../../../course/models/expansion/contents.ts';
 import { POOL } from '../../../../course/models/expansion/levels.ts';
 import { formatMove } from '../../../../course/models/expansion/move.ts';
 import { allDisks } from '../../../../course/models/expansion/pool.ts';
+import { obstructionOf } from '../../../../course/models/expansion/ways.ts';
 import { lostBlocks, rowsOf } from '../../../../course/models/pool-design/blocks.ts';
-import type { Lang } from '../../../../i18n/language.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
-import type { DrawnGroup, Part } from '../pool-drawing/parts.ts';
-import { drop, EMPTY_DRAFT, grab, moveTo, pick, vdevAt } from './draft.ts';
-import type { GameView, Input } from './game-view.ts';
+import type { Part } from '../pool-drawing/parts.ts';
+import { type Draft, drop, EMPTY_DRAFT, grab, moveTo, pick, vdevAt } from './draft.ts';
+import { groupsOf } from './groups.ts';
 import { animateSectors } from './motion.ts';
-import { gameTexts } from './texts.ts';
+import { toolTexts } from './texts.ts';
+import type { Tool } from './useTool.ts';
 
-interface Props {
-  readonly lang: Lang;
-  readonly scene: GameView;
-  readonly groups: readonly DrawnGroup[];
-  readonly onInput: (input: Input) => void;
-}
+/** With more disks than this, the picture wraps and draws them smaller. */
+const ROW_WIDTH = 9;
+/** On a phone, this many disks fit into two lines, which still leaves room for the choices below them. */
+const PINNED_DISKS = 12;
 
-/**
- * The number of pool disks that fit in one row with the free disks. Each vdev's empty slot and padding count as one
- * and a half disks.
- */
-const ROW_WIDTH = 12;
+/** A name from `/dev/disk/by-id` is too long for a disk, which shows the end of its serial number instead. */
+const shortName = (name: string): string =>
+  name.length > 7 ? `…${name.replace(/-part\d+$/, '').slice(-5)}` : name;
 
-export function Board({ lang, scene, groups, onInput }: Props): JSX.Element {
-  const { position, draft, failed, attempt, isPreview } = scene;
+export function Board({ tool }: { readonly tool: Tool }): JSX.Element {
+  const { lang, linked, scene, setInput } = tool;
+  const { position, draft, failed, before, attempts } = scene;
   const { pool } = position;
   const root = useRef<HTMLDivElement>(null);
   const [isDragged, setDragged] = useState(false);
 
-  // Animate the data in a preview and when a move runs, but not after Undo.
-  const moves = position.accepted.map(formatMove).join();
-  const lastMoves = useRef(moves);
   useLayoutEffect(() => {
-    const isNew = isPreview || !lastMoves.current.startsWith(moves);
-    lastMoves.current = moves;
-    const animations = isNew && attempt && root.current ? animateSectors(root.current, attempt.before) : [];
+    const animations = before && root.current ? animateSectors(root.current, before) : [];
     return () => {
       for (const animation of animations) animation.cancel();
     };
-  }, [moves, isPreview && draft.move && formatMove(draft.move)]);
+  }, [before && attempts.map(({ move }) => formatMove(move)).join()]);
 
+  const plan = (next: Draft): void => {
+    setInput({ draft: next });
+    // A new vdev may need more disks. Any other move is complete, so its button is next.
+    if (next.move && next.move !== draft.move && next.move.verb !== 'add')
+      requestAnimationFrame(() =>
+        root.current?.closest('.widget')?.querySelector<HTMLElement>('[data-run]')?.focus(),
+      );
+  };
   const onPick = (part: Part): void => {
     const { kind, name } = part;
     setDragged(false);
-    if (!failed || kind !== 'disk' || !vdevAt(scene.pool, part)) onInput({ draft: pick(pool, draft, part) });
-    else
-      onInput({
+    if (failed && kind === 'disk' && vdevAt(scene.pool, part))
+      setInput({
         draft,
         failed: failed.includes(name) ? failed.filter((one) => one !== name) : [...failed, name],
       });
+    else if (canMove) plan(pick(pool, draft, part));
   };
   // Dropping a pool disk among the free disks removes it from the pool, so do not label those disks as replacements.
   const actionAt = (part: Part): string | undefined =>
     isDragged && part.kind === 'disk' && !vdevAt(pool, part) ? undefined : moveTo(pool, draft, part)?.verb;
+  const drag = {
+    onStart: (part: Part) => {
+      setDragged(true);
+      setInput({ draft: grab(pool, draft, part) });
+    },
+    onDrop: (part: Part, target: Part | undefined) => plan(drop(pool, grab(pool, draft, part), part, target)),
+  };
+
+  const canMove = !scene.change && linked.settings.question !== 'plan' && !obstructionOf(linked.settings);
   // Without its metadata, no block of the pool can be found.
   const unreadable =
-    scene.lost?.purpose === 'special' ? allDisks(pool).map(({ name }) => name) : (failed ?? []);
-  const scale = poolScale(pool);
-  const members = groups.flatMap(({ kind, disks }) => (kind === 'free' ? [] : disks));
-  const vdevs = groups.filter(({ kind }) => kind === 'vdev').length;
-  const tallest = Math.max(...members.map(({ sizeBytes }) => rowsOf(sizeBytes, scale)));
+    scene.lost?.purpose === 'special' ? allDisks(scene.pool).map(({ name }) => name) : (failed ?? []);
+  const groups = groupsOf(lang, scene)
+    .filter(({ kind }) => canMove || kind === 'vdev' || scene.change)
+    .map((group) => ({
+      ...group,
+      title: tool.named(group.title),
+      disks: group.disks.map((disk) => ({ ...disk, label: shortName(tool.named(disk.name)) })),
+    }));
+  const disks = groups.flatMap((group) => group.disks);
+  const tallest = Math.max(...disks.map(({ sizeBytes }) => rowsOf(sizeBytes, pool.scale)));
   return (
     <div
-      class="game-board"
+      class="pool-board"
       ref={root}
-      data-crowded={members.length + 1.5 * vdevs > ROW_WIDTH || undefined}
+      data-crowded={disks.length > ROW_WIDTH || undefined}
+      data-tall={disks.length > PINNED_DISKS || position.goal !== undefined || undefined}
+      data-rows={tallest > 8 ? 'very-many' : tallest > 4 ? 'many' : undefined}
       style={{
-        '--disks': String(members.length),
+        '--disks': String(disks.length),
+        '--groups': String(groups.length),
+        '--bays': String(groups.filter(({ bay }) => bay).length),
         '--tallest': String(tallest),
-        '--vdevs': String(vdevs),
       }}
-      onKeyDownCapture={({ key }) => key === 'Escape' && onInput({ draft: EMPTY_DRAFT })}
+      onKeyDownCapture={({ key }) => key === 'Escape' && setInput({ draft: EMPTY_DRAFT })}
     >
       <PoolDrawing
         lang={lang}
-        label={gameTexts(lang)('pool', { name: POOL })}
+        label={tool.named(toolTexts(lang)('pool', { name: POOL }))}
         groups={groups}
-        scale={scale}
+        scale={pool.scale}
         lostBlocks={failed ? lostBlocks(contentsOf(scene.pool).flat(), unreadable) : []}
         selected={draft.selected}
         actionAt={actionAt}
-        onPick={onPick}
-        drag={{
-          onStart: (part) => {
-            setDragged(true);
-            onInput({ draft: grab(pool, draft, part) });
-          },
-          onDrop: (part, target) => onInput({ draft: drop(pool, grab(pool, draft, part), part, target) }),
-        }}
+        {...((canMove || failed) && { onPick })}
+        {...(canMove && { drag })}
       />
     </div>
   );

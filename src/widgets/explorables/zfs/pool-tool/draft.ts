@@ -1,5 +1,5 @@
 /**
- * Turns selecting and dragging in the expansion game's pool drawing into the next move, which is one `zpool` command.
+ * Turns selecting and dragging in the pool tool's picture into the next move, which is one `zpool` command.
  */
 import {
   type AddMove,

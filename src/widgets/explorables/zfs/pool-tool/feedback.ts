@@ -1,13 +1,11 @@
 /**
- * Builds the message below the expansion game's pool drawing: what to do next, what a move does, or whether the pool
+ * Builds the message below the pool's picture: what to do next, what a change does, or whether the pool
  * survives a disk failure.
  */
 import { applyMove } from '../../../../course/models/expansion/apply.ts';
 import { isVdevLost, poolSurvival } from '../../../../course/models/expansion/failure.ts';
 import type { Attempt, Position } from '../../../../course/models/expansion/game.ts';
-import type { Requirement } from '../../../../course/models/expansion/goal.ts';
 import { formatMove, type Move } from '../../../../course/models/expansion/move.ts';
-import { MAX_DISKS } from '../../../../course/models/expansion/own-pool.ts';
 import { type Pool, type PoolVdev, vdevOfDisk } from '../../../../course/models/expansion/pool.ts';
 import type { Rule } from '../../../../course/models/expansion/result.ts';
 import { takeoversOf } from '../../../../course/models/expansion/spares.ts';
@@ -23,23 +21,17 @@ import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
 import { geometryOf } from '../../../../simulator/zfs/planner/space.ts';
 import { deflateRatio } from '../../../../simulator/zfs/space/allocation.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
-import { decimalText } from '../../../ui/text/byte-text.ts';
 import { purposeRule } from '../pool-setup/purpose-text.ts';
 import { vdevAt } from './draft.ts';
 import type { GameView } from './game-view.ts';
-import { gameTexts } from './texts.ts';
+import { restFeedback, wayFeedback, wishFeedback } from './question-feedback.ts';
+import { toolTexts } from './texts.ts';
+import type { Tool } from './useTool.ts';
 
-interface Feedback {
+export interface Feedback {
   readonly tone?: Tone;
   readonly title: string;
   readonly body: string;
-}
-
-export function requirementText(lang: Lang, { kind, value }: Requirement): string {
-  const text = gameTexts(lang);
-  if (kind === 'failures') return text.plural('goal.failures', value);
-  if (kind === 'vdevs') return text('goal.vdevs', { count: value });
-  return text(`goal.${kind}`, { size: decimalText(value, lang, 2) });
 }
 
 /** The rule for a special, log, cache or spare device in this pool. A data vdev has none. */
@@ -51,7 +43,7 @@ function ruleOf(lang: Lang, { vdevs }: Pool, vdev: HasPurpose): string {
 
 /** Explains why the pool is lost and what would have saved it. */
 function lossText(lang: Lang, { pool, conditions }: Position, vdev: PoolVdev): string {
-  const text = gameTexts(lang);
+  const text = toolTexts(lang);
   if (!isData(vdev)) return text('lost.special');
   if (vdev.layout.type !== 'disk') return text('lost.vdev', { name: vdevName(vdev) });
   if (pool.vdevs.filter(isData).length === 1) return text('lost.only');
@@ -65,7 +57,7 @@ function lossText(lang: Lang, { pool, conditions }: Position, vdev: PoolVdev): s
 
 /** Explains what the spares do in a failure that the pool survives, and what a lost log or cache means. */
 function survivalText(lang: Lang, pool: Pool, failed: readonly string[]): string {
-  const text = gameTexts(lang);
+  const text = toolTexts(lang);
   const hit = failed.flatMap((name) => vdevOfDisk(pool, name) ?? []);
   const takeovers = takeoversOf(pool, failed);
   const hasSpare = pool.vdevs.some((vdev) => vdev.purpose === 'spare' && !hit.includes(vdev));
@@ -86,7 +78,7 @@ function testFeedback(
   disks: readonly string[],
   lost: PoolVdev | undefined,
 ): Feedback {
-  const text = gameTexts(lang);
+  const text = toolTexts(lang);
   if (disks.length === 0) return { title: '', body: text('testHelp') };
   const failed = text.plural('failed', disks.length, {
     names: new Intl.ListFormat(lang).format(disks),
@@ -105,7 +97,7 @@ function selectionFeedback(
   lang: Lang,
   { draft: { selected, notice, move }, position }: GameView,
 ): Feedback | undefined {
-  const text = gameTexts(lang);
+  const text = toolTexts(lang);
   const selectedPart = selected.at(-1);
   if (notice) return { title: '', body: text(`notice.${notice}`) };
   if (!selectedPart) return undefined;
@@ -122,8 +114,8 @@ function selectionFeedback(
   return { title: text('selected', { names: vdevName(vdev) }), body: text('selected.vdev') };
 }
 
-function statusFeedback(lang: Lang, { status, pool, accepted, par = 0 }: Position, effect: string): Feedback {
-  const text = gameTexts(lang);
+function statusFeedback(lang: Lang, { status, accepted, par = 0 }: Position, effect: string): Feedback {
+  const text = toolTexts(lang);
   switch (status) {
     case 'solved':
       return {
@@ -136,28 +128,22 @@ function statusFeedback(lang: Lang, { status, pool, accepted, par = 0 }: Positio
     case 'unsolvable':
       return { tone: 'degraded', title: text('unsolvable'), body: effect || text('unsolvableHelp') };
     default:
-      if (effect) return { title: text('done'), body: effect };
-      return {
-        title: '',
-        body:
-          status === 'free' && pool.free.length === 0
-            ? text('noFreeDisks', { limit: MAX_DISKS })
-            : text('intro'),
-      };
+      return effect ? { title: text('done'), body: effect } : { title: '', body: text('intro') };
   }
 }
 
 function effectText(lang: Lang, { before, result }: Attempt): string {
   if (!result.ok) return '';
   const vdev = result.pool.vdevs.find((one) => !before.vdevs.includes(one));
-  if (!vdev) return gameTexts(lang)('effect.release');
+  if (!vdev)
+    return toolTexts(lang)(result.effect === 'remove-special' ? 'effect.remove-special' : 'effect.release');
   if (result.effect === 'add-support') return ruleOf(lang, before, vdev);
   const parity = 'parity' in vdev.layout ? vdev.layout.parity : 0;
   const ratio = (disks: number): string => `${disks - parity}:${parity}`;
   const disks = vdev.disks.length;
   const isPadded =
     result.effect === 'expand' && deflateRatio(geometryOf(vdev)) === deflateRatio(vdev.created);
-  return gameTexts(lang)(isPadded ? 'effect.expand-padded' : `effect.${result.effect}`, {
+  return toolTexts(lang)(isPadded ? 'effect.expand-padded' : `effect.${result.effect}`, {
     disks,
     old: ratio(vdev.created.disks),
     new: ratio(disks),
@@ -181,7 +167,7 @@ function moveFeedback(
   lang: Lang,
   { position, draft: { move, isReplacement }, attempt, isPreview }: GameView,
 ): Feedback {
-  const text = gameTexts(lang);
+  const text = toolTexts(lang);
   const result = attempt?.result;
   const rule = move?.verb === 'add' ? ruleOf(lang, position.pool, move) : '';
   if (result && !result.ok) {
@@ -189,7 +175,7 @@ function moveFeedback(
     const reason = !(rule && result.rule === 'redundancy') && text(`rule.${result.rule}`);
     const advice = adviceFor(position, attempt.move, result.rule);
     const body = [reason, rule, advice && text(advice)].filter(Boolean).join(' ');
-    return { tone: 'degraded', title: text('refused'), body };
+    return { tone: 'failed', title: text('refused'), body };
   }
   const effect = attempt ? effectText(lang, attempt) : '';
   const warning = move?.verb === 'add' && move.purpose === 'special' ? { tone: 'degraded' as const } : {};
@@ -200,11 +186,20 @@ function moveFeedback(
   return statusFeedback(lang, position, effect);
 }
 
-export function feedbackOf(lang: Lang, scene: GameView): Feedback {
-  const { position, failed, hasHint } = scene;
-  const text = gameTexts(lang);
+export function feedbackOf(tool: Tool): Feedback {
+  const { lang, scene, way, wish, extras } = tool;
+  const { position, failed, hasHint, draft, attempt } = scene;
+  const text = toolTexts(lang);
   if (failed) return testFeedback(lang, { ...position, pool: scene.pool }, failed, scene.lost);
   if (hasHint && position.hint)
     return { title: `${text('hint')}:`, body: text(`hint.${position.hint.verb}`) };
-  return selectionFeedback(lang, scene) ?? moveFeedback(lang, scene);
+  if (way) return wayFeedback(lang, way, position.pool);
+  if (wish) return wishFeedback(lang, wish, attempt ? effectText(lang, attempt) : '');
+  if (!position.goal && tool.linked.settings.question === 'plan')
+    return tool.plan && extras
+      ? extras.planFeedback(lang, tool.plan)
+      : { title: '', body: text('searching') };
+  const rest =
+    position.goal || draft.move ? undefined : restFeedback(lang, position.pool, tool.ways.length > 0);
+  return selectionFeedback(lang, scene) ?? rest ?? moveFeedback(lang, scene);
 }

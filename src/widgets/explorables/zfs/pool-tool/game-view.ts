@@ -1,8 +1,9 @@
 /**
- * Builds the expansion game's view model from the position (the game state after the moves so far) and the player's
- * input. Free play previews a planned move; a level does not.
+ * Builds what the pool tool shows from the position (the pool after the moves so far), the reader's input in the
+ * picture, and the chosen change. A planned move is previewed on the reader's own pool, but not in a puzzle.
  */
 import { applyMove } from '../../../../course/models/expansion/apply.ts';
+import type { Change } from '../../../../course/models/expansion/change.ts';
 import { fatalLoss, worstDisks } from '../../../../course/models/expansion/failure.ts';
 import type { Attempt, Position } from '../../../../course/models/expansion/game.ts';
 import { formatMove } from '../../../../course/models/expansion/move.ts';
@@ -19,10 +20,15 @@ export interface Input {
 
 export interface GameView extends Input {
   readonly position: Position;
-  /** The move whose result is displayed. */
+  /** The way, wish or plan that the reader has chosen. */
+  readonly change: Change | undefined;
+  /** The moves whose result is displayed, and the last of them. */
+  readonly attempts: readonly Attempt[];
   readonly attempt: Attempt | undefined;
-  /** The pool after that move. */
+  /** The pool after those moves. It is unchanged if ZFS refuses one. */
   readonly pool: Pool;
+  /** The pool before them. Undefined unless they succeed. */
+  readonly before: Pool | undefined;
   /** The vdev whose loss destroys the pool in the failure test. */
   readonly lost: PoolVdev | undefined;
   readonly isPreview: boolean;
@@ -50,22 +56,26 @@ export function initialInput(position: Position): Input {
   return { draft: last && !last.result.ok ? { selected: [], move: last.move } : EMPTY_DRAFT };
 }
 
-function attemptOf({ pool, conditions, status, last }: Position, { move }: Draft): Attempt | undefined {
-  if (!move) return last?.result.ok ? last : undefined;
-  if (status !== 'free') return last && formatMove(last.move) === formatMove(move) ? last : undefined;
-  const result = applyMove(pool, move, conditions);
-  return result && { before: pool, move, result };
+function attemptsOf({ pool, conditions, status, last }: Position, { move }: Draft): Attempt[] {
+  if (status !== 'free')
+    return last && (move ? formatMove(last.move) === formatMove(move) : last.result.ok) ? [last] : [];
+  const result = move && applyMove(pool, move, conditions);
+  return result ? [{ before: pool, move, result }] : [];
 }
 
-export function gameViewOf(position: Position, input: Input): GameView {
-  const attempt = attemptOf(position, input.draft);
-  const isPlanned = input.draft.move !== undefined;
+export function gameViewOf(position: Position, input: Input, change?: Change): GameView {
+  const attempts = change?.attempts ?? attemptsOf(position, input.draft);
+  const attempt = attempts.at(-1);
+  const isPlanned = change ? attempt !== undefined : input.draft.move !== undefined;
   const pool = attempt?.result.ok ? attempt.result.pool : position.pool;
   return {
     ...input,
     position,
+    change,
+    attempts,
     attempt,
     pool,
+    before: attempt?.result.ok ? attempts[0]?.before : undefined,
     lost: fatalLoss(pool.vdevs, input.failed ?? []),
     isPreview: isPlanned && attempt?.result.ok === true,
     canRun: isPlanned && attempt?.result.ok !== false,

@@ -1,5 +1,5 @@
 /**
- * Groups the expansion game's disks for the pool drawing. The disks of a planned move are shown at their destination,
+ * Groups the pool tool's disks for the pool drawing. The disks of a planned move are shown at their destination,
  * but their data moves only in a preview.
  */
 import { contentsOf } from '../../../../course/models/expansion/contents.ts';
@@ -16,10 +16,10 @@ import {
 } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
-import type { DrawnDisk, DrawnGroup } from '../pool-drawing/parts.ts';
-import { groupName, incomingDisksOf, NEW_VDEV, OUTSIDE, outgoingDisksOf } from './draft.ts';
+import type { DrawnDisk, DrawnGroup, Part } from '../pool-drawing/parts.ts';
+import { groupName, incomingDisksOf, NEW_VDEV, OUTSIDE, outgoingDisksOf, vdevAt } from './draft.ts';
 import type { GameView } from './game-view.ts';
-import { gameTexts } from './texts.ts';
+import { toolTexts } from './texts.ts';
 
 /** The states of a disk, the most important first. */
 const STATES = ['failed', 'standing-in', 'arriving', 'leaving'] as const;
@@ -41,21 +41,25 @@ function healthOf(vdevs: readonly PoolVdev[], failed: readonly string[]): Pick<D
 /** The group's heading: the vdev's name, after the keyword of its role. */
 function titleOf(lang: Lang, vdev: PoolVdev): string {
   const isSingle = vdev.layout.type === 'disk';
-  if (isData(vdev)) return isSingle ? gameTexts(lang)('single') : vdevName(vdev);
+  if (isData(vdev)) return isSingle ? toolTexts(lang)('single') : vdevName(vdev);
   return isSingle ? purposeOf(vdev) : `${purposeOf(vdev)} ${vdevName(vdev)}`;
 }
 
-export function groupsOf(
-  lang: Lang,
-  { position, pool, draft: { move }, failed = [], isPreview }: GameView,
-): DrawnGroup[] {
-  const text = gameTexts(lang);
+export function groupsOf(lang: Lang, scene: GameView): DrawnGroup[] {
+  const { position, pool, change, attempts, draft, failed = [], isPreview } = scene;
+  const { move } = draft;
+  const text = toolTexts(lang);
+  const moves = move ? [move] : isPreview ? attempts.map((attempt) => attempt.move) : [];
   const states = {
-    arriving: incomingDisksOf(move),
-    leaving: outgoingDisksOf(move, position.pool.vdevs),
+    arriving: moves.flatMap(incomingDisksOf),
+    leaving: moves.flatMap((one) => outgoingDisksOf(one, position.pool.vdevs)),
     'standing-in': takeoversOf(pool, failed).map(({ spare }) => spare),
     failed,
   };
+  // The places to which a disk can go appear once the reader has picked one up.
+  const hasBays = position.goal !== undefined || draft.selected.length > 0 || move?.verb === 'add';
+  const bay = (label: string, description: string): DrawnGroup['bay'] =>
+    hasBays ? { label, description } : undefined;
   const withState = (disk: DrawnDisk): DrawnDisk => ({
     ...disk,
     state: STATES.find((state) => states[state].includes(disk.name)),
@@ -78,15 +82,17 @@ export function groupsOf(
         kind: 'vdev',
         ...purposeProperty(vdev),
         title: titleOf(lang, vdev),
-        note: isPreview && !position.pool.vdevs.includes(vdev) ? text('preview') : undefined,
         ...healthOf(members, failed),
         disks: members.flatMap(disksOf),
-        bay: isAuxiliary(vdev)
-          ? undefined
-          : { label: 'attach', description: text('bay.attach', { name: vdevName(vdev) }) },
+        bay: isAuxiliary(vdev) ? undefined : bay('attach', text('bay.attach', { name: vdevName(vdev) })),
       },
     ];
   };
+  // A chosen change shows only the free disks that it takes out of the pool without a replacement.
+  const isShown = (disk: DrawnDisk): boolean =>
+    change ? states.arriving.length === 0 && states.leaving.includes(disk.name) : !placed.includes(disk);
+  const canLeave = (part: Part): boolean =>
+    !!vdevAt(position.pool, part) || states.arriving.includes(part.name);
   const groups: DrawnGroup[] = [
     ...existing.flatMap(groupOf),
     {
@@ -95,15 +101,18 @@ export function groupsOf(
       ...purposeProperty(addition ?? {}),
       title: text('newVdev'),
       disks: addition ? [...contents.slice(existing.length).flat(), ...placed] : [],
-      bay: { label: 'add', description: text('bay.add') },
+      bay: bay('add', text('bay.add')),
     },
     {
       name: OUTSIDE.name,
       kind: 'free',
       title: text('spares'),
-      disks: pool.free.filter((disk) => !placed.includes(disk)).sort(byName),
-      bay: { label: 'detach / remove', description: text('bay.out') },
+      disks: pool.free.filter(isShown).sort(byName),
+      bay:
+        position.goal || draft.selected.some(canLeave) ? bay('detach / remove', text('bay.out')) : undefined,
     },
   ];
-  return groups.map((group) => ({ ...group, disks: group.disks.map(withState) }));
+  return groups
+    .filter((group) => group.disks.length > 0 || group.bay)
+    .map((group) => ({ ...group, disks: group.disks.map(withState) }));
 }

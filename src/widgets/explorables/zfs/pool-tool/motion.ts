@@ -1,5 +1,5 @@
 /**
- * Animates a move in the expansion game: the copied or shifted sectors slide from their old positions to their new
+ * Animates a move in the pool tool: the copied or shifted sectors slide from their old positions to their new
  * ones, one after another.
  */
 import { contentsOf } from '../../../../course/models/expansion/contents.ts';
@@ -23,10 +23,11 @@ export function animateSectors(root: HTMLElement, before: Pool): Animation[] {
   const moved = [...root.querySelectorAll<HTMLElement>('[data-part] .pool-sector')].flatMap((sector) => {
     const copies = places.filter(({ label }) => label === sector.dataset.label);
     const source = copies.find(({ name }) => name === partOf(sector)?.name) ?? copies[0];
-    if (!source || sector.matches('.pool-new'))
-      return [{ sector, order: places.length, from: { opacity: 0 } }];
-    const column = elementOf(root, { kind: 'disk', name: source.name })?.querySelector('.pool-sectors');
-    if (!column || column.children[source.row] === sector) return [];
+    const column =
+      source && elementOf(root, { kind: 'disk', name: source.name })?.querySelector('.pool-sectors');
+    // If the old disk has left the picture, the new ones fill up one after another.
+    if (!column) return [{ sector, order: places.length, from: { opacity: 0 } }];
+    if (column.children[source.row] === sector) return [];
     const [start, end] = [column.getBoundingClientRect(), sector.getBoundingClientRect()];
     const pitch = end.height + Number.parseFloat(getComputedStyle(sector).marginBottom) * scale;
     const [x, y] = [start.left - end.left, start.bottom - (source.row + 1) * pitch - end.top];

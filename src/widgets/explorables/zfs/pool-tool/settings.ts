@@ -1,70 +1,148 @@
 /**
- * Encodes the expansion game's state in the URL:
- * `level:larger,zfs:2.4,moves:replace.tank.sda.sdc~detach.tank.sdb`. Free play adds its pool in the vdev builder's notation: `level:free,disks:4*hdd4,vdevs:mirror.0-1,ashift:12,used:75`.
+ * The pool tool's state and its link. A puzzle is `level:larger,zfs:2.4,moves:replace.tank.sda.sdc~detach.tank.sdb`.
+ * The reader's own pool follows in the capacity calculator's notation, with the question that is open:
+ * `level:free,ask:add,disks:4*hdd4,vdevs:mirror.0-1,ashift:12,used:75`.
  */
-import { GAME_VERSIONS, type Game, replayGame } from '../../../../course/models/expansion/game.ts';
+import { TROUBLES } from '../../../../course/models/expansion/apply.ts';
+import { type Game, replayGame } from '../../../../course/models/expansion/game.ts';
 import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
-import { formatMove, parseMove } from '../../../../course/models/expansion/move.ts';
-import {
-  EXAMPLE_IDS,
-  EXAMPLES,
-  type ExampleId,
-  MAX_USED,
-  setupProblem,
-} from '../../../../course/models/expansion/own-pool.ts';
-import { ashiftRange } from '../../../../course/models/pool-design/design.ts';
+import { formatMove, type Move, parseMove } from '../../../../course/models/expansion/move.ts';
+import { EXAMPLE, MAX_DISKS, type OwnPool } from '../../../../course/models/expansion/own-pool.ts';
+import { isPlainName, type RealNames } from '../../../../course/models/expansion/real-names.ts';
+import { WAY_KINDS } from '../../../../course/models/expansion/ways.ts';
+import { WISH_KINDS } from '../../../../course/models/expansion/wishes.ts';
+import { ashiftRange, diskCatalogue, versions } from '../../../../course/models/pool-design/design.ts';
+import { sizeProblem } from '../../../../course/models/pool-design/handover.ts';
 import {
   readRack,
   readVdevs,
   writeRack,
   writeVdevs,
 } from '../../../../course/models/pool-design/notation.ts';
-import type { PoolSetup } from '../../../../course/models/pool-design/setup.ts';
-import { type Format, linkCodec, list, oneOf, whole } from '../../../ui/controls/link-fields.ts';
-import { encodeFields, type Fields } from '../../../ui/frame/fragment.ts';
+import { MAX_USED, type VdevRow } from '../../../../course/models/pool-design/rows.ts';
+import {
+  type Format,
+  linkCodec,
+  list,
+  oneOf,
+  optional,
+  row,
+  whole,
+} from '../../../ui/controls/link-fields.ts';
+import type { Fields } from '../../../ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { sizeFormat, vdevsFormat } from './row-formats.ts';
 
-const move: Format<Game['moves'][number]> = {
+const QUESTIONS = [...WAY_KINDS, ...WISH_KINDS, 'plan'] as const;
+export type Question = (typeof QUESTIONS)[number];
+
+export interface Settings extends Game {
+  /** Undefined while the tool is at rest. */
+  readonly question?: Question | undefined;
+  /** The size of the disks to buy for the chosen way, unless it is the proposed one. */
+  readonly size?: number | undefined;
+  /** The vdev or disk of the question `remove`. */
+  readonly removed?: string | undefined;
+  /** The target of the question `plan`. */
+  readonly wanted?: readonly VdevRow[] | undefined;
+  /** Set if the pool was pasted. */
+  readonly names?: RealNames | undefined;
+}
+
+export const AT_REST = {
+  question: undefined,
+  size: undefined,
+  removed: undefined,
+  wanted: undefined,
+} as const;
+
+/** A field that the link omits while it is undefined. */
+const ifSet = <Value>(format: Format<Value>): Format<Value | undefined> =>
+  optional<Value | undefined>({
+    read: format.read,
+    write: (value) => (value === undefined ? '' : format.write(value)),
+  });
+
+const move: Format<Move> = {
   read: (text) => parseMove(`zpool ${text.replaceAll('.', ' ')}`) ?? null,
   write: (one) => formatMove(one).split(' ').slice(1).join('.'),
 };
+const name: Format<string> = { read: (text) => (isPlainName(text) ? text : null), write: String };
+export const ashiftFormat = whole(ashiftRange.minimum, ashiftRange.maximum);
 
-const setupCodec = linkCodec('', EXAMPLES.raidz, {
-  rack: ['disks', { read: readRack, write: writeRack }],
-  ashift: whole(ashiftRange.minimum, ashiftRange.maximum),
-  used: whole(0, MAX_USED),
-});
+/** A link that names no disks has the free ones with which earlier releases opened. */
+const DEFAULT_RACK = [
+  ...Array<number>(6).fill(diskCatalogue.hdd4),
+  ...Array<number>(4).fill(diskCatalogue.hdd8),
+];
 
-const writeSetup = (setup: PoolSetup): Fields => ({
-  ...setupCodec.encode(setup),
-  vdevs: writeVdevs(setup.vdevs),
-});
+const setupCodec = linkCodec<OwnPool>(
+  '',
+  { ...EXAMPLE, rack: DEFAULT_RACK, ashifts: undefined },
+  {
+    rack: ['disks', { read: readRack, write: writeRack }],
+    ashift: ashiftFormat,
+    used: whole(0, MAX_USED),
+    ashifts: ifSet(list(ashiftFormat, '.')),
+  },
+);
 
-function readSetup(fields: Fields): PoolSetup | null {
+function readSetup(fields: Fields): OwnPool | null {
   const setup = setupCodec.decode(fields);
   const vdevs = setup && readVdevs(fields.vdevs ?? writeVdevs(setup.vdevs), setup.rack);
-  return vdevs && !setupProblem({ ...setup, vdevs }) ? { ...setup, vdevs } : null;
+  return vdevs && { ...setup, vdevs };
 }
 
-export function exampleOf(setup: PoolSetup): ExampleId | undefined {
-  return EXAMPLE_IDS.find((id) => encodeFields(writeSetup(EXAMPLES[id])) === encodeFields(writeSetup(setup)));
-}
+/** Returns the settings, or null if their pool cannot exist or a move names a disk that is not there. */
+export const ifValid = (settings: Settings): Settings | null =>
+  !sizeProblem(settings.setup, MAX_DISKS) && replayGame(settings).isValid ? settings : null;
 
-export function gameCodec(id: string, firstLevel: Game['level']): SettingsCodec<Game> {
-  const initial: Game = { level: firstLevel, setup: EXAMPLES.raidz, version: '2.4', moves: [] };
+export function toolCodec(id: string, initial: Settings): SettingsCodec<Settings> {
+  // Links from earlier releases that name no level must still open the first level.
+  const level = initial.level === 'free' ? LEVEL_IDS[0] : initial.level;
   const codec = linkCodec(
     id,
     initial,
-    { level: oneOf([...LEVEL_IDS, 'free']), version: ['zfs', oneOf(GAME_VERSIONS)], moves: list(move, '~') },
-    // Links from earlier releases that name no level must still open the first level.
-    { defaults: { ...initial, level: firstLevel === 'free' ? LEVEL_IDS[0] : firstLevel } },
+    {
+      level: oneOf([...LEVEL_IDS, 'free']),
+      version: ['zfs', oneOf(versions)],
+      moves: list(move, '~'),
+      question: ['ask', ifSet(oneOf(QUESTIONS))],
+      size: ifSet(sizeFormat),
+      removed: ['vdev', ifSet(name)],
+      wanted: ifSet(vdevsFormat),
+      trouble: ifSet(oneOf(TROUBLES)),
+      names: ifSet(row<RealNames>('!', { pool: name, disks: list(name, '~'), vdevs: list(name, '~') })),
+    },
+    { defaults: { ...AT_REST, level, version: '2.4', moves: [], trouble: undefined, names: undefined } },
   );
   return {
     ...codec,
-    encode: (game) => ({ ...codec.encode(game), ...(game.level === 'free' && writeSetup(game.setup)) }),
+    encode: (settings) => ({
+      ...codec.encode(settings),
+      ...(settings.level === 'free' && {
+        ...setupCodec.encode(settings.setup),
+        vdevs: writeVdevs(settings.setup.vdevs),
+      }),
+    }),
     decode: (fields) => {
-      const [game, setup] = [codec.decode(fields), readSetup(fields)];
-      return game && setup && replayGame({ ...game, setup }).isValid ? { ...game, setup } : null;
+      const settings = codec.decode(fields);
+      const setup = settings?.level === 'free' ? readSetup(fields) : EXAMPLE;
+      return settings && setup && ifValid({ ...settings, setup });
     },
   };
+}
+
+/** The codec for a component that had a link format of its own. Links in today's format always name a level. */
+export function withEarlierLinks<Earlier>(
+  earlier: SettingsCodec<Earlier>,
+  convert: (value: Earlier) => Settings,
+): SettingsCodec<Settings> {
+  const codec = toolCodec(earlier.id, convert(earlier.initial));
+  const decode = (fields: Fields): Settings | null => {
+    if ('level' in fields) return codec.decode(fields);
+    const value = earlier.decode(fields);
+    return value && ifValid(convert(value));
+  };
+  return { ...codec, decode };
 }

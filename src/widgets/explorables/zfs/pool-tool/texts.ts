@@ -3,8 +3,6 @@ import en from '../../../../../content/i18n/pool-tool.en.json' with { type: 'jso
 import type { Lang } from '../../../../i18n/language.ts';
 import { type Texts, textsFor } from '../../../../i18n/texts.ts';
 
-type GameText = keyof typeof de;
-
-export function gameTexts(lang: Lang): Texts<GameText> {
+export function toolTexts(lang: Lang): Texts<keyof typeof de> {
   return textsFor(lang, { de, en });
 }

@@ -1,0 +1,50 @@
+/** A change to the reader's pool that is shown but not yet made: the disks to buy, and the moves with their results. */
+import { planInSteps } from '../../../simulator/zfs/planner/plan.ts';
+import type { PlanAnswer, PlanTask, WantedVdev } from '../../../simulator/zfs/planner/task.ts';
+import type { Task } from '../../base/task.ts';
+import { type Attempt, type Game, replayGame } from './game.ts';
+import { POOL } from './levels.ts';
+import { type Move, movesIn } from './move.ts';
+
+export interface Plan {
+  readonly task: PlanTask;
+  readonly answer: PlanAnswer;
+}
+
+export interface Change {
+  /** The game once the change is made. */
+  readonly next: Game;
+  /** The sizes of the disks to buy. */
+  readonly bought: readonly number[];
+  /** ZFS may refuse the last of these. There are none if the planner found no plan. */
+  readonly attempts: readonly Attempt[];
+  /** Set if the planner was asked for the moves. */
+  readonly plan?: Plan;
+}
+
+/** Puts new disks into the next slots of the rack. */
+export function withDisks<State extends Game>(game: State, sizes: readonly number[]): State {
+  return { ...game, setup: { ...game.setup, rack: [...game.setup.rack, ...sizes] } };
+}
+
+export function changeOf(game: Game, moves: readonly Move[], bought: readonly number[] = []): Change {
+  const { accepted } = replayGame(game);
+  const next = { ...withDisks(game, bought), moves: [...accepted, ...moves] };
+  const { history, last } = replayGame(next);
+  const refused = last && !last.result.ok ? [last] : [];
+  return { next, bought, attempts: [...history.slice(accepted.length), ...refused] };
+}
+
+/** The planner's task of turning the game's current pool into the wanted one. */
+export function taskOf(game: Game, wanted: readonly WantedVdev[]): PlanTask {
+  const { pool, conditions } = replayGame(game);
+  const { version, usedBytes } = conditions;
+  return { pool: POOL, version, usedBytes, start: pool.vdevs, free: pool.free, nextId: pool.nextId, wanted };
+}
+
+/** Runs the planner. The task's free disks must be among the game's and those that are `bought`. */
+export function* plannedChange(game: Game, task: PlanTask, bought: readonly number[]): Task<Change> {
+  const answer = yield* planInSteps(task);
+  const moves = answer.ok ? answer.steps.flatMap(({ command }) => movesIn(command)) : [];
+  return { ...changeOf(game, moves, bought), plan: { task, answer } };
+}

@@ -1,0 +1,88 @@
+/** The changes that people wish for, most of which ZFS refuses or punishes. Each is tried on the reader's pool. */
+import { diskName } from '../../../simulator/hardware/disk-name.ts';
+import { vdevName } from '../../../simulator/zfs/planner/format.ts';
+import { hasParity } from '../../../simulator/zfs/planner/goal.ts';
+import { diskSizes, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
+import type { PlanVdev, WantedVdev } from '../../../simulator/zfs/planner/task.ts';
+import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import { runSync } from '../../base/task.ts';
+import { maxRackSlots } from '../pool-design/design.ts';
+import { isData } from '../pool-design/purpose.ts';
+import { type Change, changeOf, plannedChange, taskOf, withDisks } from './change.ts';
+import { poolSurvival } from './failure.ts';
+import { type Game, replayGame } from './game.ts';
+import type { Move } from './move.ts';
+import { asWanted, lowest, obstructionOf } from './ways.ts';
+
+export const WISH_KINDS = ['single', 'wider', 'copy', 'parity', 'raidz', 'fewer', 'remove'] as const;
+export type WishKind = (typeof WISH_KINDS)[number];
+
+export interface Wish extends Change {
+  readonly kind: WishKind;
+  /** What `zpool` answers without `-f`, if the change shows the result with it. */
+  readonly warning?: string | undefined;
+}
+
+interface Situation {
+  readonly game: Game;
+  readonly vdevs: readonly PlanVdev[];
+  /** The data vdev with the fewest disks, among those with redundancy if there are any. */
+  readonly vdev: PlanVdev;
+  /** The name and the size of a disk that would be bought for it. */
+  readonly disk: string;
+  readonly size: number;
+}
+
+const isRefused = ({ attempts }: Change): boolean => attempts.some(({ result }) => !result.ok);
+
+function attach({ game, vdev, disk, size }: Situation): Change {
+  const target = hasParity(vdev) ? vdevName(vdev) : (vdev.disks[0]?.name ?? '');
+  return changeOf(game, [{ verb: 'attach', target, disk }], [size]);
+}
+
+/** Asks the planner for the vdev in another layout, with one more disk. */
+function convert({ game, vdevs, vdev, size }: Situation, layout: Layout): Change {
+  const converted: WantedVdev = { layout, sizes: [...diskSizes(vdev.disks), size] };
+  const wanted = vdevs.map((other) => (other === vdev ? converted : asWanted(other)));
+  return runSync(plannedChange(game, taskOf(withDisks(game, [size]), wanted), [size]));
+}
+
+const TRIALS: Readonly<Record<Exclude<WishKind, 'remove'>, (at: Situation) => Omit<Wish, 'kind'> | false>> = {
+  single({ game, vdevs, disk, size }) {
+    const move: Move = { verb: 'add', type: 'stripe', disks: [disk], isForced: false };
+    const result = changeOf(game, [move], [size]).attempts[0]?.result;
+    const warning = result?.ok === false ? result.message : undefined;
+    return (
+      poolSurvival(vdevs).guaranteed > 0 && {
+        ...changeOf(game, [{ ...move, isForced: true }], [size]),
+        warning,
+      }
+    );
+  },
+  // Where a RAIDZ can take one more disk, that is a way instead.
+  wider: (at) => hasParity(at.vdev) && isRefused(attach(at)) && attach(at),
+  copy: (at) => at.vdev.layout.type === 'mirror' && attach(at),
+  parity(at) {
+    const { layout } = at.vdev;
+    return 'parity' in layout && layout.parity < 3 && convert(at, { ...layout, parity: layout.parity + 1 });
+  },
+  raidz: (at) => at.vdev.layout.type === 'mirror' && convert(at, { type: 'raidz', parity: 1 }),
+  fewer: ({ game, vdev: { disks } }) =>
+    disks.length > 1 && changeOf(game, [{ verb: 'detach', target: disks.at(-1)?.name ?? '' }]),
+};
+
+/** The wishes that apply to the game's current pool. `removed` names a vdev or a disk, and defaults to the last vdev. */
+export function wishesOf(game: Game, removed?: string): Wish[] {
+  const { vdevs } = replayGame(game).pool;
+  const { rack } = game.setup;
+  const names = vdevs.flatMap((one) => [...one.disks.map(({ name }) => name), vdevName(one)]);
+  const target = names.find((name) => name === removed) ?? names.at(-1) ?? '';
+  const removal: Wish = { kind: 'remove', ...changeOf(game, [{ verb: 'remove', target }]) };
+  const vdev = lowest(vdevs.filter(isData), ({ disks }) => (disks.length > 1 ? disks.length : maxRackSlots));
+  if (!vdev || obstructionOf(game) || rack.length >= maxRackSlots) return [removal];
+  const situation = { game, vdevs, vdev, disk: diskName(rack.length), size: smallestDiskBytes(vdev) };
+  return WISH_KINDS.flatMap((kind) => {
+    const change = kind === 'remove' ? removal : TRIALS[kind](situation);
+    return change ? { ...change, kind } : [];
+  });
+}

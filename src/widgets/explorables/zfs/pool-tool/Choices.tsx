@@ -1,0 +1,152 @@
+/** The ways to more space for the reader's pool, side by side, and the changes that people wish for. */
+import type { JSX } from 'preact';
+import { usableBytes } from '../../../../course/models/expansion/capacity.ts';
+import type { Change } from '../../../../course/models/expansion/change.ts';
+import { sizesAround } from '../../../../course/models/expansion/disk-sizes.ts';
+import { withSetup } from '../../../../course/models/expansion/game.ts';
+import { wayBack } from '../../../../course/models/expansion/reversal.ts';
+import { obstructionOf, type Way } from '../../../../course/models/expansion/ways.ts';
+import { isData } from '../../../../course/models/pool-design/purpose.ts';
+import { MAX_USED } from '../../../../course/models/pool-design/rows.ts';
+import { isLarger } from '../../../../simulator/zfs/planner/disk-choice.ts';
+import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { Select } from '../../../ui/controls/Select.tsx';
+import { Slider } from '../../../ui/controls/Slider.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { diskSizeText } from '../pool-drawing/texts.ts';
+import { buyText } from './pool-text.ts';
+import type { Question } from './settings.ts';
+import { toolTexts } from './texts.ts';
+import type { Tool } from './useTool.ts';
+
+function titleOf({ lang, scene }: Tool, { kind, vdev, incoming }: Way): string {
+  const text = toolTexts(lang);
+  const hasSeveral = scene.position.pool.vdevs.filter(isData).length > 1;
+  const { layout } = vdev;
+  const type = 'parity' in layout ? `${layout.type === 'raidz' ? 'RAIDZ' : 'dRAID'}${layout.parity}` : '';
+  if (kind === 'protect') return text.plural('way.protect', incoming.length);
+  if (kind === 'add')
+    return text(`way.add.${type ? 'parity' : 'mirror'}${hasSeveral ? '.more' : ''}`, { type });
+  if (kind === 'all-larger') return text('way.all-larger');
+  return text(hasSeveral ? `way.${kind}.in` : `way.${kind}`, { name: vdevName(vdev) });
+}
+
+function gainOf({ attempts }: Change): number {
+  const [first, last] = [attempts[0], attempts.at(-1)?.result];
+  return first && last?.ok ? usableBytes(last.pool.vdevs) - usableBytes(first.before.vdevs) : 0;
+}
+
+function WayCard({ tool, way }: { readonly tool: Tool; readonly way: Way }): JSX.Element {
+  const { lang, linked } = tool;
+  const {
+    kind,
+    bays,
+    sizeFloor,
+    incoming: [size = 0],
+  } = way;
+  const text = toolTexts(lang);
+  const isChosen = way === tool.way;
+  const traits = [
+    buyText(lang, way.bought),
+    bays > 0 ? text.plural('bays', bays) : text('noBay'),
+    text(wayBack(way.attempts, tool.scene.position.conditions).ok ? 'hasWayBack' : 'noWayBack'),
+  ];
+  return (
+    <li>
+      <button
+        type="button"
+        class="pool-way"
+        aria-pressed={isChosen}
+        onClick={() => tool.ask(isChosen ? undefined : kind)}
+      >
+        <b>{tool.named(titleOf(tool, way))}</b>{' '}
+        <b>{kind === 'protect' ? text('safer') : `+${diskSizeText(lang, gainOf(way))}`}</b>{' '}
+        <small>{traits.join(' · ')}</small>
+      </button>
+      {isChosen && sizeFloor !== undefined && (
+        <Select
+          {...linked.field('size')}
+          label={text('newSize')}
+          options={sizesAround(size)
+            .filter((value) => isLarger(value, sizeFloor))
+            .map((value) => ({ value, label: diskSizeText(lang, value) }))}
+          value={size}
+        />
+      )}
+    </li>
+  );
+}
+
+/** The two things that decide a removal besides the layout: which vdev it is, and how full the pool is. */
+function RemovalFields({ tool }: { readonly tool: Tool }): JSX.Element {
+  const { lang, linked, scene } = tool;
+  const { settings } = linked;
+  const text = toolTexts(lang);
+  const move = scene.attempt?.move;
+  const target = move && 'target' in move ? move.target : '';
+  const names = new Set([...scene.position.pool.vdevs.map(vdevName), target]);
+  return (
+    <div class="widget-stack">
+      <Select
+        {...linked.field('removed')}
+        label={text('removed')}
+        options={[...names].map((value) => ({ value, label: tool.named(value) }))}
+        value={target}
+      />
+      <Slider
+        label={text('usage')}
+        range={{ min: 0, max: MAX_USED }}
+        value={settings.setup.used}
+        valueText={text('percent', { used: settings.setup.used })}
+        onChange={(used) => linked.change(withSetup(settings, { ...settings.setup, used }))}
+      />
+      {settings.names && <p class="widget-note">{text('removal.assumed')}</p>}
+    </div>
+  );
+}
+
+interface Props {
+  readonly tool: Tool;
+  /** Overrides the order of the ways. */
+  readonly order: readonly (Question | undefined)[];
+}
+
+export function Choices({ tool, order }: Props): JSX.Element {
+  const { lang, linked, wish } = tool;
+  const text = toolTexts(lang);
+  const obstruction = obstructionOf(linked.settings);
+  const ways = tool.ways.toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+  return (
+    <>
+      <fieldset class="choice">
+        <legend class="field-label">{text('ways')}</legend>
+        {obstruction && (
+          <Status tone="degraded">
+            {text(`obstruction.${obstruction}`, { version: linked.settings.version })}
+          </Status>
+        )}
+        <ul class="plain-list widget-stack">
+          {ways.map((way) => (
+            <WayCard key={way.kind} tool={tool} way={way} />
+          ))}
+        </ul>
+      </fieldset>
+      <fieldset class="choice pool-wishes">
+        <legend class="field-label">{text('wishes')}</legend>
+        <div class="button-row">
+          {tool.wishes.map(({ kind }) => (
+            <Button
+              key={kind}
+              aria-pressed={kind === wish?.kind}
+              onClick={() => tool.ask(kind === wish?.kind ? undefined : kind)}
+            >
+              {text(`wish.${kind}`)}
+            </Button>
+          ))}
+        </div>
+      </fieldset>
+      {wish?.kind === 'remove' && <RemovalFields tool={tool} />}
+    </>
+  );
+}

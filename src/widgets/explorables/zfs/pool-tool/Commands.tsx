@@ -1,0 +1,33 @@
+/** Commands as a shell shows them, with the answer of `zpool` if it refuses. */
+import type { JSX } from 'preact';
+import type { Lang } from '../../../../i18n/language.ts';
+import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
+import { toolTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly lines: readonly string[];
+  /** What the button copies, which also has the feature flags. Without it, there is no button. */
+  readonly copied: readonly string[] | undefined;
+  readonly refusal?: string | undefined;
+}
+
+export function Commands({ lang, lines, copied, refusal }: Props): JSX.Element | null {
+  const text = toolTexts(lang);
+  if (lines.length === 0 && !refusal) return null;
+  return (
+    <div class="pool-commands copy-row">
+      <p lang="en">
+        {lines.length > 0 && <code>{lines.join('\n')}</code>} {refusal && <samp>{refusal}</samp>}
+      </p>
+      {copied && (
+        <CopyButton
+          label={text('copy')}
+          copied={text('copied')}
+          refused={text('copyRefused')}
+          content={() => copied.join('\n')}
+        />
+      )}
+    </div>
+  );
+}

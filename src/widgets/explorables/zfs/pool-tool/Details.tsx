@@ -1,0 +1,123 @@
+/** The contents of the two folds below the result: what to observe on a real pool, and the details behind the three values. */
+import type { JSX } from 'preact';
+import { usableBytes } from '../../../../course/models/expansion/capacity.ts';
+import { poolSurvival } from '../../../../course/models/expansion/failure.ts';
+import type { Game } from '../../../../course/models/expansion/game.ts';
+import { POOL } from '../../../../course/models/expansion/levels.ts';
+import { startOf } from '../../../../course/models/expansion/own-pool.ts';
+import { wayBack } from '../../../../course/models/expansion/reversal.ts';
+import { isAuxiliary, isEssential, purposeOf } from '../../../../course/models/pool-design/purpose.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import { listedBytes, rewrittenBytes } from '../../../../simulator/zfs/planner/space.ts';
+import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
+import { pagePath } from '../../../ui/frame/page-path.ts';
+import { TryInTerminal } from '../../../ui/frame/TryInTerminal.tsx';
+import { binaryText } from '../../../ui/text/byte-text.ts';
+import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import { terminalLink, type ZfsSandboxStart } from '../../../workbench/scene/zfs-sandbox-link.ts';
+import { poolSetupCommands } from '../../../workbench/terminal/pool-commands.ts';
+import type { DrawnDisk } from '../pool-drawing/parts.ts';
+import { diskSizeText, drawingTexts, unusedText } from '../pool-drawing/texts.ts';
+import { extraTexts } from './extra-texts.ts';
+import type { GameView } from './game-view.ts';
+import { groupsOf } from './groups.ts';
+import type { Tool } from './useTool.ts';
+
+/** The disks and commands that build the pool before its changes, without its data. */
+export function sandboxStart({ setup, version, trouble }: Game): ZfsSandboxStart {
+  const vdevs = startOf(setup).pool.vdevs.map((vdev) => ({
+    ...vdev,
+    purpose: purposeOf(vdev),
+    ashift: isAuxiliary(vdev) ? 0 : vdev.ashift,
+  }));
+  const checkpoint = trouble === 'checkpoint' ? [`zpool checkpoint ${POOL}`] : [];
+  return { bench: { version, disks: setup.rack }, lines: [...poolSetupCommands(POOL, vdevs), ...checkpoint] };
+}
+
+function diskText(lang: Lang, disk: DrawnDisk): string {
+  const { name, sizeBytes, state, sectors = [] } = disk;
+  const notes = [diskSizeText(lang, sizeBytes), unusedText(lang, disk), state && drawingTexts(lang)(state)];
+  const labels = sectors.map(({ label }) => label).join(', ');
+  return `${name} (${notes.filter(Boolean).join(', ')})${labels && `: ${labels}`}`;
+}
+
+const OBSTACLES = ['raidz-present', 'not-mirrored', 'too-small', 'no-space'] as const;
+
+/** The sentences under "Details" that explain the three values. */
+function factNotes(lang: Lang, { pool: { vdevs }, attempts, before, position }: GameView): string[] {
+  const text = extraTexts(lang);
+  const size = (bytes: number): string => diskSizeText(lang, bytes);
+  const [usable, rewritten] = [usableBytes(vdevs), rewrittenBytes(vdevs)];
+  const { guaranteed, best } = poolSurvival(vdevs);
+  const reversal = before && wayBack(attempts, position.conditions);
+  const obstacle = OBSTACLES.find((rule) => reversal?.ok === false && rule === reversal.rule);
+  const hasAdded = attempts.some(({ move }) => move.verb === 'add' && isEssential(move));
+  const notes = [
+    text('note.units', {
+      size: size(usable),
+      binary: binaryText(usable, lang),
+      listed: zfsSizeText(listedBytes(vdevs)),
+      used: size(position.conditions.usedBytes),
+    }),
+    size(usable) !== size(rewritten) && text('note.widened', { rewritten: size(rewritten) }),
+    vdevs.some(({ purpose }) => purpose === 'special') && text('note.special'),
+    best > guaranteed && text('note.best', { count: best }),
+    obstacle && text(`no.${obstacle}`),
+    reversal?.ok && hasAdded && text('yes.remapped'),
+    attempts.some(({ result }) => result.ok && result.effect === 'expand') && text('note.feature'),
+  ];
+  return notes.filter((note) => typeof note === 'string');
+}
+
+export function RealPool({ tool: { lang, linked, scene } }: { readonly tool: Tool }): JSX.Element {
+  const text = extraTexts(lang);
+  const hasReplace = [...scene.position.history, ...scene.attempts].some(
+    ({ move }) => move.verb === 'replace',
+  );
+  return (
+    <>
+      <BootWarning lang={lang} />
+      <p>
+        {text('real.backup')} {!linked.settings.names && text('real.names')}
+      </p>
+      {hasReplace && <p>{text('real.replace')}</p>}
+      <p>
+        {text('real.guide')} <a href={pagePath(lang, 'how-to/grow-pool')}>{text('real.link')}</a>
+      </p>
+    </>
+  );
+}
+
+export function Details({ tool }: { readonly tool: Tool }): JSX.Element {
+  const {
+    lang,
+    linked: { settings },
+    scene,
+  } = tool;
+  const groups = groupsOf(lang, scene).filter(({ disks }) => disks.length > 0);
+  return (
+    <>
+      {factNotes(lang, scene).map((note) => (
+        <p key={note}>{tool.named(note)}</p>
+      ))}
+      <p>{extraTexts(lang)('asTextHelp')}</p>
+      <ul>
+        {groups.map(({ name, title, note = '', disks }) => (
+          <li key={name}>
+            <b>{tool.named(title)}</b>{' '}
+            {tool.named(`${note} ${disks.map((disk) => diskText(lang, disk)).join('; ')}`)}
+          </li>
+        ))}
+      </ul>
+      {settings.level === 'free' && (
+        <p class="copy-row">
+          <TryInTerminal
+            lang={lang}
+            {...terminalLink(lang, sandboxStart(scene.change?.next ?? settings))}
+            lines={[]}
+          />
+        </p>
+      )}
+    </>
+  );
+}

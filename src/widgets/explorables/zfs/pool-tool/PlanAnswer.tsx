@@ -1,0 +1,95 @@
+/** What "Plan any layout" adds to the result: a plan's warnings and steps, or the way to a new pool instead. */
+import type { JSX } from 'preact';
+import type { Plan } from '../../../../course/models/expansion/change.ts';
+import { chained } from '../../../../course/models/pool-design/chain.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import { listedBytes } from '../../../../simulator/zfs/planner/space.ts';
+import type { PlanStep, Rebuild } from '../../../../simulator/zfs/planner/task.ts';
+import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { pagePath } from '../../../ui/frame/page-path.ts';
+import { diskSizeText } from '../pool-drawing/texts.ts';
+import { replicationSentence } from '../vdev-builder/refusal-text.ts';
+import { Commands } from './Commands.tsx';
+import { extraTexts } from './extra-texts.ts';
+import { noteTexts, stepText } from './plan-text.ts';
+import type { Tool } from './useTool.ts';
+
+function warningsOf(lang: Lang, { forced, isUnprotected }: PlanStep): string[] {
+  const text = extraTexts(lang);
+  const warnings = forced.map((refusal) => `${text('forced')} ${replicationSentence(lang, refusal)}`);
+  const isSaid = forced.some(({ rule }) => rule === 'replication.types');
+  return isUnprotected && !isSaid ? [...warnings, text('unprotected')] : warnings;
+}
+
+function NewPool({ tool, rebuild }: { readonly tool: Tool; readonly rebuild: Rebuild }): JSX.Element {
+  const { lang } = tool;
+  const text = extraTexts(lang);
+  const { missingDisks, commands } = rebuild;
+  const lines = chained(commands).map(tool.named);
+  return (
+    <Disclosure title={text('rebuild')}>
+      <p>
+        {text('move.guide')} <a href={pagePath(lang, 'how-to/move-to-new-pool')}>{text('move.link')}</a>
+      </p>
+      <p>
+        {missingDisks > 0 && text.plural('rebuildMissing', missingDisks)} {text('move.space')}
+      </p>
+      <p>
+        {text('move.create')} <Status tone="degraded">{text('move.erases')}</Status>{' '}
+        {commands.some((command) => command.includes(' -f ')) && text('move.forced')}
+      </p>
+      <Commands lang={lang} lines={lines} copied={lines} />
+      <BootWarning lang={lang} />
+    </Disclosure>
+  );
+}
+
+export function PlanAnswer({
+  tool,
+  plan: { task, answer },
+}: {
+  readonly tool: Tool;
+  readonly plan: Plan;
+}): JSX.Element {
+  const { lang } = tool;
+  const text = extraTexts(lang);
+  if (!answer.ok) {
+    const bytes = listedBytes(answer.rebuild.vdevs);
+    return (
+      <>
+        <p>
+          {text('afterNew', { size: diskSizeText(lang, bytes) })}{' '}
+          {bytes < task.usedBytes && text('rebuildTooSmall')}
+        </p>
+        {bytes >= task.usedBytes && <NewPool tool={tool} rebuild={answer.rebuild} />}
+      </>
+    );
+  }
+  const { steps, vdevs } = answer;
+  return (
+    <>
+      {[...new Set(steps.flatMap((step) => warningsOf(lang, step)))].map((warning) => (
+        <Status key={warning} tone="degraded">
+          {warning}
+        </Status>
+      ))}
+      {noteTexts(lang, vdevs).map((note) => (
+        <p key={note}>{tool.named(note)}</p>
+      ))}
+      {steps.length > 0 && !tool.isBootPool && (
+        <Disclosure title={text('steps')}>
+          <ol>
+            {steps.map((step, at) => (
+              <li key={at}>
+                <code>{tool.named(step.command)}</code>
+                <p>{[stepText(lang, step), ...warningsOf(lang, step)].join(' ')}</p>
+              </li>
+            ))}
+          </ol>
+        </Disclosure>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,34 @@
+/** The picture of the pool, its three values, and the sentence that says what happened. */
+import type { JSX } from 'preact';
+import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
+import { Board } from './Board.tsx';
+import type { Fact } from './facts.ts';
+import type { Feedback } from './feedback.ts';
+import type { Tool } from './useTool.ts';
+
+interface Props {
+  readonly tool: Tool;
+  readonly facts: readonly Fact[];
+  readonly feedback: Feedback;
+}
+
+export function Result({ tool, facts, feedback: { tone, title, body } }: Props): JSX.Element {
+  return (
+    <div class="pool-result">
+      <Board tool={tool} />
+      <dl class="pool-facts">
+        {facts.map((fact) => (
+          <div key={fact.label}>
+            <dt>{fact.label}</dt>
+            <dd data-tone={fact.tone}>
+              {fact.tone && <StatusIcon />} {tool.named(fact.value)}
+            </dd>
+          </div>
+        ))}
+      </dl>
+      <p class="pool-feedback">
+        {tone && <StatusIcon tone={tone} />} <strong>{tool.named(title)}</strong> {tool.named(body)}
+      </p>
+    </div>
+  );
+}

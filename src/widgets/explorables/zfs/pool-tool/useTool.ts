@@ -1,0 +1,166 @@
+/** The pool tool's state, everything that follows from it, and the actions that change it. */
+import { useMemo, useRef, useState } from 'preact/hooks';
+import { gameAdapter } from '../../../../course/models/expansion/adapter.ts';
+import { type Change, withDisks } from '../../../../course/models/expansion/change.ts';
+import { positionOf, replayGame } from '../../../../course/models/expansion/game.ts';
+import { SLOT_NAMES } from '../../../../course/models/expansion/own-pool.ts';
+import { isBootPool, withRealNames } from '../../../../course/models/expansion/real-names.ts';
+import { type Way, wayOf, waysOf } from '../../../../course/models/expansion/ways.ts';
+import { type Wish, wishesOf } from '../../../../course/models/expansion/wishes.ts';
+import type { PoolAdapter } from '../../../../course/models/pool-design/handover.ts';
+import { isData } from '../../../../course/models/pool-design/purpose.ts';
+import type { TargetProblem } from '../../../../course/models/pool-planner/model.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import { smallestDiskBytes } from '../../../../simulator/zfs/planner/state.ts';
+import {
+  type LinkedSettings,
+  type SettingsCodec,
+  useLinkedSettings,
+} from '../../../ui/frame/useLinkedSettings.ts';
+import { useModule } from '../../../ui/frame/useModule.ts';
+import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
+import { type Draft, EMPTY_DRAFT, incomingDisksOf } from './draft.ts';
+import type { Extras } from './extras.ts';
+import { type GameView, gameViewOf, type Input, initialInput } from './game-view.ts';
+import { AT_REST, type Question, type Settings } from './settings.ts';
+import { usePlan } from './usePlan.ts';
+
+export interface Tool {
+  readonly lang: Lang;
+  readonly linked: LinkedSettings<Settings>;
+  /** A message about the pool that a link has handed over. */
+  readonly notice: string | undefined;
+  readonly scene: GameView;
+  readonly ways: readonly Way[];
+  readonly wishes: readonly Wish[];
+  /** The answer to the open question is one of these three. `plan` is undefined until its search has finished. */
+  readonly way: Way | undefined;
+  readonly wish: Wish | undefined;
+  readonly plan: Change | TargetProblem | undefined;
+  /** Undefined until they are needed and have loaded. */
+  readonly extras: Extras | undefined;
+  readonly isBootPool: boolean;
+  /** Puts the names of a pasted pool into a text. */
+  named(text: string): string;
+  loadExtras(): void;
+  setInput(input: Input): void;
+  /** Opens a question, or returns to rest without one. */
+  ask(question?: Question): void;
+  /** Makes the displayed change or the planned move. */
+  goOn(): void;
+  undo(): void;
+  openLevel(level: Settings['level']): void;
+}
+
+const importExtras = () => import('./extras.ts');
+
+/** Buys the disks that a planned move takes, and `extra` more if the reader would otherwise have none left to drag. */
+function withDisksFor(settings: Settings, { move }: Draft, extra: 0 | 1): Settings {
+  const { vdevs, free } = replayGame(settings).pool;
+  const [first] = vdevs;
+  if (settings.level !== 'free' || !first) return settings;
+  const taken = incomingDisksOf(move);
+  const { length } = settings.setup.rack;
+  const needed = Math.max(length, ...taken.map((name) => SLOT_NAMES.indexOf(name) + 1));
+  const hasOneLeft = free.length + needed - length > taken.length;
+  const count = Math.min(SLOT_NAMES.length, needed + (hasOneLeft ? 0 : extra)) - length;
+  return withDisks(settings, Array(count).fill(smallestDiskBytes(first)));
+}
+
+/** A pool that is handed over opens on the question with which the page opens. */
+const adapterFor = ({ question }: Settings): PoolAdapter<Settings> => ({
+  ...gameAdapter,
+  fromPool(pool) {
+    const game = gameAdapter.fromPool(pool);
+    return typeof game === 'string' ? game : { ...game, question };
+  },
+});
+
+function useAnswers(settings: Settings, extras: Extras | undefined) {
+  const { level, question, size, removed } = settings;
+  const lists = useMemo(() => {
+    if (level !== 'free') return { ways: [], wishes: [] };
+    const resized = (way: Way): Way =>
+      (size && way.kind === question && wayOf(settings, way.kind, size)) || way;
+    return { ways: waysOf(settings).map(resized), wishes: wishesOf(settings, removed) };
+  }, [settings]);
+  const isPlanning = level === 'free' && question === 'plan';
+  const search = useMemo(
+    () => (isPlanning ? extras?.planLayout(settings, extras.targetOf(settings)) : undefined),
+    [settings, extras],
+  );
+  const isChosen = ({ kind }: Way | Wish): boolean => kind === question;
+  return {
+    ...lists,
+    way: lists.ways.find(isChosen),
+    wish: lists.wishes.find(isChosen),
+    plan: usePlan(search),
+  };
+}
+
+export function useTool(lang: Lang, codec: SettingsCodec<Settings>, given: Extras | undefined): Tool {
+  const linked = useLinkedSettings(codec);
+  const { settings } = linked;
+  const { names, setup } = settings;
+  const { notice } = usePoolHandover(lang, linked, adapterFor(codec.initial));
+  const [needsExtras, setNeedsExtras] = useState(false);
+  const loaded = useModule(importExtras, !given && (needsExtras || settings.question === 'plan'));
+  const extras = given ?? loaded?.EXTRAS;
+  const answers = useAnswers(settings, extras);
+  const { way, wish, plan } = answers;
+  const change = way ?? wish ?? (plan && 'next' in plan ? plan : undefined);
+
+  // The input applies to one state. It is discarded when a question, a move, Undo or a link changes that.
+  const [entered, setEntered] = useState<{ readonly settings: Settings; readonly input: Input }>();
+  const input = entered?.settings === settings ? entered.input : undefined;
+  const draft = input?.draft ?? EMPTY_DRAFT;
+  const position = useMemo(() => positionOf(withDisksFor(settings, draft, 1)), [settings, draft.move]);
+  const scene = gameViewOf(position, input ?? (change ? { draft } : initialInput(position)), change);
+
+  /** The state from which each list of moves was reached, so that Undo takes back a whole way. */
+  const earlier = useRef(new WeakMap<Settings['moves'], Settings>());
+  const beforePuzzles = useRef<Settings | undefined>(undefined);
+  const dataSlots = setup.vdevs.filter(isData).flatMap(({ disks }) => disks);
+  return {
+    ...answers,
+    lang,
+    linked,
+    notice,
+    scene,
+    extras,
+    isBootPool: names !== undefined && isBootPool(names, dataSlots),
+    loadExtras: () => setNeedsExtras(true),
+    named: (text) => withRealNames(text, names),
+    setInput: (next) => setEntered({ settings, input: next }),
+    ask: (question) => linked.update({ ...AT_REST, question, moves: keptMoves(settings) }),
+    goOn() {
+      const { move } = scene.draft;
+      const moved = move && {
+        ...withDisksFor(settings, scene.draft, 0),
+        moves: [...position.accepted, move],
+      };
+      const next = change?.next ?? moved;
+      if (!next) return;
+      earlier.current.set(next.moves, settings);
+      linked.update({ ...next, ...AT_REST });
+    },
+    undo() {
+      const before = earlier.current.get(settings.moves);
+      const isSamePool = before?.setup.vdevs === setup.vdevs && settings.level === 'free';
+      const rack = isSamePool ? before.setup.rack : setup.rack;
+      const moves = isSamePool ? keptMoves(before) : position.accepted.slice(0, -1);
+      linked.update({ ...AT_REST, setup: { ...setup, rack }, moves });
+    },
+    openLevel(level) {
+      if (settings.level === 'free') beforePuzzles.current = settings;
+      const own = level === 'free' ? beforePuzzles.current : undefined;
+      linked.change(own ?? { level, setup, version: settings.version, moves: [] });
+    },
+  };
+}
+
+/** The moves without a last one that ZFS refuses. */
+function keptMoves(settings: Settings): Settings['moves'] {
+  const { accepted } = replayGame(settings);
+  return accepted.length === settings.moves.length ? settings.moves : accepted;
+}
