@@ -19,8 +19,11 @@ export const COMMON_SIZES: readonly number[] = [...HARD_DISK_TB, ...SSD_TB]
 export const sizesAround = (bytes: number): number[] =>
   [bytes, ...COMMON_SIZES.filter((size) => !isSameSize(size, bytes))].sort((a, b) => a - b);
 
-/** The size to propose in place of this one: the largest common size up to twice as much. */
+/** The size to propose in place of this one: the largest up to twice as much. A hard disk stays a hard disk if it can. */
 export function largerSize(bytes: number): number {
-  const larger = COMMON_SIZES.findLast((size) => isLarger(size, bytes) && !isLarger(size, 2 * bytes));
-  return larger ?? Math.min(2 * bytes, diskSizeRange.maximum);
+  const isHardDisk = (size: number): boolean => HARD_DISK_TB.some((one) => isSameSize(one * 1e12, size));
+  const larger = COMMON_SIZES.filter((size) => size > 1.05 * bytes);
+  const upToDouble = larger.filter((size) => !isLarger(size, 2 * bytes));
+  const alike = upToDouble.findLast((size) => isHardDisk(size) === isHardDisk(bytes));
+  return alike ?? upToDouble.at(-1) ?? larger[0] ?? Math.min(2 * bytes, diskSizeRange.maximum);
 }

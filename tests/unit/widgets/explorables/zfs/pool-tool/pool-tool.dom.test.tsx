@@ -1,0 +1,98 @@
+import { cleanup, fireEvent, render, within } from '@testing-library/preact/pure';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import ExpansionGame from '../../../../../../src/widgets/explorables/zfs/pool-tool/ExpansionGame.tsx';
+import { adoptParts } from '../../../../../../src/widgets/ui/frame/address.ts';
+
+const NO_EVENTS = { addEventListener() {}, removeEventListener() {} };
+const screen = () => within(document.body);
+
+// The DOM of these tests cannot cancel an animation, so they ask for reduced motion.
+beforeEach(() => void vi.stubGlobal('matchMedia', (query) => ({ ...NO_EVENTS, matches: query.includes('reduce') })));
+afterEach(() => {
+  cleanup();
+  vi.unstubAllGlobals();
+});
+
+function open(fields = '') {
+  adoptParts(fields && `#?expansion-game=level:free,${fields}`);
+  render(<ExpansionGame lang="en" level="free" />);
+}
+
+const textsOf = (selector: string) =>
+  [...document.querySelectorAll(selector)].map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim());
+const press = (name: string | RegExp) => fireEvent.click(screen().getByRole('button', { name }));
+const commands = () => textsOf('.pool-commands code').join();
+
+it('opens at rest, with neither a command nor a warning', () => {
+  open();
+  expect(textsOf('.pool-facts dd')).toEqual(['7.85 TB', 'Any one disk', '–']);
+  expect(textsOf('.pool-commands, .boot-warning, [aria-pressed=true]')).toEqual([]);
+});
+
+it.each([
+  ['disks:2*hdd4,vdevs:mirror.0-1,used:95', 0, 'Add a second mirror +3.97 TB Buy 2 × 4 TB · Needs 2 free bays · Can be undone'],
+  ['disks:3*hdd4,vdevs:raidz1.0-2', 0, 'Add one disk +3.1 TB Buy 1 × 4 TB · Needs 1 free bay · No way back'],
+  ['disks:6*hdd4,vdevs:raidz2.0-5', 2, 'Swap in larger disks +16 TB Buy 6 × 8 TB · Needs no free bay · No way back'],
+])('says what to buy, what it gives and whether it can be undone for %s', (pool, at, card) => {
+  open(pool);
+  expect(textsOf('.pool-way')[at]).toBe(card);
+});
+
+it('goes on from a way, keeps its commands, and takes the whole way back', () => {
+  open();
+  const ways = textsOf('.pool-way');
+  press(/^Swap in larger/);
+  const swap = commands();
+  press('Go on from here');
+  expect(textsOf('.pool-sentence b')).toEqual(['RAIDZ1 (3 × 8 TB)']);
+  press(/^Add one disk/);
+  expect(commands()).toBe(`${swap} && zpool attach -w tank raidz1-0 sdg`);
+  press(/^Add one disk/);
+  press('Undo');
+  expect(textsOf('.pool-way')).toEqual(ways);
+});
+
+it.each([
+  ['disks:3*hdd4,vdevs:raidz1.0-2', /single disk beside/, 'mismatched replication level'],
+  ['disks:3*hdd4,vdevs:raidz1.0-2', /more parity/, 'You need a new pool'],
+  ['disks:3*hdd4,vdevs:raidz1.0-2', /one disk fewer/, 'only applicable to mirror'],
+  ['disks:2*hdd4,vdevs:mirror.0-1', /one disk fewer/, 'the next failure can destroy the pool'],
+])('gives no command for the wish on %s about %s', (pool, wish, answer) => {
+  open(pool);
+  press(wish);
+  expect(textsOf('.widget-result').join()).toContain(answer);
+  expect(commands()).toBe('');
+  expect(screen().queryByRole('button', { name: /Go on|Copy$/ })).toBeNull();
+});
+
+it('warns of a pool that boots, and gives no command for it', () => {
+  open('disks:2*hdd4,vdevs:mirror.0-1,names:rpool!sda3~sdb3!0,ask:larger');
+  expect(textsOf('.boot-warning')).toHaveLength(1);
+  expect(commands()).toBe('');
+});
+
+it('shows no way while a pasted pool is refused, and uses the names of one that is accepted', async () => {
+  const status = (state: string) =>
+    `  pool: vm\n state: ${state}\nconfig:\n\n\tNAME STATE READ WRITE CKSUM\n\tvm ${state} 0 0 0\n\t  mirror-2 ${state} 0 0 0\n\t    sdx ONLINE 0 0 0\n\t    sda ${state} 0 0 0\n\nerrors: No known data errors`;
+  open();
+  press('Paste your zpool status');
+  const field = await screen().findByLabelText('Output of zpool status', {}, { timeout: 20_000 });
+  fireEvent.input(field, { target: { value: status('DEGRADED') } });
+  expect(textsOf('.pool-paste [role=status]').join()).toContain('Do not expand “vm” now');
+  expect(textsOf('.pool-way')).toEqual([]);
+  fireEvent.input(field, { target: { value: status('ONLINE') } });
+  press('Use this pool');
+  expect(textsOf('.pool-paste [role=status]').join()).toContain('size of the disks is still missing');
+  fireEvent.change(screen().getByLabelText(/disk size/), { target: { value: '2000000000000' } });
+  press('Use this pool');
+  press(/^Swap in larger/);
+  expect(commands()).toBe('zpool replace -w vm sdx NEW1 && zpool replace -w vm sda NEW2 && zpool online -e vm NEW2');
+});
+
+it('returns from the puzzles to the pool and its question', () => {
+  open('disks:2*hdd8,vdevs:mirror.0-1,ask:add');
+  const before = commands();
+  press('Try 12 puzzles');
+  press('Back to your pool');
+  expect(commands()).toBe(before);
+});
