@@ -106,6 +106,9 @@ export function WidgetFrame(props: WidgetFrameProps & SummaryProps) {
         {props.terminal ? <TryInTerminal lang={props.lang} {...props.terminal} /> : null}
         {props.onReset || props.link ? <WidgetMenu {...props} /> : null}
       </footer>
+      <span id={`${props.id}-enter`} ref={describeTextFields} hidden>
+        {text('enter')}
+      </span>
     </section>
   );
 }
@@ -118,6 +121,20 @@ function announceResult(field: HTMLInputElement): void {
   const summary = field.closest('.widget')?.querySelector('.widget-happened > [aria-live]');
   const source = document.getElementById(`${field.id}-issue`) ?? summary;
   if (source) announce(source, () => source.textContent?.replace('✕', '') ?? '');
+}
+
+/** Keeps the hint about Enter in the description of every text field of its widget, also of those added later. */
+function describeTextFields(hint: HTMLElement | null): void {
+  if (!hint?.parentElement) return;
+  const { id, parentElement: frame } = hint;
+  const describe = (): void => {
+    for (const field of frame.querySelectorAll(`input:not([aria-describedby~="${id}"])`))
+      if (isTextField(field))
+        field.setAttribute('aria-describedby', `${field.getAttribute('aria-describedby') ?? ''} ${id}`);
+  };
+  describe();
+  const changes = { subtree: true, childList: true, attributeFilter: ['aria-describedby'] };
+  new MutationObserver(describe).observe(frame, changes);
 }
 
 function Summary({ text }: { readonly text: string }) {
