@@ -1,0 +1,60 @@
+/** The examples that the two ZFS tools open with, and their results. */
+import { usableBytes } from '../../course/models/expansion/capacity.ts';
+import { replayGame } from '../../course/models/expansion/game.ts';
+import { gameOfWay } from '../../course/models/expansion/ways.ts';
+import { capacityOf, effectiveBytes } from '../../course/models/pool-design/capacity.ts';
+import { presetDesigns } from '../../course/models/pool-design/presets.ts';
+import type { Lang } from '../../i18n/language.ts';
+import type { Layout } from '../../simulator/zfs/vdev/layout.ts';
+import { Block } from '../../widgets/ui/drawings/cast/Block.tsx';
+import { Disk } from '../../widgets/ui/drawings/cast/Disk.tsx';
+import { decimalText } from '../../widgets/ui/text/byte-text.ts';
+import { landingTexts } from './texts.ts';
+
+type Raidz = { readonly layout: Layout; readonly disks: readonly unknown[] };
+
+function drawRaidz({ layout, disks }: Raidz, x: number, y: number, rows: number) {
+  return disks.map((_, disk) => (
+    <Disk key={disk} x={x + disk * 50} y={y} width={44} height={22 + rows * 25}>
+      {Array.from({ length: rows }, (_, row) => {
+        const isParity = 'parity' in layout && (disk + row) % disks.length < layout.parity;
+        return (
+          <Block key={row} x={22} y={27 + row * 25} height={21} state={isParity ? 'parity' : 'new'}>
+            {isParity ? 'P' : ''}
+          </Block>
+        );
+      })}
+    </Disk>
+  ));
+}
+
+export function CapacityPicture({ lang }: { readonly lang: Lang }) {
+  const design = presetDesigns['six-raidz2'];
+  const capacity = capacityOf(design);
+  const rawBytes = capacity.vdevs.reduce((sum, { diskBytes }) => sum + diskBytes, 0);
+  return (
+    <g class="figure-middle">
+      <text class="figure-strong" transform="translate(160 52) scale(3)">
+        {decimalText(effectiveBytes(capacity), lang)}
+      </text>
+      <text x={160} y={80}>
+        {landingTexts(lang)('capacity.usable', { raw: decimalText(rawBytes, lang) })}
+      </text>
+      {design.vdevs.map((vdev) => drawRaidz(vdev, 13, 92, 2))}
+    </g>
+  );
+}
+
+export function ExpansionPicture({ lang }: { readonly lang: Lang }) {
+  const { vdevs } = replayGame(gameOfWay('start')).pool;
+  const ways = (['attach', 'add', 'replace'] as const).map((way, at) => (
+    <g key={way} transform={`translate(178 ${25 + at * 53})`}>
+      <rect x={-12} y={-19} width={150} height={46} rx={6} fill="var(--panel)" stroke="var(--line)" />
+      <text>{landingTexts(lang)(`pool.${way}`)}</text>
+      <text class="figure-strong" y={18} color="var(--healthy)">
+        +{decimalText(usableBytes(replayGame(gameOfWay(way)).pool.vdevs) - usableBytes(vdevs), lang, 2)}
+      </text>
+    </g>
+  ));
+  return <g>{[...vdevs.map((vdev) => drawRaidz(vdev, 4, 9, 5)), ways]}</g>;
+}
