@@ -5,8 +5,10 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import BlockBuilder from '../../../../src/widgets/explorables/availability/block-builder/BlockBuilder.tsx';
 import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
 import TimelineScale from '../../../../src/widgets/explorables/availability/timeline-scale/TimelineScale.tsx';
+import { decodePool } from '../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import VdevBuilder from '../../../../src/widgets/explorables/zfs/vdev-builder/VdevBuilder.tsx';
 import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
+import { parseFragment, readPart } from '../../../../src/widgets/ui/frame/fragment.ts';
 
 const FIELDS = ['goal', 'per-year', 'per-month', 'mtbf', 'mttr'];
 
@@ -126,4 +128,53 @@ it('a rejected disk size leaves the pool unchanged', async () => {
     expect([size.value, descriptionOf(size)]).toEqual([typed, expect.stringContaining(message)]);
     expect(document.querySelector('.widget-headline').textContent).toMatch(/14,4.TiB/);
   }
+});
+
+describe('the hint that Enter announces the result', () => {
+  it.each([
+    ['the calculator', <Calculator key="de" lang="de" isTool />, 'Enter liest das Ergebnis vor.'],
+    ['the capacity tool', <VdevBuilder key="en" lang="en" isTool />, 'Enter reads out the result.'],
+  ])('describes the text fields of %s, and no other input', (_, widget, hint) => {
+    render(widget);
+    const inputs = [...document.querySelectorAll('input')];
+    const described = inputs.filter(
+      (input) => input.hasAttribute('aria-describedby') && descriptionOf(input).endsWith(hint),
+    );
+    expect(described.length).toBeGreaterThan(1);
+    expect(described).toEqual(inputs.filter(({ type }) => type === 'text'));
+  });
+
+  it('follows the unit once, also after a rejected entry', async () => {
+    render(<Calculator lang="de" isTool />);
+    await type(field('goal'), '100');
+    await expect.poll(() => descriptionOf(field('goal'))).toMatch(/^% .*gilt weiter.* Enter liest/);
+    await type(field('goal'), '99,99');
+    await expect.poll(() => descriptionOf(field('goal'))).toBe('% Enter liest das Ergebnis vor.');
+  });
+
+  it('describes a field that appears later', async () => {
+    adoptParts('#?block-builder=blocks:s(bServer*0.99)');
+    render(<BlockBuilder lang="en" />);
+    act(() => page().getByText('+ Switch').click());
+    await expect.poll(() => descriptionOf(field('a'))).toContain('Enter reads out the result.');
+  });
+});
+
+describe('the link from the capacity tool to the expansion tool', () => {
+  const links = () => page().queryAllByRole('link', { name: 'Expand this pool' });
+
+  it('carries the typed disks', async () => {
+    render(<VdevBuilder lang="en" />);
+    await type(field('disks-size'), '8');
+    const [link, ...others] = links();
+    const { rack, vdevs } = decodePool(readPart(parseFragment(link.hash), 'pool').fields);
+    expect([link.pathname, others]).toEqual(['/en/tools/vdev-expansion/', []]);
+    expect(vdevs.map(({ layout }) => layout)).toEqual([{ type: 'raidz', parity: 2 }]);
+    expect(vdevs[0].disks.map((slot) => Math.round(rack[slot] / 1e12))).toEqual([8, 8, 8, 8, 8, 8]);
+  });
+
+  it('is missing without a pool', () => {
+    render(<VdevBuilder lang="en" preset="empty" />);
+    expect(links()).toEqual([]);
+  });
 });

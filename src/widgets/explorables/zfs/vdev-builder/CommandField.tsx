@@ -34,7 +34,7 @@ export function CommandField({ lang, linked }: EditorProps) {
         {text('line')}
       </label>
       <textarea
-        class="input vb-line-input"
+        class="input field-text vb-line-input"
         id={`${id}-line`}
         rows={3}
         autocomplete="off"

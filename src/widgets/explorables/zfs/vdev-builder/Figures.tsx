@@ -1,11 +1,16 @@
 /** The pool's usable capacity and fault tolerance, and the figures that an admin compares them with. */
 import type { JSX } from 'preact';
 import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
+import type { SharedPool } from '../../../../course/models/pool-design/handover.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
 import type { Lang } from '../../../../i18n/language.ts';
+import { LinkButton } from '../../../ui/controls/Button.tsx';
+import { encodeFields, formatFragment } from '../../../ui/frame/fragment.ts';
+import { pagePath } from '../../../ui/frame/page-path.ts';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import { encodePool, POOL_FRAGMENT_KEY } from '../pool-setup/pool-link.ts';
 import { speedText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
@@ -42,11 +47,13 @@ export function Headline({ lang, view }: Props): JSX.Element {
   );
 }
 
-export function Comparison({ lang, view: { capacity, speed } }: Props): JSX.Element {
+export function Comparison({ lang, view: { capacity, speed }, pool }: Props & { readonly pool: SharedPool }) {
   const text = builderTexts(lang);
   const bytes = effectiveBytes(capacity);
   const { usableBytes, sizeBytes } = capacity.space;
   const rawBytes = capacity.vdevs.reduce((sum, { diskBytes }) => sum + diskBytes, 0);
+  const parts = new Map([[POOL_FRAGMENT_KEY, encodeFields(encodePool(pool))]]);
+  const expansion = pagePath(lang, 'tools/vdev-expansion') + formatFragment({ anchor: '', parts });
   return (
     <div>
       <Figures
@@ -66,6 +73,7 @@ export function Comparison({ lang, view: { capacity, speed } }: Props): JSX.Elem
         })}{' '}
         {capacity.vdevs.some(({ layout }) => 'parity' in layout) && text('listedParity')}
       </p>
+      <LinkButton href={expansion}>{text('expand')}</LinkButton>
     </div>
   );
 }

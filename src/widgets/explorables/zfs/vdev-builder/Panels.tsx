@@ -1,10 +1,10 @@
 /** The capacity tool's collapsible panels: a block's layout, the calculation, failures and later changes. */
-import type { ComponentChildren } from 'preact';
 import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
 import { isEssential } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { Failures } from './Failures.tsx';
 import { NextMoves } from './NextMoves.tsx';
@@ -30,7 +30,7 @@ export function Panels({ lang, design, view }: Props) {
   const values = { ...survival, version: design.version };
   return (
     <div class="vb-panels">
-      <Panel
+      <Disclosure
         title={text('block')}
         isOpen
         note={
@@ -46,11 +46,11 @@ export function Panels({ lang, design, view }: Props) {
           <SectorGrid key={JSON.stringify(facts.vdev)} lang={lang} block={facts} />
         ))}
         <SectorLegend lang={lang} />
-      </Panel>
-      <Panel title={text('way')} note={decimalText(effectiveBytes(capacity), lang)} isOpen>
+      </Disclosure>
+      <Disclosure title={text('way')} note={decimalText(effectiveBytes(capacity), lang)} isOpen>
         <CapacityBreakdown lang={lang} steps={capacityStepsOf(lang, design, capacity)} />
-      </Panel>
-      <Panel
+      </Disclosure>
+      <Disclosure
         title={text('failures')}
         note={text(
           survival.guaranteed === survival.best ? 'failuresSummary.same' : 'failuresSummary.both',
@@ -63,31 +63,10 @@ export function Panels({ lang, design, view }: Props) {
           hasOtherDisks={!design.vdevs.every(isEssential)}
           hasDraid={design.vdevs.some(({ layout }) => layout.type === 'draid')}
         />
-      </Panel>
-      <Panel title={text('next')} note={text('nextSummary', values)}>
+      </Disclosure>
+      <Disclosure title={text('next')} note={text('nextSummary', values)}>
         <NextMoves lang={lang} design={design} moves={moves} />
-      </Panel>
+      </Disclosure>
     </div>
-  );
-}
-
-function Panel({
-  title,
-  note,
-  isOpen = false,
-  children,
-}: {
-  readonly title: string;
-  readonly note: string;
-  readonly isOpen?: boolean;
-  readonly children: ComponentChildren;
-}) {
-  return (
-    <details class="vb-panel" open={isOpen}>
-      <summary>
-        <strong>{title}</strong> <span class="widget-note">{note}</span>
-      </summary>
-      {children}
-    </details>
   );
 }

@@ -17,7 +17,7 @@ const rowLimit = 8;
  * Column limits for the sector labels: a letter and a number up to `fullColumns`, and only a letter up to
  * `letterColumns`.
  */
-const [fullColumns, letterColumns] = [8, 24] as const;
+const [fullColumns, letterColumns] = [8, 16] as const;
 const letters = { data: 'D', parity: 'P', padding: '' } as const;
 
 interface Props {

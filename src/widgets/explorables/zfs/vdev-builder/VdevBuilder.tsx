@@ -43,6 +43,7 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
   const builderView = useMemo(() => builderViewOf(design), [design]);
   const start = builderStart(design);
   const common = { lang, linked };
+  const result = builderView.kind === 'result' ? { lang, view: builderView } : undefined;
   const noResult = <p>{text(builderView.kind === 'empty' ? 'emptyPool' : 'impossibleTitle')}</p>;
   const guess = {
     options: { all: text('guess.all'), most: text('guess.most'), half: text('guess.half') },
@@ -57,14 +58,10 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       {...(hasPredictionQuestion && { guess })}
       isCompact
       notice={notice}
-      headline={builderView.kind === 'result' ? <Headline lang={lang} view={builderView} /> : noResult}
+      headline={result ? <Headline {...result} /> : noResult}
       details={
         <Disclosure title={text('details')} note={text('detailsNote')}>
-          {builderView.kind === 'result' ? (
-            <Panels lang={lang} design={design} view={builderView} />
-          ) : (
-            noResult
-          )}
+          {result ? <Panels {...result} design={design} /> : noResult}
         </Disclosure>
       }
       stageClass="widget-stack vb"
@@ -96,16 +93,10 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       summary={summaryText(lang, design, builderView)}
       terminal={start && { ...terminalLink(lang, start), lines: [] }}
     >
-      {builderView.kind === 'result' ? <Comparison lang={lang} view={builderView} /> : null}
+      {result && <Comparison {...result} pool={pool} />}
       <Refusals lang={lang} design={design} problems={builderView.problems} />
       {design.vdevs.length > 0 && (
-        <DesignBoard
-          key={linked.round}
-          lang={lang}
-          design={design}
-          used={pool.used}
-          isValid={builderView.kind === 'result'}
-        />
+        <DesignBoard key={linked.round} lang={lang} design={design} used={pool.used} isValid={!!result} />
       )}
     </LinkedFrame>
   );
