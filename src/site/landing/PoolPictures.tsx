@@ -51,7 +51,7 @@ export function ExpansionPicture({ lang }: { readonly lang: Lang }) {
     <g key={way} transform={`translate(178 ${25 + at * 53})`}>
       <rect x={-12} y={-19} width={150} height={46} rx={6} fill="var(--panel)" stroke="var(--line)" />
       <text>{landingTexts(lang)(`pool.${way}`)}</text>
-      <text class="figure-strong" y={18} color="var(--healthy)">
+      <text class="figure-strong" y={18} style={{ fill: 'var(--healthy)' }}>
         +{decimalText(usableBytes(replayGame(gameOfWay(way)).pool.vdevs) - usableBytes(vdevs), lang, 2)}
       </text>
     </g>
