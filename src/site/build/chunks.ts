@@ -113,6 +113,8 @@ const RULES: readonly ChunkRule[] = [
     from: [CALCULATOR],
     path: /controls\/(useDraft|typing|reading-note|issue-text|TextField|NotationField)\./,
   },
+  { chunk: 'choices', from: [CALCULATOR], path: /controls\/(Select|Choice|options)\./ },
+  { chunk: 'unit-fields', from: [CALCULATOR], path: /controls\/(Duration|Percent)Field\./ },
 
   // The demo shares these small modules with the decks.
   { chunk: 'architectures', from: [DEMO], path: /worlds\/architectures/ },
