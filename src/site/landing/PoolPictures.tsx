@@ -1,7 +1,8 @@
 /** The examples that the two ZFS tools open with, and their results. */
-import { usableBytes } from '../../course/models/expansion/capacity.ts';
-import { replayGame } from '../../course/models/expansion/game.ts';
-import { gameOfWay } from '../../course/models/expansion/ways.ts';
+import { gainOf } from '../../course/models/expansion/change.ts';
+import { type Game, replayGame } from '../../course/models/expansion/game.ts';
+import { EXAMPLE } from '../../course/models/expansion/own-pool.ts';
+import { wayOf } from '../../course/models/expansion/ways.ts';
 import { capacityOf, effectiveBytes } from '../../course/models/pool-design/capacity.ts';
 import { presetDesigns } from '../../course/models/pool-design/presets.ts';
 import type { Lang } from '../../i18n/language.ts';
@@ -46,13 +47,14 @@ export function CapacityPicture({ lang }: { readonly lang: Lang }) {
 }
 
 export function ExpansionPicture({ lang }: { readonly lang: Lang }) {
-  const { vdevs } = replayGame(gameOfWay('start')).pool;
-  const ways = (['attach', 'add', 'replace'] as const).map((way, at) => (
+  const game: Game = { level: 'free', setup: EXAMPLE, version: '2.4', moves: [] };
+  const { vdevs } = replayGame(game).pool;
+  const ways = (['widen', 'add', 'larger'] as const).map((way, at) => (
     <g key={way} transform={`translate(178 ${25 + at * 53})`}>
       <rect x={-12} y={-19} width={150} height={46} rx={6} fill="var(--panel)" stroke="var(--line)" />
       <text>{landingTexts(lang)(`pool.${way}`)}</text>
       <text class="figure-strong" y={18} style={{ fill: 'var(--healthy)' }}>
-        +{decimalText(usableBytes(replayGame(gameOfWay(way)).pool.vdevs) - usableBytes(vdevs), lang, 2)}
+        +{decimalText(gainOf(wayOf(game, way)?.attempts ?? []), lang, 2)}
       </text>
     </g>
   ));

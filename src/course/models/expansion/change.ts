@@ -2,6 +2,7 @@
 import { planInSteps } from '../../../simulator/zfs/planner/plan.ts';
 import type { PlanAnswer, PlanTask, WantedVdev } from '../../../simulator/zfs/planner/task.ts';
 import type { Task } from '../../base/task.ts';
+import { usableBytes } from './capacity.ts';
 import { type Attempt, type Game, replayGame } from './game.ts';
 import { POOL } from './levels.ts';
 import { type Move, movesIn } from './move.ts';
@@ -33,6 +34,12 @@ export function changeOf(game: Game, moves: readonly Move[], bought: readonly nu
   const { history, last } = replayGame(next);
   const refused = last && !last.result.ok ? [last] : [];
   return { next, bought, attempts: [...history.slice(accepted.length), ...refused] };
+}
+
+/** The usable space that these moves add. */
+export function gainOf(attempts: readonly Attempt[]): number {
+  const [first, last] = [attempts[0], attempts.at(-1)?.result];
+  return first && last?.ok ? usableBytes(last.pool.vdevs) - usableBytes(first.before.vdevs) : 0;
 }
 
 /** The planner's task of turning the game's current pool into the wanted one. */

@@ -1,7 +1,6 @@
 /** The ways to more space for the reader's pool, side by side, and the changes that people wish for. */
 import type { JSX } from 'preact';
-import { usableBytes } from '../../../../course/models/expansion/capacity.ts';
-import type { Change } from '../../../../course/models/expansion/change.ts';
+import { gainOf } from '../../../../course/models/expansion/change.ts';
 import { sizesAround } from '../../../../course/models/expansion/disk-sizes.ts';
 import { withSetup } from '../../../../course/models/expansion/game.ts';
 import { wayBack } from '../../../../course/models/expansion/reversal.ts';
@@ -32,11 +31,6 @@ function titleOf({ lang, scene }: Tool, { kind, vdev, incoming }: Way): string {
   return text(hasSeveral ? `way.${kind}.in` : `way.${kind}`, { name: vdevName(vdev) });
 }
 
-function gainOf({ attempts }: Change): number {
-  const [first, last] = [attempts[0], attempts.at(-1)?.result];
-  return first && last?.ok ? usableBytes(last.pool.vdevs) - usableBytes(first.before.vdevs) : 0;
-}
-
 function WayCard({ tool, way }: { readonly tool: Tool; readonly way: Way }): JSX.Element {
   const { lang, linked } = tool;
   const {
@@ -61,7 +55,7 @@ function WayCard({ tool, way }: { readonly tool: Tool; readonly way: Way }): JSX
         onClick={() => tool.ask(isChosen ? undefined : kind)}
       >
         <b>{tool.named(titleOf(tool, way))}</b>{' '}
-        <b>{kind === 'protect' ? text('safer') : `+${diskSizeText(lang, gainOf(way))}`}</b>{' '}
+        <b>{kind === 'protect' ? text('safer') : `+${diskSizeText(lang, gainOf(way.attempts))}`}</b>{' '}
         <small>{traits.join(' · ')}</small>
       </button>
       {isChosen && sizeFloor !== undefined && (
@@ -102,6 +96,9 @@ function RemovalFields({ tool }: { readonly tool: Tool }): JSX.Element {
         onChange={(used) => linked.change(withSetup(settings, { ...settings.setup, used }))}
       />
       {settings.names && <p class="widget-note">{text('removal.assumed')}</p>}
+      <button type="button" class="button-link" onClick={() => tool.ask()}>
+        {text('toWays')}
+      </button>
     </div>
   );
 }
@@ -116,21 +113,25 @@ export function Choices({ tool, order }: Props): JSX.Element {
   const { lang, linked, wish } = tool;
   const text = toolTexts(lang);
   const obstruction = obstructionOf(linked.settings);
+  const isRemoving = wish?.kind === 'remove';
   const ways = tool.ways.toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
   return (
     <>
       <fieldset class="choice">
-        <legend class="field-label">{text('ways')}</legend>
+        <legend class="field-label">{text(isRemoving ? 'removal' : 'ways')}</legend>
+        {isRemoving && <RemovalFields tool={tool} />}
         {obstruction && (
           <Status tone="degraded">
             {text(`obstruction.${obstruction}`, { version: linked.settings.version })}
           </Status>
         )}
-        <ul class="plain-list widget-stack">
-          {ways.map((way) => (
-            <WayCard key={way.kind} tool={tool} way={way} />
-          ))}
-        </ul>
+        {!isRemoving && !obstruction && (
+          <ul class="plain-list widget-stack">
+            {ways.map((way) => (
+              <WayCard key={way.kind} tool={tool} way={way} />
+            ))}
+          </ul>
+        )}
       </fieldset>
       <fieldset class="choice pool-wishes">
         <legend class="field-label">{text('wishes')}</legend>
@@ -146,7 +147,6 @@ export function Choices({ tool, order }: Props): JSX.Element {
           ))}
         </div>
       </fieldset>
-      {wish?.kind === 'remove' && <RemovalFields tool={tool} />}
     </>
   );
 }

@@ -7,7 +7,9 @@ const NO_EVENTS = { addEventListener() {}, removeEventListener() {} };
 const screen = () => within(document.body);
 
 // The DOM of these tests cannot cancel an animation, so they ask for reduced motion.
-beforeEach(() => void vi.stubGlobal('matchMedia', (query) => ({ ...NO_EVENTS, matches: query.includes('reduce') })));
+beforeEach(
+  () => void vi.stubGlobal('matchMedia', (query) => ({ ...NO_EVENTS, matches: query.includes('reduce') })),
+);
 afterEach(() => {
   cleanup();
   vi.unstubAllGlobals();
@@ -30,9 +32,17 @@ it('opens at rest, with neither a command nor a warning', () => {
 });
 
 it.each([
-  ['disks:2*hdd4,vdevs:mirror.0-1,used:95', 0, 'Add a second mirror +3.97 TB Buy 2 × 4 TB · Needs 2 free bays · Can be undone'],
+  [
+    'disks:2*hdd4,vdevs:mirror.0-1,used:95',
+    0,
+    'Add a second mirror +3.97 TB Buy 2 × 4 TB · Needs 2 free bays · Can be undone',
+  ],
   ['disks:3*hdd4,vdevs:raidz1.0-2', 0, 'Add one disk +3.1 TB Buy 1 × 4 TB · Needs 1 free bay · No way back'],
-  ['disks:6*hdd4,vdevs:raidz2.0-5', 2, 'Swap in larger disks +16 TB Buy 6 × 8 TB · Needs no free bay · No way back'],
+  [
+    'disks:6*hdd4,vdevs:raidz2.0-5',
+    2,
+    'Swap in larger disks +16 TB Buy 6 × 8 TB · Needs no free bay · No way back',
+  ],
 ])('says what to buy, what it gives and whether it can be undone for %s', (pool, at, card) => {
   open(pool);
   expect(textsOf('.pool-way')[at]).toBe(card);
@@ -86,7 +96,9 @@ it('shows no way while a pasted pool is refused, and uses the names of one that 
   fireEvent.change(screen().getByLabelText(/disk size/), { target: { value: '2000000000000' } });
   press('Use this pool');
   press(/^Swap in larger/);
-  expect(commands()).toBe('zpool replace -w vm sdx NEW1 && zpool replace -w vm sda NEW2 && zpool online -e vm NEW2');
+  expect(commands()).toBe(
+    'zpool replace -w vm sdx NEW1 && zpool replace -w vm sda NEW2 && zpool online -e vm NEW2',
+  );
 });
 
 it('returns from the puzzles to the pool and its question', () => {
