@@ -1,4 +1,4 @@
-/** The pool of the running example, in the model of the pool expansion game. */
+/** The pool of the running example, in the model of the pool tool. */
 import { applyMove } from '../../../course/models/expansion/apply.ts';
 import { createPool } from '../../../course/models/expansion/contents.ts';
 import { ASHIFT } from '../../../course/models/expansion/levels.ts';
