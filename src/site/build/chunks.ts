@@ -105,7 +105,7 @@ const RULES: readonly ChunkRule[] = [
 
   // The formulas of availability are a few hundred bytes each. The pool tools need only the first of these.
   { chunk: 'answers', from: [CALCULATOR], path: /availability\/notation\/duration/ },
-  { chunk: 'formulas', from: [CALCULATOR], path: /src\/availability\// },
+  { chunk: 'formulas', from: [CALCULATOR], path: /src\/availability\/|quantity-formats/ },
   // Every field for a number or a duration needs these. Other controls need only the texts.
   { chunk: 'control-texts', from: [CALCULATOR], path: /controls\/texts\.|i18n\/availability\./ },
   {
@@ -167,9 +167,9 @@ export function chunksPlugin() {
     apply: 'build' as const,
     applyToEnvironment: ({ name }: { readonly name: string }) => name === 'client',
     options: (options: object) => ({ ...options, preserveEntrySignatures: 'allow-extension' as const }),
-    // Otherwise each exercise would load everything that the authoring interface re-exports.
+    // Otherwise each exercise would load everything that the authoring interface re-exports, and each link the parsers.
     transform: {
-      filter: { id: /\/src\/authoring\.ts$/ },
+      filter: { id: /\/src\/authoring\.ts$|\/controls\/quantity-formats\.ts$/ },
       handler: () => ({ moduleSideEffects: false }),
     },
     outputOptions: (options: object) => ({ ...options, codeSplitting: chunkGroups() }),

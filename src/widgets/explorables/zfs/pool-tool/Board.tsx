@@ -20,8 +20,6 @@ import type { Tool } from './useTool.ts';
 
 /** With more disks than this, the picture wraps and draws them smaller. */
 const ROW_WIDTH = 9;
-/** On a phone, this many disks fit into two lines, which still leaves room for the choices below them. */
-const PINNED_DISKS = 12;
 
 /** A name from `/dev/disk/by-id` is too long for a disk, which shows the end of its serial number instead. */
 const shortName = (name: string): string =>
@@ -88,7 +86,6 @@ export function Board({ tool }: { readonly tool: Tool }): JSX.Element {
       class="pool-board"
       ref={root}
       data-crowded={disks.length > ROW_WIDTH || undefined}
-      data-tall={disks.length > PINNED_DISKS || position.goal !== undefined || undefined}
       data-rows={tallest > 8 ? 'very-many' : tallest > 4 ? 'many' : undefined}
       style={{
         '--disks': String(disks.length),

@@ -13,6 +13,7 @@ import { Button } from '../../../ui/controls/Button.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { decimalText } from '../../../ui/text/byte-text.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import { buyText } from './pool-text.ts';
 import type { Question } from './settings.ts';
@@ -55,7 +56,7 @@ function WayCard({ tool, way }: { readonly tool: Tool; readonly way: Way }): JSX
         onClick={() => tool.ask(isChosen ? undefined : kind)}
       >
         <b>{tool.named(titleOf(tool, way))}</b>{' '}
-        <b>{kind === 'protect' ? text('safer') : `+${diskSizeText(lang, gainOf(way.attempts))}`}</b>{' '}
+        <b>{kind === 'protect' ? text('safer') : `+${decimalText(gainOf(way.attempts), lang, 2)}`}</b>{' '}
         <small>{traits.join(' · ')}</small>
       </button>
       {isChosen && sizeFloor !== undefined && (

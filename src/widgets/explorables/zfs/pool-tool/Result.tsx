@@ -1,5 +1,6 @@
 /** The picture of the pool, its three values, and the sentence that says what happened. */
 import type { JSX } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { Board } from './Board.tsx';
 import type { Fact } from './facts.ts';
@@ -12,9 +13,21 @@ interface Props {
   readonly feedback: Feedback;
 }
 
+/** A phone pins the result above the choices only while it leaves them a third of the screen, besides the header. */
+const PINNED_SHARE = 0.56;
+
 export function Result({ tool, facts, feedback: { tone, title, body } }: Props): JSX.Element {
+  const root = useRef<HTMLDivElement>(null);
+  const [isTall, setTall] = useState(false);
+  useEffect(() => {
+    const observer = new ResizeObserver(() =>
+      setTall((root.current?.offsetHeight ?? 0) > PINNED_SHARE * innerHeight),
+    );
+    if (root.current) observer.observe(root.current);
+    return () => observer.disconnect();
+  }, []);
   return (
-    <div class="pool-result">
+    <div class="pool-result" ref={root} data-tall={isTall || undefined}>
       <Board tool={tool} />
       <dl class="pool-facts">
         {facts.map((fact) => (

@@ -35,7 +35,7 @@ it.each([
   [
     'disks:2*hdd4,vdevs:mirror.0-1,used:95',
     0,
-    'Add a second mirror +3.97 TB Buy 2 × 4 TB · Needs 2 free bays · Can be undone',
+    'Add a second mirror +4 TB Buy 2 × 4 TB · Needs 2 free bays · Can be undone',
   ],
   ['disks:3*hdd4,vdevs:raidz1.0-2', 0, 'Add one disk +3.1 TB Buy 1 × 4 TB · Needs 1 free bay · No way back'],
   [
