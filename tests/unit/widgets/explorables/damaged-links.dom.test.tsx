@@ -1,17 +1,25 @@
 import { render } from '@testing-library/preact/pure';
-import { describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import BlockBuilder from '../../../../src/widgets/explorables/availability/block-builder/BlockBuilder.tsx';
 import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
 import NinesRuler from '../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
 import TimelineScale from '../../../../src/widgets/explorables/availability/timeline-scale/TimelineScale.tsx';
 import FillLevel from '../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
-import FromAToB from '../../../../src/widgets/explorables/zfs/pool-planner/FromAToB.tsx';
 import ExpansionGame from '../../../../src/widgets/explorables/zfs/pool-tool/ExpansionGame.tsx';
-import RemoveCheck from '../../../../src/widgets/explorables/zfs/remove-check/RemoveCheck.tsx';
+import FromAToB from '../../../../src/widgets/explorables/zfs/pool-tool/FromAToB.tsx';
+import RemoveCheck from '../../../../src/widgets/explorables/zfs/pool-tool/RemoveCheck.tsx';
 import VdevBuilder from '../../../../src/widgets/explorables/zfs/vdev-builder/VdevBuilder.tsx';
 import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
 
 const UNREADABLE = ['nonsense', '%E0%A4%A'];
+
+// Unlike a browser, happy-dom reports a cancelled animation as an unhandled rejection.
+beforeAll(() => {
+  window.happyDOM.settings.device.prefersReducedMotion = 'reduce';
+});
+afterAll(() => {
+  window.happyDOM.settings.device.prefersReducedMotion = 'no-preference';
+});
 
 describe.each([
   ['calculator', Calculator, ['find:luck']],
@@ -28,7 +36,10 @@ describe.each([
     adoptParts(fragment);
     const { container, unmount } = render(<Widget lang="en" />);
     const textOf = (selector) => container.querySelector(selector)?.textContent;
-    const shown = { notice: textOf('.widget-notice'), stage: textOf('.widget-stage') };
+    const shown = {
+      notice: textOf('.widget-notice'),
+      stage: textOf('.pool-result') ?? textOf('.widget-stage'),
+    };
     unmount();
     return shown;
   }

@@ -5,7 +5,7 @@ import { type Game, positionOf } from '../../../../../src/course/models/expansio
 import { initialPool, LEVEL_IDS, LEVELS } from '../../../../../src/course/models/expansion/levels.ts';
 import { formatMove } from '../../../../../src/course/models/expansion/move.ts';
 import { stateKey } from '../../../../../src/simulator/zfs/planner/state.ts';
-import { gameCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/settings.ts';
+import { gameCodec } from '../../../widgets/explorables/zfs/pool-tool/opened-tool.ts';
 import { possibleMoves } from './moves.ts';
 
 const open = (level: string) => gameCodec('game', 'protect').decode({ level, moves: '', zfs: '2.4' });

@@ -2,10 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { type Game, positionOf, withSetup } from '../../../../../src/course/models/expansion/game.ts';
 import { requirementsOf } from '../../../../../src/course/models/expansion/goal.ts';
 import { LEVEL_IDS, LEVELS, type LevelId } from '../../../../../src/course/models/expansion/levels.ts';
-import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/feedback.ts';
 import { gameViewOf, initialInput } from '../../../../../src/widgets/explorables/zfs/pool-tool/game-view.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/groups.ts';
-import { gameCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/settings.ts';
+import { feedbackOn, gameCodec } from '../../../widgets/explorables/zfs/pool-tool/opened-tool.ts';
 
 const codec = gameCodec('game', 'protect');
 
@@ -36,7 +35,7 @@ describe('the expansion game', () => {
       const groups = groupsOf('en', sceneAfter(game));
       expect(groups.filter(({ tone, disks }) => tone || disks.some(({ state }) => state))).toEqual([]);
     }
-    expect(feedbackOf('en', sceneAfter(game))).toMatchObject({ tone: 'healthy' });
+    expect(feedbackOn('en', sceneAfter(game))).toMatchObject({ tone: 'healthy' });
   });
 
   it('keeps the released number of moves for each level', () => {
@@ -58,7 +57,12 @@ describe('the expansion game', () => {
     };
     expect(tool.encode(tool.decode(fields))).toEqual(fields);
     expect(tool.decode({ moves: 'add.tank.sdb' }).level).toBe('protect');
-    for (const bad of [{ vdevs: '' }, { vdevs: 'mirror.2' }, { disks: '25*hdd4' }, { used: '96' }])
+    for (const bad of [
+      { vdevs: '' },
+      { vdevs: 'mirror.2' },
+      { disks: '49*hdd4', vdevs: 'mirror.0-48' },
+      { used: '96' },
+    ])
       expect(tool.decode({ ...fields, moves: '', ...bad })).toBeNull();
   });
 
@@ -90,7 +94,7 @@ describe('the expansion game', () => {
       const [moves, disk, wayBack] = MISTAKES[level];
       const position = positionOf(open(level, moves));
       expect(position.status).not.toBe('solved');
-      const feedback = feedbackOf('en', sceneAfter(open(level, moves)));
+      const feedback = feedbackOn('en', sceneAfter(open(level, moves)));
       expect(feedback).toMatchObject({
         tone: 'failed',
         title: `Test: ${disk} fails, and the whole pool is lost.`,

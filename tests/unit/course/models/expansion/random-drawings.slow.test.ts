@@ -4,21 +4,18 @@ import { expect, it } from 'vitest';
 import { contentsOf } from '../../../../../src/course/models/expansion/contents.ts';
 import { isVdevLost, poolSurvival } from '../../../../../src/course/models/expansion/failure.ts';
 import { replayGame } from '../../../../../src/course/models/expansion/game.ts';
-import { allDisks } from '../../../../../src/course/models/expansion/pool.ts';
+import { allDisks, isWidened } from '../../../../../src/course/models/expansion/pool.ts';
 import { lostBlocks } from '../../../../../src/course/models/pool-design/blocks.ts';
 import { isData } from '../../../../../src/course/models/pool-design/purpose.ts';
 import { factsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/facts.ts';
-import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/feedback.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/groups.ts';
+import { feedbackOn } from '../../../widgets/explorables/zfs/pool-tool/opened-tool.ts';
 import { games, gestures, playGestures } from './random-play.ts';
 
 const drawnDisks = (scene) =>
   groupsOf('en', scene).flatMap(({ disks }) => disks.map((disk) => ({ sectors: [], ...disk })));
 const namesOf = (disks) => disks.map(({ name }) => name).sort();
-const storedSectors = (disks) =>
-  new Set(
-    disks.flatMap(({ sectors }) => sectors.filter(({ block }) => !block.isNew).map(({ label }) => label)),
-  );
+const storedSectors = (disks) => new Set(disks.flatMap(({ sectors }) => sectors.map(({ label }) => label)));
 const subsets = ([first, ...rest]) =>
   first ? subsets(rest).flatMap((some) => [some, [first, ...some]]) : [[]];
 
@@ -36,12 +33,22 @@ it('draws every disk once, loses no block, and survives exactly the failures tha
           ...vdevs.flatMap((vdev) => subsets(namesOf(vdev.disks))),
           vdevs.map((vdev) => vdev.disks[0].name),
         ];
-        const fatal = failures.filter((failed) => lostBlocks(disks, failed).length > 0);
-        expect(fatal).toEqual(failures.filter((failed) => vdevs.some((vdev) => isVdevLost(vdev, failed))));
-        expect(Math.min(...fatal.map(({ length }) => length))).toBe(poolSurvival(vdevs).guaranteed + 1);
+        const fatalTo = (some) => failures.filter((failed) => some.some((vdev) => isVdevLost(vdev, failed)));
+        const losing = failures.filter((failed) => lostBlocks(disks, failed).length > 0);
+        expect(losing.filter((failed) => !fatalTo(vdevs).includes(failed))).toEqual([]);
+        // An added vdev holds no blocks yet, and the old blocks of a widened RAIDZ do not span all of its disks.
+        const filled = vdevs.filter(
+          (vdev) => (vdev.id < start.nextId || vdev.blocks.length > 0) && !isWidened(vdev),
+        );
+        expect(fatalTo(filled).filter((failed) => !losing.includes(failed))).toEqual([]);
+        expect(Math.min(...fatalTo(vdevs).map(({ length }) => length))).toBe(
+          poolSurvival(vdevs).guaranteed + 1,
+        );
 
-        expect(feedbackOf('de', scene).body).toMatch(/^[^{]+\.$/);
-        expect(factsOf('de', scene)).toHaveLength(scene.isPreview ? 3 : 2);
+        expect(feedbackOn('de', scene).body).toMatch(/^[^{]+\.$/);
+        expect(factsOf('de', scene).filter(({ value }) => value !== '–')).toHaveLength(
+          scene.isPreview ? 3 : 2,
+        );
       }
     }),
     { seed: 63, numRuns: 100 },

@@ -1,6 +1,6 @@
 /** Generators of random pools, and of random clicks and drags in the expansion game's drawing. */
 import fc from 'fast-check';
-import { GAME_VERSIONS, type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
+import { type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import { LEVEL_IDS } from '../../../../../src/course/models/expansion/levels.ts';
 import { LAYOUTS, VDEV_TYPES } from '../../../../../src/course/models/expansion/move.ts';
 import { diskCatalogue } from '../../../../../src/course/models/pool-design/design.ts';
@@ -46,6 +46,9 @@ const setups = fc
     return { rack: [...rack, ...free], vdevs, used, ashift: 12 };
   });
 
+/** The version of the talk, which cannot widen a RAIDZ, and the current one. */
+export const GAME_VERSIONS = ['2.1', '2.4'] as const;
+
 export const games = fc.record<Game>({
   level: fc.oneof(fc.constant('free'), fc.constantFrom(...LEVEL_IDS)),
   setup: setups,
@@ -70,7 +73,8 @@ export function* playGestures(game: Game, played) {
   let draft = EMPTY_DRAFT;
   for (const { from, to, isDragged, runsAdd, role, options } of played) {
     const { pool } = position;
-    const groups = groupsOf('en', gameViewOf(position, { draft }));
+    // The places for a disk are drawn only while one is held, or in a puzzle.
+    const groups = groupsOf('en', gameViewOf({ ...position, goal: {} }, { draft }));
     const handles = groups.flatMap(({ name, kind, disks, bay }) => [
       ...(kind === 'vdev' && bay ? [{ kind: 'group', name }] : []),
       ...disks.map((disk) => ({ kind: 'disk', name: disk.name })),

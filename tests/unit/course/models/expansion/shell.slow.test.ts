@@ -3,12 +3,12 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyMove } from '../../../../../src/course/models/expansion/apply.ts';
 import { usableBytes } from '../../../../../src/course/models/expansion/capacity.ts';
-import { commandsOf, scriptOf } from '../../../../../src/course/models/expansion/commands.ts';
+import { stepsOf } from '../../../../../src/course/models/expansion/commands.ts';
 import { fatalLoss } from '../../../../../src/course/models/expansion/failure.ts';
-import { GAME_VERSIONS, type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
-import { initialPool, LEVEL_IDS, LEVELS } from '../../../../../src/course/models/expansion/levels.ts';
+import { type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
+import { LEVEL_IDS, POOL } from '../../../../../src/course/models/expansion/levels.ts';
 import { formatMove, parseMove } from '../../../../../src/course/models/expansion/move.ts';
-import { EXAMPLES } from '../../../../../src/course/models/expansion/own-pool.ts';
+import { EXAMPLE } from '../../../../../src/course/models/expansion/own-pool.ts';
 import {
   allDisks,
   byName,
@@ -16,10 +16,9 @@ import {
   type Pool,
   vdevOfDisk,
 } from '../../../../../src/course/models/expansion/pool.ts';
-import { solve } from '../../../../../src/course/models/expansion/solver.ts';
 import { takeoversOf } from '../../../../../src/course/models/expansion/spares.ts';
-import { gameOfWay, WAY_IDS } from '../../../../../src/course/models/expansion/ways.ts';
 import { isAuxiliary, purposeOf } from '../../../../../src/course/models/pool-design/purpose.ts';
+import { planScript } from '../../../../../src/course/models/pool-planner/plan-script.ts';
 import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { vdevName as plannedName } from '../../../../../src/simulator/zfs/planner/format.ts';
 import { listedBytes, rewrittenBytes } from '../../../../../src/simulator/zfs/planner/space.ts';
@@ -29,7 +28,8 @@ import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/t
 import { poolSetupCommands } from '../../../../../src/widgets/workbench/terminal/pool-commands.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 import { possibleMoves } from './moves.ts';
-import { games, gestures, playGestures } from './random-play.ts';
+import { GAME_VERSIONS, games, gestures, playGestures } from './random-play.ts';
+import { SOLUTIONS } from './solutions.ts';
 
 const HOST = 'PMX1';
 
@@ -105,7 +105,7 @@ it('agrees with zpool on layouts, refusals, capacities and failures', () => {
         let { pool } = replayGame(game);
         for (const attempt of playGestures(game, played)) {
           const { move, result } = attempt;
-          const commands = commandsOf(attempt);
+          const commands = planScript({ pool: POOL, version: game.version }, stepsOf(attempt));
           const vdev = move.verb === 'add' ? move : vdevNamed(pool, move.target);
           seen.add(result.ok ? result.effect : result.rule);
           roles.add(`${purposeOf(vdev)} ${move.verb} ${result.ok ? 'runs' : 'refused'}`);
@@ -142,30 +142,27 @@ it('agrees with zpool on layouts, refusals, capacities and failures', () => {
   expect(wanted.filter((outcome) => !roles.has(outcome))).toEqual([]);
 }, 180_000);
 
-it.each([
-  ...WAY_IDS.map((way) => [way, gameOfWay(way)]),
-  ...LEVEL_IDS.map((level) => {
-    const moves = solve(LEVELS[level], '2.4', initialPool(LEVELS[level]));
-    return [level, { level, version: '2.4', setup: EXAMPLES.raidz, moves }];
-  }),
-])('gives the capacity shown when the commands of "%s" are pasted into the shell', (_, game) => {
-  const shell = shellWith({ ...game, moves: [] });
-  const { history, pool } = replayGame(game);
-  expect(shell.run(HOST, [...scriptOf(history), 'zpool wait tank']).text).toBe('');
-  expectSamePool(shell, pool);
-});
+it.each(SOLUTIONS)(
+  'gives the capacity shown when the commands of "%s" are pasted into the shell',
+  (_, game, lines) => {
+    const shell = shellWith({ ...game, moves: [] });
+    const { pool } = replayGame(game);
+    expect(shell.run(HOST, lines).text).toBe('');
+    expectSamePool(shell, pool);
+  },
+);
 
 it.each([
   ['2.1', "invalid vdev specification: unsupported 'special' device: raidz"],
   ['2.4', ''],
 ])('the shell of OpenZFS %s answers a special RAIDZ as upstream does', (version, answer) => {
-  const shell = shellWith({ level: 'second-raidz', version, setup: EXAMPLES.raidz, moves: [] });
+  const shell = shellWith({ level: 'second-raidz', version, setup: EXAMPLE, moves: [] });
   expect(shell.run(HOST, 'zpool add tank special raidz1 sdd sde sdf').text.trim()).toBe(answer);
 });
 
 // Random play rarely gets this far.
 it('refuses a RAIDZ after a removal, as zpool does', () => {
-  const game = { level: 'smaller', version: '2.4', setup: EXAMPLES.raidz, moves: [] };
+  const game = { level: 'smaller', version: '2.4', setup: EXAMPLE, moves: [] };
   const commands = [
     'zpool add tank mirror sdc sdd',
     'zpool remove tank mirror-1',
@@ -183,7 +180,7 @@ it('refuses a RAIDZ after a removal, as zpool does', () => {
 it.each(LEVEL_IDS.flatMap((level) => GAME_VERSIONS.map((version) => ({ level, version }))))(
   'refuses the same commands as zpool in $level on $version',
   (start) => {
-    const game = { ...start, setup: EXAMPLES.raidz, moves: [] };
+    const game = { ...start, setup: EXAMPLE, moves: [] };
     const { pool, conditions } = replayGame(game);
     const shell = shellWith(game);
     const refusals = new Map<string, string>();

@@ -5,10 +5,10 @@ import { describe, expect, it } from 'vitest';
 import { diskCatalogue } from '../../../../../src/course/models/pool-design/design.ts';
 import type { PlanRequest } from '../../../../../src/course/models/pool-planner/plan-request.ts';
 import { LANGUAGES } from '../../../../../src/i18n/language.ts';
-import { Answer } from '../../../../../src/widgets/explorables/zfs/pool-planner/Answer.tsx';
-import { plannerSandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
+import { PlanAnswer } from '../../../../../src/widgets/explorables/zfs/pool-tool/PlanAnswer.tsx';
+import { viewOf } from '../pool-planner/planned.ts';
 import { paste, WorkingCluster } from './cluster.ts';
-import { copiedLines, MORE_PARITY, viewOf } from './planner.ts';
+import { copiedLines, MORE_PARITY, plannerSandboxStart } from './planner.ts';
 
 const CREATE = copiedLines(viewOf(MORE_PARITY));
 const ADD_STORAGE = 'pvesm add zfspool moved --pool tank2';
@@ -39,7 +39,7 @@ function withNewStorage(ha: boolean): WorkingCluster {
 }
 
 const pageOf = (request: PlanRequest, lang: (typeof LANGUAGES)[number] = 'en'): string =>
-  render(h(Answer, { lang, view: viewOf(request), onAddMissing: undefined }));
+  render(h(PlanAnswer, { tool: { lang, named: String }, plan: viewOf(request) }));
 
 describe.each([true, false])('moving to a new pool, HA: %s', (ha) => {
   it('a VM keeps running, and its source is replicated until it is removed', () => {

@@ -1,18 +1,17 @@
 /** Widens a RAIDZ in a pool that was created before OpenZFS 2.3, and so lacks the feature `raidz_expansion`. */
 import { describe, expect, it } from 'vitest';
-import { scriptOf } from '../../../../../src/course/models/expansion/commands.ts';
-import { replayGame } from '../../../../../src/course/models/expansion/game.ts';
-import { gameOfWay } from '../../../../../src/course/models/expansion/ways.ts';
 import type { Design } from '../../../../../src/course/models/pool-design/design.ts';
 import { builderViewOf } from '../../../../../src/course/models/pool-design/model.ts';
 import { moveCommand } from '../../../../../src/course/models/pool-design/move-command.ts';
 import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
 import { puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
-import { plannerSandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
+import { SOLUTIONS, scriptOf } from '../expansion/solutions.ts';
+import { viewOf } from '../pool-planner/planned.ts';
 import { WorkingCluster } from './cluster.ts';
-import { copiedLines, viewOf } from './planner.ts';
+import { copiedLines, plannerSandboxStart } from './planner.ts';
 
 const PLAN = copiedLines(viewOf(puzzles.expand));
+const [, WIDENED, WAY] = SOLUTIONS.find(([name]) => name === 'the way widen');
 
 function clusterWith(feature: 'disabled' | 'enabled'): WorkingCluster {
   const lines = [`zpool create -o ashift=12 -o feature@raidz_expansion=${feature} tank raidz1 sda sdb sdc`];
@@ -37,7 +36,8 @@ function expectWidth(cluster: WorkingCluster, disks: number): void {
 describe.each(['disabled', 'enabled'] as const)('with the feature %s', (feature) => {
   it.each([
     ['planner', PLAN, 5],
-    ['expansion tool', scriptOf(replayGame(gameOfWay('attach')).history), 4],
+    ['way to more space', WAY, 4],
+    ['move made by hand', scriptOf(WIDENED), 4],
     ['capacity calculator', calculatorLines(), 4],
   ])('the commands of the %s widen the RAIDZ', (_, lines, disks) => {
     const cluster = clusterWith(feature);

@@ -1,23 +1,22 @@
 /** The pool planner's answers, as a user copies them. */
 import { expect } from 'vitest';
-import { runSync } from '../../../../../src/course/base/task.ts';
 import { chained } from '../../../../../src/course/models/pool-design/chain.ts';
-import { type AnswerView, plannerView } from '../../../../../src/course/models/pool-planner/model.ts';
-import { type PlanRequest, puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
+import {
+  gameOfRequest,
+  type PlanRequest,
+  puzzles,
+} from '../../../../../src/course/models/pool-planner/plan-request.ts';
 import { planScript } from '../../../../../src/course/models/pool-planner/plan-script.ts';
 import { isEssential } from '../../../../../src/simulator/zfs/planner/state.ts';
 import type { PlanVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
 import { toleratedFailures } from '../../../../../src/simulator/zfs/vdev/survival.ts';
-import { plannerSandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
+import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';
+import { type Planned, viewOf } from '../pool-planner/planned.ts';
 import { LESS_REDUNDANCY, WorkingCluster } from './cluster.ts';
 
-export function viewOf(request: PlanRequest): AnswerView {
-  const view = runSync(plannerView(request));
-  if (view.kind !== 'answer') throw new Error(`The planner refuses the request: ${view.problem.rule}`);
-  return view;
-}
+export const plannerSandboxStart = (request: PlanRequest) => sandboxStart(gameOfRequest(request));
 
-export function copiedLines({ task, answer }: AnswerView): string[] {
+export function copiedLines({ task, answer }: Planned): string[] {
   return answer.ok ? planScript(task, answer.steps) : chained(answer.rebuild.commands);
 }
 
@@ -41,7 +40,7 @@ const fewestTolerated = (vdevs: readonly PlanVdev[]): number =>
 export function expectSafePlan(request: PlanRequest, ha: boolean): string[] {
   const view = viewOf(request);
   const { task, answer } = view;
-  const cluster = new WorkingCluster(plannerSandboxStart(request), ha);
+  const cluster = new WorkingCluster(sandboxStart(view.next), ha);
   const vdevs = answer.ok ? answer.vdevs : answer.rebuild.vdevs;
   const lines = copiedLines(view);
   const output = cluster.paste(lines);

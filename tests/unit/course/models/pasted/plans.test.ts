@@ -3,12 +3,14 @@
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
-import { puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
-import { stopgapsOf } from '../../../../../src/course/models/pool-planner/plan-script.ts';
-import FromAToB from '../../../../../src/widgets/explorables/zfs/pool-planner/FromAToB.tsx';
-import { plannerSandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
+import { wayOf } from '../../../../../src/course/models/expansion/ways.ts';
+import { gameOfRequest, puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
+import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';
+import FromAToB from '../../../../../src/widgets/explorables/zfs/pool-tool/FromAToB.tsx';
+import { planFeedback } from '../../../../../src/widgets/explorables/zfs/pool-tool/plan-text.ts';
+import { viewOf } from '../pool-planner/planned.ts';
 import { WorkingCluster } from './cluster.ts';
-import { copiedLines, expectSafePlan, viewOf } from './planner.ts';
+import { copiedLines, expectSafePlan, plannerSandboxStart } from './planner.ts';
 
 it.each(['2.4', '0.8'] as const)(
   'larger disks are resilvered one after the other on OpenZFS %s',
@@ -28,19 +30,18 @@ it('no step follows one that has failed', () => {
 });
 
 it('the stopgap for a disk beside a RAIDZ lets the pool survive that disk', () => {
-  const request = { ...puzzles['undo-raidz'], free: puzzles.expand.free };
-  const [{ command, placeholder }] = stopgapsOf(viewOf(request).task);
-  const cluster = new WorkingCluster(plannerSandboxStart(request), true);
-  expect(cluster.paste([command])).toContain('cannot open');
-  expect(cluster.paste([command.replace(placeholder, 'sde'), 'zpool wait tank'])).toBe('');
+  const { next, plan } = wayOf(gameOfRequest(puzzles['undo-raidz']), 'protect');
+  const cluster = new WorkingCluster(sandboxStart(next), true);
+  expect(copiedLines(plan)).toEqual(['zpool attach -w tank sdd sde']);
+  expect(cluster.paste(copiedLines(plan))).toBe('');
   cluster.run.apply({ kind: 'hardware.fault', fault: { kind: 'pull-disk', host: 'PMX1', disk: 'sdd' } });
   cluster.expectWorking();
 });
 
-it('the risk and the stopgap come before the obstacle, and only for a disk that has to stay', () => {
+it('the risk and the stopgap come with the obstacle, and only for a disk that has to stay', () => {
   expect(render(h(FromAToB, { lang: 'en', puzzle: 'undo-raidz' }))).toMatch(
-    /ab-answer.*If sdd fails, the whole pool is lost.*zpool attach tank sdd .*only log, cache and spare/s,
+    /pool-feedback.*only log, cache and spare.*the whole pool is lost, so mirror it now/s,
   );
-  expect(stopgapsOf(viewOf(puzzles['undo-mirror']).task)).toEqual([]);
-  expect(stopgapsOf(viewOf(puzzles.parity).task)).toEqual([]);
+  for (const puzzle of [puzzles['undo-mirror'], puzzles.parity])
+    expect(planFeedback('en', viewOf(puzzle)).body).not.toContain('mirror it');
 });

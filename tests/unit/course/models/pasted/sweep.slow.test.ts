@@ -1,27 +1,24 @@
 /** Pastes what each pool tool offers into a working cluster: for every example, and for random pools. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { runSync } from '../../../../../src/course/base/task.ts';
-import { scriptOf } from '../../../../../src/course/models/expansion/commands.ts';
+import { changeOf } from '../../../../../src/course/models/expansion/change.ts';
 import { type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
-import { initialPool, LEVEL_IDS, LEVELS } from '../../../../../src/course/models/expansion/levels.ts';
 import { parseMove } from '../../../../../src/course/models/expansion/move.ts';
-import { EXAMPLES } from '../../../../../src/course/models/expansion/own-pool.ts';
+import { EXAMPLE } from '../../../../../src/course/models/expansion/own-pool.ts';
 import { allDisks, byName } from '../../../../../src/course/models/expansion/pool.ts';
-import { solve } from '../../../../../src/course/models/expansion/solver.ts';
-import { gameOfWay, WAY_IDS } from '../../../../../src/course/models/expansion/ways.ts';
 import { writeCommand } from '../../../../../src/course/models/pool-design/command-line.ts';
 import { builderViewOf } from '../../../../../src/course/models/pool-design/model.ts';
 import { moveCommand } from '../../../../../src/course/models/pool-design/move-command.ts';
 import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
 import { purposeOf } from '../../../../../src/course/models/pool-design/purpose.ts';
-import { plannerView } from '../../../../../src/course/models/pool-planner/model.ts';
 import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
-import { presets } from '../../../../../src/course/models/remove-check/case.ts';
-import { removeView } from '../../../../../src/course/models/remove-check/model.ts';
-import { removalSandboxStart } from '../../../../../src/widgets/explorables/zfs/remove-check/terminal-start.ts';
+import { vdevName } from '../../../../../src/simulator/zfs/planner/format.ts';
+import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';
+import { REMOVALS, removalCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/removal-link.ts';
 import { poolSetupCommands } from '../../../../../src/widgets/workbench/terminal/pool-commands.ts';
 import { requests } from '../../../simulator/zfs/planner/random-requests.ts';
+import { SOLUTIONS, scriptOf } from '../expansion/solutions.ts';
+import { planOf } from '../pool-planner/planned.ts';
 import { LESS_REDUNDANCY, WorkingCluster } from './cluster.ts';
 import { expectSafePlan, withDisksForMove } from './planner.ts';
 
@@ -35,34 +32,26 @@ function clusterFor(game: Game, ha: boolean, setup: readonly string[] = []): Wor
   return new WorkingCluster(start, ha, setup);
 }
 
-const GAMES: readonly (readonly [string, Game])[] = [
-  ...WAY_IDS.map((way) => [way, gameOfWay(way)] as const),
-  ...LEVEL_IDS.map((level) => {
-    const moves = solve(LEVELS[level], '2.4', initialPool(LEVELS[level])) ?? [];
-    return [level, { level, version: '2.4', setup: EXAMPLES.raidz, moves }] as const;
-  }),
-];
-
 describe.each([true, false])('HA: %s', (ha) => {
   it.each(puzzleNames)('the planner’s example %s', (name) => {
     expect(expectSafePlan(withDisksForMove(puzzles[name]), ha)).not.toEqual([]);
   });
 
-  it.each(GAMES)('the expansion tool’s solution of %s', (name, game) => {
+  it.each(SOLUTIONS)('the pool tool’s commands for %s', (name, game, lines) => {
     const cluster = clusterFor(game, ha);
-    expect(cluster.paste(scriptOf(replayGame(game).history))).toBe('');
+    expect(cluster.paste(lines)).toBe('');
     // This level's task says that two copies of three are enough.
     cluster.expectWorking(name === 'regroup' ? ['fewer-disks'] : []);
   });
 
-  it.each(Object.entries(presets))('the removal tool’s example %s', (_, preset) => {
-    const view = removeView(preset);
-    if (view.kind !== 'pool') throw new Error('The example has no pool.');
-    for (const chosen of view.vdevs.map(({ name }) => name)) {
-      const checked = removeView({ ...preset, chosen });
-      const cluster = new WorkingCluster(removalSandboxStart(preset), ha);
-      const isDone = cluster.paste([`zpool remove tank ${chosen}`]) === '';
-      expect(checked).toMatchObject({ chosen, verdict: { isAllowed: isDone } });
+  it.each(Object.entries(REMOVALS))('the removal example %s', (_, preset) => {
+    const game = removalCodec('', preset).initial;
+    for (const target of replayGame(game).pool.vdevs.map(vdevName)) {
+      const { next, attempts } = changeOf(game, [{ verb: 'remove', target }]);
+      const [{ result }] = attempts;
+      const cluster = new WorkingCluster(sandboxStart(game), ha);
+      const isDone = cluster.paste(result.ok ? scriptOf(next) : [`zpool remove tank ${target}`]) === '';
+      expect(result.ok, target).toBe(isDone);
       cluster.expectWorking();
     }
   });
@@ -93,7 +82,7 @@ describe.each([true, false])('HA: %s', (ha) => {
 
 describe('free play in the expansion tool', () => {
   const setup = {
-    ...EXAMPLES.raidz,
+    ...EXAMPLE,
     rack: Array.from({ length: 6 }, () => 4e12),
     vdevs: [{ layout: { type: 'mirror' }, disks: [0, 1] }],
   } as const;
@@ -110,7 +99,7 @@ describe('free play in the expansion tool', () => {
     const { history } = replayGame(game);
     expect(history).toHaveLength(lines.length);
     const cluster = clusterFor(game, true);
-    expect(cluster.paste(scriptOf(history))).toBe('');
+    expect(cluster.paste(scriptOf(game))).toBe('');
     cluster.expectWorking(harms, harms.length > 0 ? ['fewer-disks'] : []);
   });
 });
@@ -120,19 +109,19 @@ it('the expansion tool detaches no disk if its successor could not be attached',
     (line) => parseMove(line) ?? [],
   );
   const setup = { rack: [4e12, 4e12, 4e12], vdevs: [{ layout: { type: 'mirror' }, disks: [0, 1] }] } as const;
-  const own: Game = { level: 'free', version: '2.4', setup: { ...EXAMPLES.raidz, ...setup }, moves };
+  const own: Game = { level: 'free', version: '2.4', setup: { ...EXAMPLE, ...setup }, moves };
   const { history } = replayGame(own);
   expect(history).toHaveLength(2);
   const cluster = clusterFor(own, true, ['@ fault pull-disk PMX1 sdc']);
-  expect(cluster.paste(scriptOf(history))).toContain('sdc');
+  expect(cluster.paste(scriptOf(own))).toContain('sdc');
   cluster.expectWorking();
 });
 
 it('plans for random pools', () => {
   const seen = new Set<string>();
   for (const [at, request] of fc.sample(requests, { numRuns: 70, seed: 4 }).entries()) {
-    const view = runSync(plannerView(request));
-    if (view.kind !== 'answer' || (!view.answer.ok && view.answer.rebuild.missingDisks > 0)) continue;
+    const view = planOf(request);
+    if ('rule' in view || (!view.answer.ok && view.answer.rebuild.missingDisks > 0)) continue;
     for (const kind of expectSafePlan(request, at % 2 === 0)) seen.add(kind);
   }
   expect([...seen].sort()).toEqual([

@@ -2,32 +2,52 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runSync } from '../../../../../src/course/base/task.ts';
-import { plannerView } from '../../../../../src/course/models/pool-planner/model.ts';
+import { type Change, plannedChange, taskOf } from '../../../../../src/course/models/expansion/change.ts';
+import { positionOf } from '../../../../../src/course/models/expansion/game.ts';
+import { planLayout } from '../../../../../src/course/models/pool-planner/model.ts';
 import { type PlanRequest, puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
-import {
-  noteTexts,
-  obstacleText,
-  verdictText,
-} from '../../../../../src/widgets/explorables/zfs/pool-planner/answer-text.ts';
-import { planRequestCodec } from '../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
+import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/game-view.ts';
+import { planCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/plan-link.ts';
+import { noteTexts, planFeedback } from '../../../../../src/widgets/explorables/zfs/pool-tool/plan-text.ts';
+import { planOf } from '../../../course/models/pool-planner/planned.ts';
+import { detailsOn } from '../../../widgets/explorables/zfs/pool-tool/opened-tool.ts';
 import { requests } from './random-requests.ts';
 
-/** Reads rows as in a link, with sizes in TB, and returns the commands and notes or the verdict and its reasons. */
-function answer(start: string, free: string, wanted: string, more: Partial<PlanRequest> = {}): string[] {
+type Rows = [start: string, free: string, wanted: string, used?: number];
+
+/** Reads rows as in a link, with sizes in TB, and plans the change. */
+function planned(...[start, free, wanted, used = 10]: Rows) {
   const rows = (text: string): string => text.replace(/(\d+)T/g, '$1000000000000').replaceAll(' ', '~');
-  const fields = { start: rows(start), free: rows(free), wanted: rows(wanted), used: '10' };
-  const request = planRequestCodec('', puzzles.grow).decode(fields);
-  const view = request && runSync(plannerView({ ...request, ...more }));
-  if (view?.kind !== 'answer') throw new Error('The request is invalid');
-  const lines = view.answer.ok
-    ? [...view.answer.steps.map(({ command }) => command), ...noteTexts('en', view)]
-    : [verdictText('en', view.answer), ...view.answer.obstacles.map((one) => obstacleText('en', one))];
-  return lines.map((line) => line.replace(/\s/g, ' ').replace(/^zpool (.*?)tank /, '$1'));
+  const fields = { start: rows(start), free: rows(free), wanted: rows(wanted), used: String(used) };
+  const game = planCodec('', puzzles.grow).decode(fields);
+  const change = game && runSync(planLayout(game, game.wanted));
+  if (!change || 'rule' in change) throw new Error('The request is invalid');
+  return { game, change };
 }
+
+const plain = (line: string): string => line.replace(/\s/g, ' ').replace(/^zpool (.*?)tank /, '$1');
+const verdictOf = (change: Change): string[] => {
+  const { title, body } = planFeedback('en', change);
+  return [title, body].map(plain);
+};
+
+/** The commands and notes, or the verdict and its reasons, if no disk can be bought. */
+function answer(...rows: Rows): string[] {
+  const { game, change } = planned(...rows);
+  const own =
+    change.bought.length > 0
+      ? runSync(plannedChange(game, taskOf(game, change.plan.task.wanted), []))
+      : change;
+  const { answer } = own.plan;
+  if (!answer.ok) return verdictOf(own);
+  return [...answer.steps.map(({ command }) => command), ...noteTexts('en', answer.vdevs)].map(plain);
+}
+
+const toBuy = (...rows: Rows): string => verdictOf(planned(...rows).change)[1];
 
 const times = (count: number, row: string): string => Array(count).fill(row).join(' ');
 const ENABLE = 'zpool set feature@raidz_expansion=enabled tank';
-const NEEDS_DISKS = 'You need more disks for this target.';
+const NOT_FOUND = 'The planner found no way to change the existing pool.';
 const IMPOSSIBLE = 'The existing pool cannot be changed this way.';
 
 describe('larger disks', () => {
@@ -36,8 +56,10 @@ describe('larger disks', () => {
       ENABLE,
       ...['sdg', 'sdh', 'sde', 'sdf'].map((disk) => `attach raidz2-0 ${disk}`),
       'raidz2-0 uses only 20 TB of each disk, which leaves a total of 4 TB unused on sde and sdf.',
-      expect.stringMatching(/114.TB only after you rewrite/),
     ]);
+    const { game, change } = planned('raidz2.4.20T', '2.22T 2.20T', 'raidz2.8.20T');
+    const scene = gameViewOf(positionOf(game), { draft: { selected: [] } }, change);
+    expect(detailsOn('en', scene)).toMatch(/rewritten, the pool holds 114.TB/);
   });
 
   it('stay free if others fit', () => {
@@ -71,31 +93,31 @@ describe('larger disks', () => {
   });
 
   it('make room for the data of a vdev that is removed', () => {
-    const shrink = (free: string): string[] =>
-      answer(times(2, 'mirror.2.4T'), free, 'mirror.2.4T', { used: 80 });
+    const shrink = (free: string): string[] => answer(times(2, 'mirror.2.4T'), free, 'mirror.2.4T', 80);
     expect(shrink('')).toEqual([IMPOSSIBLE, 'The remaining vdevs have too little space for the data.']);
     expect(shrink('2.8T').at(-1)).toContain('8 TB per disk instead of 4 TB');
   });
 
   it('count when the missing disks are reported', () => {
     expect(answer('raidz2.4.20T', '1.22T 3.18T', 'raidz2.8.20T')).toEqual([
-      NEEDS_DISKS,
+      NOT_FOUND,
       '3 disks of at least 20 TB are missing.',
     ]);
+    expect(toBuy('raidz2.4.20T', '1.22T 3.18T', 'raidz2.8.20T')).toBe('Buy 3 × 20 TB.');
   });
 
   it('are required by a RAIDZ that already has them', () => {
     expect(answer('raidz2.4.22T', '1.20T', 'raidz2.5.20T')).toEqual([
-      NEEDS_DISKS,
-      'One disk of at least 22 TB is missing.',
-      'raidz2-0 cannot shrink, so it accepts only disks of at least 22 TB.',
+      NOT_FOUND,
+      'One disk of at least 22 TB is missing. raidz2-0 cannot shrink, so it accepts only disks of at least 22 TB.',
     ]);
+    expect(toBuy('raidz2.4.22T', '1.20T', 'raidz2.5.20T')).toBe('Buy 1 × 22 TB.');
   });
 
   it('never turn a request that has a plan into one without', () => {
     const hasPlan = (request: PlanRequest): boolean => {
-      const view = runSync(plannerView(request));
-      return view.kind === 'answer' && view.answer.ok;
+      const view = planOf(request);
+      return 'answer' in view && view.answer.ok && view.bought.length === 0;
     };
     fc.assert(
       fc.property(requests, fc.nat(), (request, pick) => {
@@ -156,7 +178,7 @@ describe('a verdict', () => {
 
   it('is cautious if only the search has failed', () => {
     expect(answer('raidz1.3.4T_8T raidz2.4.4T_8T', '', 'raidz1.3.8T raidz2.4.4T_4T_8T')).toEqual([
-      'The planner found no way to change the existing pool.',
+      NOT_FOUND,
       'There is a way if you have one more free disk of 8 TB.',
     ]);
   });

@@ -8,7 +8,10 @@ import {
   sizesOf,
   type VdevRow,
 } from '../../../../../src/course/models/pool-design/rows.ts';
-import { limits, type PlanRequest } from '../../../../../src/course/models/pool-planner/plan-request.ts';
+import type { PlanRequest } from '../../../../../src/course/models/pool-planner/plan-request.ts';
+
+/** Larger pools only make the tests slower. */
+const MAX_DISKS = 24;
 
 const size = fc.constantFrom(diskCatalogue.ssd960, 4e12, diskCatalogue.hdd4, 20e12, 22e12);
 
@@ -68,5 +71,5 @@ export const requests: fc.Arbitrary<PlanRequest> = fc
     return { ...rest, ashift: 12, start: rows.map(([row]) => row), wanted: wanted.sort(byPurpose) };
   })
   .filter(
-    ({ start, free, wanted }) => Math.max(diskCount([...start, ...free]), diskCount(wanted)) <= limits.disks,
+    ({ start, free, wanted }) => Math.max(diskCount([...start, ...free]), diskCount(wanted)) <= MAX_DISKS,
   );

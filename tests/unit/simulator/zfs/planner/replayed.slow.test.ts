@@ -1,9 +1,7 @@
 /** Types the planner's commands into the simulated shell, on a pool with default properties. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { runSync } from '../../../../../src/course/base/task.ts';
-import { type AnswerView, plannerView } from '../../../../../src/course/models/pool-planner/model.ts';
-import { capacityChange } from '../../../../../src/course/models/pool-planner/outcome.ts';
+import { replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import {
   type PlanRequest,
   puzzleNames,
@@ -12,12 +10,14 @@ import {
 import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { isLarger } from '../../../../../src/simulator/zfs/planner/disk-choice.ts';
 import { layoutKeyword, vdevName as plannedName } from '../../../../../src/simulator/zfs/planner/format.ts';
+import { listedBytes as shownBytes } from '../../../../../src/simulator/zfs/planner/space.ts';
 import { diskSizes, purposeOf } from '../../../../../src/simulator/zfs/planner/state.ts';
 import type { PlanVdev, ReachedVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
 import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
 import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { plannerSandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
+import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';
+import { type Planned, planOf } from '../../../course/models/pool-planner/planned.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 import { requests } from './random-requests.ts';
 
@@ -28,12 +28,12 @@ function listedBytes(shell: Console): number {
   return used + available;
 }
 
-function shellWith(request: PlanRequest, view: AnswerView): Console {
-  const { bench, lines = [] } = plannerSandboxStart(request);
+function shellWith({ next }: Planned): Console {
+  const { bench, lines = [] } = sandboxStart(next);
   const shell = new Console(zfsSandboxName('pair', bench));
   expect(shell.run(HOST, [...lines]).text).toBe('');
   expect(shell.run(HOST, 'zpool get -H -o value autoexpand tank').text.trim()).toBe('off');
-  expect(listedBytes(shell)).toBe(capacityChange(view).beforeBytes);
+  expect(listedBytes(shell)).toBe(shownBytes(replayGame({ ...next, moves: [] }).pool.vdevs));
   return shell;
 }
 
@@ -50,8 +50,7 @@ function actualLayout(shell: Console): string[] {
   if (!pool) return [];
   const vdevs = liveTopLevels(pool).map(({ vdev, id, allocationClass }) => {
     const disks = leavesOf(vdev).map((leaf) => pathName(leaf));
-    const name = vdevName(vdev, id).replace(/:\d+c/, '');
-    return `${allocationClass.replace('normal', 'data')} ${name}: ${disks}`;
+    return `${allocationClass.replace('normal', 'data')} ${vdevName(vdev, id)}: ${disks}`;
   });
   const singles = (purpose: string, list: typeof pool.spares): string[] =>
     list
@@ -65,7 +64,7 @@ const promisedLayout = (vdevs: readonly PlanVdev[]): string[] =>
     .map((vdev) => `${purposeOf(vdev)} ${plannedName(vdev)}: ${vdev.disks.map(({ name }) => name)}`)
     .sort();
 
-function expectTarget({ task }: AnswerView, vdevs: readonly ReachedVdev[]): void {
+function expectTarget({ task }: Planned, vdevs: readonly ReachedVdev[]): void {
   expect(vdevs).toHaveLength(task.wanted.length);
   expect(new Set(vdevs.map(({ wanted }) => wanted))).toEqual(new Set(task.wanted));
   for (const { wanted, ...vdev } of vdevs) {
@@ -81,11 +80,11 @@ function expectTarget({ task }: AnswerView, vdevs: readonly ReachedVdev[]): void
 
 /** Types the plan, or creates the new pool in place of the old one, and returns what was tried. */
 function replay(request: PlanRequest): string[] {
-  const view = runSync(plannerView(request));
-  if (view.kind !== 'answer') return [];
+  const view = planOf(request);
+  if ('rule' in view) return [];
   const { answer, task } = view;
   if (!answer.ok && answer.rebuild.missingDisks > 0) return [];
-  const shell = shellWith(request, view);
+  const shell = shellWith(view);
   if (answer.ok) {
     expectTarget(view, answer.vdevs);
     expect(shell.run(HOST, `zfs create -o reservation=${task.usedBytes} tank/data`).text).toBe('');
@@ -95,7 +94,10 @@ function replay(request: PlanRequest): string[] {
     : [...answer.rebuild.commands, 'zpool export tank tank2', 'zpool import tank2 tank'];
   for (const command of commands) type(shell, command);
   expect(actualLayout(shell)).toEqual(promisedLayout(answer.ok ? answer.vdevs : answer.rebuild.vdevs));
-  expect(listedBytes(shell)).toBe(capacityChange(view).listedBytes);
+  // The tool draws the pool that the plan's moves lead to, and takes its figures from that.
+  const shown = answer.ok ? replayGame(view.next).pool.vdevs : answer.rebuild.vdevs;
+  expect(actualLayout(shell), commands.join('; ')).toEqual(promisedLayout(shown));
+  expect(listedBytes(shell)).toBe(shownBytes(shown));
   if (!answer.ok) return ['rebuild'];
   return answer.steps.map(({ kind, purpose, forced }) =>
     forced.length > 0 ? 'forced' : `${kind} ${purpose}`,

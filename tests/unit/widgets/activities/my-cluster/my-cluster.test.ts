@@ -1,7 +1,9 @@
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
+import { gameAdapter } from '../../../../../src/course/models/expansion/adapter.ts';
+import { waysOf } from '../../../../../src/course/models/expansion/ways.ts';
 import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
-import { puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
+import { toRows } from '../../../../../src/course/models/pool-design/rows.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../../src/course/start/simulation.ts';
 import { gapsOf } from '../../../../../src/my-cluster/report/gaps.ts';
@@ -12,15 +14,19 @@ import { rowText } from '../../../../../src/my-cluster/sentences/row-text.ts';
 import { myClusterTexts } from '../../../../../src/my-cluster/sentences/texts.ts';
 import { EXAMPLE } from '../../../../../src/widgets/activities/my-cluster/example.ts';
 import { withGuestNames } from '../../../../../src/widgets/activities/my-cluster/named-guests.ts';
-import { builderFields, plannerFields } from '../../../../../src/widgets/activities/my-cluster/pool-links.ts';
+import {
+  builderFields,
+  poolToolFields,
+} from '../../../../../src/widgets/activities/my-cluster/pool-links.ts';
 import { decodeCluster, encodeCluster } from '../../../../../src/widgets/activities/my-cluster/share-link.ts';
-import { planRequestCodec } from '../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
+import { decodePool } from '../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import { builderCodec } from '../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
 import { clusterView } from '../../../../../src/widgets/workbench/picture/model/index.ts';
 import { clusterOf, rowsOf } from '../../../my-cluster/support.ts';
 
 const text = myClusterTexts('en');
 const cluster = clusterOf(EXAMPLE);
+const inPoolTool = (pool) => gameAdapter.fromPool(decodePool(poolToolFields(pool, 4000)));
 
 describe('share links', () => {
   it('replace every name and address, and keep the risks and outcomes', () => {
@@ -96,7 +102,7 @@ it('opens a lone zpool status in the vdev tools', () => {
       { layout: { type: 'raidz', parity: 1 }, disks: [0, 1, 2] },
     ],
   });
-  expect(planRequestCodec('id', puzzles.grow).decode(plannerFields(pool, 4000) ?? {})?.start).toEqual([
+  expect(toRows(inPoolTool(pool).setup).vdevs).toEqual([
     { kind: 'raidz1', count: 3, sizes: [4e12] },
     { kind: 'stripe', count: 1, sizes: [4e12] },
   ]);
@@ -105,9 +111,9 @@ it('opens a lone zpool status in the vdev tools', () => {
 it('plans a mirror for each single disk', () => {
   const [pool] = clusterOf('tank ONLINE 0 0 0\n sda ONLINE 0 0 0\n sdb ONLINE 0 0 0\n').inventory.pools;
   if (!pool) throw new Error('The pool was not read.');
-  expect(planRequestCodec('id', puzzles.grow).decode(plannerFields(pool, 4000) ?? {})).toMatchObject({
-    wanted: Array(2).fill({ kind: 'mirror', count: 2, sizes: [4e12] }),
-    free: Array(2).fill({ count: 1, sizes: [4e12] }),
+  expect(waysOf(inPoolTool(pool))[0]).toMatchObject({
+    wanted: Array(2).fill({ layout: { type: 'mirror' }, sizes: [4e12, 4e12] }),
+    bought: [4e12, 4e12],
   });
 });
 

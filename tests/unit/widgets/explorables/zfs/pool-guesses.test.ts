@@ -2,10 +2,8 @@ import { expect, it } from 'vitest';
 import { runOf } from '../../../../../src/course/models/fill-level/model.ts';
 import { bestFitOutcome } from '../../../../../src/widgets/explorables/zfs/fill-level/guess.ts';
 import { fillCodec } from '../../../../../src/widgets/explorables/zfs/fill-level/settings.ts';
-import {
-  limitOutcome,
-  QUESTION_CASE,
-} from '../../../../../src/widgets/explorables/zfs/remove-check/guess.ts';
+import { removalGuess } from '../../../../../src/widgets/explorables/zfs/pool-tool/RemoveCheck.tsx';
+import { REMOVALS, removalCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/removal-link.ts';
 import {
   capacityOutcome,
   QUESTION_DESIGN,
@@ -26,7 +24,9 @@ it('finds fewer than half of the metaslabs on best fit once the pool is 90 % ful
 });
 
 it('finds the limit for removing a mirror at about 50 % once ZFS has refused', () => {
-  for (const used of [QUESTION_CASE.used, 45])
-    expect(limitOutcome({ ...QUESTION_CASE, used })).toBeUndefined();
-  for (const used of [50, 90]) expect(limitOutcome({ ...QUESTION_CASE, used })).toBe('50');
+  const { initial } = removalCodec('remove-check', REMOVALS.mirrors);
+  const outcomeAt = (used: number) =>
+    removalGuess('en', initial, { ...initial, setup: { ...initial.setup, used } }).outcome;
+  for (const used of [initial.setup.used, 45]) expect(outcomeAt(used)).toBeUndefined();
+  for (const used of [50, 90]) expect(outcomeAt(used)).toBe('50');
 });

@@ -1,29 +1,23 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { versions } from '../../../../../src/course/models/pool-design/design.ts';
+import { replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
 import { problemsOf } from '../../../../../src/course/models/pool-design/problems.ts';
-import { purposes } from '../../../../../src/course/models/pool-design/purpose.ts';
-import { KINDS_WITHOUT_DRAID } from '../../../../../src/course/models/pool-design/rows.ts';
-import { taskOf } from '../../../../../src/course/models/pool-planner/model.ts';
-import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
+import { isAuxiliary, purposeOf } from '../../../../../src/course/models/pool-design/purpose.ts';
 import {
-  type CaseRow,
-  presetNames as caseNames,
-  presets,
-  type RemoveCase,
-} from '../../../../../src/course/models/remove-check/case.ts';
-import { removeView } from '../../../../../src/course/models/remove-check/model.ts';
-import { samplePool } from '../../../../../src/course/models/remove-check/sample-pool.ts';
+  gameOfRequest,
+  puzzleNames,
+  puzzles,
+} from '../../../../../src/course/models/pool-planner/plan-request.ts';
 import { startSimulation } from '../../../../../src/shell/simulation.ts';
 import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
-import type { Pool } from '../../../../../src/simulator/zfs/types.ts';
+import { vdevName as shownName } from '../../../../../src/simulator/zfs/planner/format.ts';
 import { wholeDiskBytes } from '../../../../../src/simulator/zfs/vdev/device.ts';
 import { vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
 import { fillStart } from '../../../../../src/widgets/explorables/zfs/fill-level/terminal-start.ts';
-import { plannerSandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
-import { removalSandboxStart } from '../../../../../src/widgets/explorables/zfs/remove-check/terminal-start.ts';
+import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';
+import { REMOVALS, removalCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/removal-link.ts';
 import { builderStart } from '../../../../../src/widgets/explorables/zfs/vdev-builder/terminal-start.ts';
 import { openSessions } from '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import {
@@ -31,6 +25,7 @@ import {
   encodeZfsSandboxStart,
   type ZfsSandboxStart,
 } from '../../../../../src/widgets/workbench/scene/zfs-sandbox-link.ts';
+import { removalPools } from '../../../course/models/expansion/removal-pools.ts';
 
 /** Starts the linked ZFS sandbox and runs the link's commands. Returns the pool, the output and the disks. */
 function openSandbox(start: ZfsSandboxStart | undefined) {
@@ -69,55 +64,47 @@ describe('the terminal that a widget links to', () => {
   });
 
   it.each(puzzleNames)('has the starting pool and the free disks of the puzzle %s', (name) => {
-    const { pool, disks } = openSandbox(plannerSandboxStart(puzzles[name]));
-    const { start, free } = taskOf(puzzles[name]);
+    const game = gameOfRequest(puzzles[name]);
+    const { pool, disks } = openSandbox(sandboxStart(game));
+    const { vdevs: start, free } = replayGame(game).pool;
     expect(disks).toHaveLength(start.flatMap((vdev) => vdev.disks).length + free.length);
     expect(pool && liveTopLevels(pool).map(({ vdev }) => leavesOf(vdev).map(({ path }) => path))).toEqual(
       start.map((vdev) => vdev.disks.map((disk) => `/dev/${disk.name}1`)),
     );
   });
 
-  it.each(caseNames)('has the pool of the case %s, named as in the widget', (name) => {
-    const view = removeView(presets[name]);
-    const { pool, said } = openSandbox(removalSandboxStart(presets[name]));
+  it.each(Object.keys(REMOVALS))('has the pool of the case %s, named as in the widget', (name) => {
+    const game = removalCodec('', REMOVALS[name]).initial;
+    const { pool, said } = openSandbox(sandboxStart(game));
     expect(said).not.toContain('invalid vdev');
     expect(pool && liveTopLevels(pool).map(({ vdev, id }) => vdevName(vdev, id))).toEqual(
-      view.kind === 'pool' &&
-        view.vdevs
-          .filter(({ purpose }) => purpose !== 'cache' && purpose !== 'spare')
-          .map((vdev) => vdev.name),
+      replayGame(game)
+        .pool.vdevs.filter((vdev) => !isAuxiliary(vdev))
+        .map(shownName),
     );
     expect(pool?.caches).toHaveLength(name === 'aux' ? 1 : 0);
     expect(pool?.spares).toHaveLength(name === 'aux' ? 1 : 0);
   });
 
   it('has every vdev of any removal case, with any mix of classes and sector sizes', () => {
-    const row: fc.Arbitrary<CaseRow> = fc.record({
-      purpose: fc.constantFrom(...purposes),
-      kind: fc.constantFrom(...KINDS_WITHOUT_DRAID),
-      sizes: fc.constantFrom([1e12], [1e12, 4e12]),
-      count: fc.integer({ min: 1, max: 4 }),
-      ashift: fc.constantFrom(9, 12),
-    });
-    const cases = fc
-      .record({ rows: fc.array(row, { minLength: 1, maxLength: 5 }), version: fc.constantFrom(...versions) })
-      .map((drawn): RemoveCase => ({ ...presets.mirrors, ...drawn }))
-      .filter((drawn) => removeView(drawn).kind === 'pool');
     fc.assert(
-      fc.property(cases, (drawn) => {
-        const { pool, said } = openSandbox(removalSandboxStart(drawn));
-        const expected = samplePool({ ...drawn, used: 0 });
-        const shapes = (of: Pool) =>
-          liveTopLevels(of)
-            .map(({ vdev, ashift, allocationClass }) => [
-              allocationClass,
-              ashift,
-              leavesOf(vdev).map(({ path }) => path),
-            ])
-            .sort();
-        expect(pool && shapes(pool), said).toEqual(shapes(expected));
-        expect(pool?.caches).toHaveLength(expected.caches.length);
-        expect(pool?.spares).toHaveLength(expected.spares.length);
+      fc.property(removalPools, (game) => {
+        const { pool, said } = openSandbox(sandboxStart(game));
+        const { vdevs } = replayGame(game).pool;
+        const shapes =
+          pool &&
+          liveTopLevels(pool).map(({ vdev, ashift, allocationClass }) => [
+            allocationClass.replace('normal', 'data'),
+            ashift,
+            leavesOf(vdev).map(({ path }) => path),
+          ]);
+        expect(shapes, said).toEqual(
+          vdevs
+            .filter((vdev) => !isAuxiliary(vdev))
+            .map((vdev) => [purposeOf(vdev), vdev.ashift, vdev.disks.map(({ name }) => `/dev/${name}1`)]),
+        );
+        expect(pool?.caches).toHaveLength(vdevs.filter(({ purpose }) => purpose === 'cache').length);
+        expect(pool?.spares).toHaveLength(vdevs.filter(({ purpose }) => purpose === 'spare').length);
       }),
       { numRuns: 40 },
     );
@@ -125,7 +112,8 @@ describe('the terminal that a widget links to', () => {
 
   it('has the checkpoint of a case that has one', () => {
     expect(
-      openSandbox(removalSandboxStart({ ...presets.mirrors, trouble: 'checkpoint' })).pool?.checkpoint,
+      openSandbox(sandboxStart(removalCodec('', { ...REMOVALS.mirrors, trouble: 'checkpoint' }).initial)).pool
+        ?.checkpoint,
     ).toBeDefined();
   });
 

@@ -8,11 +8,7 @@ import {
   diskSizeRange,
   versions,
 } from '../../../../../../src/course/models/pool-design/design.ts';
-import {
-  importPool,
-  type PoolAdapter,
-  type SharedPool,
-} from '../../../../../../src/course/models/pool-design/handover.ts';
+import type { PoolAdapter, SharedPool } from '../../../../../../src/course/models/pool-design/handover.ts';
 import { writeVdevs } from '../../../../../../src/course/models/pool-design/notation.ts';
 import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
 import { topLevelsOf } from '../../../../../../src/course/models/pool-design/problems.ts';
@@ -23,25 +19,22 @@ import {
   MAX_USED,
   requiredDisks,
 } from '../../../../../../src/course/models/pool-design/rows.ts';
-import { plannerAdapter } from '../../../../../../src/course/models/pool-planner/adapter.ts';
-import { taskOf } from '../../../../../../src/course/models/pool-planner/model.ts';
 import { puzzles } from '../../../../../../src/course/models/pool-planner/plan-request.ts';
-import { removalAdapter } from '../../../../../../src/course/models/remove-check/adapter.ts';
-import { presets } from '../../../../../../src/course/models/remove-check/case.ts';
-import { removeView } from '../../../../../../src/course/models/remove-check/model.ts';
-import { planPool } from '../../../../../../src/simulator/zfs/planner/plan.ts';
-import { planRequestCodec } from '../../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
 import { drawnDisks } from '../../../../../../src/widgets/explorables/zfs/pool-setup/drawn-disks.ts';
 import {
   currentPool,
   decodePool,
   encodePool,
 } from '../../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
-import { gameCodec } from '../../../../../../src/widgets/explorables/zfs/pool-tool/settings.ts';
-import { removeCodec } from '../../../../../../src/widgets/explorables/zfs/remove-check/settings.ts';
-import { summaryText } from '../../../../../../src/widgets/explorables/zfs/remove-check/verdict-text.ts';
+import { feedbackOf } from '../../../../../../src/widgets/explorables/zfs/pool-tool/feedback.ts';
+import { planCodec } from '../../../../../../src/widgets/explorables/zfs/pool-tool/plan-link.ts';
+import {
+  REMOVALS,
+  removalCodec,
+} from '../../../../../../src/widgets/explorables/zfs/pool-tool/removal-link.ts';
 import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
 import type { SettingsCodec } from '../../../../../../src/widgets/ui/frame/useLinkedSettings.ts';
+import { gameCodec, toolOf } from '../pool-tool/opened-tool.ts';
 
 const size = fc.oneof(
   fc.constantFrom(...Object.values(diskCatalogue)),
@@ -102,8 +95,8 @@ function testRoundTrip<Settings extends object>(
 describe('a pool round-trips through', () => {
   testRoundTrip(gameAdapter, gameCodec('the expansion tool', 'free'));
   testRoundTrip(builderAdapter, builderCodec('the builder', presetDesigns['six-raidz2']));
-  testRoundTrip(plannerAdapter, planRequestCodec('the planner', puzzles.grow));
-  testRoundTrip(removalAdapter, removeCodec('the removal check', presets.mirrors));
+  testRoundTrip(gameAdapter, planCodec('the planner', puzzles.grow));
+  testRoundTrip(gameAdapter, removalCodec('the removal check', REMOVALS.mirrors));
 });
 
 it.each(LEVEL_IDS)('passes on the pool of the level %s', (level) => {
@@ -111,19 +104,12 @@ it.each(LEVEL_IDS)('passes on the pool of the level %s', (level) => {
   expect(decodePool(encodePool(pool))).toMatchObject(pool);
 });
 
-it.each([
-  ['14*hdd8', 'raidz2.0-6~raidz2.7-13', 21],
-  ['20*hdd8', 'raidz2.0-9~raidz2.10-19', 24],
-  ['24*hdd8', 'raidz2.0-11~raidz2.12-23', 24],
-  ['3*hdd8', 'mirror.0-1', 3],
-])('fills up %s as %s to %i disks in the expansion tool', (rack, vdevs, count) => {
-  expect(take(gameAdapter, poolOf(rack, vdevs)).setup.rack).toEqual(Array(count).fill(diskCatalogue.hdd8));
-});
-
-it('passes on only the trial disks that were used', () => {
+it('passes on no disk that the tool only offers', () => {
   const pool = poolOf('2*hdd4', 'mirror.0-1');
-  const moves = [{ verb: 'attach', target: 'sda', disk: 'sdc' }] as const;
-  expect(currentPool(gameAdapter, { ...take(gameAdapter, pool), moves }, pool).rack).toHaveLength(3);
+  const { scene, linked } = toolOf('en', { ...take(gameAdapter, pool), question: 'add' });
+  expect(scene.change.bought).toHaveLength(2);
+  expect(currentPool(gameAdapter, linked.settings, pool).rack).toHaveLength(2);
+  expect(currentPool(gameAdapter, scene.change.next, pool).rack).toHaveLength(4);
 });
 
 it('passes on the pool after the moves', () => {
@@ -137,24 +123,26 @@ it('passes on the pool after the moves', () => {
 it.each([
   ['2*hdd4', '', 'empty'],
   ['2*hdd4', 'raidz2.0-1', 'impossible'],
-  ['49*hdd4', 'mirror.0-1', 'too-large'],
-  ['24*hdd8', 'draid2_8_2.0-23', 'draid'],
+  ['49*hdd4', 'mirror.0-48', 'too-large'],
 ])('refuses %s as "%s": %s', (rack, vdevs, problem) => {
-  for (const { fromPool } of [gameAdapter, plannerAdapter, removalAdapter])
-    expect(fromPool(poolOf(rack, vdevs))).toBe(problem);
+  expect(gameAdapter.fromPool(poolOf(rack, vdevs))).toBe(problem);
 });
 
-it('passes roles to the tools that know them, and the data vdevs alone to the others', () => {
-  const pool = decodePool(encodePool(removalAdapter.toPool(presets.aux)));
+it('passes on a dRAID', () => {
+  const pool = poolOf('24*hdd8', 'draid2_8_2.0-23');
+  expect(encodePool(gameAdapter.toPool(take(gameAdapter, pool)))).toEqual(encodePool(pool));
+});
+
+const poolOfRemoval = (preset) => gameAdapter.toPool(removalCodec('', preset).initial);
+
+it('passes on the roles', () => {
+  const pool = decodePool(encodePool(poolOfRemoval(REMOVALS.aux)));
   expect(encodePool(pool).vdevs).toBe('raidz1.0-2~log.mirror.3-4~cache.stripe.5~spare.stripe.6');
-  expect(importPool(builderAdapter, pool)).toMatchObject({ vdevs: pool.vdevs, isForced: false });
-  const dataOnly = importPool({ ...builderAdapter, hasPurposes: false }, pool);
-  expect(dataOnly).toMatchObject({ vdevs: pool.vdevs.slice(0, 1) });
-  expect(dataOnly.rack.filter(Boolean)).toHaveLength(3);
+  expect(builderAdapter.fromPool(pool)).toMatchObject({ vdevs: pool.vdevs, isForced: false });
 });
 
-it('marks the pools that the removal check can pass on only in part', () => {
-  const partial = Object.entries(presets).filter(([, preset]) => removalAdapter.toPool(preset).isPartial);
+it('marks the pools that can be passed on only in part', () => {
+  const partial = Object.entries(REMOVALS).filter(([, preset]) => poolOfRemoval(preset).isPartial);
   expect(partial.map(([name]) => name)).toEqual(['mixed-ashift']);
 });
 
@@ -169,23 +157,24 @@ it.each([
     'zpool set feature@raidz_expansion=enabled tank',
     'zpool attach tank raidz2-0 sdg',
   ],
-  ['2*hdd4', 'mirror.0-1', 'plan.disks-missing'],
+  ['2*hdd4', 'mirror.0-1', 'zpool add tank mirror sdc sdd'],
 ])('suggests a target for %s as %s', (rack, vdevs, ...expected) => {
-  const answer = planPool(taskOf(take(plannerAdapter, poolOf(rack, vdevs))));
-  expect(
-    answer.ok ? answer.steps.map(({ command }) => command) : answer.obstacles.map(({ rule }) => rule),
-  ).toEqual(expected);
+  const { plan } = toolOf('en', { ...take(gameAdapter, poolOf(rack, vdevs)), question: 'plan' }).plan;
+  expect(plan.answer.steps.map(({ command }) => command)).toEqual(expected);
 });
 
+const removing = (pool: SharedPool, removed?: string) =>
+  toolOf('en', { ...take(gameAdapter, pool), question: 'remove', removed });
+
 it('checks a removal with the real disk sizes', () => {
-  const removal = take(removalAdapter, poolOf('2*hdd8~2*ssd960', 'mirror.0-1~mirror.2-3'));
-  expect(removeView(removal)).toMatchObject({ chosen: 'mirror-1', verdict: { isAllowed: true } });
-  expect(removeView({ ...removal, chosen: 'mirror-0' })).toMatchObject({ verdict: { isAllowed: false } });
+  const pool = poolOf('2*hdd8~2*ssd960', 'mirror.0-1~mirror.2-3');
+  expect(removing(pool).scene.attempt).toMatchObject({ move: { target: 'mirror-1' }, result: { ok: true } });
+  expect(removing(pool, 'mirror-0').scene.attempt.result).toMatchObject({ rule: 'no-space' });
 });
 
 it.each(Object.values(diskSizeRange))('handles disks of %i bytes', (bytes) => {
   const pool = poolOf(`4*${bytes}`, 'mirror.0-1~mirror.2-3');
-  expect(summaryText('en', removeView(take(removalAdapter, pool)))).toMatch(/not enough space(?!.*NaN)/);
+  expect(feedbackOf(removing(pool)).body).toContain('only if all data fits');
   expect(gameAdapter.toPool(take(gameAdapter, pool)).used).toBe(pool.used);
 });
 

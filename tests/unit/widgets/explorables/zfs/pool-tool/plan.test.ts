@@ -1,33 +1,44 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runSync } from '../../../../../../src/course/base/task.ts';
+import { taskOf } from '../../../../../../src/course/models/expansion/change.ts';
 import { diskCatalogue, versions } from '../../../../../../src/course/models/pool-design/design.ts';
 import { vdevKinds } from '../../../../../../src/course/models/pool-design/edit.ts';
-import { diskCount } from '../../../../../../src/course/models/pool-design/rows.ts';
-import { plannerView as search, taskOf } from '../../../../../../src/course/models/pool-planner/model.ts';
+import { diskCount, MAX_USED } from '../../../../../../src/course/models/pool-design/rows.ts';
+import { planLayout } from '../../../../../../src/course/models/pool-planner/model.ts';
 import {
-  limits,
+  gameOfRequest,
   type PlanRequest,
   type PuzzleName,
   puzzleNames,
   puzzles,
 } from '../../../../../../src/course/models/pool-planner/plan-request.ts';
 import type { Lang } from '../../../../../../src/i18n/language.ts';
-import {
-  obstacleText,
-  summaryText,
-} from '../../../../../../src/widgets/explorables/zfs/pool-planner/answer-text.ts';
-import { planRequestCodec } from '../../../../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
-import { beginSearch } from '../../../../../../src/widgets/explorables/zfs/pool-planner/usePlanView.ts';
+import { factsOf } from '../../../../../../src/widgets/explorables/zfs/pool-tool/facts.ts';
+import { feedbackOf } from '../../../../../../src/widgets/explorables/zfs/pool-tool/feedback.ts';
+import { planCodec } from '../../../../../../src/widgets/explorables/zfs/pool-tool/plan-link.ts';
+import { planFeedback } from '../../../../../../src/widgets/explorables/zfs/pool-tool/plan-text.ts';
+import { ifValid } from '../../../../../../src/widgets/explorables/zfs/pool-tool/settings.ts';
+import { beginSearch } from '../../../../../../src/widgets/explorables/zfs/pool-tool/usePlan.ts';
+import { planOf } from '../../../../course/models/pool-planner/planned.ts';
+import { toolOf } from './opened-tool.ts';
 
-const planView = (request: PlanRequest) => runSync(search(request));
+const settingsOf = (request: PlanRequest) => planCodec('', request).initial;
+const search = (request: PlanRequest) => planLayout(gameOfRequest(request), request.wanted);
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 
+/** The sentence and the three values that the tool shows. */
+function summary(lang: Lang, request: PlanRequest): string[] {
+  const tool = toolOf(lang, settingsOf(request));
+  const { title, body } = feedbackOf(tool);
+  return [`${title} ${body}`.trim(), ...factsOf(lang, tool.scene).map(({ value }) => value)].map(plain);
+}
+
 /** Returns the plan's commands, or the rules that make it impossible. */
 function outcome(request: PlanRequest): readonly string[] {
-  const view = planView(request);
-  if (view.kind === 'unclear') return ['unclear'];
+  const view = planOf(request);
+  if ('rule' in view) return [view.rule];
   const { answer } = view;
   return answer.ok ? answer.steps.map(({ command }) => command) : answer.obstacles.map(({ rule }) => rule);
 }
@@ -53,14 +64,17 @@ describe('the puzzles of the course', () => {
   it('the expansion is possible from 2.3 on, and is irreversible', () => {
     const request = { ...puzzles.expand, version: '2.3' } as const;
     expect(outcome(request)).toEqual(expectedPlans.expand);
-    expect(plain(summaryText('de', request, planView(request)))).toBe(
-      'Aus „RAIDZ1, 3 × 4 TB“ soll „RAIDZ1, 5 × 4 TB“ werden, mit OpenZFS 2.3. Es geht mit 3 Befehlen. Davon nicht umkehrbar: 3. Nutzbar sind heute 7,85 TB und danach 14,9 TB.',
-    );
+    expect(summary('de', request)).toEqual([
+      'Es geht mit 3 Befehlen.',
+      '7,85 → 14,9 TB',
+      'Eine beliebige Disk',
+      'Keiner',
+    ]);
   });
 
   it('asks for an upgrade first if the version cannot expand a RAIDZ', () => {
     const request = { ...puzzles.expand, version: '2.2' } as const;
-    expect(plain(summaryText('en', request, planView(request)))).toMatch(
+    expect(summary('en', request)[0]).toMatch(
       /Upgrade to Proxmox VE 9 first\. This requires at least OpenZFS 2\.3\.$/,
     );
   });
@@ -72,18 +86,13 @@ describe('the puzzles of the course', () => {
 });
 
 describe('an invalid plan request', () => {
-  it('is reported for a pool that is empty, impossible or too large', () => {
-    expect(planView({ ...puzzles.grow, wanted: [] }).kind).toBe('unclear');
-    const narrow = planView({
-      ...puzzles.grow,
-      wanted: [{ kind: 'raidz3', count: 2, sizes: [diskCatalogue.hdd4] }],
-    });
-    expect(narrow.kind === 'unclear' && narrow.problem.rule).toBe('spec.too-few-devices');
-    const free = Array.from({ length: 3 }, () => ({ count: 8, sizes: [diskCatalogue.hdd4] }) as const);
-    expect(planView({ ...puzzles.grow, free })).toMatchObject({ problem: { rule: 'request.too-large' } });
+  it('is reported for a target that is empty or impossible', () => {
+    expect(outcome({ ...puzzles.grow, wanted: [] })).toEqual(['request.no-data']);
+    const narrow = { kind: 'raidz3', count: 2, sizes: [diskCatalogue.hdd4] } as const;
+    expect(outcome({ ...puzzles.grow, wanted: [narrow] })).toEqual(['spec.too-few-devices']);
     const special = { ...puzzles.grow.start[0], purpose: 'special' } as const;
     const old = { ...puzzles.grow, version: '0.7', wanted: [...puzzles.grow.start, special] } as const;
-    expect(planView(old)).toMatchObject({ problem: { rule: 'request.no-special' } });
+    expect(outcome(old)).toEqual(['request.no-special']);
   });
 });
 
@@ -110,24 +119,32 @@ const anyRequest: fc.Arbitrary<PlanRequest> = fc.record({
   start: vdevRows,
   wanted: vdevRows,
   free: fc.array(fc.record({ count, sizes }), { maxLength: 4 }),
-  used: fc.integer({ min: 0, max: limits.used }),
+  used: fc.integer({ min: 0, max: MAX_USED }),
 });
 
+const openable = anyRequest.filter((request) => ifValid(settingsOf(request)) !== null);
+
 describe('any plan request', () => {
-  const codec = planRequestCodec('from-a-to-b', puzzles.expand);
+  const codec = planCodec('from-a-to-b', puzzles.expand);
 
   it('round-trips through the link', () => {
     fc.assert(
-      fc.property(anyRequest, (request) => {
-        expect(codec.decode(codec.encode(request))).toEqual(request);
+      fc.property(openable, (request) => {
+        fc.pre(request.wanted.length > 0);
+        const settings = settingsOf(request);
+        expect(codec.decode(codec.encode(settings))).toEqual(settings);
       }),
     );
   });
 
+  it('keeps an empty target in the link', () => {
+    expect(codec.decode(codec.encode(settingsOf({ ...puzzles.grow, wanted: [] }))).wanted).toEqual([]);
+  });
+
   it('names each disk once', () => {
     fc.assert(
-      fc.property(anyRequest, (request) => {
-        const task = taskOf(request);
+      fc.property(openable, (request) => {
+        const task = taskOf(gameOfRequest(request), []);
         const names = [...task.start.flatMap(({ disks }) => disks), ...task.free].map(({ name }) => name);
         expect(new Set(names).size).toBe(names.length);
         expect(names).toHaveLength(diskCount([...request.start, ...request.free]));
@@ -136,14 +153,11 @@ describe('any plan request', () => {
   });
 
   it('has an answer without unfilled placeholders, in both languages', () => {
-    const small = anyRequest.filter(({ start, free }) => diskCount([...start, ...free]) <= 8);
+    const small = openable.filter(({ start, free }) => diskCount([...start, ...free]) <= 8);
     fc.assert(
       fc.property(small, fc.constantFrom<Lang>('de', 'en'), (request, lang) => {
-        const view = planView(request);
-        const sentences = [summaryText(lang, request, view)];
-        if (view.kind === 'answer' && !view.answer.ok)
-          sentences.push(...view.answer.obstacles.map((obstacle) => obstacleText(lang, obstacle)));
-        expect(sentences.filter((sentence) => /\{\w+\}|undefined/.test(sentence))).toEqual([]);
+        const { title, body } = planFeedback(lang, planOf(request));
+        expect(title + body).not.toMatch(/^$|\{\w+\}|undefined/);
       }),
       { numRuns: 60 },
     );
@@ -151,14 +165,14 @@ describe('any plan request', () => {
 
   it.each([
     ['start', 'mirror.2'],
-    ['start', 'mirror.25.hdd4'],
+    ['start', 'mirror.49.hdd4'],
     ['start', 'mirror.2.0'],
     ['start', 'mirror.2.'],
     ['start', 'raidz9.2.hdd4'],
     ['start', 'mirror.-2.hdd4'],
     ['free', '1000000.hdd4'],
     ['wanted', 'x'],
-    ['wanted', 'special.raidz1.3.hdd4'],
+    ['wanted', 'log.raidz1.3.hdd4'],
     ['wanted', 'cache.mirror.2.hdd4'],
     ['zfs', '3.0'],
     ['used', '96'],
@@ -169,15 +183,16 @@ describe('any plan request', () => {
 });
 
 it('answers every preset at once, and defers a long search', () => {
-  for (const puzzle of Object.values(puzzles)) expect(beginSearch(puzzle).view).toEqual(planView(puzzle));
+  for (const puzzle of Object.values(puzzles))
+    expect(beginSearch(search(puzzle))).toEqual(runSync(search(puzzle)));
   const mirror = (size: number) => ({ kind: 'mirror', count: 2, sizes: [size] }) as const;
-  const large = beginSearch({
+  const large = search({
     ...puzzles.grow,
     start: [20e12, 4e12].map(mirror),
     free: [4e12, 1e12].map((size) => ({ count: 4, sizes: [size] })),
     wanted: [mirror(1e12), { kind: 'mirror', count: 3, sizes: [20e12, 1e12] }],
     used: 80,
   });
-  expect(large.view).toBeUndefined();
-  expect(large.task.next().done).toBe(false);
+  expect(beginSearch(large)).toBeUndefined();
+  expect(large.next().done).toBe(false);
 });

@@ -1,11 +1,10 @@
 import { assert, expect, it } from 'vitest';
-import { usableBytes } from '../../../../../src/course/models/expansion/capacity.ts';
-import { positionOf } from '../../../../../src/course/models/expansion/game.ts';
-import { parseMove } from '../../../../../src/course/models/expansion/move.ts';
-import { factsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/facts.ts';
-import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/feedback.ts';
-import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/game-view.ts';
-import { gameCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/settings.ts';
+import { usableBytes } from '../../../../../../src/course/models/expansion/capacity.ts';
+import { positionOf } from '../../../../../../src/course/models/expansion/game.ts';
+import { parseMove } from '../../../../../../src/course/models/expansion/move.ts';
+import { factsOf } from '../../../../../../src/widgets/explorables/zfs/pool-tool/facts.ts';
+import { gameViewOf } from '../../../../../../src/widgets/explorables/zfs/pool-tool/game-view.ts';
+import { detailsOn, feedbackOn, gameCodec, toolOf } from './opened-tool.ts';
 
 function viewOf(fields: Record<string, string>, planned?: string) {
   const game = gameCodec('game', 'free').decode({ level: 'free', ...fields });
@@ -21,9 +20,9 @@ it('has enough large disks to grow the RAIDZ after the opening move', () => {
   expect(usableBytes(pool.vdevs)).toBeGreaterThan(2 * usableBytes(attempt.before.vdevs));
 });
 
-it('says where to get free disks when there are none', () => {
-  const view = viewOf({ disks: '2*hdd4', vdevs: 'mirror.0-1' });
-  expect(feedbackOf('en', view).body).toMatch(/no free disks.*Enter your own pool/);
+it('offers a free disk to drag when the pool has none', () => {
+  const game = gameCodec('game', 'free').decode({ level: 'free', disks: '2*hdd4', vdevs: 'mirror.0-1' });
+  expect(toolOf('en', game).scene.pool.free).toEqual([{ name: 'sdc', sizeBytes: game.setup.rack[0] }]);
 });
 
 it.each([
@@ -32,14 +31,11 @@ it.each([
   ['raidz2.0-3', 'add tank special mirror sdg sdh', 'Drop more disks on “add”.'],
   ['raidz2.0-3', 'add tank sdg', 'Drop more disks on “add”.'],
 ])('asks for the missing disk beside %s for "%s"', (vdevs, move, advice) => {
-  expect(feedbackOf('en', viewOf({ vdevs }, move)).body).toContain(advice);
+  expect(feedbackOn('en', viewOf({ vdevs }, move)).body).toContain(advice);
 });
 
 it('explains why a special vdev changes the capacity', () => {
-  const [capacity] = factsOf(
-    'de',
-    viewOf({ moves: 'add.tank.raidz1.sdd.sde.sdf' }, 'add tank special mirror sdg sdh'),
-  );
-  expect(capacity?.value).toMatch(/15,8.TB → 15,9.TB/);
-  expect(capacity?.note).toContain('weniger Reserve zurückhält');
+  const view = viewOf({ moves: 'add.tank.raidz1.sdd.sde.sdf' }, 'add tank special mirror sdg sdh');
+  expect(factsOf('de', view)[0].value).toMatch(/15,8 → 15,9.TB/);
+  expect(detailsOn('de', view)).toMatch(/weniger Reserve/);
 });

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { gameAdapter } from '../../../../../src/course/models/expansion/adapter.ts';
-import { commandsOf } from '../../../../../src/course/models/expansion/commands.ts';
-import { positionOf } from '../../../../../src/course/models/expansion/game.ts';
-import { parseMove } from '../../../../../src/course/models/expansion/move.ts';
-import { poolKey } from '../../../../../src/simulator/zfs/planner/state.ts';
-import { drop, grab, OUTSIDE } from '../../../../../src/widgets/explorables/zfs/pool-tool/draft.ts';
-import { factsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/facts.ts';
-import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/feedback.ts';
+import { gameAdapter } from '../../../../../../src/course/models/expansion/adapter.ts';
+import { stepsOf } from '../../../../../../src/course/models/expansion/commands.ts';
+import { positionOf } from '../../../../../../src/course/models/expansion/game.ts';
+import { parseMove } from '../../../../../../src/course/models/expansion/move.ts';
+import { planScript } from '../../../../../../src/course/models/pool-planner/plan-script.ts';
+import { poolKey } from '../../../../../../src/simulator/zfs/planner/state.ts';
+import { drop, grab, OUTSIDE } from '../../../../../../src/widgets/explorables/zfs/pool-tool/draft.ts';
+import { factsOf } from '../../../../../../src/widgets/explorables/zfs/pool-tool/facts.ts';
 import {
   failureTestInput,
   gameViewOf,
-} from '../../../../../src/widgets/explorables/zfs/pool-tool/game-view.ts';
-import { groupsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/groups.ts';
-import { gameCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/settings.ts';
+} from '../../../../../../src/widgets/explorables/zfs/pool-tool/game-view.ts';
+import { groupsOf } from '../../../../../../src/widgets/explorables/zfs/pool-tool/groups.ts';
+import { detailsOn, feedbackOn, gameCodec } from './opened-tool.ts';
 
 const drawnDisks = (scene) =>
   groupsOf('en', scene).flatMap(({ disks }) => disks.map((disk) => ({ sectors: [], ...disk })));
@@ -27,8 +27,7 @@ function plan(command, fields = {}) {
   return {
     scene,
     disks,
-    on: (name) =>
-      disks[name].sectors.map(({ label, block }) => (block.isNew ? `(${label})` : label)).join(', '),
+    on: (name) => disks[name].sectors.map(({ label }) => label).join(', '),
     facts: factsOf('en', scene).map(({ value }) => value.replace(/\s/g, ' ')),
   };
 }
@@ -37,40 +36,35 @@ describe('a preview', () => {
   it('copies a mirror', () => {
     const { on, facts } = plan('attach tank sda sdc', MIRROR);
     expect(['sda', 'sdc'].map(on)).toEqual(['A, B, C', 'A, B, C']);
-    expect(facts).toEqual(['3.86 TB → 3.86 TB', 'any 2 disks', 'yes, with detach']);
+    expect(facts).toEqual(['3.86 TB', 'Any 2 disks', 'Yes, detach']);
   });
 
   it('leaves a new vdev empty', () => {
-    expect(['sda', 'sdc'].map(plan('add tank mirror sdc sdd', MIRROR).on)).toEqual(['A, B, C', '(D)']);
+    expect(['sda', 'sdc'].map(plan('add tank mirror sdc sdd', MIRROR).on)).toEqual(['A, B, C', '']);
   });
 
-  it('reflows a RAIDZ, and gives only new blocks the better ratio', () => {
+  it('reflows a RAIDZ, and promises the better ratio only for new blocks', () => {
     const { on, facts, scene } = plan('attach tank raidz1-0 sdd');
-    expect(['sda', 'sdb', 'sdc', 'sdd'].map(on)).toEqual([
-      'P A, B2, C1, (D2)',
-      'A1, P B, (D3)',
-      'A2, C2, (P D)',
-      'B1, P C, (D1)',
-    ]);
-    expect(facts).toEqual(['7.85 TB → 10.9 TB', 'any one disk', 'no']);
-    expect(feedbackOf('en', scene).body).toMatch(/\(2:1\).*3:1/);
+    expect(['sda', 'sdb', 'sdc', 'sdd'].map(on)).toEqual(['P A, B2, C1', 'A1, P B', 'A2, C2', 'B1, P C']);
+    expect(facts).toEqual(['7.85 → 10.9 TB', 'Any one disk', 'None']);
+    expect(feedbackOn('en', scene).body).toMatch(/\(2:1\).*3:1/);
   });
 
   it('uses larger disks only after the last one', () => {
     const first = plan('replace tank sda sde', MIRROR);
     expect(first.disks.sde.usableBytes).toBe(first.disks.sdb.sizeBytes);
-    expect(first.facts).toEqual(['3.86 TB → 3.86 TB', 'any one disk', 'yes, with replace']);
+    expect(first.facts).toEqual(['3.86 TB', 'Any one disk', 'Yes, replace']);
     const last = plan('replace tank sdb sdf', { ...MIRROR, moves: 'replace.tank.sda.sde' });
     expect(last.disks.sde.usableBytes).toBe(last.disks.sde.sizeBytes);
-    expect(last.facts).toEqual(['3.86 TB → 7.85 TB', 'any one disk', 'no']);
+    expect(last.facts).toEqual(['3.86 → 7.85 TB', 'Any one disk', 'None']);
   });
 
   it.each([
-    ['add tank mirror sdc sdd', MIRROR, 'yes, with remove'],
-    ['add -f tank sdd', {}, 'no'],
-    ['detach tank sda', MIRROR, 'yes, with attach'],
-    ['detach tank sda', { ...MIRROR, vdevs: 'mirror.0.4' }, 'no'],
-    ['remove tank mirror-0', { ...MIRROR, moves: 'add.tank.mirror.sde.sdf' }, 'yes, with add'],
+    ['add tank mirror sdc sdd', MIRROR, 'Yes, remove'],
+    ['add -f tank sdd', {}, 'None'],
+    ['detach tank sda', MIRROR, 'Yes, attach'],
+    ['detach tank sda', { ...MIRROR, vdevs: 'mirror.0.4' }, 'None'],
+    ['remove tank mirror-0', { ...MIRROR, moves: 'add.tank.mirror.sde.sdf' }, 'Yes, add'],
   ])('shows whether %s can be reversed', (command, fields, answer) => {
     expect(plan(command, fields).facts[2]).toBe(answer);
   });
@@ -90,7 +84,7 @@ describe('a preview', () => {
 
   it('can be tested with a failure', () => {
     const { scene } = plan('add -f tank sdd');
-    expect(feedbackOf('en', gameViewOf(scene.position, failureTestInput(scene))).title).toBe(
+    expect(feedbackOn('en', gameViewOf(scene.position, failureTestInput(scene))).title).toBe(
       'Test: sdd fails, and the whole pool is lost.',
     );
   });
@@ -104,21 +98,21 @@ describe('a preview', () => {
   it.each(['attach tank raidz1-0 sdd', 'add tank sdd'])('of %s is not shown in a level', (command) => {
     const { scene, on, facts } = plan(command, { level: 'widen' });
     expect(scene).toMatchObject({ canRun: true, attempt: undefined });
-    expect([on('sdd'), ...facts]).toEqual(['', '7.85 TB', 'any one disk']);
+    expect([on('sdd'), ...facts]).toEqual(['', '7.85 TB', 'Any one disk', '–']);
   });
 });
 
 function failing(moves, failed, fields = {}) {
   const game = gameCodec('game', 'free').decode({ level: 'free', moves, ...fields });
   const scene = gameViewOf(positionOf(game), { draft: { selected: [] }, failed });
-  return { scene, facts: factsOf('en', scene), feedback: feedbackOf('en', scene) };
+  return { scene, facts: factsOf('en', scene), feedback: feedbackOn('en', scene) };
 }
 
 describe('special, log, cache and spare', () => {
   it.each([{}, { level: 'second-raidz' }])(
     'warn of a special vdev beside RAIDZ before it is added',
     (fields) => {
-      const { body } = feedbackOf('en', plan('add tank special mirror sdd sde', fields).scene);
+      const { body } = feedbackOn('en', plan('add tank special mirror sdd sde', fields).scene);
       expect(body).toMatch(/destroys the pool.*never be removed/);
     },
   );
@@ -126,23 +120,23 @@ describe('special, log, cache and spare', () => {
   it('keep that warning when zpool refuses too little redundancy', () => {
     const { scene } = plan('add tank special sdd');
     expect(scene.attempt.result.message).toContain('pool uses raidz and new vdev is disk');
-    expect(feedbackOf('en', scene).body).toContain('never be removed');
+    expect(feedbackOn('en', scene).body).toContain('never be removed');
   });
 
   it.each([
-    ['special mirror sdd sde', {}, 'no'],
-    ['special mirror sdc sdd', MIRROR, 'yes, with remove'],
-    ['log sdd', {}, 'yes, with remove'],
-    ['cache sdd sde', {}, 'yes, with remove'],
-    ['spare sdd', {}, 'yes, with remove'],
+    ['special mirror sdd sde', {}, 'None'],
+    ['special mirror sdc sdd', MIRROR, 'Yes, remove'],
+    ['log sdd', {}, 'Yes, remove'],
+    ['cache sdd sde', {}, 'Yes, remove'],
+    ['spare sdd', {}, 'Yes, remove'],
   ])('say whether adding %s can be reversed', (words, fields, answer) => {
-    expect(plan(`add tank ${words}`, fields).facts.slice(1)).toEqual(['any one disk', answer]);
+    expect(plan(`add tank ${words}`, fields).facts.slice(1)).toEqual(['Any one disk', answer]);
   });
 
   const ALL = 'add.tank.cache.sdg.sdi~add.tank.special.mirror.sdd.sde~add.tank.log.sdf~add.tank.spare.sdh';
 
   it('are drawn by role, without data', () => {
-    const groups = groupsOf('en', failing(ALL).scene).slice(1, -2);
+    const groups = groupsOf('en', failing(ALL).scene).slice(1, -1);
     expect(groups.map(({ title, disks }) => `${title}: ${disks.map(({ name }) => name)}`)).toEqual([
       'special mirror-1: sdd,sde',
       'log: sdf',
@@ -174,7 +168,7 @@ describe('special, log, cache and spare', () => {
 describe('the figures', () => {
   it('quote zfs list in its own notation', () => {
     const { scene } = plan('attach tank raidz1-0 sdd', { disks: '4*3000000000000' });
-    expect(factsOf('de', scene)[0].note).toContain('zfs list zählt 7.14T');
+    expect(detailsOn('de', scene)).toMatch(/zfs list zeigt 7\.14T/);
   });
 
   it.each([
@@ -183,20 +177,21 @@ describe('the figures', () => {
     ['add.tank.special.mirror.sdd.sde', ['sdd', 'sde']],
   ])('show neither capacity nor redundancy for a lost pool', (moves, failed) => {
     expect(failing(moves, failed).facts).toMatchObject([
-      { value: 'nothing', tone: 'failed' },
-      { value: 'lost', tone: 'failed' },
+      { value: 'Nothing', tone: 'failed' },
+      { value: 'Lost', tone: 'failed' },
+      { value: 'Only a backup' },
     ]);
   });
 
   it('count the failed disks against the redundancy', () => {
-    expect(failing('', ['sda']).facts[1]).toMatchObject({ value: 'no disk', tone: 'degraded' });
+    expect(failing('', ['sda']).facts[1]).toMatchObject({ value: 'No disk', tone: 'failed' });
   });
 
   it('come with the command that makes a default pool grow', () => {
     const { attempt } = plan('replace tank sdb sdf', { ...MIRROR, moves: 'replace.tank.sda.sde' }).scene;
-    expect(commandsOf(attempt)).toEqual([
-      'zpool replace tank sdb sdf &&',
-      'zpool wait tank && zpool online -e tank sdf',
+    expect(planScript({ pool: 'tank', version: '2.4' }, stepsOf(attempt))).toEqual([
+      'zpool replace -w tank sdb sdf &&',
+      'zpool online -e tank sdf',
     ]);
   });
 });
