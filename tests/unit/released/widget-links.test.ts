@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { LEVEL_IDS } from '../../../src/course/models/expansion/levels.ts';
+import { diskCatalogue } from '../../../src/course/models/pool-design/design.ts';
 import { presetDesigns } from '../../../src/course/models/pool-design/presets.ts';
 import { puzzles } from '../../../src/course/models/pool-planner/plan-request.ts';
-import { presets } from '../../../src/course/models/remove-check/case.ts';
 import { brokenParts, SAFEGUARDS } from '../../../src/course/models/shop-game/game.ts';
 import { presetDiagrams } from '../../../src/widgets/explorables/availability/block-builder/presets.ts';
 import { builderCodec as blockCodec } from '../../../src/widgets/explorables/availability/block-builder/settings.ts';
@@ -25,15 +25,14 @@ import { codec as migrationCodec } from '../../../src/widgets/explorables/cluste
 import { codecFor as votesCodec } from '../../../src/widgets/explorables/cluster/quorum/settings.ts';
 import { codec as replicationCodec } from '../../../src/widgets/explorables/cluster/replication/settings.ts';
 import { fillCodec } from '../../../src/widgets/explorables/zfs/fill-level/settings.ts';
-import { planRequestCodec } from '../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
 import { decodePool, encodePool } from '../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
-import { gameCodec } from '../../../src/widgets/explorables/zfs/pool-tool/settings.ts';
+import { planCodec } from '../../../src/widgets/explorables/zfs/pool-tool/plan-link.ts';
+import { REMOVALS, removalCodec } from '../../../src/widgets/explorables/zfs/pool-tool/removal-link.ts';
 import { codec as rebuildCodec } from '../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
-import { removeCodec } from '../../../src/widgets/explorables/zfs/remove-check/settings.ts';
 import { builderCodec } from '../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
 import { GAME_ANCHOR, GAME_CODEC } from '../../../src/widgets/figures/shop-game/link.ts';
 import { gameTexts } from '../../../src/widgets/figures/shop-game/texts.ts';
-import { trimPunctuation } from '../../../src/widgets/ui/frame/fragment.ts';
+import { type Fields, trimPunctuation } from '../../../src/widgets/ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../src/widgets/ui/frame/useLinkedSettings.ts';
 import {
   ALL_SAMPLES,
@@ -44,15 +43,16 @@ import {
   linkKind,
   samplesOf,
 } from '../../released/samples.ts';
+import { gameCodec } from '../widgets/explorables/zfs/pool-tool/opened-tool.ts';
 
 const CODECS: readonly SettingsCodec<unknown>[] = [
   comparisonCodec('arena', presetSettings('F3')),
   blockCodec('block-builder', presetDiagrams(String).chain),
   calculatorCodec('calculator', calculatorPresets.server),
   fillCodec('fill-level'),
-  ...Object.values(puzzles).map((puzzle) => planRequestCodec('from-a-to-b', puzzle)),
+  ...Object.values(puzzles).map((puzzle) => planCodec('from-a-to-b', puzzle)),
   rulerCodec('nines-ruler', 'year'),
-  ...Object.values(presets).map((preset) => removeCodec('remove-check', preset)),
+  ...Object.values(REMOVALS).map((preset) => removalCodec('remove-check', preset)),
   timelineCodec('timeline-scale', timelinePresets.tight),
   builderCodec('vdev-builder', presetDesigns['six-raidz2']),
   yearsCodec('years'),
@@ -64,14 +64,84 @@ const CODECS: readonly SettingsCodec<unknown>[] = [
   gameCodec('expansion-game', LEVEL_IDS[0]),
 ];
 
+const { hdd4, ssd960 } = diskCatalogue;
+const times = (count: number, value: unknown) => Array(count).fill(value);
+const MIRROR = { type: 'mirror' };
+const raidz = (parity: number) => ({ type: 'raidz', parity });
+const PLAN = { level: 'free', moves: [], question: 'plan' };
+
+/** The pool tool writes the links of its two predecessors in its own format. This is what they mean, by their pool. */
+const MEANINGS = {
+  'raidz1.3.hdd4': {
+    ...PLAN,
+    version: '2.3',
+    setup: { rack: times(5, hdd4), vdevs: [{ layout: raidz(1), disks: [0, 1, 2] }], ashift: 12, used: 72 },
+    wanted: [{ kind: 'raidz2', count: 6, sizes: [hdd4] }],
+  },
+  'mirror.3.6000000000000_6000000000000_10000000000000': {
+    ...PLAN,
+    version: '2.4',
+    setup: {
+      rack: [6e12, 6e12, 10e12, ...times(6, hdd4)],
+      vdevs: [{ layout: MIRROR, disks: [0, 1, 2] }],
+      ashift: 12,
+      used: 60,
+    },
+    wanted: times(4, { kind: 'mirror', count: 2, sizes: [hdd4] }),
+  },
+  'raidz2.4.14000000000000': {
+    ...PLAN,
+    version: '2.4',
+    setup: {
+      rack: [...times(4, 14e12), ...times(6, hdd4), 14e12],
+      vdevs: [{ layout: raidz(2), disks: [0, 1, 2, 3] }],
+      ashift: 12,
+      used: 60,
+    },
+    wanted: [
+      { kind: 'raidz2', count: 5, sizes: [14e12] },
+      { purpose: 'special', kind: 'mirror', count: 3, sizes: [ssd960] },
+      { purpose: 'cache', kind: 'stripe', count: 1, sizes: [ssd960] },
+    ],
+  },
+  'data.mirror.2.9~data.mirror.3.12': {
+    level: 'free',
+    moves: [],
+    question: 'remove',
+    version: '2.2',
+    setup: {
+      rack: times(5, ssd960),
+      vdevs: [
+        { layout: MIRROR, disks: [0, 1] },
+        { layout: MIRROR, disks: [2, 3, 4] },
+      ],
+      ashift: 9,
+      ashifts: [9, 12],
+      used: 45,
+    },
+    trouble: 'checkpoint',
+    removed: 'mirror-1',
+  },
+};
+
+function expectKept(id: string | undefined, fields: Fields): void {
+  const codecs = CODECS.filter((codec) => codec.id === id);
+  expect(codecs).not.toEqual([]);
+  const isRewritten = (id === 'from-a-to-b' || id === 'remove-check') && !fields.level;
+  for (const { encode, decode } of codecs) {
+    const settings = decode(fields);
+    if (isRewritten)
+      expect([settings, decode(encode(settings))]).toEqual(times(2, MEANINGS[fields.start ?? fields.rows]));
+    else expect(encode(settings)).toMatchObject(fields);
+  }
+}
+
 const EXPLORABLES = LINKS.filter((sample) =>
   ['explorable', 'embedded', 'figure', 'comparison', 'changed pool'].includes(linkKind(sample)),
 );
 
 test.each(EXPLORABLES)('$name keeps every field', (sample) => {
-  const codec = CODECS.find(({ id }) => id === sample.id);
-  const fields = fieldsOf(sample);
-  expect(codec?.encode(codec.decode(fields))).toMatchObject(fields);
+  expectKept(sample.id, fieldsOf(sample));
 });
 
 test.each(LINKS.filter((sample) => linkKind(sample) === 'pool alone'))('$name keeps the pool', (sample) => {
@@ -86,9 +156,7 @@ test.each(LINKS.filter((sample) => linkKind(sample).endsWith(' pool')))(
     const fields = fieldsOf({ ...sample, id: 'pool' });
     const pool = decodePool(fields);
     expect(pool && encodePool(pool)).toEqual(fields);
-    const codec = CODECS.find(({ id }) => id === linkedWidget(sample));
-    const settings = fieldsOf({ ...sample, id: linkedWidget(sample) });
-    expect(codec?.encode(codec.decode(settings))).toMatchObject(settings);
+    expectKept(linkedWidget(sample), fieldsOf({ ...sample, id: linkedWidget(sample) }));
   },
 );
 
