@@ -3,11 +3,14 @@ import { globSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
+import { EXAMPLE } from '../../../src/course/models/expansion/own-pool.ts';
 import { presetDesigns } from '../../../src/course/models/pool-design/presets.ts';
 import { LANGUAGES } from '../../../src/i18n/language.ts';
-import FromAToB from '../../../src/widgets/explorables/zfs/pool-planner/FromAToB.tsx';
-import ExpansionGame from '../../../src/widgets/explorables/zfs/pool-tool/ExpansionGame.tsx';
-import RemoveCheck from '../../../src/widgets/explorables/zfs/remove-check/RemoveCheck.tsx';
+import { EXTRAS } from '../../../src/widgets/explorables/zfs/pool-tool/extras.ts';
+import FromAToB from '../../../src/widgets/explorables/zfs/pool-tool/FromAToB.tsx';
+import { PoolTool } from '../../../src/widgets/explorables/zfs/pool-tool/PoolTool.tsx';
+import RemoveCheck from '../../../src/widgets/explorables/zfs/pool-tool/RemoveCheck.tsx';
+import { type Settings, toolCodec } from '../../../src/widgets/explorables/zfs/pool-tool/settings.ts';
 import { NextMoves } from '../../../src/widgets/explorables/zfs/vdev-builder/NextMoves.tsx';
 
 const COMMAND = /\bzpool (?:add|attach|detach|remove|replace|split)\b/;
@@ -31,6 +34,10 @@ function expectWarnings(
   expect(withCommand).not.toEqual([]);
   expect(withCommand.filter(({ text }) => !isWarned(text)).map(({ path }) => path)).toEqual([]);
 }
+
+const BOOT_POOL = { pool: 'rpool', disks: ['sda3', 'sdb3', 'sdc3'], vdevs: ['0'] };
+const codecWith = (settings: Partial<Settings>) =>
+  toolCodec('tool', { level: 'free', setup: EXAMPLE, version: '2.4', moves: [], ...settings });
 
 describe('the boot loader warning', () => {
   const pages = filesOf('content/docs/**/*.mdx').filter(
@@ -85,7 +92,9 @@ describe('the boot loader warning', () => {
       <FromAToB key="steps" lang={lang} puzzle="grow" />,
       <FromAToB key="new-pool" lang={lang} puzzle="parity" />,
       <RemoveCheck key="removal" lang={lang} />,
-      <ExpansionGame key="game" lang={lang} level="free" />,
+      // The page loads the extras when the reader opens "Do it on a real pool".
+      <PoolTool key="way" lang={lang} codec={codecWith({ question: 'add' })} extras={EXTRAS} />,
+      <PoolTool key="boot-pool" lang={lang} codec={codecWith({ names: BOOT_POOL })} />,
       <NextMoves key="builder" lang={lang} design={presetDesigns['six-raidz2']} moves={[]} />,
     ]) {
       const [, text, link] = /boot-warning">(.*?)<a href="(.*?)"/.exec(render(tool)) ?? [];

@@ -11,8 +11,6 @@ const TOOLS = {
   'availability-calculator': { titles: ['calculator:title', 'landing:calculator'], links: [] },
   'vdev-builder': { titles: ['vdev-builder:title'], links: ['my-cluster:pool.builder'] },
   'vdev-expansion': { titles: ['pool-tool:title', 'landing:pool'], links: [] },
-  'pool-planner': { titles: ['from-a-to-b:title'], links: ['my-cluster:pool.planner'] },
-  'vdev-removal': { titles: ['remove-check:title'], links: [] },
 };
 const FORMER_NAMES = /vdev builder|vdev-Baukasten|expansion planner|removal check/i;
 

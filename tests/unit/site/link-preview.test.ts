@@ -49,9 +49,12 @@ describe('the committed pictures', () => {
 });
 
 it('gives the entry pages and each tool a picture of its own, and other pages a general one', () => {
+  const poolQuestions = ['tools/pool-planner', 'tools/vdev-removal'];
+  expect(poolQuestions.map(previewOf)).toEqual(['expansion', 'expansion']);
   const tools = readdirSync('content/docs/tools')
     .filter((file) => file !== 'index.mdx')
-    .map((file) => `tools/${file.replace('.mdx', '')}`);
+    .map((file) => `tools/${file.replace('.mdx', '')}`)
+    .filter((slug) => !poolQuestions.includes(slug));
   const entries = ['', 'course', 'demo', 'presenter/webinar', 'my-cluster', ...tools];
   expect(new Set(entries.map(previewOf)).size).toBe(entries.length);
   expect(['zfs/copy-on-write', 'how-to/grow-pool', '404'].map(previewOf)).toEqual(['course', 'home', 'home']);

@@ -115,17 +115,28 @@ export const CASES = [
   },
   {
     name: 'mirroring a single disk beside a RAIDZ',
-    places: ['zfs-limits/shrinking', 'content/i18n/remove-check#no.stopgap'],
+    places: ['zfs-limits/shrinking', 'content/i18n/pool-tool#result.stopgap'],
     start: { pools: RAIDZ, broken: 'PMX1# zpool add -f tank sdd' },
     lines: ['PMX1# zpool attach tank sdd sde'],
     shows: ['PMX1# zpool status tank', /mirror-1/],
   },
   {
     name: 'taking a disk out of a mirror',
-    places: ['content/i18n/remove-check#no.mirror-member'],
+    places: ['content/i18n/pool-tool#rule.not-top-level'],
     start: { pools: [{ ...MIRROR, vdevs: 'mirror sda sdb sdc' }] },
     lines: ['PMX1# zpool detach tank sdc'],
     costs: ['fewer-disks'],
+    shows: ['PMX1# zpool status tank', /state: ONLINE/],
+  },
+  {
+    name: 'swapping a disk without a free bay',
+    places: ['content/i18n/pool-extras#real.replace'],
+    start: { pools: [MIRROR] },
+    lines: [
+      'PMX1# zpool offline tank sdb',
+      '@ fault pull-disk PMX1 sdb',
+      'PMX1# zpool replace -w tank sdb sdc',
+    ],
     shows: ['PMX1# zpool status tank', /state: ONLINE/],
   },
   {

@@ -71,8 +71,8 @@ tested:
   src/course/models/pool-design:
     by: [course/models/pasted/sweep, course/models/pasted/move]
     commands: [zpool add, zpool attach, zpool create, zpool detach, zpool remove, zpool replace]
-  src/course/models/pool-planner: { by: course/models/pasted/sweep, commands: [zpool attach] }
-  src/widgets/explorables/zfs/remove-check: { by: course/models/pasted/sweep, commands: [zpool checkpoint, zpool remove] }
+  src/course/models/expansion: { by: course/models/pasted/sweep, commands: [zpool add] }
+  src/widgets/explorables/zfs/pool-tool: { by: course/models/expansion/removal, commands: [zpool checkpoint] }
   src/widgets/explorables/zfs/vdev-builder: { by: course/models/pasted/sweep, commands: [zpool create] }
 
 # The page leaves the procedure to a guide that plays it, and links to that guide. Or another step of the guide plays it.
@@ -128,7 +128,7 @@ harmless:
 readersChoice:
   how-to/move-to-new-pool#stop-if-other-files: [delete data]
   how-to/move-to-new-pool#stop-if-too-small: [delete data]
-  content/i18n/from-a-to-b#rebuildTooSmall: [delete data]
+  content/i18n/pool-extras#rebuildTooSmall: [delete data]
   content/i18n/my-cluster-fixes#fix.cephReserve: [delete data]
   content/i18n/my-cluster-fixes#fix.fullPool: [delete data]
   content/i18n/my-cluster-fixes#fix.localStorage: [delete data]
@@ -168,7 +168,7 @@ simulatorOnly:
   terminal: [systemctl stop corosync]
   content/i18n/arena#kind.expected-votes: [pvecm expected]
   content/i18n/exam#*: [shut down a node]
-  content/i18n/pool-tool#*: [pull a disk, delete data]
+  content/i18n/pool-tool#*: [pull a disk]
   content/i18n/figure-*: [shut down a node, restart something, pull a cable, delete data]
   content/i18n/placement#lost: [restart something]
   content/i18n/power-cut#*: [shut down a node]
@@ -240,15 +240,13 @@ named:
   content/course.yaml: [shut down a node, pull a disk, delete data]
   content/diagrams/replication-run: [delete data]
   content/i18n/click-path#reason.pool-devices: [delete data]
-  content/i18n/from-a-to-b#move.create: [pull a disk]
+  content/i18n/pool-extras#move.create: [pull a disk]
   content/i18n/my-cluster#why.*: [pvecm expected]
   content/i18n/my-cluster-fixes#fix.haFrozen: [restart something]
   content/i18n/my-cluster-fixes#fix.note.bootPool: [delete data]
   content/quizzes/*: [shut down a node, reboot a node, pull a cable, pull a disk, delete data]
   content/diagrams/remove-vdev: [zpool remove]
   content/i18n/link-preview#expansion.alt: [zpool attach]
-  content/i18n/link-preview#removal.alt: [zpool remove]
-  content/i18n/link-preview#removal.line: [zpool remove]
   content/i18n/scene#damaged.bench-lines: [zpool create]
   content/i18n/timeline#phase.dataset-destroyed: [zfs destroy]
   content/i18n/vdev-builder#issue.option: [zpool create]

@@ -27,6 +27,8 @@ it.each([
   ['how-to/grow-pool', 'guides'],
   ['glossary', 'guides'],
   ['my-cluster', 'tools'],
+  ['tools/pool-planner', 'tools'],
+  ['tools/vdev-removal', 'tools'],
   ['presenter/webinar', 'teach'],
   ['tools-old', undefined],
 ])('finds the section of %s', (slug, id) => {
@@ -37,8 +39,7 @@ it.each([
   ['terminal', 'sandbox'],
   ['quiz', 'review'],
   ['tools/vdev-builder', 'pools'],
-  ['tools/pool-planner', 'pools'],
-  ['tools/vdev-removal', 'pools'],
+  ['tools/vdev-expansion', 'pools'],
 ])('shows %s as a tab of %s', (slug, label) => {
   expect(entryOf(slug)?.label).toBe(label);
 });
