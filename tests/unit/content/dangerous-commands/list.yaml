@@ -234,7 +234,6 @@ named:
   how-to/back-up-and-restore#shut-the-guest-down: [pull a disk]
   simulation#measurements-behind-the-figures: [pull a cable]
   sources/checking-sources#compare-the-sources-version-with-yours: [delete data]
-  tools/index: [delete data]
   zfs/index#what-you-will-learn: [delete data]
   zfs/snapshots#a-snapshot-keeps-the-old-blocks: [delete data]
   content/course.yaml: [shut down a node, pull a disk, delete data]

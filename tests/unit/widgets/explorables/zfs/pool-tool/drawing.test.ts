@@ -36,7 +36,7 @@ describe('a preview', () => {
   it('copies a mirror', () => {
     const { on, facts } = plan('attach tank sda sdc', MIRROR);
     expect(['sda', 'sdc'].map(on)).toEqual(['A, B, C', 'A, B, C']);
-    expect(facts).toEqual(['3.86 TB', 'Any 2 disks', 'Yes, detach']);
+    expect(facts).toEqual(['3.86 TB', 'Any 2 disks', 'Yes, with detach']);
   });
 
   it('leaves a new vdev empty', () => {
@@ -53,18 +53,18 @@ describe('a preview', () => {
   it('uses larger disks only after the last one', () => {
     const first = plan('replace tank sda sde', MIRROR);
     expect(first.disks.sde.usableBytes).toBe(first.disks.sdb.sizeBytes);
-    expect(first.facts).toEqual(['3.86 TB', 'Any one disk', 'Yes, replace']);
+    expect(first.facts).toEqual(['3.86 TB', 'Any one disk', 'Yes, with replace']);
     const last = plan('replace tank sdb sdf', { ...MIRROR, moves: 'replace.tank.sda.sde' });
     expect(last.disks.sde.usableBytes).toBe(last.disks.sde.sizeBytes);
     expect(last.facts).toEqual(['3.86 → 7.85 TB', 'Any one disk', 'None']);
   });
 
   it.each([
-    ['add tank mirror sdc sdd', MIRROR, 'Yes, remove'],
+    ['add tank mirror sdc sdd', MIRROR, 'Yes, with remove'],
     ['add -f tank sdd', {}, 'None'],
-    ['detach tank sda', MIRROR, 'Yes, attach'],
+    ['detach tank sda', MIRROR, 'Yes, with attach'],
     ['detach tank sda', { ...MIRROR, vdevs: 'mirror.0.4' }, 'None'],
-    ['remove tank mirror-0', { ...MIRROR, moves: 'add.tank.mirror.sde.sdf' }, 'Yes, add'],
+    ['remove tank mirror-0', { ...MIRROR, moves: 'add.tank.mirror.sde.sdf' }, 'Yes, with add'],
   ])('shows whether %s can be reversed', (command, fields, answer) => {
     expect(plan(command, fields).facts[2]).toBe(answer);
   });
@@ -125,10 +125,10 @@ describe('special, log, cache and spare', () => {
 
   it.each([
     ['special mirror sdd sde', {}, 'None'],
-    ['special mirror sdc sdd', MIRROR, 'Yes, remove'],
-    ['log sdd', {}, 'Yes, remove'],
-    ['cache sdd sde', {}, 'Yes, remove'],
-    ['spare sdd', {}, 'Yes, remove'],
+    ['special mirror sdc sdd', MIRROR, 'Yes, with remove'],
+    ['log sdd', {}, 'Yes, with remove'],
+    ['cache sdd sde', {}, 'Yes, with remove'],
+    ['spare sdd', {}, 'Yes, with remove'],
   ])('say whether adding %s can be reversed', (words, fields, answer) => {
     expect(plan(`add tank ${words}`, fields).facts.slice(1)).toEqual(['Any one disk', answer]);
   });
