@@ -116,8 +116,10 @@ function evacuationRefusal(target: Target): MoveResult | undefined {
 
 function remove(target: Target): MoveResult {
   const { pool, vdev, member, trouble, refuse } = target;
-  if (trouble === 'checkpoint') return refuse('checkpoint', 'checkpoint.exists');
-  if (member && vdev.layout.type !== 'disk') return refuse('not-top-level', 'remove.not-removable');
+  const isMember = member && vdev.layout.type !== 'disk';
+  const lasting = isEssential(vdev) && !isMember ? layoutRule(target) : undefined;
+  if (trouble === 'checkpoint') return refuse(lasting ?? 'checkpoint', 'checkpoint.exists');
+  if (isMember) return refuse('not-top-level', 'remove.not-removable');
   const others = pool.vdevs.filter((other) => other !== vdev);
   const free = [...pool.free, ...vdev.disks];
   if (!isEssential(vdev)) return { ok: true, pool: { ...pool, vdevs: others, free }, effect: 'release' };

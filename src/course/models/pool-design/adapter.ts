@@ -8,11 +8,12 @@ import { problemsOf } from './problems.ts';
 /** The fill level in percent that is passed to other tools by default, because the builder has no such setting. */
 const SAMPLE_USED = 40;
 
-/** The builder has no use for free disks, but passes on those that it received while their slots are empty. */
-function withFreeDisks(rack: readonly number[], received: SharedPool): readonly number[] {
-  const filled = [...rack];
-  for (const slot of unassignedSlots(received)) filled[slot] ||= received.rack[slot] ?? 0;
-  return Array.from(filled, (bytes = 0) => bytes);
+/** The builder shows no free disks, so it passes on only those that it received, while their slots are unused. */
+function rackToPass(design: Design, received: SharedPool | undefined): readonly number[] {
+  const unused = unassignedSlots(design);
+  const rack = design.rack.map((bytes, slot) => (unused.includes(slot) ? 0 : bytes));
+  if (received) for (const slot of unassignedSlots(received)) rack[slot] ||= received.rack[slot] ?? 0;
+  return Array.from(rack.slice(0, rack.findLastIndex(Boolean) + 1), (bytes = 0) => bytes);
 }
 
 export const builderAdapter: PoolAdapter<Design> = {
@@ -22,11 +23,11 @@ export const builderAdapter: PoolAdapter<Design> = {
     // The pool exists, so the builder must not refuse mixed vdevs.
     return { ...design, isForced: problemsOf(design).overridable.length > 0 };
   },
-  toPool: ({ rack, vdevs, ashift, version }, received) => ({
-    rack: received ? withFreeDisks(rack, received) : rack,
-    vdevs,
-    ashift,
-    version,
+  toPool: (design, received) => ({
+    rack: rackToPass(design, received),
+    vdevs: design.vdevs,
+    ashift: design.ashift,
+    version: design.version,
     used: received?.used ?? SAMPLE_USED,
   }),
 };

@@ -48,10 +48,6 @@ export function blockName(index: number): string {
   return prefix + BLOCK_LETTERS.charAt(index % length);
 }
 
-export function scaleOf(disks: readonly PlanDisk[], rows: number): Scale {
-  return { largestBytes: Math.max(1, ...disks.map(({ sizeBytes }) => sizeBytes)), rows };
-}
-
 export function rowsOf(bytes: number, { largestBytes, rows }: Scale): number {
   return Math.max(1, Math.round((rows * bytes) / largestBytes));
 }

@@ -72,7 +72,7 @@ export function requiredDisks({ kind, count }: Pick<VdevRow, 'kind' | 'count'>):
 }
 
 /** The rack slots of each row. Disks beyond `places` get the first unused slots. */
-export function placeRows(rows: readonly DiskRow[], places: readonly number[] = []): number[][] {
+function placeRows(rows: readonly DiskRow[], places: readonly number[] = []): number[][] {
   const unused = [...new Set([...places, ...Array(diskCount(rows)).keys()])];
   return rows.map(({ count }) => unused.splice(0, count));
 }

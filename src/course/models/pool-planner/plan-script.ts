@@ -12,7 +12,7 @@ function copiesData(step: Step): boolean {
 }
 
 /** The step's command, which returns only when its data has been copied. The option `-w` came with OpenZFS 2.0. */
-export function stepCommand({ pool, version }: Target, step: Step): string {
+function stepCommand({ pool, version }: Target, step: Step): string {
   if (!copiesData(step)) return step.command;
   if (isAtLeast(version, '2.1')) return step.command.replace(/^zpool \w+/, '$& -w');
   return `${step.command} && sleep 10 && while zpool status ${pool} | grep -q 'in progress'; do sleep 10; done`;

@@ -54,7 +54,7 @@ function ashiftsOf(pool: Pool, ...classes: TopLevel['allocationClass'][]): Reado
  * Returns a refusal if the pool's layout rules out evacuating this vdev. That needs equal ashifts, and no raidz,
  * dRAID or nested mirror in the pool.
  */
-export function removalLayoutRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined {
+function removalLayoutRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined {
   const data = ashiftsOf(pool, 'normal');
   if (data.size > 1) return { rule: 'remove.ashift-differs' };
   if (top.allocationClass !== 'normal') {

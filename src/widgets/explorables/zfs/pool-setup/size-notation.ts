@@ -29,7 +29,7 @@ export function sizeText(lang: Lang, bytes: number): string {
 }
 
 /** Formats a row's disks with their counts, such as `2 × 4 TB + 1 × 8 TB`. */
-export function disksText(lang: Lang, row: DiskRow): string {
+function disksText(lang: Lang, row: DiskRow): string {
   return equalRuns(sizesOf(row))
     .map(({ count, sizes: [bytes = 0] }) => `${count} × ${sizeText(lang, bytes)}`)
     .join(' + ');

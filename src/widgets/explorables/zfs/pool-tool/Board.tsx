@@ -7,11 +7,12 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { contentsOf } from '../../../../course/models/expansion/contents.ts';
 import { POOL } from '../../../../course/models/expansion/levels.ts';
 import { formatMove } from '../../../../course/models/expansion/move.ts';
+import { SLOT_NAMES } from '../../../../course/models/expansion/own-pool.ts';
 import { allDisks } from '../../../../course/models/expansion/pool.ts';
 import { obstructionOf } from '../../../../course/models/expansion/ways.ts';
 import { lostBlocks, rowsOf } from '../../../../course/models/pool-design/blocks.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
-import type { Part } from '../pool-drawing/parts.ts';
+import type { DrawnGroup, Part } from '../pool-drawing/parts.ts';
 import { type Draft, drop, EMPTY_DRAFT, grab, moveTo, pick, vdevAt } from './draft.ts';
 import { groupsOf } from './groups.ts';
 import { animateSectors } from './motion.ts';
@@ -72,11 +73,14 @@ export function Board({ tool }: { readonly tool: Tool }): JSX.Element {
   // Without its metadata, no block of the pool can be found.
   const unreadable =
     scene.lost?.purpose === 'special' ? allDisks(scene.pool).map(({ name }) => name) : (failed ?? []);
+  const isNotOwned = ({ disks: [first] }: DrawnGroup): boolean =>
+    !position.goal && SLOT_NAMES.indexOf(first?.name ?? '') >= linked.settings.setup.rack.length;
   const groups = groupsOf(lang, scene)
     .filter(({ kind }) => canMove || kind === 'vdev' || scene.change)
     .map((group) => ({
       ...group,
-      title: tool.named(group.title),
+      title:
+        group.kind === 'free' && isNotOwned(group) ? toolTexts(lang)('newDisk') : tool.named(group.title),
       disks: group.disks.map((disk) => ({ ...disk, label: shortName(tool.named(disk.name)) })),
     }));
   const disks = groups.flatMap((group) => group.disks);

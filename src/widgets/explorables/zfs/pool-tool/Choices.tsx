@@ -32,6 +32,14 @@ function titleOf({ lang, scene }: Tool, { kind, vdev, incoming }: Way): string {
   return text(hasSeveral ? `way.${kind}.in` : `way.${kind}`, { name: vdevName(vdev) });
 }
 
+/** On a phone, the pinned result can grow over the button, which must then come out from under it. */
+const toggle =
+  (tool: Tool, kind: Question) =>
+  ({ currentTarget }: JSX.TargetedMouseEvent<HTMLElement>): void => {
+    tool.ask(tool.linked.settings.question === kind ? undefined : kind);
+    requestAnimationFrame(() => currentTarget.scrollIntoView({ block: 'nearest' }));
+  };
+
 function WayCard({ tool, way }: { readonly tool: Tool; readonly way: Way }): JSX.Element {
   const { lang, linked } = tool;
   const {
@@ -45,19 +53,20 @@ function WayCard({ tool, way }: { readonly tool: Tool; readonly way: Way }): JSX
   const traits = [
     buyText(lang, way.bought),
     bays > 0 ? text.plural('bays', bays) : text('noBay'),
-    text(wayBack(way.attempts, tool.scene.position.conditions).ok ? 'hasWayBack' : 'noWayBack'),
+    text(
+      wayBack(way.attempts, tool.scene.position.conditions).ok
+        ? kind === 'add'
+          ? 'hasWayBack.space'
+          : 'hasWayBack'
+        : 'noWayBack',
+    ),
   ];
   return (
     <li>
-      <button
-        type="button"
-        class="pool-way"
-        aria-pressed={isChosen}
-        onClick={() => tool.ask(isChosen ? undefined : kind)}
-      >
+      <button type="button" class="pool-way" aria-pressed={isChosen} onClick={toggle(tool, kind)}>
         <b>{tool.named(titleOf(tool, way))}</b>{' '}
         <b>{kind === 'protect' ? text('safer') : `+${decimalText(gainOf(way.attempts), lang, 2)}`}</b>{' '}
-        <small>{traits.join(' · ')}</small>
+        <small>{traits.map((trait, at) => [at > 0 && ' · ', <span key={trait}>{trait}</span>])}</small>
       </button>
       {isChosen && sizeFloor !== undefined && (
         <Select
@@ -72,6 +81,12 @@ function WayCard({ tool, way }: { readonly tool: Tool; readonly way: Way }): JSX
     </li>
   );
 }
+
+export const BackToWays = ({ tool }: { readonly tool: Tool }): JSX.Element => (
+  <button type="button" class="button-link" onClick={() => tool.ask()}>
+    {toolTexts(tool.lang)('toWays')}
+  </button>
+);
 
 /** The two things that decide a removal besides the layout: which vdev it is, and how full the pool is. */
 function RemovalFields({ tool }: { readonly tool: Tool }): JSX.Element {
@@ -97,9 +112,7 @@ function RemovalFields({ tool }: { readonly tool: Tool }): JSX.Element {
         onChange={(used) => linked.change(withSetup(settings, { ...settings.setup, used }))}
       />
       {settings.names && <p class="widget-note">{text('removal.assumed')}</p>}
-      <button type="button" class="button-link" onClick={() => tool.ask()}>
-        {text('toWays')}
-      </button>
+      <BackToWays tool={tool} />
     </div>
   );
 }
@@ -138,11 +151,7 @@ export function Choices({ tool, order }: Props): JSX.Element {
         <legend class="field-label">{text('wishes')}</legend>
         <div class="button-row">
           {tool.wishes.map(({ kind }) => (
-            <Button
-              key={kind}
-              aria-pressed={kind === wish?.kind}
-              onClick={() => tool.ask(kind === wish?.kind ? undefined : kind)}
-            >
+            <Button key={kind} aria-pressed={kind === wish?.kind} onClick={toggle(tool, kind)}>
               {text(`wish.${kind}`)}
             </Button>
           ))}

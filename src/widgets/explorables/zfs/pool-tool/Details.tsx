@@ -8,6 +8,7 @@ import { startOf } from '../../../../course/models/expansion/own-pool.ts';
 import { wayBack } from '../../../../course/models/expansion/reversal.ts';
 import { isAuxiliary, isEssential, purposeOf } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
+import { enableExpansion } from '../../../../simulator/zfs/planner/format.ts';
 import { listedBytes, rewrittenBytes } from '../../../../simulator/zfs/planner/space.ts';
 import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
@@ -21,6 +22,7 @@ import { diskSizeText, drawingTexts, unusedText } from '../pool-drawing/texts.ts
 import { extraTexts } from './extra-texts.ts';
 import type { GameView } from './game-view.ts';
 import { groupsOf } from './groups.ts';
+import { toolTexts } from './texts.ts';
 import type { Tool } from './useTool.ts';
 
 /** The disks and commands that build the pool before its changes, without its data. */
@@ -64,25 +66,22 @@ function factNotes(lang: Lang, { pool: { vdevs }, attempts, before, position }: 
     best > guaranteed && text('note.best', { count: best }),
     obstacle && text(`no.${obstacle}`),
     reversal?.ok && hasAdded && text('yes.remapped'),
-    attempts.some(({ result }) => result.ok && result.effect === 'expand') && text('note.feature'),
+    attempts.some(({ result }) => result.ok && result.effect === 'expand') &&
+      text('note.feature', { command: enableExpansion(POOL) }),
   ];
   return notes.filter((note) => typeof note === 'string');
 }
 
-export function RealPool({ tool: { lang, linked, scene } }: { readonly tool: Tool }): JSX.Element {
+export function RealPool({ tool: { lang, linked } }: { readonly tool: Tool }): JSX.Element {
   const text = extraTexts(lang);
-  const hasReplace = [...scene.position.history, ...scene.attempts].some(
-    ({ move }) => move.verb === 'replace',
-  );
   return (
     <>
       <BootWarning lang={lang} />
       <p>
         {text('real.backup')} {!linked.settings.names && text('real.names')}
       </p>
-      {hasReplace && <p>{text('real.replace')}</p>}
       <p>
-        {text('real.guide')} <a href={pagePath(lang, 'how-to/grow-pool')}>{text('real.link')}</a>
+        {text('real.guide')} <a href={pagePath(lang, 'how-to/grow-pool')}>{toolTexts(lang)('growGuide')}</a>
       </p>
     </>
   );

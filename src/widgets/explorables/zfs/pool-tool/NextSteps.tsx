@@ -3,12 +3,12 @@ import type { JSX } from 'preact';
 import { stepOf, stepsOf } from '../../../../course/models/expansion/commands.ts';
 import { poolSurvival } from '../../../../course/models/expansion/failure.ts';
 import { LEVEL_IDS, POOL } from '../../../../course/models/expansion/levels.ts';
-import { NEW } from '../../../../course/models/expansion/real-names.ts';
 import { planScript, type Step } from '../../../../course/models/pool-planner/plan-script.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { AddOptions } from './AddOptions.tsx';
+import { CommandNotes } from './CommandNotes.tsx';
 import { Commands } from './Commands.tsx';
 import { EMPTY_DRAFT } from './draft.ts';
 import { failureTestInput, type GameView } from './game-view.ts';
@@ -126,6 +126,7 @@ export function NextSteps({ tool }: Props): JSX.Element {
         />
       )}
       {plan && extras && <extras.PlanAnswer tool={tool} plan={plan} />}
+      <CommandNotes tool={tool} lines={refusal ? [] : script(steps)} />
       <Commands
         key={script(steps).join()}
         lang={lang}
@@ -133,9 +134,6 @@ export function NextSteps({ tool }: Props): JSX.Element {
         copied={position.goal || refusal ? undefined : script(steps)}
         refusal={refusal && tool.named(refusal)}
       />
-      {linked.settings.names && script(steps).join().includes(NEW) && (
-        <p class="widget-note">{text('newNames')}</p>
-      )}
       <Buttons tool={tool} />
       <div class="pool-folds">
         {steps.length > 0 && !refusal && (

@@ -60,7 +60,7 @@ export function PoolForm({ tool: { lang, linked } }: { readonly tool: Tool }): J
     setDraft({ form: { ...form, ...changes }, key: keyOf(next) });
     // The pasted names no longer fit once the disks are in other vdevs.
     const names = writeVdevs(next.vdevs) === writeVdevs(setup.vdevs) ? settings.names : undefined;
-    if (next !== setup) linked.change({ ...withSetup(settings, next), names });
+    if (next !== setup) linked.change({ ...withSetup(settings, next), names, marks: undefined });
   };
   const room = maxRackSlots - diskCount([...form.vdevs, ...form.free]);
   const rows = { lang, knownSizes: setup.rack.filter(Boolean) };

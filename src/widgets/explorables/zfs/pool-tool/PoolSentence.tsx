@@ -22,7 +22,7 @@ function Fields({ tool, pool }: { readonly tool: Tool; readonly pool: SimplePool
   const [text, label] = [toolTexts(lang), setupTexts(lang)];
   const edit = (changes: Partial<SimplePool>): void => {
     const setup = { ...linked.settings.setup, ...disksOfSimple({ ...pool, ...changes }), ashifts: undefined };
-    linked.update({ setup, moves: [], size: undefined, wanted: undefined });
+    linked.update({ setup, moves: [], marks: undefined, size: undefined, wanted: undefined });
   };
   return (
     <p>

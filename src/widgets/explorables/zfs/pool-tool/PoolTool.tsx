@@ -12,7 +12,7 @@ import type { GuessProps } from '../../../ui/frame/Guess.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { useModule } from '../../../ui/frame/useModule.ts';
-import { Choices } from './Choices.tsx';
+import { BackToWays, Choices } from './Choices.tsx';
 import type { Extras } from './extras.ts';
 import { factsOf } from './facts.ts';
 import { feedbackOf } from './feedback.ts';
@@ -56,7 +56,6 @@ function Links({ tool }: { readonly tool: Tool }): JSX.Element {
   return (
     <div class="pool-links">
       {level !== 'free' && link(text('toOwnPool'), () => tool.openLevel('free'))}
-      {level === 'free' && question === 'plan' && link(text('toWays'), () => tool.ask())}
       {level === 'free' && question !== 'plan' && link(text('plan'), () => tool.ask('plan'))}
       {level === 'free' &&
         link(text('puzzles', { count: LEVEL_IDS.length }), () => tool.openLevel(LEVEL_IDS[0]))}
@@ -104,6 +103,7 @@ export function PoolTool({ lang, codec, extras: given, hasSteps, guess }: Props)
     <div class="pool-choices" ref={start} tabIndex={-1}>
       {isPuzzle && <Puzzle tool={tool} />}
       {isPlanning && extras && <extras.TargetForm tool={tool} target={extras.targetOf(settings)} />}
+      {isPlanning && <BackToWays tool={tool} />}
       {!isPuzzle && !isPlanning && <Choices tool={tool} order={hasSteps ? STEPS : []} />}
       {hasSteps && (
         <ClickerSteps<Settings['question']> values={STEPS} current={settings.question} onChange={tool.ask} />

@@ -98,7 +98,10 @@ export function planFeedback(lang: Lang, change: Change | TargetProblem): Feedba
   if (answer.ok) return { title, body: bought.length > 0 ? `${buyText(lang, bought)}.` : '' };
   const { start } = plan.task;
   const isExposed = start.some(hasParity) && poolSurvival(start).guaranteed === 0;
-  const sentences = answer.obstacles.map((obstacle) => obstacleText(lang, obstacle));
+  const sentences = answer.obstacles
+    // Buying disks does not help against a layout that cannot be changed.
+    .filter(({ rule }) => rule !== 'plan.disks-missing' || disksToBuy(answer).length > 0)
+    .map((obstacle) => obstacleText(lang, obstacle));
   const body = [...sentences, ...(isExposed ? [toolTexts(lang)('result.stopgap')] : [])].join(' ');
   return { tone: answer.isProven && !needsUpgrade(answer) ? 'failed' : 'degraded', title, body };
 }

@@ -10,7 +10,7 @@ import { setupTexts } from '../pool-setup/texts.ts';
 import { toolTexts } from './texts.ts';
 
 /** Such as `2 × 4 TB + 1 × 8 TB`. */
-export const disksText = (lang: Lang, sizes: readonly number[]): string =>
+const disksText = (lang: Lang, sizes: readonly number[]): string =>
   equalRuns(sizes)
     .map(({ count, sizes: [bytes = 0] }) => `${count}\u00a0×\u00a0${diskSizeText(lang, bytes)}`)
     .join(' + ');

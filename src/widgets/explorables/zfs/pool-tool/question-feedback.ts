@@ -3,7 +3,7 @@ import { poolSurvival, worstDisks } from '../../../../course/models/expansion/fa
 import type { Pool } from '../../../../course/models/expansion/pool.ts';
 import type { Way } from '../../../../course/models/expansion/ways.ts';
 import type { Wish } from '../../../../course/models/expansion/wishes.ts';
-import { isEssential } from '../../../../course/models/pool-design/purpose.ts';
+import { isData, isEssential } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { isLarger } from '../../../../simulator/zfs/planner/disk-choice.ts';
 import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
@@ -33,10 +33,11 @@ export function wayFeedback(
   const hasSmallSpares =
     spares.length > 0 && spares.every((spare) => isLarger(size, smallestDiskBytes(spare)));
   const values = { count: vdev.disks.length + 1, size: diskSizeText(lang, size) };
+  const tolerated = poolSurvival(kind === 'larger' ? [vdev] : vdevs.filter(isData)).guaranteed;
   const key = kind === 'all-larger' ? 'larger' : kind;
   const body = joined(
     text(`result.${key}.body`, values),
-    key === 'larger' && bays === 0 && text('result.larger.noBay'),
+    key === 'larger' && bays === 0 && text(`result.larger.${tolerated > 1 ? 'weaker' : 'unprotected'}`),
     hasSmallSpares && kind !== 'widen' && text('result.smallSpares'),
   );
   return { title: text(`result.${key}`, values), body };

@@ -112,7 +112,11 @@ export function removalCodec(id: string, initial: Removal): SettingsCodec<Settin
       chosen: ['vdev', anyText],
       places: placesFormat,
     },
-    { defaults: { ...initial, places: undefined } },
+    {
+      defaults: { ...initial, places: undefined },
+      check: (read) =>
+        read.rows.some((one) => one.purpose === 'log' && one.kind.startsWith('raidz')) ? null : read,
+    },
   );
   return withEarlierLinks(codec, settingsOf);
 }

@@ -2,8 +2,8 @@
 import { maxRackSlots } from '../../../../course/models/pool-design/design.ts';
 import { vdevKinds } from '../../../../course/models/pool-design/edit.ts';
 import { diskBytes, diskToken } from '../../../../course/models/pool-design/notation.ts';
-import { isAuxiliary, isData, purposes } from '../../../../course/models/pool-design/purpose.ts';
-import type { VdevRow } from '../../../../course/models/pool-design/rows.ts';
+import { allowsLayout, isData, purposes } from '../../../../course/models/pool-design/purpose.ts';
+import { layoutOfRow, type VdevRow } from '../../../../course/models/pool-design/rows.ts';
 import { type Format, list, oneOf, optional, row, whole } from '../../../ui/controls/link-fields.ts';
 
 export const sizeFormat: Format<number> = { read: (word) => diskBytes(word) || null, write: diskToken };
@@ -35,7 +35,7 @@ export const vdevsFormat = list<VdevRow>(
   {
     read(text) {
       const other = otherRow.read(text);
-      if (other && isAuxiliary(other) && other.kind !== 'stripe') return null;
+      if (other && !allowsLayout(other.purpose, layoutOfRow(other))) return null;
       return other ?? dataRow.read(text) ?? draidRow.read(text);
     },
     write({ draid, ...vdev }) {

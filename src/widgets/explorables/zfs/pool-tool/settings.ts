@@ -11,7 +11,12 @@ import { EXAMPLE, MAX_DISKS, type OwnPool } from '../../../../course/models/expa
 import { isPlainName, type RealNames } from '../../../../course/models/expansion/real-names.ts';
 import { WAY_KINDS } from '../../../../course/models/expansion/ways.ts';
 import { WISH_KINDS } from '../../../../course/models/expansion/wishes.ts';
-import { ashiftRange, diskCatalogue, versions } from '../../../../course/models/pool-design/design.ts';
+import {
+  ashiftRange,
+  diskCatalogue,
+  maxRackSlots,
+  versions,
+} from '../../../../course/models/pool-design/design.ts';
 import { sizeProblem } from '../../../../course/models/pool-design/handover.ts';
 import {
   readRack,
@@ -36,6 +41,11 @@ import { sizeFormat, vdevsFormat } from './row-formats.ts';
 const QUESTIONS = [...WAY_KINDS, ...WISH_KINDS, 'plan'] as const;
 export type Question = (typeof QUESTIONS)[number];
 
+interface Mark {
+  readonly moves: number;
+  readonly slots: number;
+}
+
 export interface Settings extends Game {
   /** Undefined while the tool is at rest. */
   readonly question?: Question | undefined;
@@ -45,6 +55,8 @@ export interface Settings extends Game {
   readonly removed?: string | undefined;
   /** The target of the question `plan`. */
   readonly wanted?: readonly VdevRow[] | undefined;
+  /** For each change that was made, the number of moves and of slots before it. Undo returns there. */
+  readonly marks?: readonly Mark[] | undefined;
   /** Set if the pool was pasted. */
   readonly names?: RealNames | undefined;
 }
@@ -68,6 +80,10 @@ const move: Format<Move> = {
   write: (one) => formatMove(one).split(' ').slice(1).join('.'),
 };
 const name: Format<string> = { read: (text) => (isPlainName(text) ? text : null), write: String };
+const targetFormat: typeof vdevsFormat = {
+  read: (text) => vdevsFormat.read(text === 'none' ? '' : text),
+  write: (rows) => vdevsFormat.write(rows) || 'none',
+};
 export const ashiftFormat = whole(ashiftRange.minimum, ashiftRange.maximum);
 
 /** A link that names no disks has the free ones with which earlier releases opened. */
@@ -94,8 +110,11 @@ function readSetup(fields: Fields): OwnPool | null {
 }
 
 /** Returns the settings, or null if their pool cannot exist or a move names a disk that is not there. */
-export const ifValid = (settings: Settings): Settings | null =>
-  !sizeProblem(settings.setup, MAX_DISKS) && replayGame(settings).isValid ? settings : null;
+const ifValid = (settings: Settings): Settings | null => {
+  const { setup, marks = [] } = settings;
+  const keepsDisks = marks.every(({ slots }) => setup.vdevs.every(({ disks }) => Math.max(...disks) < slots));
+  return keepsDisks && !sizeProblem(setup, MAX_DISKS) && replayGame(settings).isValid ? settings : null;
+};
 
 export function toolCodec(id: string, initial: Settings): SettingsCodec<Settings> {
   // Links from earlier releases that name no level must still open the first level.
@@ -110,11 +129,22 @@ export function toolCodec(id: string, initial: Settings): SettingsCodec<Settings
       question: ['ask', ifSet(oneOf(QUESTIONS))],
       size: ifSet(sizeFormat),
       removed: ['vdev', ifSet(name)],
-      wanted: ifSet(vdevsFormat),
+      wanted: ifSet(targetFormat),
+      marks: ifSet(list(row<Mark>('.', { moves: whole(0, 9999), slots: whole(1, maxRackSlots) }), '~')),
       trouble: ifSet(oneOf(TROUBLES)),
       names: ifSet(row<RealNames>('!', { pool: name, disks: list(name, '~'), vdevs: list(name, '~') })),
     },
-    { defaults: { ...AT_REST, level, version: '2.4', moves: [], trouble: undefined, names: undefined } },
+    {
+      defaults: {
+        ...AT_REST,
+        level,
+        version: '2.4',
+        moves: [],
+        marks: undefined,
+        trouble: undefined,
+        names: undefined,
+      },
+    },
   );
   return {
     ...codec,

@@ -117,9 +117,8 @@ export function useTool(lang: Lang, codec: SettingsCodec<Settings>, given: Extra
   const position = useMemo(() => positionOf(withDisksFor(settings, draft, 1)), [settings, draft.move]);
   const scene = gameViewOf(position, input ?? (change ? { draft } : initialInput(position)), change);
 
-  /** The state from which each list of moves was reached, so that Undo takes back a whole way. */
-  const earlier = useRef(new WeakMap<Settings['moves'], Settings>());
   const beforePuzzles = useRef<Settings | undefined>(undefined);
+  const marks = settings.marks?.filter(({ moves }) => moves < position.accepted.length) ?? [];
   const dataSlots = setup.vdevs.filter(isData).flatMap(({ disks }) => disks);
   return {
     ...answers,
@@ -132,7 +131,7 @@ export function useTool(lang: Lang, codec: SettingsCodec<Settings>, given: Extra
     loadExtras: () => setNeedsExtras(true),
     named: (text) => withRealNames(text, names),
     setInput: (next) => setEntered({ settings, input: next }),
-    ask: (question) => linked.update({ ...AT_REST, question, moves: keptMoves(settings) }),
+    ask: (question) => linked.update({ ...AT_REST, question, moves: position.accepted }),
     goOn() {
       const { move } = scene.draft;
       const moved = move && {
@@ -141,15 +140,17 @@ export function useTool(lang: Lang, codec: SettingsCodec<Settings>, given: Extra
       };
       const next = change?.next ?? moved;
       if (!next) return;
-      earlier.current.set(next.moves, settings);
-      linked.update({ ...next, ...AT_REST });
+      const mark = { moves: position.accepted.length, slots: setup.rack.length };
+      linked.update({ ...next, ...AT_REST, marks: position.goal ? undefined : [...marks, mark] });
     },
     undo() {
-      const before = earlier.current.get(settings.moves);
-      const isSamePool = before?.setup.vdevs === setup.vdevs && settings.level === 'free';
-      const rack = isSamePool ? before.setup.rack : setup.rack;
-      const moves = isSamePool ? keptMoves(before) : position.accepted.slice(0, -1);
-      linked.update({ ...AT_REST, setup: { ...setup, rack }, moves });
+      const { moves, slots } = marks.at(-1) ?? {
+        moves: position.accepted.length - 1,
+        slots: setup.rack.length,
+      };
+      const before = { ...setup, rack: setup.rack.slice(0, slots) };
+      const left = marks.length > 1 ? marks.slice(0, -1) : undefined;
+      linked.update({ ...AT_REST, setup: before, moves: position.accepted.slice(0, moves), marks: left });
     },
     openLevel(level) {
       if (settings.level === 'free') beforePuzzles.current = settings;
@@ -157,10 +158,4 @@ export function useTool(lang: Lang, codec: SettingsCodec<Settings>, given: Extra
       linked.change(own ?? { level, setup, version: settings.version, moves: [] });
     },
   };
-}
-
-/** The moves without a last one that ZFS refuses. */
-function keptMoves(settings: Settings): Settings['moves'] {
-  const { accepted } = replayGame(settings);
-  return accepted.length === settings.moves.length ? settings.moves : accepted;
 }

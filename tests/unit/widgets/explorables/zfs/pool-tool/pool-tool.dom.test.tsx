@@ -1,7 +1,11 @@
 import { cleanup, fireEvent, render, within } from '@testing-library/preact/pure';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { builderAdapter } from '../../../../../../src/course/models/pool-design/adapter.ts';
+import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
+import { encodePool } from '../../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import ExpansionGame from '../../../../../../src/widgets/explorables/zfs/pool-tool/ExpansionGame.tsx';
 import { adoptParts } from '../../../../../../src/widgets/ui/frame/address.ts';
+import { encodeFields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
 
 const NO_EVENTS = { addEventListener() {}, removeEventListener() {} };
 const screen = () => within(document.body);
@@ -35,7 +39,7 @@ it.each([
   [
     'disks:2*hdd4,vdevs:mirror.0-1,used:95',
     0,
-    'Add a second mirror +4 TB Buy 2 × 4 TB · Needs 2 free bays · Can be undone',
+    'Add a second mirror +4 TB Buy 2 × 4 TB · Needs 2 free bays · Can be undone while the data fits',
   ],
   ['disks:3*hdd4,vdevs:raidz1.0-2', 0, 'Add one disk +3.1 TB Buy 1 × 4 TB · Needs 1 free bay · No way back'],
   [
@@ -58,12 +62,17 @@ it('goes on from a way, keeps its commands, and takes the whole way back', () =>
   press(/^Add one disk/);
   expect(commands()).toBe(`${swap} && zpool attach -w tank raidz1-0 sdg`);
   press(/^Add one disk/);
+  // Undo must also work after a reload.
+  const link = location.hash;
+  cleanup();
+  adoptParts(link);
+  render(<ExpansionGame lang="en" level="free" />);
   press('Undo');
   expect(textsOf('.pool-way')).toEqual(ways);
 });
 
 it.each([
-  ['disks:3*hdd4,vdevs:raidz1.0-2', /single disk beside/, 'mismatched replication level'],
+  ['disks:3*hdd4,vdevs:raidz1.0-2', /unprotected disk beside/, 'mismatched replication level'],
   ['disks:3*hdd4,vdevs:raidz1.0-2', /more parity/, 'You need a new pool'],
   ['disks:3*hdd4,vdevs:raidz1.0-2', /one disk fewer/, 'only applicable to mirror'],
   ['disks:2*hdd4,vdevs:mirror.0-1', /one disk fewer/, 'the next failure can destroy the pool'],
@@ -107,4 +116,16 @@ it('returns from the puzzles to the pool and its question', () => {
   press('Try 12 puzzles');
   press('Back to your pool');
   expect(commands()).toBe(before);
+});
+
+it('says beside the commands of a swap that they need free bays, and what a swap without one risks', () => {
+  open('disks:2*hdd4,vdevs:mirror.0-1,ask:larger');
+  expect(textsOf('.pool-feedback').join()).toContain('no redundancy during each swap');
+  expect(textsOf('.pool-next .widget-note').join()).toContain('installed beside the old ones');
+});
+
+it('counts no free disks that the capacity calculator does not show', () => {
+  adoptParts(`#?pool=${encodeFields(encodePool(builderAdapter.toPool(presetDesigns['six-raidz2'])))}`);
+  render(<ExpansionGame lang="en" level="free" />);
+  expect(textsOf('.pool-way')[1]).toContain('Buy 6 × 4 TB');
 });
