@@ -27,7 +27,7 @@ test('each of the five sections is marked and has its own sidebar', async ({ pag
     ],
     Practice: ['Labs', 'Incident drills', 'Sandbox', 'Review', 'Final exam'],
     Guides: ['All how-to guides', 'Cheat sheet', 'Glossary', 'VMware', 'own hardware', 'Simulator accuracy'],
-    Tools: ['Overview', 'Availability calculator', 'capacity', 'Expand', 'planner', 'Remove', 'My cluster'],
+    Tools: ['Overview', 'Availability calculator', 'capacity', 'Expand', 'My cluster'],
     'Webinar & teaching': [
       'Overview',
       'Webinar',
@@ -117,6 +117,6 @@ test.describe('at 320 px without JavaScript', () => {
     await sectionsOf(page).getByRole('link', { name: 'Tools' }).click();
     await expect(sectionsOf(page).getByRole('button')).toHaveText('Sections: Tools');
     await page.getByRole('button', { name: 'Menu' }).click();
-    await expect(sidebarOf(page).getByRole('link', { name: 'ZFS pool planner' })).toBeVisible();
+    await expect(sidebarOf(page).getByRole('link', { name: 'Expand a ZFS pool' })).toBeVisible();
   });
 });

@@ -9,48 +9,36 @@ test('each tool is linked from the sidebar and fits one screen', async ({ page }
     ['Verfügbarkeitsrechner', 'calculator'],
     ['ZFS-Pool erweitern', 'expansion-game'],
     ['ZFS-Kapazitätsrechner', 'vdev-builder'],
-    ['ZFS-Pool-Planer', 'from-a-to-b'],
-    ['ZFS-vdev entfernen', 'remove-check'],
   ] as const) {
     // From another pool tool, a tool would open with that tool's pool instead of its own example.
     await page.goto('/tools/');
     await page.getByRole('navigation').getByRole('link', { name }).click();
-    await expect(page.locator(`#${id}`)).toBeInViewport({ ratio: 1 });
+    // The pool tool may be longer than the screen, but its result may not.
+    const part = id === 'expansion-game' ? '.pool-result' : '';
+    await expect(page.locator(`#${id} ${part}`)).toBeInViewport({ ratio: 1 });
   }
 });
 
-test('the pool tools pass the pool on, or say why they cannot', async ({ page }) => {
+test('the pool tools pass the pool on in both directions', async ({ page }) => {
   const openTab = async (name: string, id: string): Promise<void> => {
     await page.getByRole('navigation').getByRole('link', { name }).click();
     await waitForWidget(page, id);
   };
-  const game = await openWidget(page, '/en/tools/vdev-expansion/', 'expansion-game');
-  await game.getByRole('button', { name: 'Run' }).click();
+  const tool = await openWidget(page, '/en/tools/vdev-expansion/', 'expansion-game');
+  for (const name of ['Add one disk', 'Go on from here']) await tool.getByRole('button', { name }).click();
   await openTab('ZFS capacity calculator', 'vdev-builder');
   await expect(page.getByText('widened RAIDZ counts as newly created')).toBeVisible();
   await openTab('Expand a ZFS pool', 'expansion-game');
-  await expect(game.getByRole('button', { name: 'Undo' })).toBeEnabled();
-
-  const planner = await openWidget(page, '/en/tools/pool-planner/', 'from-a-to-b');
-  await planner.getByLabel('Size').first().fill('2 x 6 TB + 10 TB');
-  await openTab('Remove a ZFS vdev', 'remove-check');
-  await page.getByRole('slider', { name: 'Usage' }).press('End');
-  await page.reload();
-  await waitForWidget(page, 'remove-check');
-  await openTab('Expand a ZFS pool', 'expansion-game');
-  await expect(page.getByRole('button', { name: /^sdc 10.TB/ })).toBeVisible();
-  await openTab('ZFS capacity calculator', 'vdev-builder');
-  await openTab('ZFS pool planner', 'from-a-to-b');
-  await expect(planner.getByLabel('Usage in %')).toHaveValue('95');
-  await expect(planner).toContainText('zpool add tank mirror sdd sde sdf');
+  await expect(tool.getByRole('button', { name: 'Undo' })).toBeEnabled();
 
   // On a phone, tabs take the sidebar's place.
   await page.setViewportSize({ width: 320, height: 640 });
   await openTab('ZFS capacity calculator', 'vdev-builder');
   await page.getByRole('group', { name: 'Disks and data' }).getByRole('textbox').fill('24 x 8');
   await page.getByRole('radio', { name: 'dRAID2' }).check();
-  await openTab('Remove a ZFS vdev', 'remove-check');
-  await expect(page.getByText('does not support your dRAID layout')).toBeVisible();
+  await openTab('Expand a ZFS pool', 'expansion-game');
+  await expect(tool.locator('.pool-sentence')).toContainText(/dRAID2.*24/);
+  await expect(tool.getByRole('button', { name: /^Add a second dRAID2.*Buy 24 × 8.TB/ })).toBeVisible();
   await openTab('ZFS capacity calculator', 'vdev-builder');
   await expect(page.getByRole('button', { name: /^draid2:8d:24c:1s/ })).toBeVisible();
 });
@@ -70,8 +58,6 @@ test('the widgets of the lessons fit one screen', async ({ page }) => {
     ['availability/table', 'nines-ruler'],
     ['availability/series-parallel', 'block-builder'],
     ['zfs-limits/utilisation', 'fill-level'],
-    ['zfs-limits/growing', 'from-a-to-b'],
-    ['zfs-limits/shrinking', 'remove-check'],
   ] as const) {
     const widget = await openWidget(page, `/${slug}/`, id);
     await widget.evaluate((element) => element.scrollIntoView({ block: 'end' }));

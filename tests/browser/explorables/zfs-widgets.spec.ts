@@ -63,7 +63,7 @@ const WIDGETS: readonly WidgetCase[] = [
   {
     id: 'expansion-game',
     slug: 'zfs-limits/growing/',
-    first: /0 · (Nötig|Needed): 1/,
+    first: /Add one disk/,
     states: [
       { name: 'refused', link: 'level:reuse,moves:add.tank.sdf', says: /mismatched replication level/ },
       {
@@ -71,7 +71,11 @@ const WIDGETS: readonly WidgetCase[] = [
         link: 'level:widen,moves:add.-f.tank.sdd',
         says: /nicht mehr erreichbar|out of reach/,
       },
-      { name: 'free play', link: 'level:free,moves:attach.tank.raidz1-0.sdg', says: /\(2:1\)/ },
+      {
+        name: 'free play',
+        link: 'level:free,moves:attach.tank.raidz1-0.sdg',
+        says: /RAIDZ1 \(3.×.4.TB \+ 1.×.8.TB\)/,
+      },
       { name: 'lost', link: 'moves:add.tank.sdb', says: /Pool ist verloren|pool is lost/ },
       { name: 'solved', link: 'moves:attach.tank.sda.sdb', says: /Gelöst|Solved/ },
     ],
@@ -95,7 +99,7 @@ const WIDGETS: readonly WidgetCase[] = [
   {
     id: 'from-a-to-b',
     slug: 'zfs-limits/growing/',
-    first: /RAIDZ1, 4 × 4.TB/,
+    first: /raidz1-0/,
     states: [
       { name: 'new pool', link: '', says: /zpool create -o ashift=12 tank2 raidz2/, opens: true },
       {
@@ -118,15 +122,15 @@ const WIDGETS: readonly WidgetCase[] = [
         link: 'start:mirror.2.hdd4,wanted:mirror.2.hdd4,free:',
         says: /nichts zu tun|nothing to do/,
       },
-      { name: 'unclear', link: 'start:raidz3.2.hdd4,wanted:,free:', says: /raidz3 (braucht|needs)/ },
+      { name: 'unclear', link: 'wanted:raidz3.2.hdd4', says: /raidz3 (braucht|needs)/ },
     ],
   },
   {
     id: 'remove-check',
     slug: 'zfs-limits/shrinking/',
-    first: /mirror-1 (lässt sich entfernen|can be removed)/,
+    first: /zpool remove -w tank mirror-1/,
     states: [
-      { name: 'allowed', link: '', says: /mirror-1 (lässt sich entfernen|can be removed)/ },
+      { name: 'allowed', link: '', says: /zpool remove -w tank mirror-1/ },
       {
         name: 'raidz',
         link: 'rows:data.raidz1.3.12~data.stripe.1.12~cache.stripe.2.12,vdev:sdd',
@@ -138,7 +142,7 @@ const WIDGETS: readonly WidgetCase[] = [
         says: /removal may already be in progress/,
       },
       { name: 'no space', link: 'used:70', says: /out of space/ },
-      { name: 'no pool', link: 'rows:', says: /(Dieser Pool ist ungültig|This pool is invalid)/ },
+      { name: 'no pool', link: 'rows:', says: /nicht lesen|cannot be read/ },
     ],
   },
 ];
@@ -193,8 +197,8 @@ test.describe('without JavaScript', () => {
   });
 });
 
-// The game's link holds moves instead of form values; pool-expansion.spec.ts covers it.
-for (const { id, slug } of WIDGETS.filter((widget) => widget.id !== 'expansion-game')) {
+// pool-tool.spec.ts covers the pool tool's link.
+for (const { id, slug } of WIDGETS.filter((widget) => ['vdev-builder', 'fill-level'].includes(widget.id))) {
   test(`${id}: settings are saved in the link and restored from it`, async ({ page, context }) => {
     const widget = await openWidget(page, `/${slug}`, id);
     await showMore(widget);
@@ -271,32 +275,8 @@ test('fill level: the pool is filled and data is deleted by keyboard', async ({ 
   await expect(widget).toContainText(/Metaslab 7: /);
 });
 
-test('from A to B: a task is set and its plan read by keyboard', async ({ page }) => {
-  const widget = await openWidget(page, '/zfs-limits/growing/', 'from-a-to-b');
-  await widget.getByRole('button', { name: 'RAIDZ1 erweitern' }).press('Enter');
-  await expect(widget).toContainText(/Es geht mit 3 Befehlen\. Davon nicht umkehrbar: 3\./);
-  await widget.getByRole('combobox', { name: 'OpenZFS' }).selectOption('2.1');
-  await expect(widget).toContainText(/Aktualisieren Sie zuerst auf Proxmox.VE.9\./);
-  await tabTo(page, widget.getByRole('button', { name: 'Disk neben RAIDZ1' }), 'Shift+Tab');
-  await page.keyboard.press('Enter');
-  await expect(widget).toContainText('lässt sich nicht entfernen');
-  await tabTo(page, widget.getByRole('button', { name: 'Jetziger Pool: Zeile 2 entfernen' }));
-  await page.keyboard.press('Enter');
-  await expect(widget).toContainText('Es ist nichts zu tun.');
-});
-
-test('removal checker: vdevs and disks are checked by keyboard', async ({ page }) => {
+test('pool tool: the limit of a removal is guessed and found by keyboard', async ({ page }) => {
   const widget = await openWidget(page, '/en/zfs-limits/shrinking/', 'remove-check');
-  await showMore(widget);
-  await tabTo(page, widget.getByRole('button', { name: /^sda/ }), 'Shift+Tab');
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('Enter');
-  await expect(widget).toContainText('sdb cannot be removed. That is a disk in a mirror');
-  await expect(widget).toContainText('cannot remove sdb: operation not supported on this type of pool');
-  await tabTo(page, widget.getByRole('button', { name: 'Log, cache, spare' }));
-  await page.keyboard.press('Enter');
-  await expect(widget).toContainText('mirror-1 can be removed. A log holds nothing permanent');
-  await resetWidget(widget);
   await widget.getByRole('button', { name: /^About 50/ }).press('Enter');
   await widget.getByRole('slider', { name: 'Usage' }).press('End');
   await expect(widget).toContainText('cannot remove mirror-1: out of space');
