@@ -23,6 +23,8 @@ for (const [turn, { lang, root }] of LANGUAGES.entries()) {
   for (const { id, slug, vdevs, disks } of WIDGETS.filter((_, at) => at % 2 === turn)) {
     test(`${id} opens a terminal with its disks and its pool (${lang})`, async ({ page }) => {
       await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+      // Blocks that are still sliding when the window shrinks would stick out of it.
+      await page.emulateMedia({ reducedMotion: 'reduce' });
       const widget = await openWidget(page, root + slug, id);
       for (const more of await widget.locator('.widget-more > button').all()) await more.click();
       const closed = widget.locator('details:not([open]) > summary');

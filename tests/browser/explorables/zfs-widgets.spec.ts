@@ -166,6 +166,8 @@ for (const { id, slug, states } of WIDGETS) {
         page,
       }) => {
         test.setTimeout(240_000);
+        // Blocks that are still sliding when the window shrinks would stick out of it.
+        await page.emulateMedia({ reducedMotion: 'reduce' });
         const widget = await openWidget(page, root + slug, id);
         for (const state of states) {
           await show(page, widget, id, state);
