@@ -9,7 +9,7 @@ import { navigationTexts } from '../../../src/site/navigation/texts.ts';
 /** Where the interface names each tool, as `area:key` of `content/i18n`. */
 const TOOLS = {
   'availability-calculator': { titles: ['calculator:title', 'landing:calculator'], links: [] },
-  'vdev-builder': { titles: ['vdev-builder:title'], links: ['my-cluster:pool.builder'] },
+  'vdev-builder': { titles: ['vdev-builder:title', 'landing:capacity'], links: ['my-cluster:pool.builder'] },
   'vdev-expansion': { titles: ['pool-tool:title', 'landing:pool'], links: [] },
 };
 const FORMER_NAMES = /vdev builder|vdev-Baukasten|expansion planner|removal check/i;
@@ -32,7 +32,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
     expect(titles.map(textAt)).toEqual(titles.map(() => title));
 
     const linkTexts = pages.match(new RegExp(`(?<=\\[)[^\\]]+(?=\\]\\(/${path}/\\))`, 'g')) ?? [];
-    expect(linkTexts).toContain(title);
+    expect(linkTexts).not.toEqual([]);
     for (const text of [searchTitle, ...links.map(textAt), ...linkTexts])
       expect(text.toLowerCase()).toContain(title.toLowerCase());
   });

@@ -130,7 +130,7 @@ export const CASES = [
   },
   {
     name: 'swapping a disk without a free bay',
-    places: ['content/i18n/pool-extras#real.replace'],
+    places: ['content/i18n/pool-tool#needsBays'],
     start: { pools: [MIRROR] },
     lines: [
       'PMX1# zpool offline tank sdb',

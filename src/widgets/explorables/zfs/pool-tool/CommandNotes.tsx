@@ -1,28 +1,29 @@
 /** What the reader must know before copying the commands, and the guide for a wish that needs a new pool. */
 import type { JSX } from 'preact';
 import { NEW } from '../../../../course/models/expansion/real-names.ts';
+import type { Step } from '../../../../course/models/pool-planner/plan-script.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { toolTexts } from './texts.ts';
 import type { Tool } from './useTool.ts';
 
 export function CommandNotes({
   tool,
-  lines,
+  steps,
 }: {
   readonly tool: Tool;
-  readonly lines: readonly string[];
+  readonly steps: readonly Step[];
 }): JSX.Element | null {
   const { lang, linked, scene, wish } = tool;
   const text = toolTexts(lang);
   if (wish && ['parity', 'raidz', 'fewer'].includes(wish.kind) && !scene.isPreview)
     return <a href={pagePath(lang, 'how-to/move-to-new-pool')}>{text('moveGuide')}</a>;
-  if (lines.length === 0 || scene.position.goal) return null;
-  const script = lines.join();
+  if (steps.length === 0 || scene.position.goal) return null;
+  const script = tool.named(steps.map(({ command }) => command).join());
   return (
     <p class="widget-note">
       {scene.position.history.length > 0 && `${text('allSteps')} `}
       {linked.settings.names ? script.includes(NEW) && text('newNames') : text('exampleNames')}{' '}
-      {script.includes('zpool replace') && (
+      {steps.some(({ kind }) => kind === 'replace') && (
         <>
           {text('needsBays')} <a href={pagePath(lang, 'how-to/grow-pool')}>{text('growGuide')}</a>.
         </>

@@ -126,7 +126,7 @@ export function NextSteps({ tool }: Props): JSX.Element {
         />
       )}
       {plan && extras && <extras.PlanAnswer tool={tool} plan={plan} />}
-      <CommandNotes tool={tool} lines={refusal ? [] : script(steps)} />
+      <CommandNotes tool={tool} steps={refusal ? [] : steps} />
       <Commands
         key={script(steps).join()}
         lang={lang}

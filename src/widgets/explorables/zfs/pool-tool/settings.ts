@@ -110,7 +110,7 @@ function readSetup(fields: Fields): OwnPool | null {
 }
 
 /** Returns the settings, or null if their pool cannot exist or a move names a disk that is not there. */
-const ifValid = (settings: Settings): Settings | null => {
+export const ifValid = (settings: Settings): Settings | null => {
   const { setup, marks = [] } = settings;
   const keepsDisks = marks.every(({ slots }) => setup.vdevs.every(({ disks }) => Math.max(...disks) < slots));
   return keepsDisks && !sizeProblem(setup, MAX_DISKS) && replayGame(settings).isValid ? settings : null;

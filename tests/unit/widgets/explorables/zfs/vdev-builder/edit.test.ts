@@ -61,7 +61,7 @@ describe('the rows of the form', () => {
   it('pass on only the free disks that another tool brought along', () => {
     const wider = withRows(six, { vdevs: [row('raidz2', 7)] });
     expect(unassignedSlots(builderAdapter.toPool(wider))).toEqual([]);
-    expect(unassignedSlots(builderAdapter.toPool(wider, builderAdapter.toPool(six)))).toEqual([7]);
+    expect(unassignedSlots(builderAdapter.toPool(wider, { ...six, used: 40 }))).toEqual([7]);
   });
 });
 
