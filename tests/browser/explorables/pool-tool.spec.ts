@@ -167,8 +167,9 @@ test('on a phone, the result stays in view during the choice, and a large pool f
     const choices = tool.locator('.pool-choices button');
     await expect(choices).toHaveCount(7);
     for (const choice of await choices.all()) {
+      const before = await partsOf(tool).feedback.textContent();
       await choice.click();
-      await expect(choice).toHaveAttribute('aria-pressed', 'true');
+      await expect(partsOf(tool).feedback).not.toHaveText(before);
       await expect(tool.locator('.pool-result')).toBeInViewport({ ratio: 1 });
     }
 
