@@ -7,7 +7,7 @@ const SSD_TB = [
   0.24, 0.25, 0.48, 0.5, 0.8, 0.96, 1.6, 1.92, 3.2, 3.84, 6.4, 7.68, 15.36, 30.72, 61.44, 122.88,
 ];
 
-export const isSameSize = (a: number, b: number): boolean => !isLarger(a, b) && !isLarger(b, a);
+const isSameSize = (a: number, b: number): boolean => !isLarger(a, b) && !isLarger(b, a);
 
 /** In bytes, in ascending order. A catalogue disk has its exact size, as in the capacity calculator. */
 export const COMMON_SIZES: readonly number[] = [...HARD_DISK_TB, ...SSD_TB]

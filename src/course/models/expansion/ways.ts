@@ -11,7 +11,7 @@ import { maxRackSlots } from '../pool-design/design.ts';
 import { problemsOf } from '../pool-design/problems.ts';
 import { isData, isEssential } from '../pool-design/purpose.ts';
 import { type Change, plannedChange, taskOf, withDisks } from './change.ts';
-import { isSameSize, largerSize } from './disk-sizes.ts';
+import { largerSize } from './disk-sizes.ts';
 import { type Game, replayGame } from './game.ts';
 
 export const WAY_KINDS = ['protect', 'widen', 'add', 'larger', 'all-larger'] as const;
@@ -34,7 +34,11 @@ export interface Way extends Change, Proposal {
 }
 
 /** Proposes a target for these vdevs, with new disks of the chosen size if there is one. */
-type Proposer = (vdevs: readonly PlanVdev[], size: number | undefined) => Proposal | undefined;
+type Proposer = (
+  vdevs: readonly PlanVdev[],
+  size: number | undefined,
+  free: readonly number[],
+) => Proposal | undefined;
 
 export const asWanted = ({ purpose, layout, disks }: PlanVdev): WantedVdev => ({
   purpose,
@@ -94,10 +98,15 @@ const PROPOSERS: Readonly<Record<WayKind, Proposer>> = {
     const vdev = lowest(raidz, ({ disks }) => disks.length);
     return vdev && oneDiskMore(vdevs, [vdev]);
   },
-  add(vdevs, chosen) {
+  add(vdevs, chosen, free) {
     const vdev = lowest(vdevs.filter(isData).toReversed(), (one) => -toleranceOf(one));
     if (!vdev || toleranceOf(vdev) === 0) return undefined;
-    const incoming = vdev.disks.map(() => chosen ?? smallestDiskBytes(vdev));
+    // Enough free disks of one size, such as those left from a swap, make a vdev at no cost.
+    const own = smallestDiskBytes(vdev);
+    const owned = [own, ...free].find(
+      (size) => free.filter((one) => one === size).length >= vdev.disks.length,
+    );
+    const incoming = vdev.disks.map(() => chosen ?? owned ?? own);
     const wanted = [...vdevs.map(asWanted), { layout: vdev.layout, sizes: incoming }];
     return { vdev, wanted, incoming, bays: incoming.length, sizeFloor: 0 };
   },
@@ -122,12 +131,12 @@ export function obstructionOf({
 /** One way for the game's current pool. Undefined if it does not apply, or if ZFS refuses it without `-f`. */
 export function wayOf(game: Game, kind: WayKind, size?: number): Way | undefined {
   const { pool } = replayGame(game);
-  const proposal = obstructionOf(game) ? undefined : PROPOSERS[kind](pool.vdevs, size);
+  const proposal = obstructionOf(game) ? undefined : PROPOSERS[kind](pool.vdevs, size, diskSizes(pool.free));
   if (!proposal?.incoming.length) return undefined;
   const unused = [...pool.free];
   const bought: number[] = [];
   for (const bytes of proposal.incoming) {
-    const at = unused.findIndex(({ sizeBytes }) => isSameSize(sizeBytes, bytes));
+    const at = unused.findIndex(({ sizeBytes }) => sizeBytes === bytes);
     if (at < 0) bought.push(bytes);
     else unused.splice(at, 1);
   }

@@ -15,6 +15,7 @@ import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
+import { PrintedWay } from './PrintedWay.tsx';
 import { buyText } from './pool-text.ts';
 import type { Question } from './settings.ts';
 import { toolTexts } from './texts.ts';
@@ -32,15 +33,17 @@ function titleOf({ lang, scene }: Tool, { kind, vdev, incoming }: Way): string {
   return text(hasSeveral ? `way.${kind}.in` : `way.${kind}`, { name: vdevName(vdev) });
 }
 
-/** On a phone, the pinned result can grow over the button, which must then come out from under it. */
+/** On a phone, the pinned result can grow over the button or the removal's fields, which must then come out from under it. */
 const toggle =
   (tool: Tool, kind: Question) =>
   ({ currentTarget }: JSX.TargetedMouseEvent<HTMLElement>): void => {
     tool.ask(tool.linked.settings.question === kind ? undefined : kind);
-    requestAnimationFrame(() => currentTarget.scrollIntoView({ block: 'nearest' }));
+    const target =
+      kind === 'remove' ? currentTarget.closest('.pool-choices')?.firstElementChild : currentTarget;
+    requestAnimationFrame(() => target?.scrollIntoView({ block: 'nearest' }));
   };
 
-function WayCard({ tool, way }: { readonly tool: Tool; readonly way: Way }): JSX.Element {
+function WayCard({ tool, way, isOnSlide }: { tool: Tool; way: Way; isOnSlide: boolean }): JSX.Element {
   const { lang, linked } = tool;
   const {
     kind,
@@ -68,6 +71,7 @@ function WayCard({ tool, way }: { readonly tool: Tool; readonly way: Way }): JSX
         <b>{kind === 'protect' ? text('safer') : `+${decimalText(gainOf(way.attempts), lang, 2)}`}</b>{' '}
         <small>{traits.map((trait, at) => [at > 0 && ' · ', <span key={trait}>{trait}</span>])}</small>
       </button>
+      {isOnSlide && <PrintedWay tool={tool} way={way} label={titleOf(tool, way)} />}
       {isChosen && sizeFloor !== undefined && (
         <Select
           {...linked.field('size')}
@@ -105,7 +109,7 @@ function RemovalFields({ tool }: { readonly tool: Tool }): JSX.Element {
         value={target}
       />
       <Slider
-        label={text('usage')}
+        label={text(settings.moves.length > 0 ? 'usage.before' : 'usage')}
         range={{ min: 0, max: MAX_USED }}
         value={settings.setup.used}
         valueText={text('percent', { used: settings.setup.used })}
@@ -142,7 +146,7 @@ export function Choices({ tool, order }: Props): JSX.Element {
         {!isRemoving && !obstruction && (
           <ul class="plain-list widget-stack">
             {ways.map((way) => (
-              <WayCard key={way.kind} tool={tool} way={way} />
+              <WayCard key={way.kind} tool={tool} way={way} isOnSlide={order.length > 0} />
             ))}
           </ul>
         )}

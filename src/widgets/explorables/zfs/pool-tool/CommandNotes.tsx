@@ -1,5 +1,6 @@
 /** What the reader must know before copying the commands, and the guide for a wish that needs a new pool. */
 import type { JSX } from 'preact';
+import { vdevOfDisk } from '../../../../course/models/expansion/pool.ts';
 import { NEW } from '../../../../course/models/expansion/real-names.ts';
 import type { Step } from '../../../../course/models/pool-planner/plan-script.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
@@ -19,13 +20,17 @@ export function CommandNotes({
     return <a href={pagePath(lang, 'how-to/move-to-new-pool')}>{text('moveGuide')}</a>;
   if (steps.length === 0 || scene.position.goal) return null;
   const script = tool.named(steps.map(({ command }) => command).join());
+  const replacesOnlyCopy = [...scene.position.history, ...scene.attempts].some(
+    ({ before, move }) => move.verb === 'replace' && vdevOfDisk(before, move.target)?.layout.type === 'disk',
+  );
   return (
     <p class="widget-note">
       {scene.position.history.length > 0 && `${text('allSteps')} `}
       {linked.settings.names ? script.includes(NEW) && text('newNames') : text('exampleNames')}{' '}
       {steps.some(({ kind }) => kind === 'replace') && (
         <>
-          {text('needsBays')} <a href={pagePath(lang, 'how-to/grow-pool')}>{text('growGuide')}</a>.
+          {text(replacesOnlyCopy ? 'keepsDisk' : 'needsBays')}{' '}
+          <a href={pagePath(lang, 'how-to/grow-pool')}>{text('growGuide')}</a>.
         </>
       )}
     </p>

@@ -5,7 +5,6 @@ import { poolSurvival } from '../../../../course/models/expansion/failure.ts';
 import { LEVEL_IDS, POOL } from '../../../../course/models/expansion/levels.ts';
 import { planScript, type Step } from '../../../../course/models/pool-planner/plan-script.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
-import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { AddOptions } from './AddOptions.tsx';
 import { CommandNotes } from './CommandNotes.tsx';
@@ -116,7 +115,6 @@ export function NextSteps({ tool }: Props): JSX.Element {
       class="widget-stack"
       onKeyDownCapture={({ key }) => key === 'Escape' && tool.setInput({ draft: EMPTY_DRAFT })}
     >
-      {tool.isBootPool && <BootWarning lang={lang} />}
       {draft.move?.verb === 'add' && (
         <AddOptions
           lang={lang}

@@ -1,6 +1,7 @@
 /** The picture of the pool, its three values, and the sentence that says what happened. */
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { Board } from './Board.tsx';
 import type { Fact } from './facts.ts';
@@ -42,6 +43,7 @@ export function Result({ tool, facts, feedback: { tone, title, body } }: Props):
       <p class="pool-feedback">
         {tone && <StatusIcon tone={tone} />} <strong>{tool.named(title)}</strong> {tool.named(body)}
       </p>
+      {tool.isBootPool && tool.scene.attempt && <BootWarning lang={tool.lang} />}
     </div>
   );
 }

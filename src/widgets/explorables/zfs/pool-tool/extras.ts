@@ -1,18 +1,22 @@
 /** The parts of the pool tool that load when they are first needed: the forms, the planner and the folded details. */
 import { replayGame } from '../../../../course/models/expansion/game.ts';
 import { setupOf } from '../../../../course/models/expansion/own-pool.ts';
+import { wayOf } from '../../../../course/models/expansion/ways.ts';
 import { toRows, type VdevRow } from '../../../../course/models/pool-design/rows.ts';
 import { planLayout } from '../../../../course/models/pool-planner/model.ts';
-import { suggestTarget } from '../../../../course/models/pool-planner/target.ts';
 import { Details, RealPool } from './Details.tsx';
 import { PlanAnswer } from './PlanAnswer.tsx';
 import { PoolForm, TargetForm } from './PoolForm.tsx';
 import { planFeedback } from './plan-text.ts';
 import type { Settings } from './settings.ts';
 
+/** Until the reader enters a target, it is the result of a way, preferably of one that needs no new disks. */
 function targetOf(settings: Settings): readonly VdevRow[] {
-  const { pool, conditions } = replayGame(settings);
-  return settings.wanted ?? suggestTarget(toRows(setupOf(pool, conditions.usedBytes)));
+  if (settings.wanted) return settings.wanted;
+  const ways = (['protect', 'add', 'widen'] as const).flatMap((kind) => wayOf(settings, kind) ?? []);
+  const way = ways.find(({ bought }) => bought.length === 0) ?? ways[0];
+  const { pool, conditions } = replayGame(way?.next ?? settings);
+  return toRows(setupOf(pool, conditions.usedBytes)).vdevs;
 }
 
 export const EXTRAS = {

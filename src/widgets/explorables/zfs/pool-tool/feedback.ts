@@ -199,7 +199,6 @@ export function feedbackOf(tool: Tool): Feedback {
     return tool.plan && extras
       ? extras.planFeedback(lang, tool.plan)
       : { title: '', body: text('searching') };
-  const rest =
-    position.goal || draft.move ? undefined : restFeedback(lang, position.pool, tool.ways.length > 0);
+  const rest = position.goal || draft.move ? undefined : restFeedback(tool);
   return selectionFeedback(lang, scene) ?? rest ?? moveFeedback(lang, scene);
 }

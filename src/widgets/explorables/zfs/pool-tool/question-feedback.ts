@@ -1,4 +1,5 @@
 /** The sentence below the pool's picture at rest, and for a chosen way or wish. */
+import { gainOf } from '../../../../course/models/expansion/change.ts';
 import { poolSurvival, worstDisks } from '../../../../course/models/expansion/failure.ts';
 import type { Pool } from '../../../../course/models/expansion/pool.ts';
 import type { Way } from '../../../../course/models/expansion/ways.ts';
@@ -12,12 +13,15 @@ import { smallestDiskBytes } from '../../../../simulator/zfs/planner/state.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import type { Feedback } from './feedback.ts';
 import { toolTexts } from './texts.ts';
+import type { Tool } from './useTool.ts';
 
 const joined = (...sentences: (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ');
 
-export function restFeedback(lang: Lang, { vdevs }: Pool, hasWays: boolean): Feedback {
+export function restFeedback({ lang, scene, ways, isBootPool }: Tool): Feedback {
   const text = toolTexts(lang);
-  const title = hasWays ? text('rest') : '';
+  const { vdevs } = scene.pool;
+  const title = ways.length > 0 ? text('rest') : '';
+  if (isBootPool) return { tone: 'degraded', title: text('rest.boot'), body: '' };
   if (poolSurvival(vdevs).guaranteed === 0)
     return { title, body: text('rest.unprotected', { name: worstDisks(vdevs, 1).join() }) };
   return { title, body: text(vdevs.some(hasParity) ? 'rest.parity' : 'rest.mirror') };
@@ -25,7 +29,7 @@ export function restFeedback(lang: Lang, { vdevs }: Pool, hasWays: boolean): Fee
 
 export function wayFeedback(
   lang: Lang,
-  { kind, vdev, bays, incoming: [size = 0] }: Way,
+  { kind, vdev, bays, attempts, incoming: [size = 0] }: Way,
   { vdevs }: Pool,
 ): Feedback {
   const text = toolTexts(lang);
@@ -36,6 +40,8 @@ export function wayFeedback(
   const tolerated = poolSurvival(kind === 'larger' ? [vdev] : vdevs.filter(isData)).guaranteed;
   const key = kind === 'all-larger' ? 'larger' : kind;
   const body = joined(
+    // With less padding in the wider rows, the gain can even exceed the disk's size.
+    kind === 'widen' && gainOf(attempts) < size && text('result.widen.less', values),
     text(`result.${key}.body`, values),
     key === 'larger' && bays === 0 && text(`result.larger.${tolerated > 1 ? 'weaker' : 'unprotected'}`),
     hasSmallSpares && kind !== 'widen' && text('result.smallSpares'),

@@ -33,7 +33,14 @@ it.each([
     ['add: 4+4, 2 bays', 'larger: 8+8, 0 bays', 'all-larger: 8+8+8+8, 0 bays'],
   ],
   // Free disks of the right size are used before any are bought.
-  ['3*hdd4~2*hdd8', 'mirror.0-1', ['add: 4, 2 bays', 'larger: , 0 bays']],
+  ['3*hdd4~1*hdd8', 'mirror.0-1', ['add: 4, 2 bays', 'larger: 8, 0 bays']],
+  ['2*hdd8~2*hdd4', 'mirror.0-1', ['add: , 2 bays', 'larger: 16+16, 0 bays']],
+  // A free disk that is a little too small must not hide a way.
+  [
+    '3*hdd4~1*4000000000000',
+    'raidz1.0-2',
+    ['widen: 4, 1 bays', 'add: 4+4+4, 3 bays', 'larger: 8+8+8, 0 bays'],
+  ],
 ])('lists the ways for %s as %s', (disks, vdevs, expected) => {
   expect(listed(gameOf(disks, vdevs))).toEqual(expected);
 });

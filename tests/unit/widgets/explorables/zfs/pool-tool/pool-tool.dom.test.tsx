@@ -129,3 +129,16 @@ it('counts no free disks that the capacity calculator does not show', () => {
   render(<ExpansionGame lang="en" level="free" />);
   expect(textsOf('.pool-way')[1]).toContain('Buy 6 × 4 TB');
 });
+
+it.each([
+  [3, true],
+  [12, false],
+])('says of a RAIDZ of %i disks that one more gives less than its size: %s', (count, isLess) => {
+  open(`disks:${count}*hdd8,vdevs:raidz${count > 3 ? 2 : 1}.0-${count - 1},used:40,ask:widen`);
+  expect(textsOf('.pool-feedback').join().includes('gain less')).toBe(isLess);
+});
+
+it('never suggests swapping a disk without redundancy in its own bay', () => {
+  open('disks:3*hdd4,vdevs:stripe.0-2,ask:larger');
+  expect(textsOf('.pool-next .widget-note').join()).toMatch(/^(?!.*one at a time).*must stay installed/);
+});
