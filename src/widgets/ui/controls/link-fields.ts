@@ -3,16 +3,11 @@
  * them.
  */
 import type { SettingsCodec } from '../frame/useLinkedSettings.ts';
+import type { Format } from './link-format.ts';
 
 export { duration, share } from './quantity-formats.ts';
 
-export interface Format<Value> {
-  /** Parses a field. Returns null for invalid text, which marks the whole link as damaged. */
-  read(text: string): Value | null;
-  write(value: Value): string;
-  /** Whether the field is omitted from the link while it has its default value. */
-  readonly isOptional?: boolean;
-}
+export type { Format };
 
 /** The values of a slider: an evenly spaced range, or a list in ascending order. */
 export type Stops =

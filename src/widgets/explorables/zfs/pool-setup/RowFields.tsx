@@ -28,8 +28,6 @@ export interface RowContext {
   readonly remainingDisks: number;
   /** The exact sizes of the disks in use. */
   readonly knownSizes: readonly number[];
-  /** Whether a dRAID row has fields for its data disks and spares. */
-  readonly hasDraidFields?: boolean;
 }
 
 interface Props extends RowContext {
@@ -169,7 +167,7 @@ export function RowFields(props: Props): JSX.Element {
         )}
         {props.children}
       </div>
-      {props.hasDraidFields && <DraidFields {...props} />}
+      <DraidFields {...props} />
       {minDisks && (
         <p class="field-issue" id={`${id}-issue`} role="alert">
           {text('tooFew', { kind: text(`kind.${kind}`), least: minDisks })}

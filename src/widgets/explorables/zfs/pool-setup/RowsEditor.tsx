@@ -36,14 +36,12 @@ interface Props<Row extends AnyRow> extends RowContext {
   readonly onChange: (rows: readonly Row[]) => void;
   /** The row that Add inserts into an empty list. Otherwise Add copies the last data row. */
   readonly firstRow: NoInfer<Row>;
-  /** Whether special, log, cache and spare rows can be added. */
-  readonly hasPurposes?: boolean | undefined;
   /** The tool's own fields at the end of a row. */
   readonly children?: (row: Row, edit: (changes: Partial<Row>) => void, id: string) => ComponentChildren;
 }
 
 export function RowsEditor<Row extends AnyRow>(props: Props<Row>): JSX.Element {
-  const { legend, value: rows, onChange, firstRow, hasPurposes, children, ...context } = props;
+  const { legend, value: rows, onChange, firstRow, children, ...context } = props;
   const { lang, id, kinds, remainingDisks } = context;
   const text = setupTexts(lang);
   // Rows that the reader is editing stay apart even if they become equal.
@@ -83,7 +81,7 @@ export function RowsEditor<Row extends AnyRow>(props: Props<Row>): JSX.Element {
         max={groups.length + remainingDisks}
         onChange={change}
         onAdd={() => add('data')}
-        otherButtons={hasPurposes && addButtons}
+        otherButtons={kinds && addButtons}
         words={{
           add: `+ ${addedName}`,
           addLabel: `${text('add', { name: addedName })} (${legend})`,
@@ -99,7 +97,7 @@ export function RowsEditor<Row extends AnyRow>(props: Props<Row>): JSX.Element {
           const isFirstOfPurpose = groups.find((other) => other.row.purpose === purpose) === group;
           return (
             <>
-              {hasPurposes && groups.length > 1 && <b class="setup-purpose">{purposeName(lang, purpose)}</b>}
+              {kinds && groups.length > 1 && <b class="setup-purpose">{purposeName(lang, purpose)}</b>}
               <RowFields
                 {...context}
                 id={rowId}

@@ -17,7 +17,7 @@ import { type Draft, drop, EMPTY_DRAFT, grab, moveTo, pick, vdevAt } from './dra
 import { groupsOf } from './groups.ts';
 import { animateSectors } from './motion.ts';
 import { toolTexts } from './texts.ts';
-import type { Tool } from './useTool.ts';
+import type { Tool } from './tool.ts';
 
 /** With more disks than this, the picture wraps and draws them smaller. */
 const ROW_WIDTH = 9;

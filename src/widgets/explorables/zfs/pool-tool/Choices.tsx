@@ -19,7 +19,7 @@ import { PrintedWay } from './PrintedWay.tsx';
 import { buyText } from './pool-text.ts';
 import type { Question } from './settings.ts';
 import { toolTexts } from './texts.ts';
-import type { Tool } from './useTool.ts';
+import type { Tool } from './tool.ts';
 
 function titleOf({ lang, scene }: Tool, { kind, vdev, incoming }: Way): string {
   const text = toolTexts(lang);

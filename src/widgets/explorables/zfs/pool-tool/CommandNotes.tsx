@@ -5,7 +5,7 @@ import { NEW } from '../../../../course/models/expansion/real-names.ts';
 import type { Step } from '../../../../course/models/pool-planner/plan-script.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { toolTexts } from './texts.ts';
-import type { Tool } from './useTool.ts';
+import type { Tool } from './tool.ts';
 
 export function CommandNotes({
   tool,

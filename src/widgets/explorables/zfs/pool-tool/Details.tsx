@@ -23,7 +23,7 @@ import { extraTexts } from './extra-texts.ts';
 import type { GameView } from './game-view.ts';
 import { groupsOf } from './groups.ts';
 import { toolTexts } from './texts.ts';
-import type { Tool } from './useTool.ts';
+import type { Tool } from './tool.ts';
 
 /** The disks and commands that build the pool before its changes, without its data. */
 export function sandboxStart({ setup, version, trouble }: Game): ZfsSandboxStart {

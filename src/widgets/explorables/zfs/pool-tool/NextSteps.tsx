@@ -12,14 +12,14 @@ import { Commands } from './Commands.tsx';
 import { EMPTY_DRAFT } from './draft.ts';
 import { failureTestInput, type GameView } from './game-view.ts';
 import { toolTexts } from './texts.ts';
-import type { Tool } from './useTool.ts';
+import type { ToolWithExtras } from './useTool.ts';
 
 interface Props {
-  readonly tool: Tool;
+  readonly tool: ToolWithExtras;
 }
 
 /** A wish is not advisable if ZFS refuses it, or if fewer disks may fail afterwards. */
-function isAdvisable({ wish, scene: { before, pool } }: Tool): boolean {
+function isAdvisable({ wish, scene: { before, pool } }: ToolWithExtras): boolean {
   if (!wish) return true;
   const hasLostDisk = wish.kind === 'fewer';
   return (

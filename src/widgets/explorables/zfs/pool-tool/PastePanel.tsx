@@ -16,7 +16,7 @@ import { diskSizeText } from '../pool-drawing/texts.ts';
 import { purposeName } from '../pool-setup/purpose-text.ts';
 import { poolText } from './pool-text.ts';
 import { toolTexts } from './texts.ts';
-import type { Tool } from './useTool.ts';
+import type { Tool } from './tool.ts';
 
 interface Props {
   readonly tool: Tool;

@@ -14,7 +14,7 @@ import { replicationSentence } from '../vdev-builder/refusal-text.ts';
 import { Commands } from './Commands.tsx';
 import { extraTexts } from './extra-texts.ts';
 import { noteTexts, stepText } from './plan-text.ts';
-import type { Tool } from './useTool.ts';
+import type { Tool } from './tool.ts';
 
 function warningsOf(lang: Lang, { forced, isUnprotected }: PlanStep): string[] {
   const text = extraTexts(lang);

@@ -22,14 +22,13 @@ import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
 import { ONE_MIRROR, RowsEditor, TWO_DISKS } from '../pool-setup/RowsEditor.tsx';
 import { setupTexts } from '../pool-setup/texts.ts';
 import { extraTexts } from './extra-texts.ts';
-import type { Tool } from './useTool.ts';
+import type { Tool } from './tool.ts';
 
 interface Form extends PoolRows {
   readonly vdevs: readonly (VdevRow & { readonly ashift: number })[];
 }
 
 const ASHIFTS = [...Array(ashiftRange.maximum + 1).keys()].slice(ashiftRange.minimum);
-const VDEV_FIELDS = { kinds: vdevKinds, hasPurposes: true, hasDraidFields: true } as const;
 
 const keyOf = ({ rack, vdevs, ashift, ashifts }: OwnPool): string =>
   [writeRack(rack), writeVdevs(vdevs), ashift, ashifts].join();
@@ -70,7 +69,7 @@ export function PoolForm({ tool: { lang, linked } }: { readonly tool: Tool }): J
         {moves.length > 0 && <p class="widget-note">{text('beforeChanges')}</p>}
         <RowsEditor
           {...rows}
-          {...VDEV_FIELDS}
+          kinds={vdevKinds}
           id={`${id}-vdevs`}
           legend={label('pool')}
           remainingDisks={Math.min(room, MAX_DISKS - diskCount(form.vdevs))}
@@ -139,7 +138,7 @@ export function TargetForm({
   const { lang, linked } = tool;
   return (
     <RowsEditor
-      {...VDEV_FIELDS}
+      kinds={vdevKinds}
       {...linked.field('wanted')}
       lang={lang}
       legend={extraTexts(lang)('wanted')}

@@ -15,9 +15,9 @@ import { diskSizeText } from '../pool-drawing/texts.ts';
 import { setupTexts } from '../pool-setup/texts.ts';
 import { poolText } from './pool-text.ts';
 import { toolTexts } from './texts.ts';
-import type { Tool } from './useTool.ts';
+import type { ToolWithExtras } from './useTool.ts';
 
-function Fields({ tool, pool }: { readonly tool: Tool; readonly pool: SimplePool }): JSX.Element {
+function Fields({ tool, pool }: { readonly tool: ToolWithExtras; readonly pool: SimplePool }): JSX.Element {
   const { lang, linked } = tool;
   const [text, label] = [toolTexts(lang), setupTexts(lang)];
   const edit = (changes: Partial<SimplePool>): void => {
@@ -57,7 +57,7 @@ function Fields({ tool, pool }: { readonly tool: Tool; readonly pool: SimplePool
 }
 
 interface Props {
-  readonly tool: Tool;
+  readonly tool: ToolWithExtras;
   readonly isFormOpen: boolean;
   readonly onPanel: (panel: 'form' | 'paste' | undefined) => void;
 }

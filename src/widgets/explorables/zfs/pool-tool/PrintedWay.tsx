@@ -5,7 +5,7 @@ import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import { EMPTY_DRAFT } from './draft.ts';
 import { gameViewOf } from './game-view.ts';
 import { groupsOf } from './groups.ts';
-import type { Tool } from './useTool.ts';
+import type { Tool } from './tool.ts';
 
 export function PrintedWay({ tool, way, label }: { tool: Tool; way: Way; label: string }): JSX.Element {
   const scene = gameViewOf(tool.scene.position, { draft: EMPTY_DRAFT }, way);

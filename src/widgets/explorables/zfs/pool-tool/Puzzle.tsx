@@ -7,7 +7,7 @@ import { Select } from '../../../ui/controls/Select.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 import { toolTexts } from './texts.ts';
-import type { Tool } from './useTool.ts';
+import type { Tool } from './tool.ts';
 
 function requirementText(lang: Lang, { kind, value }: Requirement): string {
   const text = toolTexts(lang);

@@ -5,8 +5,7 @@ import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { Board } from './Board.tsx';
 import type { Fact } from './facts.ts';
-import type { Feedback } from './feedback.ts';
-import type { Tool } from './useTool.ts';
+import type { Feedback, Tool } from './tool.ts';
 
 interface Props {
   readonly tool: Tool;

@@ -20,19 +20,13 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
 import { geometryOf } from '../../../../simulator/zfs/planner/space.ts';
 import { deflateRatio } from '../../../../simulator/zfs/space/allocation.ts';
-import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { purposeRule } from '../pool-setup/purpose-text.ts';
 import { vdevAt } from './draft.ts';
 import type { GameView } from './game-view.ts';
 import { restFeedback, wayFeedback, wishFeedback } from './question-feedback.ts';
 import { toolTexts } from './texts.ts';
-import type { Tool } from './useTool.ts';
-
-export interface Feedback {
-  readonly tone?: Tone;
-  readonly title: string;
-  readonly body: string;
-}
+import type { Feedback } from './tool.ts';
+import type { ToolWithExtras } from './useTool.ts';
 
 /** The rule for a special, log, cache or spare device in this pool. A data vdev has none. */
 function ruleOf(lang: Lang, { vdevs }: Pool, vdev: HasPurpose): string {
@@ -186,7 +180,7 @@ function moveFeedback(
   return statusFeedback(lang, position, effect);
 }
 
-export function feedbackOf(tool: Tool): Feedback {
+export function feedbackOf(tool: ToolWithExtras): Feedback {
   const { lang, scene, way, wish, extras } = tool;
   const { position, failed, hasHint, draft, attempt } = scene;
   const text = toolTexts(lang);

@@ -11,9 +11,9 @@ import { decimalText } from '../../../ui/text/byte-text.ts';
 import { sizeText } from '../pool-setup/size-notation.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
 import { extraTexts } from './extra-texts.ts';
-import type { Feedback } from './feedback.ts';
 import { buyText } from './pool-text.ts';
 import { toolTexts } from './texts.ts';
+import type { Feedback } from './tool.ts';
 
 function problemText(lang: Lang, problem: TargetProblem): string {
   const isOwn = problem.rule === 'request.no-data' || problem.rule === 'request.no-special';

@@ -11,9 +11,8 @@ import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
 import { hasParity } from '../../../../simulator/zfs/planner/goal.ts';
 import { smallestDiskBytes } from '../../../../simulator/zfs/planner/state.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
-import type { Feedback } from './feedback.ts';
 import { toolTexts } from './texts.ts';
-import type { Tool } from './useTool.ts';
+import type { Feedback, Tool } from './tool.ts';
 
 const joined = (...sentences: (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ');
 

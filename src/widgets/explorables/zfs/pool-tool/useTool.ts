@@ -1,7 +1,7 @@
-/** The pool tool's state, everything that follows from it, and the actions that change it. */
+/** Keeps the pool tool's state, and computes the answers to its questions. */
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { gameAdapter } from '../../../../course/models/expansion/adapter.ts';
-import { type Change, withDisks } from '../../../../course/models/expansion/change.ts';
+import { withDisks } from '../../../../course/models/expansion/change.ts';
 import { positionOf, replayGame } from '../../../../course/models/expansion/game.ts';
 import { SLOT_NAMES } from '../../../../course/models/expansion/own-pool.ts';
 import { isBootPool, withRealNames } from '../../../../course/models/expansion/real-names.ts';
@@ -9,48 +9,20 @@ import { type Way, wayOf, waysOf } from '../../../../course/models/expansion/way
 import { type Wish, wishesOf } from '../../../../course/models/expansion/wishes.ts';
 import type { PoolAdapter } from '../../../../course/models/pool-design/handover.ts';
 import { isData } from '../../../../course/models/pool-design/purpose.ts';
-import type { TargetProblem } from '../../../../course/models/pool-planner/model.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { smallestDiskBytes } from '../../../../simulator/zfs/planner/state.ts';
-import {
-  type LinkedSettings,
-  type SettingsCodec,
-  useLinkedSettings,
-} from '../../../ui/frame/useLinkedSettings.ts';
+import { type SettingsCodec, useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { useModule } from '../../../ui/frame/useModule.ts';
 import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { type Draft, EMPTY_DRAFT, incomingDisksOf } from './draft.ts';
 import type { Extras } from './extras.ts';
-import { type GameView, gameViewOf, type Input, initialInput } from './game-view.ts';
-import { AT_REST, type Question, type Settings } from './settings.ts';
+import { gameViewOf, type Input, initialInput } from './game-view.ts';
+import { AT_REST, type Settings } from './settings.ts';
+import type { Tool } from './tool.ts';
 import { usePlan } from './usePlan.ts';
 
-export interface Tool {
-  readonly lang: Lang;
-  readonly linked: LinkedSettings<Settings>;
-  /** A message about the pool that a link has handed over. */
-  readonly notice: string | undefined;
-  readonly scene: GameView;
-  readonly ways: readonly Way[];
-  readonly wishes: readonly Wish[];
-  /** The answer to the open question is one of these three. `plan` is undefined until its search has finished. */
-  readonly way: Way | undefined;
-  readonly wish: Wish | undefined;
-  readonly plan: Change | TargetProblem | undefined;
-  /** Undefined until they are needed and have loaded. */
-  readonly extras: Extras | undefined;
-  readonly isBootPool: boolean;
-  /** Puts the names of a pasted pool into a text. */
-  named(text: string): string;
-  loadExtras(): void;
-  setInput(input: Input): void;
-  /** Opens a question, or returns to rest without one. */
-  ask(question?: Question): void;
-  /** Makes the displayed change or the planned move. */
-  goOn(): void;
-  undo(): void;
-  openLevel(level: Settings['level']): void;
-}
+/** The extras are undefined until they are needed and have loaded. */
+export type ToolWithExtras = Tool & { readonly extras: Extras | undefined };
 
 const importExtras = () => import('./extras.ts');
 
@@ -98,7 +70,11 @@ function useAnswers(settings: Settings, extras: Extras | undefined) {
   };
 }
 
-export function useTool(lang: Lang, codec: SettingsCodec<Settings>, given: Extras | undefined): Tool {
+export function useTool(
+  lang: Lang,
+  codec: SettingsCodec<Settings>,
+  given: Extras | undefined,
+): ToolWithExtras {
   const linked = useLinkedSettings(codec);
   const { settings } = linked;
   const { names, setup } = settings;

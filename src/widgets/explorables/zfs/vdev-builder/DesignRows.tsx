@@ -23,8 +23,6 @@ export function DesignRows({ lang, linked }: EditorProps): JSX.Element {
         id={id}
         legend={builderTexts(lang)('pool', { name: design.pool })}
         kinds={vdevKinds}
-        hasPurposes
-        hasDraidFields
         firstRow={ONE_MIRROR}
         remainingDisks={maxRackSlots - diskCount(rows.vdevs)}
         knownSizes={design.rack}
