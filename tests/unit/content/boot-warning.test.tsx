@@ -94,7 +94,7 @@ describe('the boot loader warning', () => {
       <RemoveCheck key="removal" lang={lang} />,
       // The page loads the extras when the reader opens "Do it on a real pool".
       <PoolTool key="way" lang={lang} codec={codecWith({ question: 'add' })} extras={EXTRAS} />,
-      <PoolTool key="boot-pool" lang={lang} codec={codecWith({ names: BOOT_POOL })} />,
+      <PoolTool key="boot-pool" lang={lang} codec={codecWith({ names: BOOT_POOL, question: 'add' })} />,
       <NextMoves key="builder" lang={lang} design={presetDesigns['six-raidz2']} moves={[]} />,
     ]) {
       const [, text, link] = /boot-warning">(.*?)<a href="(.*?)"/.exec(render(tool)) ?? [];

@@ -2,10 +2,10 @@
 import { enableExpansion, vdevName } from '../../../simulator/zfs/planner/format.ts';
 import { vdevBytes } from '../../../simulator/zfs/planner/space.ts';
 import { purposeOf } from '../pool-design/purpose.ts';
-import type { Step } from '../pool-planner/plan-script.ts';
 import type { Attempt } from './game.ts';
 import { POOL } from './levels.ts';
 import { formatMove, type Move } from './move.ts';
+import type { Step } from './plan-script.ts';
 import { vdevOfDisk } from './pool.ts';
 
 export const stepOf = (move: Move): Step => ({ kind: move.verb, purpose: 'data', command: formatMove(move) });

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { stepOf, stepsOf } from '../../../../course/models/expansion/commands.ts';
 import { poolSurvival } from '../../../../course/models/expansion/failure.ts';
 import { LEVEL_IDS, POOL } from '../../../../course/models/expansion/levels.ts';
-import { planScript, type Step } from '../../../../course/models/pool-planner/plan-script.ts';
+import { planScript, type Step } from '../../../../course/models/expansion/plan-script.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { AddOptions } from './AddOptions.tsx';

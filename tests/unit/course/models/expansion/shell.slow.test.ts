@@ -9,6 +9,7 @@ import { type Game, replayGame } from '../../../../../src/course/models/expansio
 import { LEVEL_IDS, POOL } from '../../../../../src/course/models/expansion/levels.ts';
 import { formatMove, parseMove } from '../../../../../src/course/models/expansion/move.ts';
 import { EXAMPLE } from '../../../../../src/course/models/expansion/own-pool.ts';
+import { planScript } from '../../../../../src/course/models/expansion/plan-script.ts';
 import {
   allDisks,
   byName,
@@ -18,7 +19,6 @@ import {
 } from '../../../../../src/course/models/expansion/pool.ts';
 import { takeoversOf } from '../../../../../src/course/models/expansion/spares.ts';
 import { isAuxiliary, purposeOf } from '../../../../../src/course/models/pool-design/purpose.ts';
-import { planScript } from '../../../../../src/course/models/pool-planner/plan-script.ts';
 import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { vdevName as plannedName } from '../../../../../src/simulator/zfs/planner/format.ts';
 import { listedBytes, rewrittenBytes } from '../../../../../src/simulator/zfs/planner/space.ts';

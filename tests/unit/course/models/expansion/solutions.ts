@@ -3,9 +3,9 @@ import { stepsOf } from '../../../../../src/course/models/expansion/commands.ts'
 import { type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import { initialPool, LEVEL_IDS, LEVELS, POOL } from '../../../../../src/course/models/expansion/levels.ts';
 import { EXAMPLE } from '../../../../../src/course/models/expansion/own-pool.ts';
+import { planScript } from '../../../../../src/course/models/expansion/plan-script.ts';
 import { solve } from '../../../../../src/course/models/expansion/solver.ts';
 import { wayOf } from '../../../../../src/course/models/expansion/ways.ts';
-import { planScript } from '../../../../../src/course/models/pool-planner/plan-script.ts';
 
 export const AT_START: Game = { level: 'free', setup: EXAMPLE, version: '2.4', moves: [] };
 

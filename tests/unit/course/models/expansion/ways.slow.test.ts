@@ -6,13 +6,13 @@ import { stepsOf } from '../../../../../src/course/models/expansion/commands.ts'
 import { poolSurvival, worstDisks } from '../../../../../src/course/models/expansion/failure.ts';
 import { type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import { formatMove } from '../../../../../src/course/models/expansion/move.ts';
+import { planScript } from '../../../../../src/course/models/expansion/plan-script.ts';
 import { isWidened } from '../../../../../src/course/models/expansion/pool.ts';
 import { wayBack } from '../../../../../src/course/models/expansion/reversal.ts';
 import { WAY_KINDS, waysOf } from '../../../../../src/course/models/expansion/ways.ts';
 import { wishesOf } from '../../../../../src/course/models/expansion/wishes.ts';
 import { diskCatalogue } from '../../../../../src/course/models/pool-design/design.ts';
 import { fromRows, type VdevRow } from '../../../../../src/course/models/pool-design/rows.ts';
-import { planScript } from '../../../../../src/course/models/pool-planner/plan-script.ts';
 import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { listedBytes } from '../../../../../src/simulator/zfs/planner/space.ts';
 import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';

@@ -1,12 +1,12 @@
 /** The pool planner's answers, as a user copies them. */
 import { expect } from 'vitest';
+import { planScript } from '../../../../../src/course/models/expansion/plan-script.ts';
 import { chained } from '../../../../../src/course/models/pool-design/chain.ts';
 import {
   gameOfRequest,
   type PlanRequest,
   puzzles,
 } from '../../../../../src/course/models/pool-planner/plan-request.ts';
-import { planScript } from '../../../../../src/course/models/pool-planner/plan-script.ts';
 import { isEssential } from '../../../../../src/simulator/zfs/planner/state.ts';
 import type { PlanVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
 import { toleratedFailures } from '../../../../../src/simulator/zfs/vdev/survival.ts';

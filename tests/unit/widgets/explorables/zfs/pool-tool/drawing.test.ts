@@ -3,7 +3,7 @@ import { gameAdapter } from '../../../../../../src/course/models/expansion/adapt
 import { stepsOf } from '../../../../../../src/course/models/expansion/commands.ts';
 import { positionOf } from '../../../../../../src/course/models/expansion/game.ts';
 import { parseMove } from '../../../../../../src/course/models/expansion/move.ts';
-import { planScript } from '../../../../../../src/course/models/pool-planner/plan-script.ts';
+import { planScript } from '../../../../../../src/course/models/expansion/plan-script.ts';
 import { poolKey } from '../../../../../../src/simulator/zfs/planner/state.ts';
 import { drop, grab, OUTSIDE } from '../../../../../../src/widgets/explorables/zfs/pool-tool/draft.ts';
 import { factsOf } from '../../../../../../src/widgets/explorables/zfs/pool-tool/facts.ts';
