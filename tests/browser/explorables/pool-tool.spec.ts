@@ -93,7 +93,7 @@ test('a pool is entered and expanded, and a dragged disk is forced in and fails'
   for (const name of ['sdg', 'sda']) await button(page, name).click();
   await expect(feedback).toContainText('sda fails, and all data can still be read');
   await button(page, 'Undo').click();
-  await expect(tool.getByRole('list', { name: 'Free disks' })).toContainText('sdg');
+  await expect(tool.getByRole('list', { name: 'New disk' })).toContainText('sdg');
 });
 
 test('the keyboard alone expands a pool, keeps the focus, and each result is announced', async ({ page }) => {
