@@ -16,10 +16,10 @@ export function nativeLayersPlugin() {
     apply: 'build' as const,
     applyToEnvironment: ({ name }: { readonly name: string }) => name === 'prerender',
     resolveId: {
-      filter: { id: new RegExp(`^\\.\\.?/(.*/)?(${LAYERS})/.*\\.ts$`) },
+      filter: { id: new RegExp(`^(#|\\.\\.?/(.*/)?)(${LAYERS})/.*\\.ts$`) },
       handler(source: string, importer: string | undefined) {
         if (!importer) return undefined;
-        const { href } = new URL(source, pathToFileURL(importer));
+        const { href } = new URL(source.replace(/^#/, SOURCE_FOLDER), pathToFileURL(importer));
         const isInLayer = href.startsWith(SOURCE_FOLDER) && IN_LAYER.test(href.slice(SOURCE_FOLDER.length));
         return isInLayer ? { id: href, external: true } : undefined;
       },

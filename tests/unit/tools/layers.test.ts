@@ -163,8 +163,10 @@ test.each(['src/widgets', 'src/course'])(
     );
     const edges = files.flatMap((file) => {
       const from = path.dirname(file);
-      const imports = readFileSync(`${root}/${file}`, 'utf8').matchAll(/(?:from |import )'(\.[^']+)'/g);
-      return [...imports].map(([, target]) => [from, path.dirname(path.join(from, target))]);
+      const imports = readFileSync(`${root}/${file}`, 'utf8').matchAll(/(?:from |import )'([.#][^']+)'/g);
+      const below = (target: string) =>
+        target.startsWith('#') ? path.relative(root, target.replace('#', 'src/')) : path.join(from, target);
+      return [...imports].map(([, target]) => [from, path.dirname(below(target))]);
     });
     const contains = (outer: string, inner: string) =>
       `${inner}${path.sep}`.startsWith(`${outer}${path.sep}`);

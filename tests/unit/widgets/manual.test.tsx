@@ -14,7 +14,7 @@ const MANUAL = 'docs/code/widgets.md';
 const WRAPPER = 'src/site/components/Redundancy.astro';
 const FIGURE_MANUAL = 'docs/code/figures.md';
 const FIGURE_FILE = 'src/widgets/figures/backup/BackupFigures.tsx';
-const IMPORT = /from '(\.[^']+)'/g;
+const IMPORT = /from '((?:\.|#content)[^']+)'/g;
 
 /** The file of the widget that the example's wrapper names. */
 const widgetFileIn = (page: string) =>
@@ -28,7 +28,7 @@ async function loadExample(page: string, file = widgetFileIn(page)) {
   const folder = mkdtempSync(path.resolve('build/widget-example-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const source = docExample(page, file).replace(IMPORT, (_, target: string) => {
-    const imported = path.posix.join(file, '..', target);
+    const imported = target.startsWith('#') ? target.slice(1) : path.posix.join(file, '..', target);
     if (!imported.endsWith('.json')) return `from '../../${imported}'`;
     writeFileSync(path.join(folder, path.basename(imported)), docExample(page, imported));
     return `from './${path.basename(imported)}'`;

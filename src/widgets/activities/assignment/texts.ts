@@ -2,8 +2,8 @@
  * Returns the texts of the learner's assignment page. The trainer's assignment editor also uses its task names and
  * dialog labels.
  */
-import de from '../../../../content/i18n/assignment.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/assignment.en.json' with { type: 'json' };
+import de from '#content/i18n/assignment.de.json' with { type: 'json' };
+import en from '#content/i18n/assignment.en.json' with { type: 'json' };
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { type Lang, LOCALES } from '../../../i18n/language.ts';
 import { type Texts, textsFor } from '../../../i18n/texts.ts';

@@ -2,7 +2,7 @@
 import { useComputed } from '@preact/signals';
 import { RotateCcw } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';
-import type de from '../../../../content/i18n/cluster.de.json';
+import type de from '#content/i18n/cluster.de.json';
 import { clockText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { fillPlaceholders } from '../../../i18n/placeholders.ts';

@@ -1,5 +1,5 @@
 /** The customers in front of the shop. A node without the shop keeps their place free, so that nothing shifts. */
-import type de from '../../../../content/i18n/cluster.de.json';
+import type de from '#content/i18n/cluster.de.json';
 import { Customers } from '../../ui/drawings/cast/Customer.tsx';
 import type { NodeItem } from '../../workbench/picture/view.ts';
 

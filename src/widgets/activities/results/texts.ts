@@ -1,6 +1,6 @@
 /** The texts for results, shared by the table, the details and the CSV file. */
-import de from '../../../../content/i18n/results.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/results.en.json' with { type: 'json' };
+import de from '#content/i18n/results.de.json' with { type: 'json' };
+import en from '#content/i18n/results.en.json' with { type: 'json' };
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';

@@ -1,6 +1,6 @@
 /** Notes that explain how an ambiguous or converted value was interpreted. */
-import de from '../../../../content/i18n/reading.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/reading.en.json' with { type: 'json' };
+import de from '#content/i18n/reading.de.json' with { type: 'json' };
+import en from '#content/i18n/reading.en.json' with { type: 'json' };
 import { type Range, rangeIssue } from '../../../availability/issue.ts';
 import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
 import { quantityReadings } from '../../../availability/notation/quantity.ts';

@@ -2,8 +2,8 @@
  * Shows a share link that has a file encoded in it. Warns if learners may be unable to open it, because the host is
  * local or the link is too long.
  */
-import de from '../../../../content/i18n/share-link.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/share-link.en.json' with { type: 'json' };
+import de from '#content/i18n/share-link.de.json' with { type: 'json' };
+import en from '#content/i18n/share-link.en.json' with { type: 'json' };
 import { SAFE_LINK_LENGTH } from '../../../course/files/packed.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';

@@ -1,6 +1,6 @@
 /** Messages about shared files and links. */
-import de from '../../../../content/i18n/files.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/files.en.json' with { type: 'json' };
+import de from '#content/i18n/files.de.json' with { type: 'json' };
+import en from '#content/i18n/files.en.json' with { type: 'json' };
 import type { FileKind, FileProblem } from '../../../course/files/problem.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { type Texts, textsFor } from '../../../i18n/texts.ts';

@@ -3,8 +3,8 @@
  * over in this tab.
  */
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import de from '../../../../content/i18n/ownership.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/ownership.en.json' with { type: 'json' };
+import de from '#content/i18n/ownership.de.json' with { type: 'json' };
+import en from '#content/i18n/ownership.en.json' with { type: 'json' };
 import type { Lang } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';
 import './continue-here.css';

@@ -2,8 +2,8 @@
  * Shows the notice about failed downloads. It uses the plain DOM, because Preact may be among the files that failed.
  */
 
-import de from '../../../../content/i18n/download.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/download.en.json' with { type: 'json' };
+import de from '#content/i18n/download.de.json' with { type: 'json' };
+import en from '#content/i18n/download.en.json' with { type: 'json' };
 import { toLang } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';
 

@@ -5,11 +5,13 @@ import { reachable } from '../../../../src/site/build/chunk-rules.ts';
 import { CLICK_RUNTIME, LAB_RUNTIME, WORKBENCH_RUNTIME } from '../../../../src/site/build/chunks.ts';
 
 /** A static import or re-export of one of the project's modules, unless it names only types. */
-const STATIC_IMPORT = /^(?:import|export)(?! type )(?:[^;'=]* from)? '(\.[^']+\.tsx?)';/gm;
+const STATIC_IMPORT = /^(?:import|export)(?! type )(?:[^;'=]* from)? '([.#][^']+\.tsx?)';/gm;
 
 function importsOf(path: string): readonly string[] {
   const matches = [...readFileSync(path, 'utf8').matchAll(STATIC_IMPORT)];
-  return matches.map(([, target = '']) => posix.join(posix.dirname(path), target));
+  return matches.map(([, target = '']) =>
+    target.startsWith('#') ? target.replace('#', 'src/') : posix.join(posix.dirname(path), target),
+  );
 }
 
 /** The imports by which the entry points first reach a module that matches. */

@@ -1,8 +1,8 @@
 /** The web interface's buttons under Node > Ceph > OSD: Create, Start, Stop, Out, In, Destroy and the global flags. */
-import { diskRows } from '../../../../shell/api/disks.ts';
-import { copyCounts } from '../../../../simulator/ceph/on-demand.ts';
-import type { Osd } from '../../../../simulator/ceph/types.ts';
-import { bytesText } from '../../../../simulator/os/format.ts';
+import { diskRows } from '#shell/api/disks.ts';
+import { copyCounts } from '#simulator/ceph/on-demand.ts';
+import type { Osd } from '#simulator/ceph/types.ts';
+import { bytesText } from '#simulator/os/format.ts';
 import type { Action, Click, Context } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';
 import type { Field, Note, Values } from '../../form.ts';

@@ -1,5 +1,5 @@
 /** The web interface's Create and Edit dialogs under Node > Ceph > Pools. */
-import type { PoolSettings } from '../../../../simulator/ceph/types.ts';
+import type { PoolSettings } from '#simulator/ceph/types.ts';
 import type { Action, Context } from '../../action.ts';
 import { type Arguments, commandLine, readArguments } from '../../command-line.ts';
 import { type Field, type Form, optionsFor, type Values } from '../../form.ts';

@@ -2,8 +2,8 @@
  * The web interface's dialogs for setting up Ceph: the wizard's configuration step, and Create for monitors and
  * managers.
  */
-import { networkAddress } from '../../../../shell/programs/network/address.ts';
-import type { ShellWorld } from '../../../../shell/types.ts';
+import { networkAddress } from '#shell/programs/network/address.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import type { Action } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';
 import { type Option, optionsFor } from '../../form.ts';

@@ -1,7 +1,7 @@
 /** The state of Ceph as seen from a node, which determines what its Ceph pages can show. */
-import { cephClusterOf } from '../../../../simulator/ceph/config.ts';
-import { monitorsAnswer } from '../../../../simulator/ceph/on-demand.ts';
-import type { CephCluster } from '../../../../simulator/ceph/types.ts';
+import { cephClusterOf } from '#simulator/ceph/config.ts';
+import { monitorsAnswer } from '#simulator/ceph/on-demand.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
 import type { Context } from '../../action.ts';
 
 type NodeContext = Pick<Context, 'world' | 'node'>;

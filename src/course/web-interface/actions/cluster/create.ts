@@ -1,6 +1,6 @@
 /** The Create Cluster dialog. */
-import { corosyncConfig } from '../../../../shell/api/cluster-config.ts';
-import { hostAddress } from '../../../../simulator/pmxcfs/host-address.ts';
+import { corosyncConfig } from '#shell/api/cluster-config.ts';
+import { hostAddress } from '#simulator/pmxcfs/host-address.ts';
 import type { Action } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';
 import type { LabelText } from '../../labels.ts';

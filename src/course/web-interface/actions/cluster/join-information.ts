@@ -2,9 +2,9 @@
  * Encodes and decodes the Join Information that is copied from a member to a new node, in the shape that Proxmox VE
  * uses.
  */
-import { corosyncConfig } from '../../../../shell/api/cluster-config.ts';
-import { webFingerprint } from '../../../../shell/programs/pvecm/certificate.ts';
-import { hostAddress } from '../../../../simulator/pmxcfs/host-address.ts';
+import { corosyncConfig } from '#shell/api/cluster-config.ts';
+import { webFingerprint } from '#shell/programs/pvecm/certificate.ts';
+import { hostAddress } from '#simulator/pmxcfs/host-address.ts';
 import type { Viewer } from '../../action.ts';
 
 export interface JoinInformation {

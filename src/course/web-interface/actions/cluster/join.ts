@@ -1,7 +1,7 @@
 /** The dialogs for joining a cluster: Join Information on a member, and Join Cluster on the new node. */
-import { corosyncConfig } from '../../../../shell/api/cluster-config.ts';
-import type { ShellWorld } from '../../../../shell/types.ts';
-import { ROOT_PASSWORD } from '../../../../simulator/scenarios/root-password.ts';
+import { corosyncConfig } from '#shell/api/cluster-config.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { ROOT_PASSWORD } from '#simulator/scenarios/root-password.ts';
 import { type Action, type Click, COPIED, type Context } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';
 import type { Field, Values } from '../../form.ts';

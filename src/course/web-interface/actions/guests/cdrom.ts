@@ -1,6 +1,6 @@
 /** The dialog fields for a CD/DVD drive's medium, used in the VM wizard and on the Hardware page. */
-import { parseDiskEntry } from '../../../../simulator/guests/disks.ts';
-import { storageOf } from '../../../../simulator/storage/volume-id.ts';
+import { parseDiskEntry } from '#simulator/guests/disks.ts';
+import { storageOf } from '#simulator/storage/volume-id.ts';
 import type { Context } from '../../action.ts';
 import type { Field, Values } from '../../form.ts';
 import { choice, fileOptions, labelledOptions, storageChoice } from './selectors.ts';

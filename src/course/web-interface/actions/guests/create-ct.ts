@@ -1,8 +1,8 @@
 /** The Create CT wizard. Converts its values to `pct create` and back. */
 
-import { CONTAINER_CARD } from '../../../../simulator/settings/guest-devices.ts';
-import { CONTAINER_OPTIONS } from '../../../../simulator/settings/guest-options.ts';
-import { storageOf } from '../../../../simulator/storage/volume-id.ts';
+import { CONTAINER_CARD } from '#simulator/settings/guest-devices.ts';
+import { CONTAINER_OPTIONS } from '#simulator/settings/guest-options.ts';
+import { storageOf } from '#simulator/storage/volume-id.ts';
 import { type Action, type Context, isAtLeast } from '../../action.ts';
 import { commandLine } from '../../command-line.ts';
 import type { Field, Values } from '../../form.ts';

@@ -1,6 +1,6 @@
 /** The Create VM wizard. Converts its values to `qm create` and back. */
 
-import { VM_CARD } from '../../../../simulator/settings/guest-devices.ts';
+import { VM_CARD } from '#simulator/settings/guest-devices.ts';
 import type { Action } from '../../action.ts';
 import { commandLine } from '../../command-line.ts';
 import type { Values } from '../../form.ts';

@@ -1,7 +1,7 @@
 /** Display names for a guest's devices, used in its Hardware table and in the confirmation for removing one. */
 
-import { guestOption } from '../../../../simulator/settings/guest-options.ts';
-import { readProperties } from '../../../../simulator/settings/property-string.ts';
+import { guestOption } from '#simulator/settings/guest-options.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
 import type { Label, LabelText } from '../../labels.ts';
 
 export function deviceLabel(key: string): Label | undefined {

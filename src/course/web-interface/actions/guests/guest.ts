@@ -1,12 +1,12 @@
 /**
  * Helpers for the guest that is selected in the web interface, and for building and parsing `qm` and `pct` commands.
  */
-import type { GuestResourceRow } from '../../../../shell/api/resources.ts';
-import type { Request } from '../../../../shell/types.ts';
-import { guestConfigFile } from '../../../../simulator/guests/config.ts';
-import type { GuestConfigFile } from '../../../../simulator/guests/config-text.ts';
-import { CT, type GuestKind, VM } from '../../../../simulator/guests/kinds.ts';
-import { isManagedResource } from '../../../../simulator/ha/live/node-guests.ts';
+import type { GuestResourceRow } from '#shell/api/resources.ts';
+import type { Request } from '#shell/types.ts';
+import { guestConfigFile } from '#simulator/guests/config.ts';
+import type { GuestConfigFile } from '#simulator/guests/config-text.ts';
+import { CT, type GuestKind, VM } from '#simulator/guests/kinds.ts';
+import { isManagedResource } from '#simulator/ha/live/node-guests.ts';
 import { type Context, isAtLeast, type Target } from '../../action.ts';
 import { commandLine, type ParsedCommand, readArguments } from '../../command-line.ts';
 import type { Values } from '../../form.ts';

@@ -1,13 +1,13 @@
 /** The Migrate dialog: the target, the mode, and the preconditions that Proxmox VE checks before it starts the task. */
 
-import { attachedDisks } from '../../../../simulator/guests/disks.ts';
-import { previewMove } from '../../../../simulator/ha/live/move-preview.ts';
-import { hostDevices } from '../../../../simulator/migration/blockers.ts';
-import { isCloudInitVolume, scanVolumes } from '../../../../simulator/migration/scan.ts';
-import type { MigrationMode } from '../../../../simulator/migration/types.ts';
-import { bytesText } from '../../../../simulator/os/format.ts';
-import { usableStorage } from '../../../../simulator/storage/config.ts';
-import { storageOf } from '../../../../simulator/storage/volume-id.ts';
+import { attachedDisks } from '#simulator/guests/disks.ts';
+import { previewMove } from '#simulator/ha/live/move-preview.ts';
+import { hostDevices } from '#simulator/migration/blockers.ts';
+import { isCloudInitVolume, scanVolumes } from '#simulator/migration/scan.ts';
+import type { MigrationMode } from '#simulator/migration/types.ts';
+import { bytesText } from '#simulator/os/format.ts';
+import { usableStorage } from '#simulator/storage/config.ts';
+import { storageOf } from '#simulator/storage/volume-id.ts';
 import type { Action, Click, Context } from '../../action.ts';
 import { type ParsedCommand, readArguments } from '../../command-line.ts';
 import { hasFeature } from '../../features.ts';

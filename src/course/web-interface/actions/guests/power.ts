@@ -1,6 +1,6 @@
 /** The web interface's buttons for a guest: Start, Shutdown with its menu, and Remove. */
-import { tasksOfNode } from '../../../../shell/api/tasks.ts';
-import { runningGuest } from '../../../../simulator/guests/lifecycle.ts';
+import { tasksOfNode } from '#shell/api/tasks.ts';
+import { runningGuest } from '#simulator/guests/lifecycle.ts';
 import { type Action, type Context, confirmation, confirmIdField, isAtLeast } from '../../action.ts';
 import type { Field, Form } from '../../form.ts';
 import type { Label } from '../../labels.ts';

@@ -1,8 +1,8 @@
 /** Field builders shared by the dialogs, including the drop-downs for nodes, storages, files and bridges. */
-import { bridgesOf } from '../../../../simulator/guests/bridges.ts';
-import { splitList } from '../../../../simulator/settings/values.ts';
-import { usableStorage } from '../../../../simulator/storage/config.ts';
-import { volumesOf } from '../../../../simulator/storage/volumes.ts';
+import { bridgesOf } from '#simulator/guests/bridges.ts';
+import { splitList } from '#simulator/settings/values.ts';
+import { usableStorage } from '#simulator/storage/config.ts';
+import { volumesOf } from '#simulator/storage/volumes.ts';
 import type { Context } from '../../action.ts';
 import { type Field, type Option, optionsFor } from '../../form.ts';
 

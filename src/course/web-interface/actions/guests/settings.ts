@@ -5,12 +5,12 @@
  * command. `recognize` does the reverse, so that a solution written as commands can be shown as clicks.
  * These pages are tables with one setting per row, and `context.row` is the selected setting's key, such as `memory`.
  */
-import type { ShellWorld } from '../../../../shell/types.ts';
-import { guestConfig, guestMemoryBytes, locateGuest } from '../../../../simulator/guests/config.ts';
-import { attachedDisks } from '../../../../simulator/guests/disks.ts';
-import type { GuestKind } from '../../../../simulator/guests/kinds.ts';
-import { guestOption, guestOptions } from '../../../../simulator/settings/guest-options.ts';
-import { isOn } from '../../../../simulator/settings/values.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { guestConfig, guestMemoryBytes, locateGuest } from '#simulator/guests/config.ts';
+import { attachedDisks } from '#simulator/guests/disks.ts';
+import type { GuestKind } from '#simulator/guests/kinds.ts';
+import { guestOption, guestOptions } from '#simulator/settings/guest-options.ts';
+import { isOn } from '#simulator/settings/values.ts';
 import { type Action, type Click, type Context, confirmation } from '../../action.ts';
 import type { Field, Values } from '../../form.ts';
 import type { Label } from '../../labels.ts';

@@ -2,8 +2,8 @@
  * The buttons on a guest's Snapshots page: Take Snapshot, Rollback and Remove. A table row's id is the snapshot's
  * name.
  */
-import { attachedDisks } from '../../../../simulator/guests/disks.ts';
-import { storageOf } from '../../../../simulator/storage/volume-id.ts';
+import { attachedDisks } from '#simulator/guests/disks.ts';
+import { storageOf } from '#simulator/storage/volume-id.ts';
 import { type Action, type Context, confirmation } from '../../action.ts';
 import type { Field, Note } from '../../form.ts';
 import {

@@ -1,9 +1,9 @@
 /** Fields and helpers shared by the VM and container wizards. */
-import { nextFreeVmid } from '../../../../shell/api/guests.ts';
-import { valueError } from '../../../../simulator/settings/check.ts';
-import { ANY_DISK } from '../../../../simulator/settings/guest-devices.ts';
-import { readProperties, type Schema } from '../../../../simulator/settings/property-string.ts';
-import { DNS_NAME } from '../../../../simulator/settings/schemas.ts';
+import { nextFreeVmid } from '#shell/api/guests.ts';
+import { valueError } from '#simulator/settings/check.ts';
+import { ANY_DISK } from '#simulator/settings/guest-devices.ts';
+import { readProperties, type Schema } from '#simulator/settings/property-string.ts';
+import { DNS_NAME } from '#simulator/settings/schemas.ts';
 import type { Context } from '../../action.ts';
 import { type Field, type Form, optionsFor, type Values } from '../../form.ts';
 import { choice, nodeChoice, numberField, toggle } from './selectors.ts';

@@ -1,5 +1,5 @@
 /** The Arm HA button and the Disarm HA menu of Datacenter > HA. */
-import { managerStatusOrEmpty } from '../../../../simulator/ha/live/files.ts';
+import { managerStatusOrEmpty } from '#simulator/ha/live/files.ts';
 import { type Action, type Context, confirmation } from '../../action.ts';
 import { hasFeature } from '../../features.ts';
 import { DATACENTER } from '../../menus.ts';

@@ -1,8 +1,8 @@
 /** The CRS Settings dialog, which edits the `crs` line (cluster resource scheduling) of `datacenter.cfg`. */
-import { datacenterConfig } from '../../../../simulator/pmxcfs/datacenter.ts';
-import { valueError } from '../../../../simulator/settings/check.ts';
-import { DATACENTER_OPTIONS } from '../../../../simulator/settings/datacenter-options.ts';
-import { readProperties } from '../../../../simulator/settings/property-string.ts';
+import { datacenterConfig } from '#simulator/pmxcfs/datacenter.ts';
+import { valueError } from '#simulator/settings/check.ts';
+import { DATACENTER_OPTIONS } from '#simulator/settings/datacenter-options.ts';
+import { readProperties } from '#simulator/settings/property-string.ts';
 import type { Action, Context } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';
 import { hasFeature } from '../../features.ts';

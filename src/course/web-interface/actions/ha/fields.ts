@@ -1,8 +1,8 @@
 /** Fields and helpers shared by the dialogs for HA resources, rules and groups. */
-import type { GuestResourceRow } from '../../../../shell/api/resources.ts';
-import type { ShellWorld } from '../../../../shell/types.ts';
-import { findGuest } from '../../../../simulator/guests/config.ts';
-import { isOn, splitList } from '../../../../simulator/settings/values.ts';
+import type { GuestResourceRow } from '#shell/api/resources.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { findGuest } from '#simulator/guests/config.ts';
+import { isOn, splitList } from '#simulator/settings/values.ts';
 import type { Context } from '../../action.ts';
 import type { Field, Values } from '../../form.ts';
 

@@ -1,6 +1,6 @@
 /** The web interface's Create, Edit and Remove dialogs for the HA groups of Proxmox VE 7 and 8. */
-import { groupSections } from '../../../../shell/api/ha-rules.ts';
-import type { ShellWorld } from '../../../../shell/types.ts';
+import { groupSections } from '#shell/api/ha-rules.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import { type Action, type Context, confirmation, isAtLeast } from '../../action.ts';
 import { changedOptions, commandLine, type ParsedCommand, readArguments } from '../../command-line.ts';
 import type { Field, Values } from '../../form.ts';

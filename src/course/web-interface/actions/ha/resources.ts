@@ -1,8 +1,8 @@
 /** The web interface's dialogs for HA resources: Add, Edit, Remove, and a guest's "Manage HA". */
-import { configuredNodes, corosyncConfig } from '../../../../shell/api/cluster-config.ts';
-import { type HaResourceRow, haResourceRows } from '../../../../shell/api/ha.ts';
-import { groupSections } from '../../../../shell/api/ha-rules.ts';
-import type { Request, ShellWorld } from '../../../../shell/types.ts';
+import { configuredNodes, corosyncConfig } from '#shell/api/cluster-config.ts';
+import { type HaResourceRow, haResourceRows } from '#shell/api/ha.ts';
+import { groupSections } from '#shell/api/ha-rules.ts';
+import type { Request, ShellWorld } from '#shell/types.ts';
 import { type Action, type Context, confirmation, isAtLeast } from '../../action.ts';
 import { changedOptions, commandLine, type ParsedCommand, readArguments } from '../../command-line.ts';
 import { hasFeature } from '../../features.ts';

@@ -1,10 +1,10 @@
 /** The web interface's Add, Edit and Remove dialogs for the node and resource affinity rules of Proxmox VE 9. */
-import { haResourceRows } from '../../../../shell/api/ha.ts';
-import { type HaRuleRow, haRuleRows } from '../../../../shell/api/ha-rules.ts';
-import type { ShellWorld } from '../../../../shell/types.ts';
-import type { Rule } from '../../../../simulator/ha/rules/types.ts';
-import { contentMd5 } from '../../../../simulator/os/hashes/md5.ts';
-import { isOn, splitList } from '../../../../simulator/settings/values.ts';
+import { haResourceRows } from '#shell/api/ha.ts';
+import { type HaRuleRow, haRuleRows } from '#shell/api/ha-rules.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import type { Rule } from '#simulator/ha/rules/types.ts';
+import { contentMd5 } from '#simulator/os/hashes/md5.ts';
+import { isOn, splitList } from '#simulator/settings/values.ts';
 import { type Action, type Context, confirmation, isAtLeast } from '../../action.ts';
 import { changedOptions, commandLine, type ParsedCommand, readArguments } from '../../command-line.ts';
 import { hasFeature } from '../../features.ts';

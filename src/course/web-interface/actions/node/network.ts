@@ -1,5 +1,5 @@
 /** Edit and Apply Configuration on a node's Network page. Edit changes only an existing address. */
-import { networkRows } from '../../../../shell/api/node-settings.ts';
+import { networkRows } from '#shell/api/node-settings.ts';
 import { type Action, type Context, confirmation } from '../../action.ts';
 import { commandLine } from '../../command-line.ts';
 import { cidrField } from '../guests/create-ct.ts';

@@ -1,5 +1,5 @@
 /** The web interface's buttons for a node's system services: Start, Stop, Restart and the log. */
-import { serviceRows } from '../../../../shell/api/node-settings.ts';
+import { serviceRows } from '#shell/api/node-settings.ts';
 import type { Action, Context } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';
 

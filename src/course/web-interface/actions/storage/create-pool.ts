@@ -1,10 +1,10 @@
 /** The "Create: ZFS" dialog, which creates a pool and optionally its storage. */
-import { diskRows } from '../../../../shell/api/disks.ts';
-import type { ShellWorld } from '../../../../shell/types.ts';
-import { bytesText } from '../../../../simulator/os/format.ts';
-import { splitList } from '../../../../simulator/settings/values.ts';
-import { isForNode, storagesOf } from '../../../../simulator/storage/config.ts';
-import { poolByName } from '../../../../simulator/zfs/pool-state.ts';
+import { diskRows } from '#shell/api/disks.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { bytesText } from '#simulator/os/format.ts';
+import { splitList } from '#simulator/settings/values.ts';
+import { isForNode, storagesOf } from '#simulator/storage/config.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
 import type { Action, Context } from '../../action.ts';
 import { type Field, type Option, optionsFor, type Values } from '../../form.ts';
 import { chainLine, namedDisk, storageIdProblem } from './fields.ts';

@@ -1,7 +1,7 @@
 /** The web interface's buttons under Node > Disks: S.M.A.R.T. values, Initialize Disk with GPT and Wipe Disk. */
-import { diskRows } from '../../../../shell/api/disks.ts';
-import { disksOf, partitionName } from '../../../../simulator/hardware/disks.ts';
-import type { Disk } from '../../../../simulator/hardware/types.ts';
+import { diskRows } from '#shell/api/disks.ts';
+import { disksOf, partitionName } from '#simulator/hardware/disks.ts';
+import type { Disk } from '#simulator/hardware/types.ts';
 import { type Action, type Context, confirmation } from '../../action.ts';
 import { commandLine } from '../../command-line.ts';
 import { namedDisk } from './fields.ts';

@@ -1,6 +1,6 @@
 /** Helpers shared by the dialogs for disks and storages. */
-import { disksOf } from '../../../../simulator/hardware/disks.ts';
-import type { Disk } from '../../../../simulator/hardware/types.ts';
+import { disksOf } from '#simulator/hardware/disks.ts';
+import type { Disk } from '#simulator/hardware/types.ts';
 import type { Viewer } from '../../action.ts';
 import { commandLine } from '../../command-line.ts';
 

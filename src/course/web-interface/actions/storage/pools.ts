@@ -1,8 +1,8 @@
 /** The buttons for a selected ZFS pool: Detail and Destroy. */
-import { blockDevice } from '../../../../simulator/os/disks/block-devices.ts';
-import { isForNode, storagesOf } from '../../../../simulator/storage/config.ts';
-import { poolByName } from '../../../../simulator/zfs/pool-state.ts';
-import { leafViews, poolTree } from '../../../../simulator/zfs/views/pool-tree.ts';
+import { blockDevice } from '#simulator/os/disks/block-devices.ts';
+import { isForNode, storagesOf } from '#simulator/storage/config.ts';
+import { poolByName } from '#simulator/zfs/pool-state.ts';
+import { leafViews, poolTree } from '#simulator/zfs/views/pool-tree.ts';
 import { type Action, type Context, confirmIdField, contextOf } from '../../action.ts';
 import type { Values } from '../../form.ts';
 import type { LabelText } from '../../labels.ts';

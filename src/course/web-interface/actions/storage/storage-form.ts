@@ -1,9 +1,9 @@
 /** The dialog that adds and edits a storage, by its type. */
-import { zfsScan } from '../../../../shell/api/zfs-pools.ts';
-import { cephClusterOf } from '../../../../simulator/ceph/config.ts';
-import { isOn } from '../../../../simulator/settings/values.ts';
-import { unsupportedContent } from '../../../../simulator/storage/edit.ts';
-import type { Storage } from '../../../../simulator/storage/types.ts';
+import { zfsScan } from '#shell/api/zfs-pools.ts';
+import { cephClusterOf } from '#simulator/ceph/config.ts';
+import { isOn } from '#simulator/settings/values.ts';
+import { unsupportedContent } from '#simulator/storage/edit.ts';
+import type { Storage } from '#simulator/storage/types.ts';
 import { type Context, isAtLeast, type Viewer } from '../../action.ts';
 import { type Field, type Form, optionsFor } from '../../form.ts';
 import type { Label } from '../../labels.ts';

@@ -1,8 +1,8 @@
 /** The web interface's Add, Edit and Remove dialogs under Datacenter > Storage. */
-import type { ShellWorld } from '../../../../shell/types.ts';
-import { splitList } from '../../../../simulator/settings/values.ts';
-import { storagesOf } from '../../../../simulator/storage/config.ts';
-import { unsupportedContent } from '../../../../simulator/storage/edit.ts';
+import type { ShellWorld } from '#shell/types.ts';
+import { splitList } from '#simulator/settings/values.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import { unsupportedContent } from '#simulator/storage/edit.ts';
 import { type Action, type Context, confirmation, fillForm } from '../../action.ts';
 import { changedOptions, commandLine, readArguments } from '../../command-line.ts';
 import type { Values } from '../../form.ts';

@@ -1,8 +1,8 @@
 /** Remove on a storage's VM Disks and CT Volumes pages. A table row's id is the volume's id. */
-import { findGuest } from '../../../../simulator/guests/config.ts';
-import { storagesOf } from '../../../../simulator/storage/config.ts';
-import { isShared } from '../../../../simulator/storage/plugins.ts';
-import { ownerOf, storageOf } from '../../../../simulator/storage/volume-id.ts';
+import { findGuest } from '#simulator/guests/config.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import { isShared } from '#simulator/storage/plugins.ts';
+import { ownerOf, storageOf } from '#simulator/storage/volume-id.ts';
 import { type Action, type Context, confirmIdField } from '../../action.ts';
 import { commandLine } from '../../command-line.ts';
 

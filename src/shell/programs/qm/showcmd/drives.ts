@@ -1,10 +1,10 @@
 /** Builds the QEMU options for a VM's drives (`print_drivedevice_full` and `Blockdev.pm` of qemu-server). */
 
-import type { GuestConfig } from '../../../../simulator/guests/config-text.ts';
-import { type GuestDisk, parseDiskEntry } from '../../../../simulator/guests/disks.ts';
-import { bootOrder, DRIVE_NAMES } from '../../../../simulator/guests/vm-boot.ts';
-import { contentSha256 } from '../../../../simulator/os/hashes/sha256.ts';
-import { isOn } from '../../../../simulator/settings/values.ts';
+import type { GuestConfig } from '#simulator/guests/config-text.ts';
+import { type GuestDisk, parseDiskEntry } from '#simulator/guests/disks.ts';
+import { bootOrder, DRIVE_NAMES } from '#simulator/guests/vm-boot.ts';
+import { contentSha256 } from '#simulator/os/hashes/sha256.ts';
+import { isOn } from '#simulator/settings/values.ts';
 import { fail } from '../../../pve-cli/errors.ts';
 
 /** One option, with its value if it has one. */

@@ -1,7 +1,7 @@
 /** The options that Proxmox VE 9.1 starts QEMU with (`config_to_command` of qemu-server). */
-import { guestCores, guestMemoryBytes } from '../../../../simulator/guests/config.ts';
-import { type GuestConfig, hasAgent } from '../../../../simulator/guests/config-text.ts';
-import { guestOption, optionProperties, VM_OPTIONS } from '../../../../simulator/settings/guest-options.ts';
+import { guestCores, guestMemoryBytes } from '#simulator/guests/config.ts';
+import { type GuestConfig, hasAgent } from '#simulator/guests/config-text.ts';
+import { guestOption, optionProperties, VM_OPTIONS } from '#simulator/settings/guest-options.ts';
 import { fail } from '../../../pve-cli/errors.ts';
 import { bootIndex, driveDevices, driveObjects, type KvmOption, pciAddress } from './drives.ts';
 

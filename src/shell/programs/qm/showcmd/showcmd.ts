@@ -1,7 +1,7 @@
 /** `qm showcmd`: the command line that starts a VM. */
-import { VM } from '../../../../simulator/guests/kinds.ts';
-import { storagesOf } from '../../../../simulator/storage/config.ts';
-import { volumePath } from '../../../../simulator/storage/volume-path.ts';
+import { VM } from '#simulator/guests/kinds.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import { volumePath } from '#simulator/storage/volume-path.ts';
 import type { CommandDeclaration } from '../../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../../pve-cli/errors.ts';
 import { syncProgram } from '../../../sync-program.ts';

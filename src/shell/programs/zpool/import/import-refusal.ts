@@ -1,10 +1,10 @@
 /** The error messages of zpool and libzfs for a failed import. */
 
-import { asctimeText, wallTime } from '../../../../simulator/os/wall-clock.ts';
-import type { Importable } from '../../../../simulator/zfs/pool/import-search.ts';
-import type { PoolRefusal } from '../../../../simulator/zfs/pool/refusal.ts';
-import { pathName, vdevName } from '../../../../simulator/zfs/vdev/names.ts';
-import type { TopLevel, Vdev } from '../../../../simulator/zfs/vdev/types.ts';
+import { asctimeText, wallTime } from '#simulator/os/wall-clock.ts';
+import type { Importable } from '#simulator/zfs/pool/import-search.ts';
+import type { PoolRefusal } from '#simulator/zfs/pool/refusal.ts';
+import { pathName, vdevName } from '#simulator/zfs/vdev/names.ts';
+import type { TopLevel, Vdev } from '#simulator/zfs/vdev/types.ts';
 import type { Invocation } from '../../openzfs/invocation.ts';
 
 function missingLines(vdev: Vdev, place: number, depth: number, mark: string): readonly string[] {

@@ -1,9 +1,9 @@
 /** Formats the description of an importable pool for `zpool import` (`show_import()`). */
-import type { Importable } from '../../../../simulator/zfs/pool/import-search.ts';
-import type { OpenZfsVersion, ZfsWorld } from '../../../../simulator/zfs/types.ts';
-import type { VdevCause } from '../../../../simulator/zfs/vdev/types.ts';
-import { poolTree, stateName, type VdevView } from '../../../../simulator/zfs/views/pool-tree.ts';
-import { type StatusReason, statusReason } from '../../../../simulator/zfs/views/status-reason.ts';
+import type { Importable } from '#simulator/zfs/pool/import-search.ts';
+import type { OpenZfsVersion, ZfsWorld } from '#simulator/zfs/types.ts';
+import type { VdevCause } from '#simulator/zfs/vdev/types.ts';
+import { poolTree, stateName, type VdevView } from '#simulator/zfs/views/pool-tree.ts';
+import { type StatusReason, statusReason } from '#simulator/zfs/views/status-reason.ts';
 import { seeLine } from '../status/status-reasons.ts';
 import { type Label, nameWidth } from '../vdev-label.ts';
 

@@ -1,16 +1,16 @@
 /** The rows of `zpool iostat`: the I/O of pools and vdevs since the previous round. */
-import { blockDevice, bytesPerSecond } from '../../../../simulator/os/disks/block-devices.ts';
-import { poolRawSpace, topLevelSpace } from '../../../../simulator/zfs/space/space.ts';
-import type { Pool } from '../../../../simulator/zfs/types.ts';
-import { leavesOf } from '../../../../simulator/zfs/vdev/tree.ts';
-import type { Vdev } from '../../../../simulator/zfs/vdev/types.ts';
-import { type PoolTree, poolTree, type VdevView } from '../../../../simulator/zfs/views/pool-tree.ts';
+import { blockDevice, bytesPerSecond } from '#simulator/os/disks/block-devices.ts';
+import { poolRawSpace, topLevelSpace } from '#simulator/zfs/space/space.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { leavesOf } from '#simulator/zfs/vdev/tree.ts';
+import type { Vdev } from '#simulator/zfs/vdev/types.ts';
+import { type PoolTree, poolTree, type VdevView } from '#simulator/zfs/views/pool-tree.ts';
 import {
   type LeafTransfers,
   leafTransfers,
   sumLeafTransfers,
   type Transfers,
-} from '../../../../simulator/zfs/views/transfers.ts';
+} from '#simulator/zfs/views/transfers.ts';
 import type { Invocation } from '../../openzfs/invocation.ts';
 import type { Label } from '../vdev-label.ts';
 import type { IostatRow } from './iostat-text.ts';

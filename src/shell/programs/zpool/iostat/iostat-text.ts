@@ -1,5 +1,5 @@
 /** Formats the tables of `zpool iostat`: capacity, throughput, latency and queues. */
-import { nicenum } from '../../../../simulator/zfs/texts/nicenum.ts';
+import { nicenum } from '#simulator/zfs/texts/nicenum.ts';
 
 /** A group heading and the headings of its one or two columns. */
 interface HeadingGroup {

@@ -1,8 +1,8 @@
-import { importedPools } from '../../../../simulator/zfs/pool-state.ts';
-import type { Pool } from '../../../../simulator/zfs/types.ts';
-import { findVdev } from '../../../../simulator/zfs/vdev/find.ts';
-import { poolTree } from '../../../../simulator/zfs/views/pool-tree.ts';
-import { type LeafTransfers, leafTransfers } from '../../../../simulator/zfs/views/transfers.ts';
+import { importedPools } from '#simulator/zfs/pool-state.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { findVdev } from '#simulator/zfs/vdev/find.ts';
+import { poolTree } from '#simulator/zfs/views/pool-tree.ts';
+import { type LeafTransfers, leafTransfers } from '#simulator/zfs/views/transfers.ts';
 import type { ProgramRun } from '../../../types.ts';
 import type { Subcommand } from '../../openzfs/declaration.ts';
 import { type Repetition, takeInterval } from '../../openzfs/intervals.ts';

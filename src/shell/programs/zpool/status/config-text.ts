@@ -1,8 +1,8 @@
 /** The table of `zpool status`: all vdevs with their states and errors. */
 
-import { nicenum } from '../../../../simulator/zfs/texts/nicenum.ts';
-import type { VdevHealth } from '../../../../simulator/zfs/vdev/state.ts';
-import type { ErrorCounts, LeafVdev, VdevCause } from '../../../../simulator/zfs/vdev/types.ts';
+import { nicenum } from '#simulator/zfs/texts/nicenum.ts';
+import type { VdevHealth } from '#simulator/zfs/vdev/state.ts';
+import type { ErrorCounts, LeafVdev, VdevCause } from '#simulator/zfs/vdev/types.ts';
 import {
   leafViews,
   type PassView,
@@ -10,7 +10,7 @@ import {
   type SpareView,
   stateName,
   type VdevView,
-} from '../../../../simulator/zfs/views/pool-tree.ts';
+} from '#simulator/zfs/views/pool-tree.ts';
 import { type Label, nameWidth } from '../vdev-label.ts';
 
 export interface ConfigStyle {

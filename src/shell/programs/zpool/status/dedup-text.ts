@@ -1,8 +1,8 @@
 /** The dedup table in `zpool status -D` (`print_dedup_stats()`, `zpool_dump_ddt()`). */
 
-import { nicebytes, nicenum } from '../../../../simulator/zfs/texts/nicenum.ts';
-import type { DedupBucket, DedupSizes } from '../../../../simulator/zfs/views/dedup-stats.ts';
-import type { StatusView } from '../../../../simulator/zfs/views/status-view.ts';
+import { nicebytes, nicenum } from '#simulator/zfs/texts/nicenum.ts';
+import type { DedupBucket, DedupSizes } from '#simulator/zfs/views/dedup-stats.ts';
+import type { StatusView } from '#simulator/zfs/views/status-view.ts';
 
 const [COUNT, SIZE] = [6, 5];
 const HEADINGS = ['blocks', 'LSIZE', 'PSIZE', 'DSIZE'] as const;

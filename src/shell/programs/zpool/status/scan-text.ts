@@ -1,7 +1,7 @@
 /** Lines of `zpool status` about scrubs and resilvers. */
-import { nicebytes } from '../../../../simulator/zfs/texts/nicenum.ts';
-import { vdevName } from '../../../../simulator/zfs/vdev/names.ts';
-import type { RebuildView, ScanView, StatusView } from '../../../../simulator/zfs/views/status-view.ts';
+import { nicebytes } from '#simulator/zfs/texts/nicenum.ts';
+import { vdevName } from '#simulator/zfs/vdev/names.ts';
+import type { RebuildView, ScanView, StatusView } from '#simulator/zfs/views/status-view.ts';
 import { clockSeconds, dhms } from '../durations.ts';
 import { type Clock, elapsedSeconds, percent } from '../work-clock.ts';
 

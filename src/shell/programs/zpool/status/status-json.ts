@@ -1,15 +1,15 @@
 /** `zpool status -j`. */
 
-import { asctimeText, epochMsOf, wallTime } from '../../../../simulator/os/wall-clock.ts';
-import { deflatedBytes } from '../../../../simulator/zfs/space/allocation.ts';
-import { roundDown } from '../../../../simulator/zfs/space/rounding.ts';
-import { poolRawSpace, topLevelSpace } from '../../../../simulator/zfs/space/space.ts';
-import { nicebytes, nicenum } from '../../../../simulator/zfs/texts/nicenum.ts';
-import type { Pool } from '../../../../simulator/zfs/types.ts';
-import { createdGeometry, liveTopLevels } from '../../../../simulator/zfs/vdev/tree.ts';
-import type { AllocationClass, ErrorCounts } from '../../../../simulator/zfs/vdev/types.ts';
-import { stateName, type VdevView } from '../../../../simulator/zfs/views/pool-tree.ts';
-import { type StatusView, statusView } from '../../../../simulator/zfs/views/status-view.ts';
+import { asctimeText, epochMsOf, wallTime } from '#simulator/os/wall-clock.ts';
+import { deflatedBytes } from '#simulator/zfs/space/allocation.ts';
+import { roundDown } from '#simulator/zfs/space/rounding.ts';
+import { poolRawSpace, topLevelSpace } from '#simulator/zfs/space/space.ts';
+import { nicebytes, nicenum } from '#simulator/zfs/texts/nicenum.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import { createdGeometry, liveTopLevels } from '#simulator/zfs/vdev/tree.ts';
+import type { AllocationClass, ErrorCounts } from '#simulator/zfs/vdev/types.ts';
+import { stateName, type VdevView } from '#simulator/zfs/views/pool-tree.ts';
+import { type StatusView, statusView } from '#simulator/zfs/views/status-view.ts';
 import type { Invocation, ParsedArgs } from '../../openzfs/invocation.ts';
 import { type Json, jsonText, outputVersion } from '../../openzfs/json.ts';
 import { jsonNumber } from '../../openzfs/property-json.ts';

@@ -1,5 +1,5 @@
 /** The `status:`, `action:` and `see:` texts that `zpool status` prints for each problem. */
-import type { StatusReason } from '../../../../simulator/zfs/views/status-reason.ts';
+import type { StatusReason } from '#simulator/zfs/views/status-reason.ts';
 
 interface Advice {
   readonly status: string;

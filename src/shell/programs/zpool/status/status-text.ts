@@ -1,7 +1,7 @@
 /** Formats the `zpool status` output for one pool. */
-import type { ErrorName } from '../../../../simulator/zfs/error-log.ts';
-import { stateName } from '../../../../simulator/zfs/views/pool-tree.ts';
-import type { StatusView } from '../../../../simulator/zfs/views/status-view.ts';
+import type { ErrorName } from '#simulator/zfs/error-log.ts';
+import { stateName } from '#simulator/zfs/views/pool-tree.ts';
+import type { StatusView } from '#simulator/zfs/views/status-view.ts';
 import type { Clock } from '../work-clock.ts';
 import { type ConfigStyle, configTable } from './config-text.ts';
 import { dedupText } from './dedup-text.ts';

@@ -1,11 +1,11 @@
 /** `zpool status`. */
-import { join } from '../../../../simulator/os/files/paths.ts';
-import { asctimeText, wallTime } from '../../../../simulator/os/wall-clock.ts';
-import { mountsOf } from '../../../../simulator/zfs/dataset/mounts.ts';
-import { type ErrorName, METADATA } from '../../../../simulator/zfs/error-log.ts';
-import type { Pool } from '../../../../simulator/zfs/types.ts';
-import type { StatusReason } from '../../../../simulator/zfs/views/status-reason.ts';
-import { statusView } from '../../../../simulator/zfs/views/status-view.ts';
+import { join } from '#simulator/os/files/paths.ts';
+import { asctimeText, wallTime } from '#simulator/os/wall-clock.ts';
+import { mountsOf } from '#simulator/zfs/dataset/mounts.ts';
+import { type ErrorName, METADATA } from '#simulator/zfs/error-log.ts';
+import type { Pool } from '#simulator/zfs/types.ts';
+import type { StatusReason } from '#simulator/zfs/views/status-reason.ts';
+import { statusView } from '#simulator/zfs/views/status-view.ts';
 import type { ProgramRun } from '../../../types.ts';
 import type { Subcommand } from '../../openzfs/declaration.ts';
 import { takeInterval } from '../../openzfs/intervals.ts';

@@ -1,7 +1,7 @@
 /** The `zpool status` lines about current or recent activity: scan, removal, checkpoint and expansion. */
 
-import { nicenum } from '../../../../simulator/zfs/texts/nicenum.ts';
-import type { ExpansionView, RemovalView, StatusView } from '../../../../simulator/zfs/views/status-view.ts';
+import { nicenum } from '#simulator/zfs/texts/nicenum.ts';
+import type { ExpansionView, RemovalView, StatusView } from '#simulator/zfs/views/status-view.ts';
 import { clockSeconds, dhms } from '../durations.ts';
 import { type Clock, elapsedSeconds, percent } from '../work-clock.ts';
 import { scanLines } from './scan-text.ts';

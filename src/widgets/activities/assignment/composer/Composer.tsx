@@ -1,18 +1,12 @@
 /** The editor in which a trainer composes and shares an assignment. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { ASSIGNMENT_LIMITS, type Assignment } from '../../../../course/assignment/assignment.ts';
-import type { TaskChoice } from '../../../../course/assignment/choice.ts';
-import {
-  type Draft,
-  EMPTY_DRAFT,
-  finalizeDraft,
-  isEmptyDraft,
-  withTask,
-} from '../../../../course/assignment/draft.ts';
-import type { NewTask, TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
+import { ASSIGNMENT_LIMITS, type Assignment } from '#course/assignment/assignment.ts';
+import type { TaskChoice } from '#course/assignment/choice.ts';
+import { type Draft, EMPTY_DRAFT, finalizeDraft, isEmptyDraft, withTask } from '#course/assignment/draft.ts';
+import type { NewTask, TrainerSyllabus } from '#course/assignment/syllabus.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import '../../../ui/controls/fields.css';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { ownAssignments } from '../../../ui/files/document-store.ts';
 import { FileDrop } from '../../../ui/files/FileDrop.tsx';
 import { fileProblemText } from '../../../ui/files/texts.ts';

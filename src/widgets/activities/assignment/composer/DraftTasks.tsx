@@ -1,9 +1,9 @@
 /** Lists the tasks of an assignment draft, with buttons to reorder and remove them. */
 import { ArrowDown, ArrowUp, X } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { AssignedTask } from '../../../../course/assignment/assignment.ts';
-import { type Draft, withMovedTask } from '../../../../course/assignment/draft.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { AssignedTask } from '#course/assignment/assignment.ts';
+import { type Draft, withMovedTask } from '#course/assignment/draft.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { taskSummaryText, totalText } from '../texts.ts';
 import { composerTexts } from './texts.ts';

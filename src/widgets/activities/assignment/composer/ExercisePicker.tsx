@@ -1,7 +1,7 @@
 /** The form for adding one of the custom exercises that the trainer has saved in this browser. */
 import { useEffect, useState } from 'preact/hooks';
-import type { NewTask } from '../../../../course/assignment/syllabus.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { NewTask } from '#course/assignment/syllabus.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { ownExercises } from '../../../ui/files/document-store.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';

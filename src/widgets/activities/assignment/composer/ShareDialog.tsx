@@ -1,9 +1,9 @@
 /** The dialog that offers an assignment as a link and as a file. */
 import { Download } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
-import { type Assignment, assignmentId, writeAssignment } from '../../../../course/assignment/assignment.ts';
-import { packFile } from '../../../../course/files/packed.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { type Assignment, assignmentId, writeAssignment } from '#course/assignment/assignment.ts';
+import { packFile } from '#course/files/packed.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button, LinkButton } from '../../../ui/controls/Button.tsx';
 import { ShareLink } from '../../../ui/files/ShareLink.tsx';
 import { Dialog } from '../../../ui/frame/Dialog.tsx';

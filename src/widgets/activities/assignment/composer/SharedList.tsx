@@ -1,7 +1,7 @@
 /** Lists the assignments that the trainer has shared, with buttons to share again, see results, reuse or delete. */
 import { useState } from 'preact/hooks';
-import type { Assignment } from '../../../../course/assignment/assignment.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Assignment } from '#course/assignment/assignment.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button, LinkButton } from '../../../ui/controls/Button.tsx';
 import { Confirm } from '../../../ui/controls/Confirm.tsx';
 import { fileProblemText } from '../../../ui/files/texts.ts';

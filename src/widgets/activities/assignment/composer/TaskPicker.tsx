@@ -1,8 +1,8 @@
 /** The panel for adding tasks to an assignment: the trainer selects a kind of task and fills in its form. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { NewTask, TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { NewTask, TrainerSyllabus } from '#course/assignment/syllabus.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { assignmentTexts } from '../texts.ts';
 import { ExercisePicker } from './ExercisePicker.tsx';

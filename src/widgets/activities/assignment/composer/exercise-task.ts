@@ -2,11 +2,11 @@
  * Converts an exercise file to an assignment task. This module pulls in the YAML parser and all checks, so it is
  * loaded on demand.
  */
-import type { NewTask } from '../../../../course/assignment/syllabus.ts';
-import { labMinutes } from '../../../../course/exercise/minutes.ts';
-import { readYaml } from '../../../../course/exercise/read.ts';
-import { bindStandalone, readStandaloneExercise } from '../../../../course/maker/standalone-exercise.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { NewTask } from '#course/assignment/syllabus.ts';
+import { labMinutes } from '#course/exercise/minutes.ts';
+import { readYaml } from '#course/exercise/read.ts';
+import { bindStandalone, readStandaloneExercise } from '#course/maker/standalone-exercise.ts';
+import type { Lang } from '#i18n/language.ts';
 import { exerciseProblemText, exerciseWarningTexts } from '../../shared-exercise/link-and-messages.ts';
 
 export function readExerciseTask(lang: Lang, file: string): NewTask | string {

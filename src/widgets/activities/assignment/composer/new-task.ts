@@ -1,11 +1,7 @@
 /** Creates a task from the trainer's choice or an exercise file. On failure, the functions return an error message. */
-import { resolveChoice, type TaskChoice } from '../../../../course/assignment/choice.ts';
-import {
-  type NewTask,
-  type TrainerSyllabus,
-  taskTitleInCourse,
-} from '../../../../course/assignment/syllabus.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { resolveChoice, type TaskChoice } from '#course/assignment/choice.ts';
+import { type NewTask, type TrainerSyllabus, taskTitleInCourse } from '#course/assignment/syllabus.ts';
+import type { Lang } from '#i18n/language.ts';
 import { loadBank } from '../../../study/quiz/load-bank.ts';
 import { ownExercises } from '../../../ui/files/document-store.ts';
 import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';

@@ -2,11 +2,11 @@
 import { Plus } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { TaskChoice } from '../../../../course/assignment/choice.ts';
-import type { TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
-import { EXAM_SIZE } from '../../../../course/exam/blueprint.ts';
-import { PASS_PERCENT } from '../../../../course/record/progress.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { TaskChoice } from '#course/assignment/choice.ts';
+import type { TrainerSyllabus } from '#course/assignment/syllabus.ts';
+import { EXAM_SIZE } from '#course/exam/blueprint.ts';
+import { PASS_PERCENT } from '#course/record/progress.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { assignmentTexts } from '../texts.ts';

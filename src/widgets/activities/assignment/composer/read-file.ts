@@ -1,9 +1,9 @@
 /** Reads a file opened in the composer (the trainer's assignment editor): an exercise to add, or an exported draft. */
-import { ASSIGNMENT_LIMITS } from '../../../../course/assignment/assignment.ts';
-import { assignmentDraftFile, type Draft } from '../../../../course/assignment/draft.ts';
-import type { NewTask } from '../../../../course/assignment/syllabus.ts';
-import { DRAFT_BYTES_MAX } from '../../../../course/files/draft-file.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { ASSIGNMENT_LIMITS } from '#course/assignment/assignment.ts';
+import { assignmentDraftFile, type Draft } from '#course/assignment/draft.ts';
+import type { NewTask } from '#course/assignment/syllabus.ts';
+import { DRAFT_BYTES_MAX } from '#course/files/draft-file.ts';
+import type { Lang } from '#i18n/language.ts';
 import { readText } from '../../../ui/files/read-text.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
 import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';

@@ -4,9 +4,9 @@ import {
   assignmentId,
   readAssignment,
   writeAssignment,
-} from '../../../../course/assignment/assignment.ts';
-import { fileNameOf } from '../../../../course/files/file-name.ts';
-import type { FileProblem } from '../../../../course/files/problem.ts';
+} from '#course/assignment/assignment.ts';
+import { fileNameOf } from '#course/files/file-name.ts';
+import type { FileProblem } from '#course/files/problem.ts';
 import { saveJsonFile } from '../../../ui/browser/save-file.ts';
 import { ownAssignments } from '../../../ui/files/document-store.ts';
 

@@ -6,7 +6,7 @@ import {
   EMPTY_DRAFT,
   isEmptyDraft,
   parseDraft,
-} from '../../../../course/assignment/draft.ts';
+} from '#course/assignment/draft.ts';
 import { onStorageChange } from '../../../ui/browser/web-storage.ts';
 import { readStored, removeStored, storeOrReport } from '../../../ui/frame/unsaved.ts';
 

@@ -1,9 +1,9 @@
 /** The learner's page. It shows the list of saved assignments, a single assignment, or one of its quizzes or exams. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { savedAssignment, withoutAssignment } from '../../../../course/assignment/saved.ts';
-import { savedAssignmentIds } from '../../../../course/assignment/saved-ids.ts';
-import type { Syllabus } from '../../../../course/assignment/syllabus.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { savedAssignment, withoutAssignment } from '#course/assignment/saved.ts';
+import { savedAssignmentIds } from '#course/assignment/saved-ids.ts';
+import type { Syllabus } from '#course/assignment/syllabus.ts';
+import type { Lang } from '#i18n/language.ts';
 import { FileDrop } from '../../../ui/files/FileDrop.tsx';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';

@@ -4,10 +4,10 @@
  */
 import { Download } from 'lucide-preact';
 import { useRef, useState } from 'preact/hooks';
-import { NAME_MAX } from '../../../../course/assignment/hand-in.ts';
-import { workKey } from '../../../../course/assignment/saved.ts';
-import { readEntry } from '../../../../course/record/record.ts';
-import { LOCALES } from '../../../../i18n/language.ts';
+import { NAME_MAX } from '#course/assignment/hand-in.ts';
+import { workKey } from '#course/assignment/saved.ts';
+import { readEntry } from '#course/record/record.ts';
+import { LOCALES } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import '../../../ui/controls/fields.css';
 import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';

@@ -3,8 +3,8 @@
  * the form for handing in.
  */
 import { Circle, CircleCheck, CircleDot, CircleSlash, CircleX } from 'lucide-preact';
-import { withLessonRead } from '../../../../course/record/added-lessons.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { withLessonRead } from '#course/record/added-lessons.ts';
+import type { Lang } from '#i18n/language.ts';
 import { LinkButton } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { recordStore } from '../../../ui/record/store.ts';

@@ -1,5 +1,5 @@
 /** The page of an assigned quiz or exam. Its questions and their code are loaded when it opens. */
-import type { TaskOf } from '../../../../course/assignment/assignment.ts';
+import type { TaskOf } from '#course/assignment/assignment.ts';
 import { useModule } from '../../../ui/frame/useModule.ts';
 import { savedAssignmentFragment } from '../links.ts';
 import { assignmentTexts } from '../texts.ts';

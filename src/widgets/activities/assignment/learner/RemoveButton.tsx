@@ -1,6 +1,6 @@
 /** A button that removes an assignment and the work on it, after confirmation. */
 import { useState } from 'preact/hooks';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Confirm } from '../../../ui/controls/Confirm.tsx';
 import { assignmentTexts } from '../texts.ts';
 

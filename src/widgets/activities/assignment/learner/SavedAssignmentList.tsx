@@ -1,7 +1,7 @@
 /** The assignments that this browser has opened, newest first. */
 import type { ComponentChildren } from 'preact';
-import { savedAssignment } from '../../../../course/assignment/saved.ts';
-import { savedAssignmentIds } from '../../../../course/assignment/saved-ids.ts';
+import { savedAssignment } from '#course/assignment/saved.ts';
+import { savedAssignmentIds } from '#course/assignment/saved-ids.ts';
 import { assignmentTexts, timeText } from '../texts.ts';
 import { RemoveButton } from './RemoveButton.tsx';
 import { type AssignmentContext, doneText, taskRows } from './task-rows.ts';

@@ -1,9 +1,9 @@
 /** Reads an assignment from a link or a file and saves it in the learner record. */
-import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../../course/assignment/assignment.ts';
-import { savedAssignment, withAssignment } from '../../../../course/assignment/saved.ts';
-import { unpackFile } from '../../../../course/files/packed.ts';
-import type { FileProblem } from '../../../../course/files/problem.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '#course/assignment/assignment.ts';
+import { savedAssignment, withAssignment } from '#course/assignment/saved.ts';
+import { unpackFile } from '#course/files/packed.ts';
+import type { FileProblem } from '#course/files/problem.ts';
+import type { Lang } from '#i18n/language.ts';
 import { readText } from '../../../ui/files/read-text.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
 import { recordStore } from '../../../ui/record/store.ts';

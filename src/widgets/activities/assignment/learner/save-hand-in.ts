@@ -2,11 +2,11 @@
  * Saves the hand-in: the file with the learner's work on an assignment. This module imports the decoder for saved
  * simulation runs, so it is loaded on demand.
  */
-import { collectHandIn } from '../../../../course/assignment/collect.ts';
-import { HAND_IN_FILE, readHandIn, writeHandIn } from '../../../../course/assignment/hand-in.ts';
-import { runAsync } from '../../../../course/base/task.ts';
-import { fileNameOf } from '../../../../course/files/file-name.ts';
-import type { FileProblem } from '../../../../course/files/problem.ts';
+import { collectHandIn } from '#course/assignment/collect.ts';
+import { HAND_IN_FILE, readHandIn, writeHandIn } from '#course/assignment/hand-in.ts';
+import { runAsync } from '#course/base/task.ts';
+import { fileNameOf } from '#course/files/file-name.ts';
+import type { FileProblem } from '#course/files/problem.ts';
 import { saveJsonFile } from '../../../ui/browser/save-file.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
 import { recordStore } from '../../../ui/record/store.ts';

@@ -1,13 +1,9 @@
 /** The tasks of an assignment as the learner sees them. */
-import type { AssignedTask, Assignment } from '../../../../course/assignment/assignment.ts';
-import {
-  type Syllabus,
-  taskTitleInCourse,
-  withCurrentLesson,
-} from '../../../../course/assignment/syllabus.ts';
-import { hasFailed, progressOf, type TaskProgress } from '../../../../course/assignment/task-progress.ts';
-import type { LearnerRecord } from '../../../../course/record/record.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { AssignedTask, Assignment } from '#course/assignment/assignment.ts';
+import { type Syllabus, taskTitleInCourse, withCurrentLesson } from '#course/assignment/syllabus.ts';
+import { hasFailed, progressOf, type TaskProgress } from '#course/assignment/task-progress.ts';
+import type { LearnerRecord } from '#course/record/record.ts';
+import type { Lang } from '#i18n/language.ts';
 import { savedAssignmentFragment, taskPath } from '../links.ts';
 import { assignmentTexts } from '../texts.ts';
 

@@ -3,9 +3,9 @@
  * are loaded on demand.
  */
 import type { VNode } from 'preact';
-import type { Step } from '../../../../course/exercise/exercise.ts';
-import { commandsOf } from '../../../../course/script/script.ts';
-import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { commandsOf } from '#course/script/script.ts';
+import type { ClickPathMove } from '#course/web-interface/path.ts';
 import { ClickPath } from '../../../workbench/click-path/ClickPath.tsx';
 import { describePath } from '../../../workbench/click-path/describe.ts';
 import type { GuideProps } from '../guide-props.ts';

@@ -3,14 +3,14 @@
  * enough to follow.
  */
 
-import type { Step } from '../../../../course/exercise/exercise.ts';
-import { type Pause, type ScriptFailure, timeToPass, type Wait } from '../../../../course/script/run.ts';
-import type { Condition } from '../../../../course/script/script.ts';
-import { controlOf } from '../../../../course/web-interface/browser.ts';
-import type { ClickTarget } from '../../../../course/web-interface/make-gesture.ts';
-import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
-import { type ClickPause, runClicks } from '../../../../course/web-interface/run.ts';
-import type { Fault } from '../../../../simulator/hardware/types.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { type Pause, type ScriptFailure, timeToPass, type Wait } from '#course/script/run.ts';
+import type { Condition } from '#course/script/script.ts';
+import { controlOf } from '#course/web-interface/browser.ts';
+import type { ClickTarget } from '#course/web-interface/make-gesture.ts';
+import type { ClickPathMove } from '#course/web-interface/path.ts';
+import { type ClickPause, runClicks } from '#course/web-interface/run.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
 import { browserOf } from '../../../workbench/browser.ts';
 import { TICK_MS } from '../../../workbench/scene/page-clock.ts';
 import type { ClusterScene } from '../../../workbench/scene/page-scenes.ts';

@@ -3,15 +3,15 @@
  * click path is the step's solution as a list of moves: clicks, commands, faults and waits.
  */
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
-import type { Step } from '../../../../course/exercise/exercise.ts';
-import { stepPath, typedPath } from '../../../../course/exercise/step-path.ts';
-import { adaptMoveToLearner } from '../../../../course/web-interface/adapt-move.ts';
-import { tabOf } from '../../../../course/web-interface/browser.ts';
-import { makeGesture } from '../../../../course/web-interface/make-gesture.ts';
-import { nextGesture } from '../../../../course/web-interface/next-gesture.ts';
-import { isChange, isRunning, remainingMoves } from '../../../../course/web-interface/open-moves.ts';
-import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
-import { isWebInterfaceUp } from '../../../../course/web-interface/press.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { stepPath, typedPath } from '#course/exercise/step-path.ts';
+import { adaptMoveToLearner } from '#course/web-interface/adapt-move.ts';
+import { tabOf } from '#course/web-interface/browser.ts';
+import { makeGesture } from '#course/web-interface/make-gesture.ts';
+import { nextGesture } from '#course/web-interface/next-gesture.ts';
+import { isChange, isRunning, remainingMoves } from '#course/web-interface/open-moves.ts';
+import type { ClickPathMove } from '#course/web-interface/path.ts';
+import { isWebInterfaceUp } from '#course/web-interface/press.ts';
 import { browserOf, showTab } from '../../../workbench/browser.ts';
 import type { InputMode } from '../../../workbench/input-mode.ts';
 import { type HasTime, runPageClock } from '../../../workbench/scene/page-clock.ts';

@@ -1,5 +1,5 @@
-import { requestError } from '../../../../shell/requests.ts';
-import type { ShellWorld } from '../../../../shell/types.ts';
+import { requestError } from '#shell/requests.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import type { Guide } from '../guide.ts';
 import { clickTexts } from './texts.ts';
 

@@ -1,19 +1,19 @@
 /** Builds the "Show me where" instruction: one sentence about the next action, and the control to use. */
 
-import type { Step } from '../../../../course/exercise/exercise.ts';
-import { formatFault } from '../../../../course/script/directives.ts';
-import type { Command } from '../../../../course/script/script.ts';
-import { type Click, contextOf } from '../../../../course/web-interface/action.ts';
-import { findAction } from '../../../../course/web-interface/actions/index.ts';
-import { controlOf, type Gesture, tabOf } from '../../../../course/web-interface/browser.ts';
-import type { ClickTarget } from '../../../../course/web-interface/make-gesture.ts';
-import { nextGesture } from '../../../../course/web-interface/next-gesture.ts';
-import { isRunning } from '../../../../course/web-interface/open-moves.ts';
-import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
-import { isWebInterfaceUp, readDialog } from '../../../../course/web-interface/press.ts';
-import { isReady } from '../../../../course/web-interface/run.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import type { Fault } from '../../../../simulator/hardware/types.ts';
+import type { Step } from '#course/exercise/exercise.ts';
+import { formatFault } from '#course/script/directives.ts';
+import type { Command } from '#course/script/script.ts';
+import { type Click, contextOf } from '#course/web-interface/action.ts';
+import { findAction } from '#course/web-interface/actions/index.ts';
+import { controlOf, type Gesture, tabOf } from '#course/web-interface/browser.ts';
+import type { ClickTarget } from '#course/web-interface/make-gesture.ts';
+import { nextGesture } from '#course/web-interface/next-gesture.ts';
+import { isRunning } from '#course/web-interface/open-moves.ts';
+import type { ClickPathMove } from '#course/web-interface/path.ts';
+import { isWebInterfaceUp, readDialog } from '#course/web-interface/press.ts';
+import { isReady } from '#course/web-interface/run.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
 import { describeValue, resourceLabel, rowLabel } from '../../../workbench/click-path/describe.ts';
 import { faultControl, WAIT_CONTROL } from '../controls.ts';
 import { labTexts } from '../texts.ts';

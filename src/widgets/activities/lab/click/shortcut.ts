@@ -2,7 +2,7 @@
  * Describes the lab guide's shortcut button, which opens and focuses the tab, terminal or control that the learner
  * needs next.
  */
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { focusControl, focusTerminal } from '../../../workbench/focus.ts';
 import type { ClickGuide, HostView } from './click-guide.ts';
 import { clickTexts } from './texts.ts';

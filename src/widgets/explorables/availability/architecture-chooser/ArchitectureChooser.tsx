@@ -2,8 +2,8 @@
  * Lets the reader set recovery targets, hardware and skills, and shows which architecture fits and why the others do
  * not.
  */
-import { assess, recommend, SKILLS } from '../../../../course/models/architecture/choose.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { assess, recommend, SKILLS } from '#course/models/architecture/choose.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';

@@ -3,8 +3,8 @@
  * requirements.
  */
 
-import type { Assessment, Needs } from '../../../../course/models/architecture/choose.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Assessment, Needs } from '#course/models/architecture/choose.ts';
+import type { Lang } from '#i18n/language.ts';
 import { ArchitecturePicture } from '../../../ui/drawings/ArchitecturePicture.tsx';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';

@@ -2,7 +2,7 @@
  * Computes the answers to the architecture chooser's prediction questions, which are revealed when the reader lowers
  * the recovery point objective (RPO).
  */
-import { assess, type Needs } from '../../../../course/models/architecture/choose.ts';
+import { assess, type Needs } from '#course/models/architecture/choose.ts';
 
 /** The lowest values of the RPO slider, in minutes. */
 export const LOW_RPOS = [5, 2, 1, 0] as const;

@@ -1,6 +1,6 @@
 /** The architecture chooser's slider values, example cases and URL encoding. */
-import type { Needs } from '../../../../course/models/architecture/choose.ts';
-import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
+import type { Needs } from '#course/models/architecture/choose.ts';
+import { type Architecture, architectures } from '#course/worlds/architectures.ts';
 import { flag, linkCodec, oneOf } from '../../../ui/controls/link-fields.ts';
 
 /** The selectable values of each slider. */

@@ -1,17 +1,17 @@
 /** The architecture chooser's labels, and the summary sentence with its recommendation. */
 
-import de from '../../../../../content/i18n/architecture-chooser.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/architecture-chooser.en.json' with { type: 'json' };
-import { formatNumber, significant } from '../../../../availability/notation/format-number.ts';
+import { formatNumber, significant } from '#availability/notation/format-number.ts';
+import de from '#content/i18n/architecture-chooser.de.json' with { type: 'json' };
+import en from '#content/i18n/architecture-chooser.en.json' with { type: 'json' };
 import {
   type Assessment,
   intervalFor,
   MINIMUMS,
   type Needs,
   recommend,
-} from '../../../../course/models/architecture/choose.ts';
-import { type Lang, LOCALES } from '../../../../i18n/language.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+} from '#course/models/architecture/choose.ts';
+import { type Lang, LOCALES } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 
 export const chooserTexts = (lang: Lang) => textsFor(lang, { de, en });
 

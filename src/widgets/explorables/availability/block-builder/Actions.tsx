@@ -2,10 +2,10 @@
  * The main buttons of the reliability block diagram editor: duplicate the selected block or group, and fail or repair
  * it.
  */
-import { addInParallel, blockLimit } from '../../../../course/models/block-diagram/edit.ts';
-import { isWorking } from '../../../../course/models/block-diagram/failure.ts';
-import { blockCount, findNode, type Group, nameOf } from '../../../../course/models/block-diagram/tree.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { addInParallel, blockLimit } from '#course/models/block-diagram/edit.ts';
+import { isWorking } from '#course/models/block-diagram/failure.ts';
+import { blockCount, findNode, type Group, nameOf } from '#course/models/block-diagram/tree.ts';
+import type { Lang } from '#i18n/language.ts';
 import { announced } from '../../../ui/announce/announced.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';

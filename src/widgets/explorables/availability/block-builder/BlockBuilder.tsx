@@ -3,18 +3,18 @@
  * the block most worth improving.
  */
 import { useState } from 'preact/hooks';
-import { formatHours } from '../../../../availability/notation/duration.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './block-builder.css';
-import { moveBeside } from '../../../../course/models/block-diagram/edit.ts';
-import { buildDiagramView } from '../../../../course/models/block-diagram/model.ts';
-import { writeDiagram } from '../../../../course/models/block-diagram/notation.ts';
-import { type Group, selectableId } from '../../../../course/models/block-diagram/tree.ts';
+import { moveBeside } from '#course/models/block-diagram/edit.ts';
+import { buildDiagramView } from '#course/models/block-diagram/model.ts';
+import { writeDiagram } from '#course/models/block-diagram/notation.ts';
+import { type Group, selectableId } from '#course/models/block-diagram/tree.ts';
 import { Actions } from './Actions.tsx';
 import { DiagramView } from './DiagramView.tsx';
 import { Editor } from './Editor.tsx';

@@ -1,15 +1,10 @@
 /** Edits the selected block's name and its rating, which is either an availability or an MTTF and MTTR. */
-import type { Block, Rating } from '../../../../availability/diagram.ts';
-import { accepted } from '../../../../availability/issue.ts';
-import {
-  durationIn,
-  hoursOf,
-  readableUnit,
-  type TimeUnit,
-} from '../../../../availability/notation/time-unit.ts';
-import { asAvailability, asRepair } from '../../../../course/models/block-diagram/model.ts';
-import { nameLimit } from '../../../../course/models/block-diagram/notation.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Block, Rating } from '#availability/diagram.ts';
+import { accepted } from '#availability/issue.ts';
+import { durationIn, hoursOf, readableUnit, type TimeUnit } from '#availability/notation/time-unit.ts';
+import { asAvailability, asRepair } from '#course/models/block-diagram/model.ts';
+import { nameLimit } from '#course/models/block-diagram/notation.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';

@@ -1,10 +1,10 @@
 /** Renders the block diagram as nested lists of buttons, so that screen readers get its structure. */
 
-import type { Diagram } from '../../../../availability/diagram.ts';
-import { formatAvailability } from '../../../../availability/notation/percent.ts';
-import type { BuilderView } from '../../../../course/models/block-diagram/model.ts';
-import { type Group, nameOf } from '../../../../course/models/block-diagram/tree.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Diagram } from '#availability/diagram.ts';
+import { formatAvailability } from '#availability/notation/percent.ts';
+import type { BuilderView } from '#course/models/block-diagram/model.ts';
+import { type Group, nameOf } from '#course/models/block-diagram/tree.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { groupRule } from './group-rule.ts';
 import { builderTexts } from './texts.ts';

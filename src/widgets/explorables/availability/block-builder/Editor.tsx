@@ -9,7 +9,7 @@ import {
   setBlock,
   setKind,
   setRedundant,
-} from '../../../../course/models/block-diagram/edit.ts';
+} from '#course/models/block-diagram/edit.ts';
 import {
   blockCount,
   findNode,
@@ -17,8 +17,8 @@ import {
   type Group,
   nameOf,
   positionOf,
-} from '../../../../course/models/block-diagram/tree.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+} from '#course/models/block-diagram/tree.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { BlockEditor } from './BlockEditor.tsx';

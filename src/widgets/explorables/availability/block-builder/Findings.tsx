@@ -3,13 +3,13 @@
  * downtime saved by halving that block's unavailability).
  */
 
-import { evaluateBlock } from '../../../../availability/evaluate.ts';
-import { quantity } from '../../../../availability/expression.ts';
-import { formatHours } from '../../../../availability/notation/duration.ts';
-import { formatAvailability } from '../../../../availability/notation/percent.ts';
-import type { BuilderView } from '../../../../course/models/block-diagram/model.ts';
-import { findNode, type Group } from '../../../../course/models/block-diagram/tree.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { evaluateBlock } from '#availability/evaluate.ts';
+import { quantity } from '#availability/expression.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import { formatAvailability } from '#availability/notation/percent.ts';
+import type { BuilderView } from '#course/models/block-diagram/model.ts';
+import { findNode, type Group } from '#course/models/block-diagram/tree.ts';
+import type { Lang } from '#i18n/language.ts';
 import { FormulaStep } from '../../../ui/formula/FormulaStep.tsx';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { Table } from '../../../ui/readouts/Table.tsx';

@@ -1,8 +1,8 @@
 /** Edits the selected group: series or parallel, the number of members required, and the common-cause share β. */
-import type { Redundant } from '../../../../availability/diagram.ts';
-import { formatPercent } from '../../../../availability/notation/percent.ts';
-import type { Group } from '../../../../course/models/block-diagram/tree.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Redundant } from '#availability/diagram.ts';
+import { formatPercent } from '#availability/notation/percent.ts';
+import type { Group } from '#course/models/block-diagram/tree.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';

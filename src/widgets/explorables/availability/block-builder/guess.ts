@@ -2,10 +2,10 @@
  * Computes the answer to the block diagram editor's prediction question: which device in the example chain (blocks in
  * series) is most worth duplicating?
  */
-import { addInParallel } from '../../../../course/models/block-diagram/edit.ts';
-import { buildDiagramView } from '../../../../course/models/block-diagram/model.ts';
-import { writeDiagram } from '../../../../course/models/block-diagram/notation.ts';
-import type { Group } from '../../../../course/models/block-diagram/tree.ts';
+import { addInParallel } from '#course/models/block-diagram/edit.ts';
+import { buildDiagramView } from '#course/models/block-diagram/model.ts';
+import { writeDiagram } from '#course/models/block-diagram/notation.ts';
+import type { Group } from '#course/models/block-diagram/tree.ts';
 
 /** The first three blocks of the chain, in order. */
 export const DEVICES = ['ups', 'switch', 'server'] as const;

@@ -2,9 +2,9 @@
  * The block palette and the preset diagrams of the reliability block diagram editor. The presets are the lesson's
  * worked examples.
  */
-import type { Block, Diagram, Rating, Redundant } from '../../../../availability/diagram.ts';
-import { type Group, withNewIds } from '../../../../course/models/block-diagram/tree.ts';
-import type { Texts } from '../../../../i18n/texts.ts';
+import type { Block, Diagram, Rating, Redundant } from '#availability/diagram.ts';
+import { type Group, withNewIds } from '#course/models/block-diagram/tree.ts';
+import type { Texts } from '#i18n/texts.ts';
 import type { BuilderText } from './texts.ts';
 
 export const palette = ['ups', 'switch', 'server', 'hypervisor', 'guest'] as const;

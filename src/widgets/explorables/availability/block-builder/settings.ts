@@ -1,7 +1,7 @@
 /** Encodes the block builder's diagram in the URL. */
 
-import { readDiagram, writeDiagram } from '../../../../course/models/block-diagram/notation.ts';
-import type { Group } from '../../../../course/models/block-diagram/tree.ts';
+import { readDiagram, writeDiagram } from '#course/models/block-diagram/notation.ts';
+import type { Group } from '#course/models/block-diagram/tree.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 
 export function builderCodec(id: string, initial: Group): SettingsCodec<Group> {

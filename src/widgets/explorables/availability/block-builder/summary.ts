@@ -1,9 +1,9 @@
 /** The block builder's live summary: the selection, the availability and the block most worth improving. */
-import { formatHours } from '../../../../availability/notation/duration.ts';
-import { formatAvailability } from '../../../../availability/notation/percent.ts';
-import type { BuilderView } from '../../../../course/models/block-diagram/model.ts';
-import { findNode, type Group, nameOf, positionOf } from '../../../../course/models/block-diagram/tree.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import { formatAvailability } from '#availability/notation/percent.ts';
+import type { BuilderView } from '#course/models/block-diagram/model.ts';
+import { findNode, type Group, nameOf, positionOf } from '#course/models/block-diagram/tree.ts';
+import type { Lang } from '#i18n/language.ts';
 import { builderTexts } from './texts.ts';
 
 /** Describes the selected node's position, so that screen readers announce a move. */

@@ -1,12 +1,12 @@
 /** The calculator's upper part: the availability and its downtime as fields, and the scale of classes. */
 import type { JSX } from 'preact';
-import type { Period } from '../../../../availability/downtime.ts';
-import { formatHours } from '../../../../availability/notation/duration.ts';
-import { fromAvailability } from '../../../../availability/step.ts';
-import { type CalculatorSettings, countedHours, goalRange } from '../../../../course/models/calculator.ts';
-import { shownAvailability } from '../../../../course/models/calculator-values.ts';
-import { durationText } from '../../../../i18n/duration.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Period } from '#availability/downtime.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import { fromAvailability } from '#availability/step.ts';
+import { type CalculatorSettings, countedHours, goalRange } from '#course/models/calculator.ts';
+import { shownAvailability } from '#course/models/calculator-values.ts';
+import { durationText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
 import { fieldNote } from '../../../ui/controls/reading-note.ts';
 import { TextField } from '../../../ui/controls/TextField.tsx';

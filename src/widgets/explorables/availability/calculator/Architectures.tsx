@@ -1,8 +1,8 @@
 /** The three architectures as examples, with their downtime and data loss, and how they compare with the talk. */
 import type { JSX } from 'preact';
-import { formatHours, spellDuration } from '../../../../availability/notation/duration.ts';
-import { REPLICATION_MINUTES } from '../../../../course/models/architecture/mean-times.ts';
-import { durationText } from '../../../../i18n/duration.ts';
+import { formatHours, spellDuration } from '#availability/notation/duration.ts';
+import { REPLICATION_MINUTES } from '#course/models/architecture/mean-times.ts';
+import { durationText } from '#i18n/duration.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { rulerTexts } from '../nines-ruler/texts.ts';

@@ -1,6 +1,6 @@
 /** One of the calculator's fields, above a line that says whether its value is calculated and what it was before. */
 import type { ComponentChildren, HTMLAttributes } from 'preact';
-import type { Sought } from '../../../../course/models/calculator.ts';
+import type { Sought } from '#course/models/calculator.ts';
 import { chooseSought } from './entry.ts';
 import type { PartProps } from './props.ts';
 import { calculatorTexts } from './texts.ts';

@@ -1,16 +1,16 @@
 /** The calculator's collapsible definitions of the MTBF, the year and the month, and a lesson's service hours. */
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
-import { formatHours } from '../../../../availability/notation/duration.ts';
-import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
-import { formatAvailability } from '../../../../availability/notation/percent.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
+import { formatAvailability } from '#availability/notation/percent.ts';
 import {
   type CalculatorView,
   conventions,
   countedHours,
   monthLengths,
   yearLengths,
-} from '../../../../course/models/calculator.ts';
+} from '#course/models/calculator.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { applyDefinitions } from './entry.ts';

@@ -1,8 +1,8 @@
 /** The field for the service hours, with a button that switches between office hours and around the clock. */
 import type { JSX } from 'preact';
-import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
-import { readServiceHours } from '../../../../availability/notation/service-hours.ts';
-import { countedHours } from '../../../../course/models/calculator.ts';
+import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
+import { readServiceHours } from '#availability/notation/service-hours.ts';
+import { countedHours } from '#course/models/calculator.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { TextField } from '../../../ui/controls/TextField.tsx';
 import { useDraft } from '../../../ui/controls/useDraft.ts';

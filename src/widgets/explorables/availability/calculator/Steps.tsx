@@ -3,9 +3,9 @@
  * compares their downtimes as bars.
  */
 import type { JSX } from 'preact';
-import { formatHours, spellDuration } from '../../../../availability/notation/duration.ts';
-import { type CalculatorSettings, calculate } from '../../../../course/models/calculator.ts';
-import { shownTime } from '../../../../course/models/calculator-values.ts';
+import { formatHours, spellDuration } from '#availability/notation/duration.ts';
+import { type CalculatorSettings, calculate } from '#course/models/calculator.ts';
+import { shownTime } from '#course/models/calculator-values.ts';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { InlineMarkdown } from '../../../ui/text/InlineMarkdown.tsx';
 import { inputKey, settingsOf } from './comparison.ts';

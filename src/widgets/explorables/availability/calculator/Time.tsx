@@ -1,9 +1,9 @@
 /** The field for the MTBF or the MTTR, with a button for its suggested improvement ("offer"). */
 import type { JSX } from 'preact';
-import { type Issue, rangeIssue } from '../../../../availability/issue.ts';
-import { hoursOf, timeUnits } from '../../../../availability/notation/time-unit.ts';
-import { timeRange } from '../../../../course/models/calculator.ts';
-import { shownTime } from '../../../../course/models/calculator-values.ts';
+import { type Issue, rangeIssue } from '#availability/issue.ts';
+import { hoursOf, timeUnits } from '#availability/notation/time-unit.ts';
+import { timeRange } from '#course/models/calculator.ts';
+import { shownTime } from '#course/models/calculator-values.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { Cell } from './Cell.tsx';

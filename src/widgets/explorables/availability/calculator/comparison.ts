@@ -2,10 +2,10 @@
  * The calculator's before-and-after comparison, and its two suggested improvements ("offers"): double the MTBF or
  * halve the MTTR.
  */
-import { hoursOf } from '../../../../availability/notation/time-unit.ts';
-import { roundFloatNoise } from '../../../../availability/notation/units.ts';
-import { type CalculatorSettings, type Sought, scaleDuration } from '../../../../course/models/calculator.ts';
-import { shownTime } from '../../../../course/models/calculator-values.ts';
+import { hoursOf } from '#availability/notation/time-unit.ts';
+import { roundFloatNoise } from '#availability/notation/units.ts';
+import { type CalculatorSettings, type Sought, scaleDuration } from '#course/models/calculator.ts';
+import { shownTime } from '#course/models/calculator-values.ts';
 import type { EnteredDowntime } from './downtime-entry.ts';
 
 export const OFFERS = ['mtbf', 'mttr'] as const;

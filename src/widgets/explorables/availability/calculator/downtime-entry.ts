@@ -1,11 +1,11 @@
 /** Reads a typed downtime, and converts it to the availability that it amounts to. */
-import type { Period } from '../../../../availability/downtime.ts';
-import { accepted, type Checked, type Range } from '../../../../availability/issue.ts';
-import { readDuration } from '../../../../availability/notation/duration.ts';
-import { hoursOf } from '../../../../availability/notation/time-unit.ts';
-import { roundFloatNoise } from '../../../../availability/notation/units.ts';
-import { type CalculatorSettings, countedHours } from '../../../../course/models/calculator.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Period } from '#availability/downtime.ts';
+import { accepted, type Checked, type Range } from '#availability/issue.ts';
+import { readDuration } from '#availability/notation/duration.ts';
+import { hoursOf } from '#availability/notation/time-unit.ts';
+import { roundFloatNoise } from '#availability/notation/units.ts';
+import { type CalculatorSettings, countedHours } from '#course/models/calculator.ts';
+import type { Lang } from '#i18n/language.ts';
 
 /** The unit of a number that is typed without one. */
 export const DOWNTIME_UNITS = { year: 'h', quarter: 'h', month: 'min', week: 'min', day: 'min' } as const;

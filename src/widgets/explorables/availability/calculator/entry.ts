@@ -2,9 +2,9 @@
  * Applies an entry to the calculator. Of availability, MTBF and MTTR, the two that were entered last stay and the
  * third is calculated. A downtime or a position on the scale is an entry of the availability.
  */
-import { type Issue, rangeIssue } from '../../../../availability/issue.ts';
-import { type Duration, hoursOf } from '../../../../availability/notation/time-unit.ts';
-import { validateRepair } from '../../../../availability/repair.ts';
+import { type Issue, rangeIssue } from '#availability/issue.ts';
+import { type Duration, hoursOf } from '#availability/notation/time-unit.ts';
+import { validateRepair } from '#availability/repair.ts';
 import {
   type CalculatorSettings,
   calculate,
@@ -12,8 +12,8 @@ import {
   type Sought,
   soughtKinds,
   timeRange,
-} from '../../../../course/models/calculator.ts';
-import { shownAvailability, shownTime } from '../../../../course/models/calculator-values.ts';
+} from '#course/models/calculator.ts';
+import { shownAvailability, shownTime } from '#course/models/calculator-values.ts';
 import { type CalculatorState, type Offer, settingsOf, withBaseline } from './comparison.ts';
 import { availabilityWith, type EnteredDowntime } from './downtime-entry.ts';
 

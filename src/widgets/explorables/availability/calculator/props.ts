@@ -1,5 +1,5 @@
-import type { CalculatorResult } from '../../../../course/models/calculator.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { CalculatorResult } from '#course/models/calculator.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import type { CalculatorState } from './comparison.ts';
 

@@ -1,19 +1,19 @@
 /** Builds the sentences that describe the availability calculator's task, result and assumptions. */
-import { slideClasses } from '../../../../availability/classes.ts';
-import { formatDuration, formatHours, spellDuration } from '../../../../availability/notation/duration.ts';
-import { significant } from '../../../../availability/notation/format-number.ts';
-import { formatPercentExactly } from '../../../../availability/notation/percent.ts';
-import { COMMON_SHARE } from '../../../../course/models/architecture/mean-times.ts';
+import { slideClasses } from '#availability/classes.ts';
+import { formatDuration, formatHours, spellDuration } from '#availability/notation/duration.ts';
+import { significant } from '#availability/notation/format-number.ts';
+import { formatPercentExactly } from '#availability/notation/percent.ts';
+import { COMMON_SHARE } from '#course/models/architecture/mean-times.ts';
 import {
   type CalculatorResult,
   type CalculatorSettings,
   type CalculatorView,
   calculate,
   countedHours,
-} from '../../../../course/models/calculator.ts';
-import { advise } from '../../../../course/models/calculator-advice.ts';
-import { shownAvailability, shownTime } from '../../../../course/models/calculator-values.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+} from '#course/models/calculator.ts';
+import { advise } from '#course/models/calculator-advice.ts';
+import { shownAvailability, shownTime } from '#course/models/calculator-values.ts';
+import type { Lang } from '#i18n/language.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
 import type { CalculatorState, Offer } from './comparison.ts';
 import { type CalculatorPreset, calculatorPresets, exampleOf } from './settings.ts';

@@ -1,8 +1,8 @@
 /** The calculator's examples and the URL encoding of its settings. */
-import type { ServiceHours } from '../../../../availability/downtime.ts';
-import { readServiceHours } from '../../../../availability/notation/service-hours.ts';
-import { roundedDuration } from '../../../../availability/notation/time-unit.ts';
-import { meanTimes } from '../../../../course/models/architecture/mean-times.ts';
+import type { ServiceHours } from '#availability/downtime.ts';
+import { readServiceHours } from '#availability/notation/service-hours.ts';
+import { roundedDuration } from '#availability/notation/time-unit.ts';
+import { meanTimes } from '#course/models/architecture/mean-times.ts';
 import {
   type CalculatorSettings,
   conventions,
@@ -11,9 +11,9 @@ import {
   soughtKinds,
   timeRange,
   yearLengths,
-} from '../../../../course/models/calculator.ts';
-import { PLANNED_FAILOVER_MINUTES } from '../../../../course/models/cluster/failover-seconds.ts';
-import type { Architecture } from '../../../../course/worlds/architectures.ts';
+} from '#course/models/calculator.ts';
+import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
+import type { Architecture } from '#course/worlds/architectures.ts';
 import {
   duration,
   type Format,

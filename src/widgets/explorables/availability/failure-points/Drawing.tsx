@@ -5,12 +5,7 @@ import type { ComponentChildren } from 'preact';
 import '../../../ui/drawings/cylinder.css';
 import '../../../ui/drawings/disk.css';
 import '../../../ui/drawings/handle.css';
-import {
-  disksOf,
-  linksOf,
-  type Outcome,
-  type Part,
-} from '../../../../course/models/architecture/failure-points.ts';
+import { disksOf, linksOf, type Outcome, type Part } from '#course/models/architecture/failure-points.ts';
 import { Customers } from '../../../ui/drawings/cast/Customer.tsx';
 import { GuestMark } from '../../../ui/drawings/GuestMark.tsx';
 import { NodeBox, QDeviceMark } from '../../../ui/drawings/Node.tsx';

@@ -1,11 +1,7 @@
 /** Lets the reader fail components to find the single points of failure, then add redundancy to remove them. */
 
-import {
-  outcomeOf,
-  QDEVICE_PLACES,
-  singlePointsOf,
-} from '../../../../course/models/architecture/failure-points.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { outcomeOf, QDEVICE_PLACES, singlePointsOf } from '#course/models/architecture/failure-points.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';

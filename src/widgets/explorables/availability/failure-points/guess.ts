@@ -2,7 +2,7 @@
  * Computes the answers to the single-point-of-failure widget's prediction questions. There is one per topic: `stages`
  * compares the architectures, and `dual-node` examines the two-node cluster.
  */
-import { outcomeOf } from '../../../../course/models/architecture/failure-points.ts';
+import { outcomeOf } from '#course/models/architecture/failure-points.ts';
 import type { Settings, Topic } from './settings.ts';
 
 export const ANSWERS = {

@@ -10,7 +10,7 @@ import {
   partsOf,
   switchesOf,
   upsOf,
-} from '../../../../course/models/architecture/failure-points.ts';
+} from '#course/models/architecture/failure-points.ts';
 import type { Wire } from '../../../ui/drawings/Wires.tsx';
 import type { Settings } from './settings.ts';
 

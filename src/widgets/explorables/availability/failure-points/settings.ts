@@ -4,8 +4,8 @@ import {
   partsOf,
   QDEVICE_PLACES,
   type Setup,
-} from '../../../../course/models/architecture/failure-points.ts';
-import { architectures } from '../../../../course/worlds/architectures.ts';
+} from '#course/models/architecture/failure-points.ts';
+import { architectures } from '#course/worlds/architectures.ts';
 import {
   anyText,
   type Format,

@@ -1,11 +1,11 @@
 /**
  * The labels of the single-point-of-failure widget, and the summary sentence that describes the effect of a failure.
  */
-import de from '../../../../../content/i18n/failure-points.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/failure-points.en.json' with { type: 'json' };
-import type { Outcome } from '../../../../course/models/architecture/failure-points.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+import de from '#content/i18n/failure-points.de.json' with { type: 'json' };
+import en from '#content/i18n/failure-points.en.json' with { type: 'json' };
+import type { Outcome } from '#course/models/architecture/failure-points.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 import type { Settings } from './settings.ts';
 
 export const failureTexts = (lang: Lang) => textsFor(lang, { de, en });

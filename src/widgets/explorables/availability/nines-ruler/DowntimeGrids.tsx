@@ -3,8 +3,8 @@
  * with a cell per second.
  */
 
-import { formatHours } from '../../../../availability/notation/duration.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { CellPicture } from './CellPicture.tsx';
 import type { RulerSettings, RulerView } from './model.ts';

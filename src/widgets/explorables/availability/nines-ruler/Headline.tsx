@@ -1,8 +1,8 @@
 /** The downtime that the chosen availability allows. */
-import { slideClassOf } from '../../../../availability/classes.ts';
-import { formatHours } from '../../../../availability/notation/duration.ts';
-import { formatAvailability } from '../../../../availability/notation/percent.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { slideClassOf } from '#availability/classes.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import { formatAvailability } from '#availability/notation/percent.ts';
+import type { Lang } from '#i18n/language.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
 import type { RulerSettings, RulerView } from './model.ts';
 import { rulerTexts } from './texts.ts';

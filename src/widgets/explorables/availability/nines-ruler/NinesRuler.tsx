@@ -1,5 +1,5 @@
 /** Shows how much downtime a given number of nines allows per year, month or week. */
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';

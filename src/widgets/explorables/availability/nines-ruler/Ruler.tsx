@@ -1,10 +1,10 @@
 /** A scale of nines on which the reader chooses an availability, marked with the course's four classes. */
 import type { JSX } from 'preact';
-import { type SlideClass, slideClasses, slideClassOf } from '../../../../availability/classes.ts';
-import { formatHours } from '../../../../availability/notation/duration.ts';
-import { formatPercentExactly } from '../../../../availability/notation/percent.ts';
-import { fromAvailability } from '../../../../availability/step.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { type SlideClass, slideClasses, slideClassOf } from '#availability/classes.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import { formatPercentExactly } from '#availability/notation/percent.ts';
+import { fromAvailability } from '#availability/step.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import './ruler.css';
 import { availabilityAt, CLASS_SCALE, NINES_SCALE, positionOf, sliderStepOf, stepCount } from './scale.ts';

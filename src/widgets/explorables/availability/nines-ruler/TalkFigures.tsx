@@ -2,11 +2,11 @@
  * A table that compares each availability class's computed annual downtime with the figure in the talk on which the
  * course is based.
  */
-import { slideClasses } from '../../../../availability/classes.ts';
-import { formatDuration } from '../../../../availability/notation/duration.ts';
-import { significant } from '../../../../availability/notation/format-number.ts';
-import { formatPercentExactly } from '../../../../availability/notation/percent.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { slideClasses } from '#availability/classes.ts';
+import { formatDuration } from '#availability/notation/duration.ts';
+import { significant } from '#availability/notation/format-number.ts';
+import { formatPercentExactly } from '#availability/notation/percent.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { rulerTexts } from './texts.ts';

@@ -2,9 +2,9 @@
  * The view model of the nines ruler, which shows the downtime that an availability allows: a period as a grid of
  * hours, and the first hour of downtime as a grid of seconds.
  */
-import { downtimeIn } from '../../../../availability/downtime.ts';
-import type { Range } from '../../../../availability/issue.ts';
-import { fromAvailability } from '../../../../availability/step.ts';
+import { downtimeIn } from '#availability/downtime.ts';
+import type { Range } from '#availability/issue.ts';
+import { fromAvailability } from '#availability/step.ts';
 
 export type RulerPeriod = 'year' | 'month' | 'week';
 export const rulerPeriods = ['year', 'month', 'week'] as const satisfies readonly RulerPeriod[];

@@ -2,7 +2,7 @@
  * Converts between availabilities and positions on the nines ruler. The scale is logarithmic: each nine takes the
  * same length.
  */
-import { fractionalNines } from '../../../../availability/classes.ts';
+import { fractionalNines } from '#availability/classes.ts';
 
 /** A ruler's range in nines, and how finely its slider moves. */
 export interface Scale {

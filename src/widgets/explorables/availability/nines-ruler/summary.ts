@@ -1,8 +1,8 @@
 /** The nines ruler's live summary sentence. */
-import { formatHours } from '../../../../availability/notation/duration.ts';
-import { formatNumber, significant, upToDecimals } from '../../../../availability/notation/format-number.ts';
-import { formatAvailability } from '../../../../availability/notation/percent.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import { formatNumber, significant, upToDecimals } from '#availability/notation/format-number.ts';
+import { formatAvailability } from '#availability/notation/percent.ts';
+import type { Lang } from '#i18n/language.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
 import type { RulerSettings, RulerView } from './model.ts';
 import { rulerTexts } from './texts.ts';

@@ -1,8 +1,8 @@
 /** The distribution of annual downtime, as a stacked bar per architecture and as a table. */
 import '../../../ui/drawings/meter.css';
-import { formatHours } from '../../../../availability/notation/duration.ts';
-import type { Architecture } from '../../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import type { Architecture } from '#course/worlds/architectures.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { ArchitectureTable } from '../three-worlds/ArchitectureTable.tsx';
 import { comparisonTexts } from '../three-worlds/texts.ts';

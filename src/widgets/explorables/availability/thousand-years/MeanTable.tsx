@@ -2,9 +2,9 @@
  * A table that compares each architecture's simulated mean annual downtime with the calculated value (`formula`), or
  * with the figure from the talk on which the course is based (`slide`).
  */
-import { formatHours } from '../../../../availability/notation/duration.ts';
-import { formatAvailability } from '../../../../availability/notation/percent.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import { formatAvailability } from '#availability/notation/percent.ts';
+import type { Lang } from '#i18n/language.ts';
 import { ArchitectureTable } from '../three-worlds/ArchitectureTable.tsx';
 import { comparisonTexts } from '../three-worlds/texts.ts';
 import { type DowntimeStatistics, type Expectation, hoursOf, unavailabilityOf } from './model.ts';

@@ -1,8 +1,8 @@
 /** A Monte Carlo simulation of years of random failures on three architectures. */
-import { formatHours } from '../../../../availability/notation/duration.ts';
-import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
-import { architectures } from '../../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import { exact, formatNumber } from '#availability/notation/format-number.ts';
+import { architectures } from '#course/worlds/architectures.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';

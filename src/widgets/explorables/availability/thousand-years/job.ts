@@ -1,6 +1,6 @@
 /** The worker job that simulates years of random failures, one architecture after another. */
-import { architectures } from '../../../../course/worlds/architectures.ts';
-import { simulateYears } from '../../../../course/worlds/years.ts';
+import { architectures } from '#course/worlds/architectures.ts';
+import { simulateYears } from '#course/worlds/years.ts';
 import type { YearsPart } from './model.ts';
 import type { YearsRequest } from './settings.ts';
 

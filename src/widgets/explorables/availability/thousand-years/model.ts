@@ -2,11 +2,11 @@
  * Statistics of each architecture's simulated annual downtime, and two values to compare them with: the result of a
  * formula, and the claim on a slide of the talk on which the course is based.
  */
-import { slideClasses } from '../../../../availability/classes.ts';
-import { redundantUnavailability } from '../../../../availability/combine.ts';
-import { yearHours } from '../../../../availability/downtime.ts';
-import { availabilityFromRepair } from '../../../../availability/repair.ts';
-import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
+import { slideClasses } from '#availability/classes.ts';
+import { redundantUnavailability } from '#availability/combine.ts';
+import { yearHours } from '#availability/downtime.ts';
+import { availabilityFromRepair } from '#availability/repair.ts';
+import { type Architecture, architectures } from '#course/worlds/architectures.ts';
 import { server, type YearsSettings } from './settings.ts';
 
 /** A batch of simulated years for one architecture, as sent by the worker. */

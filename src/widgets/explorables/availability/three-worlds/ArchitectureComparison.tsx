@@ -2,9 +2,9 @@
  * Applies one timeline of faults to a single node, a ZFS dual node and a Ceph cluster, and compares the downtime and
  * data loss that a client sees.
  */
-import { architectures } from '../../../../course/worlds/architectures.ts';
-import { masterLocations, presetNames } from '../../../../course/worlds/timeline.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { architectures } from '#course/worlds/architectures.ts';
+import { masterLocations, presetNames } from '#course/worlds/timeline.ts';
+import type { Lang } from '#i18n/language.ts';
 import { usePlacedBet } from '../../../study/bet/usePlacedBet.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';

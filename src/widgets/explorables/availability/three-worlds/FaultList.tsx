@@ -1,7 +1,7 @@
 /** The editable list of faults, each with its kind and time. */
-import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
-import { faultKinds } from '../../../../course/worlds/timeline.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { TimeUnit } from '#availability/notation/time-unit.ts';
+import { faultKinds } from '#course/worlds/timeline.ts';
+import type { Lang } from '#i18n/language.ts';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { RowList } from '../../../ui/controls/RowList.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';

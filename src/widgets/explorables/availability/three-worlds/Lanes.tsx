@@ -3,10 +3,10 @@
  * data as numbers.
  */
 import { useState } from 'preact/hooks';
-import { architectures } from '../../../../course/worlds/architectures.ts';
-import type { Timeline } from '../../../../course/worlds/timeline.ts';
-import { clockText } from '../../../../i18n/duration.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { architectures } from '#course/worlds/architectures.ts';
+import type { Timeline } from '#course/worlds/timeline.ts';
+import { clockText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Lane, type Span } from '../../../ui/chart/Lanes.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';

@@ -2,10 +2,10 @@
  * A table of each architecture's downtime, its lost data (records written by a simulated client) and the cause. It
  * also shows the learner's earlier estimate (`bet`) if that was about this fault.
  */
-import { formatDuration } from '../../../../availability/notation/duration.ts';
-import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
-import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { formatDuration } from '#availability/notation/duration.ts';
+import { exact, formatNumber } from '#availability/notation/format-number.ts';
+import { type Architecture, architectures } from '#course/worlds/architectures.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { Bet } from '../../../study/bet/model.ts';
 import { ArchitectureTable } from './ArchitectureTable.tsx';
 import type { ArchitectureResult } from './result.ts';

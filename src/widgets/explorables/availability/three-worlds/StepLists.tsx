@@ -1,6 +1,6 @@
 /** A collapsible list of events for each architecture. */
-import { architectures } from '../../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { architectures } from '#course/worlds/architectures.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Steps } from '../../../workbench/timeline/Steps.tsx';
 import { comparisonTexts } from './texts.ts';
 import type { ShownResults } from './useComparison.ts';

@@ -1,6 +1,6 @@
 /** The visible range and the ticks of the time axis, in seconds since the start of the timeline. */
-import { architectures } from '../../../../course/worlds/architectures.ts';
-import type { Timeline } from '../../../../course/worlds/timeline.ts';
+import { architectures } from '#course/worlds/architectures.ts';
+import type { Timeline } from '#course/worlds/timeline.ts';
 import type { ShownResults } from './useComparison.ts';
 
 export interface Axis {

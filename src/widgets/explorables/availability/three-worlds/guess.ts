@@ -2,7 +2,7 @@
  * Computes the answer to the architecture comparison's prediction question: after a power cut, does the two-node ZFS
  * cluster or the Ceph cluster recover at least a minute sooner?
  */
-import type { FaultPreset } from '../../../../course/worlds/timeline.ts';
+import type { FaultPreset } from '#course/worlds/timeline.ts';
 import type { ShownResults } from './useComparison.ts';
 
 export const ANSWERS = ['dual-node', 'ceph', 'same'] as const;

@@ -1,6 +1,6 @@
 /** The worker job that runs a fault timeline on one architecture after another. */
-import { architectures } from '../../../../course/worlds/architectures.ts';
-import { runTimeline } from '../../../../course/worlds/run.ts';
+import { architectures } from '#course/worlds/architectures.ts';
+import { runTimeline } from '#course/worlds/run.ts';
 import type { ComparisonPart, ComparisonRequest } from './request.ts';
 import { summariseRun } from './result.ts';
 

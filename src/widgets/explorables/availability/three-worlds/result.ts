@@ -2,22 +2,17 @@
  * Converts each architecture's run into a localised result. It needs the simulator, so it runs in the worker or at
  * build time.
  */
-import type { Architecture } from '../../../../course/worlds/architectures.ts';
-import type { TimelineRun } from '../../../../course/worlds/run.ts';
-import { spanText } from '../../../../i18n/duration.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { typedLine } from '../../../../shell/typed-line.ts';
-import { downtimeMs, missingRecords } from '../../../../simulator/experiments/client-view.ts';
-import type { Span } from '../../../../simulator/guests/client-reach.ts';
-import {
-  obstacleText,
-  type StoryFormatOptions,
-  stepText,
-  waitText,
-} from '../../../../simulator/story/format.ts';
-import { guestLabel } from '../../../../simulator/story/outages.ts';
-import type { StoryStep } from '../../../../simulator/story/step.ts';
-import { storiesOf } from '../../../../simulator/story/stories.ts';
+import type { Architecture } from '#course/worlds/architectures.ts';
+import type { TimelineRun } from '#course/worlds/run.ts';
+import { spanText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
+import { typedLine } from '#shell/typed-line.ts';
+import { downtimeMs, missingRecords } from '#simulator/experiments/client-view.ts';
+import type { Span } from '#simulator/guests/client-reach.ts';
+import { obstacleText, type StoryFormatOptions, stepText, waitText } from '#simulator/story/format.ts';
+import { guestLabel } from '#simulator/story/outages.ts';
+import type { StoryStep } from '#simulator/story/step.ts';
+import { storiesOf } from '#simulator/story/stories.ts';
 import { describeStoryStep, type ShownStep } from '../../../workbench/timeline/shown-step.ts';
 import { momentText } from './moment-text.ts';
 import { comparisonTexts } from './texts.ts';

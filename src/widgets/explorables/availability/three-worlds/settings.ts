@@ -2,8 +2,8 @@
  * The settings of the architecture comparison: faults with their times as entered, and the location of the CRM
  * master.
  */
-import type { Range } from '../../../../availability/issue.ts';
-import { type Duration, hoursOf } from '../../../../availability/notation/time-unit.ts';
+import type { Range } from '#availability/issue.ts';
+import { type Duration, hoursOf } from '#availability/notation/time-unit.ts';
 import {
   type FaultKind,
   type FaultPreset,
@@ -13,7 +13,7 @@ import {
   masterLocations,
   presetNames,
   type Timeline,
-} from '../../../../course/worlds/timeline.ts';
+} from '#course/worlds/timeline.ts';
 import { duration, linkCodec, list, oneOf, row } from '../../../ui/controls/link-fields.ts';
 
 export interface PlannedFault {

@@ -1,8 +1,8 @@
 /** The texts of the architecture comparison. */
-import de from '../../../../../content/i18n/arena.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/arena.en.json' with { type: 'json' };
-import type { Lang } from '../../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import de from '#content/i18n/arena.de.json' with { type: 'json' };
+import en from '#content/i18n/arena.en.json' with { type: 'json' };
+import type { Lang } from '#i18n/language.ts';
+import { type Texts, textsFor } from '#i18n/texts.ts';
 
 export type ComparisonText = keyof typeof de;
 

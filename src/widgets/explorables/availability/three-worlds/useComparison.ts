@@ -3,8 +3,8 @@
  * the worker.
  */
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import type { Architecture } from '../../../../course/worlds/architectures.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Architecture } from '#course/worlds/architectures.ts';
+import type { Lang } from '#i18n/language.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { useJob } from '../../../ui/job/useJob.ts';
 import type { ComparisonPart, ComparisonRequest } from './request.ts';

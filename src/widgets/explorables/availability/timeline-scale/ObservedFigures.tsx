@@ -3,12 +3,12 @@
  * the two definitions of MTBF.
  */
 
-import { yearHours } from '../../../../availability/downtime.ts';
-import { formatHours } from '../../../../availability/notation/duration.ts';
-import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
-import { formatAvailability } from '../../../../availability/notation/percent.ts';
-import type { Readings, TimelineView } from '../../../../course/models/outage-record/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { yearHours } from '#availability/downtime.ts';
+import { formatHours } from '#availability/notation/duration.ts';
+import { exact, formatNumber } from '#availability/notation/format-number.ts';
+import { formatAvailability } from '#availability/notation/percent.ts';
+import type { Readings, TimelineView } from '#course/models/outage-record/model.ts';
+import type { Lang } from '#i18n/language.ts';
 import { FormulaStep } from '../../../ui/formula/FormulaStep.tsx';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { hoursText } from './summary.ts';

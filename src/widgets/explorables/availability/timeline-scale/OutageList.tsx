@@ -1,13 +1,13 @@
 /** The outages as input fields, the keyboard alternative to drawing them. */
-import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
-import { addInLongestUptime } from '../../../../course/models/outage-record/edit.ts';
+import type { TimeUnit } from '#availability/notation/time-unit.ts';
+import { addInLongestUptime } from '#course/models/outage-record/edit.ts';
 import {
   lengthRange,
   maximumOutages,
   startRange,
   type TimelineSettings,
-} from '../../../../course/models/outage-record/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+} from '#course/models/outage-record/model.ts';
+import type { Lang } from '#i18n/language.ts';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { RowList } from '../../../ui/controls/RowList.tsx';
 import { timelineTexts } from './texts.ts';

@@ -1,7 +1,7 @@
 /** A horizontal time bar that spans `recordHours`: uptime is plain, downtime is red and hatched. */
 import '../../../ui/drawings/tones.css';
 import '../../../ui/drawings/meter.css';
-import type { Outage } from '../../../../availability/observed.ts';
+import type { Outage } from '#availability/observed.ts';
 
 interface Props {
   readonly recordHours: number;

@@ -1,16 +1,16 @@
 /**
  * Two time bars: one on which the reader draws outages, and one with the total uptime followed by the total downtime.
  */
-import { formatDuration } from '../../../../availability/notation/duration.ts';
-import { hoursOf } from '../../../../availability/notation/time-unit.ts';
-import { addOutage, changeOutage } from '../../../../course/models/outage-record/edit.ts';
+import { formatDuration } from '#availability/notation/duration.ts';
+import { hoursOf } from '#availability/notation/time-unit.ts';
+import { addOutage, changeOutage } from '#course/models/outage-record/edit.ts';
 import {
   snapHours,
   type TimelineSettings,
   type TimelineView,
   toFieldDuration,
-} from '../../../../course/models/outage-record/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+} from '#course/models/outage-record/model.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Strip } from './Strip.tsx';
 import { hoursText } from './summary.ts';
 import { timelineTexts } from './texts.ts';

@@ -1,12 +1,8 @@
 /** Lets the reader draw outages on a timeline, and derives the availability, MTTF and MTTR from them. */
-import type { TimeUnit } from '../../../../availability/notation/time-unit.ts';
-import { splitLongest } from '../../../../course/models/outage-record/edit.ts';
-import {
-  evaluateTimeline,
-  maximumOutages,
-  recordRange,
-} from '../../../../course/models/outage-record/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { TimeUnit } from '#availability/notation/time-unit.ts';
+import { splitLongest } from '#course/models/outage-record/edit.ts';
+import { evaluateTimeline, maximumOutages, recordRange } from '#course/models/outage-record/model.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';

@@ -1,6 +1,6 @@
 /** The prediction question: how does splitting an outage affect the availability? */
-import { splitLongest } from '../../../../course/models/outage-record/edit.ts';
-import { evaluateTimeline, type TimelineSettings } from '../../../../course/models/outage-record/model.ts';
+import { splitLongest } from '#course/models/outage-record/edit.ts';
+import { evaluateTimeline, type TimelineSettings } from '#course/models/outage-record/model.ts';
 
 export const TRENDS = ['rises', 'same', 'falls'] as const;
 

@@ -5,7 +5,7 @@ import {
   recordRange,
   startRange,
   type TimelineSettings,
-} from '../../../../course/models/outage-record/model.ts';
+} from '#course/models/outage-record/model.ts';
 import { duration, linkCodec, list, oneOf, row } from '../../../ui/controls/link-fields.ts';
 
 /**

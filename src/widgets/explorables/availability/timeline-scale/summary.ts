@@ -1,9 +1,9 @@
 /** The outage timeline's live summary sentence: availability, MTTF and MTTR. */
-import { formatDuration } from '../../../../availability/notation/duration.ts';
-import { significant } from '../../../../availability/notation/format-number.ts';
-import { formatAvailability } from '../../../../availability/notation/percent.ts';
-import type { TimelineSettings, TimelineView } from '../../../../course/models/outage-record/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { formatDuration } from '#availability/notation/duration.ts';
+import { significant } from '#availability/notation/format-number.ts';
+import { formatAvailability } from '#availability/notation/percent.ts';
+import type { TimelineSettings, TimelineView } from '#course/models/outage-record/model.ts';
+import type { Lang } from '#i18n/language.ts';
 import { timelineTexts } from './texts.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Lets the reader draw and move outages with a pointer. `OutageList` offers the same for the keyboard. */
 import { useState } from 'preact/hooks';
-import type { Outage } from '../../../../availability/observed.ts';
+import type { Outage } from '#availability/observed.ts';
 
 type Stroke =
   | { readonly kind: 'draw'; readonly fromHours: number; readonly toHours: number }

@@ -1,7 +1,7 @@
 /** Ceph's placement and write path, or its behaviour when nodes and disks fail. */
 import '../../../workbench/picture/picture.css';
 import '../../../ui/controls/fields.css';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import './ceph-explorer.css';
 import { FailureTest } from './FailureTest.tsx';

@@ -11,8 +11,8 @@ import {
   majorityOf,
   OUT_SECONDS,
   POOL_SIZE,
-} from '../../../../course/models/architecture/ceph-model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+} from '#course/models/architecture/ceph-model.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';

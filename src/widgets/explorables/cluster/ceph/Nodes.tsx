@@ -3,14 +3,9 @@
 import '../../../ui/drawings/cylinder.css';
 import '../../../ui/drawings/disk.css';
 import '../../../ui/drawings/handle.css';
-import {
-  type CephPart,
-  type CephState,
-  hostsOf,
-  POOL_SIZE,
-} from '../../../../course/models/architecture/ceph-model.ts';
-import type { GroupState } from '../../../../simulator/ceph/groups.ts';
-import type { Osd } from '../../../../simulator/ceph/types.ts';
+import { type CephPart, type CephState, hostsOf, POOL_SIZE } from '#course/models/architecture/ceph-model.ts';
+import type { GroupState } from '#simulator/ceph/groups.ts';
+import type { Osd } from '#simulator/ceph/types.ts';
 import { NodeBox, PowerButton } from '../../../ui/drawings/Node.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import type { CephTexts } from './texts.ts';

@@ -1,7 +1,7 @@
 /** Follows one write from the VM to three OSDs and back. */
 
-import { groupOfObject } from '../../../../course/models/architecture/ceph-model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { groupOfObject } from '#course/models/architecture/ceph-model.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';

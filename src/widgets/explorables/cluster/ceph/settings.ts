@@ -1,5 +1,5 @@
 /** The Ceph explorer's settings, examples and link format. */
-import { type CephEvent, cephAfter, hostsOf } from '../../../../course/models/architecture/ceph-model.ts';
+import { type CephEvent, cephAfter, hostsOf } from '#course/models/architecture/ceph-model.ts';
 import {
   anyText,
   type Format,

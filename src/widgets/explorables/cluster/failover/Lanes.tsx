@@ -3,7 +3,7 @@
  * at their last renewal by the failed node's Local Resource Manager (LRM).
  */
 import { useRef } from 'preact/hooks';
-import { secondsText } from '../../../../i18n/duration.ts';
+import { secondsText } from '#i18n/duration.ts';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Cursor, fittingLabel, Lane, NO_SCALE, type Span } from '../../../ui/chart/Lanes.tsx';
 import type { FailoverTimeline, Phase } from './model.ts';

@@ -2,7 +2,7 @@
  * Computes the phases that the failed node and the surviving node go through in an HA failover, in seconds after the
  * failure.
  */
-import { type FailoverTimes, failoverTimes } from '../../../../course/models/cluster/failover-timeline.ts';
+import { type FailoverTimes, failoverTimes } from '#course/models/cluster/failover-timeline.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import type { Settings, Setup } from './settings.ts';
 

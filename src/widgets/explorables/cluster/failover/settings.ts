@@ -1,5 +1,5 @@
 /** The failover explorer's settings, presets and link format. All times are in seconds. */
-import type { HaTimeouts } from '../../../../course/models/cluster/failover-timeline.ts';
+import type { HaTimeouts } from '#course/models/cluster/failover-timeline.ts';
 import { linkCodec, sliders } from '../../../ui/controls/link-fields.ts';
 
 /**

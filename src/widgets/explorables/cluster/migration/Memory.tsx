@@ -1,6 +1,6 @@
 /** Draws the guest's memory pages on the source and target nodes of a live migration. */
 import { MoveRight } from 'lucide-preact';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { COLUMNS, type MigrationState, ROWS } from './model.ts';

@@ -3,9 +3,9 @@
  * completes.
  */
 
-import { formatNumber } from '../../../../availability/notation/format-number.ts';
-import type { MigrationPlan } from '../../../../course/models/cluster/migration-plan.ts';
-import { gibPerSecond } from '../../../../course/models/cluster/precopy.ts';
+import { formatNumber } from '#availability/notation/format-number.ts';
+import type { MigrationPlan } from '#course/models/cluster/migration-plan.ts';
+import { gibPerSecond } from '#course/models/cluster/precopy.ts';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Cursor, Lane } from '../../../ui/chart/Lanes.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
@@ -15,7 +15,7 @@ import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import '../timed.css';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { withUnit } from '../../../ui/text/units.ts';

@@ -1,6 +1,6 @@
 /** The state of a migration and of its memory pages at one position of the time slider. */
-import { type MigrationPlan, planMigration } from '../../../../course/models/cluster/migration-plan.ts';
-import { gibPerSecond } from '../../../../course/models/cluster/precopy.ts';
+import { type MigrationPlan, planMigration } from '#course/models/cluster/migration-plan.ts';
+import { gibPerSecond } from '#course/models/cluster/precopy.ts';
 import { PRESETS, RANGES, type Settings } from './settings.ts';
 
 export const COLUMNS = 24;

@@ -6,7 +6,7 @@ import { useState } from 'preact/hooks';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import '../../../workbench/picture/picture.css';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Drawing } from './Drawing.tsx';

@@ -2,7 +2,7 @@
  * The quorum explorer's model: converts its settings into network partitions for the simulator's quorum rules, and
  * applies the learner's changes.
  */
-import { type SteadyState, steadyState, type Tally } from '../../../../simulator/quorum/steady-state.ts';
+import { type SteadyState, steadyState, type Tally } from '#simulator/quorum/steady-state.ts';
 import { clusterSettings, type Settings } from './settings.ts';
 
 export type NodeTone = 'healthy' | 'blocked' | 'fenced' | 'failed';

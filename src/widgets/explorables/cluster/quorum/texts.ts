@@ -1,9 +1,9 @@
 /** The quorum explorer's texts, and the summary sentence that says which nodes are quorate. */
 
-import de from '../../../../../content/i18n/quorum.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/quorum.en.json' with { type: 'json' };
-import { type Lang, LOCALES } from '../../../../i18n/language.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+import de from '#content/i18n/quorum.de.json' with { type: 'json' };
+import en from '#content/i18n/quorum.en.json' with { type: 'json' };
+import { type Lang, LOCALES } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { type NodeTone, nodeName, type Outcome } from './model.ts';
 import type { Settings } from './settings.ts';
 

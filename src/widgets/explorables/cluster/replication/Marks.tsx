@@ -2,8 +2,8 @@
  * The replication chart's SVG content: the data on each node, the replication runs between them, and the age of the
  * replica below.
  */
-import type { Run } from '../../../../course/models/cluster/replication-timeline.ts';
-import { durationText } from '../../../../i18n/duration.ts';
+import type { Run } from '#course/models/cluster/replication-timeline.ts';
+import { durationText } from '#i18n/duration.ts';
 import type { Plot } from '../../../ui/chart/Chart.tsx';
 import { Cursor, Lane } from '../../../ui/chart/Lanes.tsx';
 import type { ReplicationHour } from './model.ts';

@@ -1,11 +1,11 @@
 /** A widget in which the learner drags a node crash along an hour of replication runs to see how much data is lost. */
 
-import { durationText } from '../../../../i18n/duration.ts';
+import { durationText } from '#i18n/duration.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import '../../../ui/drawings/drawing.css';
 import '../timed.css';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Chart } from '../../../ui/chart/Chart.tsx';
 import { NO_SCALE } from '../../../ui/chart/Lanes.tsx';
 import { Button } from '../../../ui/controls/Button.tsx';

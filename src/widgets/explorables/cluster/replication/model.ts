@@ -1,9 +1,5 @@
 /** Models one hour of a replication job and the data lost in a crash. */
-import {
-  lossAt,
-  replicaAge,
-  replicationRuns,
-} from '../../../../course/models/cluster/replication-timeline.ts';
+import { lossAt, replicaAge, replicationRuns } from '#course/models/cluster/replication-timeline.ts';
 import { HOUR_S, type Settings } from './settings.ts';
 
 const FIRST_HOUR = 8;

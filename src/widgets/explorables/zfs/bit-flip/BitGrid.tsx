@@ -1,7 +1,7 @@
 /** The first bytes of a block, one row per byte. The grid is one tab stop; arrow keys move inside it. */
 import { useState } from 'preact/hooks';
-import { bitOf } from '../../../../course/models/storage/block-checksum.ts';
-import { WRITTEN } from '../../../../course/models/storage/mirrors.ts';
+import { bitOf } from '#course/models/storage/block-checksum.ts';
+import { WRITTEN } from '#course/models/storage/mirrors.ts';
 import { indices } from '../../../ui/controls/indices.ts';
 import type { BitFlipTexts } from './texts.ts';
 

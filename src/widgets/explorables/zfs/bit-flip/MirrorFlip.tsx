@@ -4,15 +4,15 @@
  */
 import type { ComponentChildren } from 'preact';
 import '../../../ui/drawings/disk.css';
-import { shortChecksum } from '../../../../course/models/storage/block-checksum.ts';
+import { shortChecksum } from '#course/models/storage/block-checksum.ts';
 import {
   applyToMirrors,
   INTACT_MIRRORS,
   type MirrorAction,
   type Mirrors,
   WRITTEN,
-} from '../../../../course/models/storage/mirrors.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+} from '#course/models/storage/mirrors.ts';
+import type { Lang } from '#i18n/language.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';

@@ -4,7 +4,7 @@
  */
 
 import '../../../ui/drawings/disk.css';
-import { shortChecksum } from '../../../../course/models/storage/block-checksum.ts';
+import { shortChecksum } from '#course/models/storage/block-checksum.ts';
 import {
   applyToTree,
   CHILDREN,
@@ -19,8 +19,8 @@ import {
   type TreeAction,
   type TreeBlock,
   versionOf,
-} from '../../../../course/models/storage/checksum-tree.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+} from '#course/models/storage/checksum-tree.ts';
+import type { Lang } from '#i18n/language.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';

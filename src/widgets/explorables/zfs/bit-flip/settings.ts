@@ -9,8 +9,8 @@ import {
   POOL_LAYOUTS,
   TREE_BLOCKS,
   type TreeAction,
-} from '../../../../course/models/storage/checksum-tree.ts';
-import { type MirrorAction, type Mirrors, WRITTEN } from '../../../../course/models/storage/mirrors.ts';
+} from '#course/models/storage/checksum-tree.ts';
+import { type MirrorAction, type Mirrors, WRITTEN } from '#course/models/storage/mirrors.ts';
 import { actionCodec } from '../../../ui/controls/action-log.ts';
 import { indices } from '../../../ui/controls/indices.ts';
 

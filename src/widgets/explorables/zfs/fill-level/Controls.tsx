@@ -3,10 +3,10 @@
  * files and the allocation strategy.
  */
 
-import { searches } from '../../../../course/models/fill-level/metaslab-store.ts';
-import type { FillSettings } from '../../../../course/models/fill-level/model.ts';
-import { fileKindNames } from '../../../../course/models/fill-level/workload.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { searches } from '#course/models/fill-level/metaslab-store.ts';
+import type { FillSettings } from '#course/models/fill-level/model.ts';
+import { fileKindNames } from '#course/models/fill-level/workload.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';

@@ -1,6 +1,6 @@
 /** Shows how a ZFS pool fills up metaslab by metaslab, and how much space deleting frees. */
 import { useMemo, useState } from 'preact/hooks';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
@@ -9,7 +9,7 @@ import { terminalLink } from '../../../workbench/scene/zfs-sandbox-link.ts';
 import { Controls } from './Controls.tsx';
 import { fillStart } from './terminal-start.ts';
 import './fill-level.css';
-import { fillView, runOf } from '../../../../course/models/fill-level/model.ts';
+import { fillView, runOf } from '#course/models/fill-level/model.ts';
 import { bestFitOutcome } from './guess.ts';
 import { Headline } from './Headline.tsx';
 import { LevelBar } from './LevelBar.tsx';

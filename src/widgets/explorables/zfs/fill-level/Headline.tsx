@@ -1,8 +1,8 @@
 /** Shows the number of metaslabs that use best-fit allocation, or that the pool is full. */
 
-import { formatPercent } from '../../../../availability/notation/percent.ts';
-import type { FillView } from '../../../../course/models/fill-level/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { formatPercent } from '#availability/notation/percent.ts';
+import type { FillView } from '#course/models/fill-level/model.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { fillTexts } from './texts.ts';
 

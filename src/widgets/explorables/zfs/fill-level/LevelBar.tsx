@@ -1,9 +1,9 @@
 /** A bar of the pool's used space, with marks at 80 and 90 % and at the reserved slop space. */
 
 import '../../../ui/drawings/meter.css';
-import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
-import type { FillView } from '../../../../course/models/fill-level/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
+import type { FillView } from '#course/models/fill-level/model.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';

@@ -1,8 +1,8 @@
 /** The pool's figures as `zpool list` and `zfs list -o space` report them, with their column headings. */
 
-import type { FillView } from '../../../../course/models/fill-level/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { nicebytes } from '../../../../simulator/zfs/texts/nicenum.ts';
+import type { FillView } from '#course/models/fill-level/model.ts';
+import type { Lang } from '#i18n/language.ts';
+import { nicebytes } from '#simulator/zfs/texts/nicenum.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { fillTexts } from './texts.ts';
 

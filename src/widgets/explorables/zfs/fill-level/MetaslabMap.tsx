@@ -3,8 +3,8 @@
  * strategy.
  */
 
-import type { FillView } from '../../../../course/models/fill-level/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { FillView } from '#course/models/fill-level/model.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';

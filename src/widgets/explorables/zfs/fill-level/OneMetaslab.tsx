@@ -1,7 +1,7 @@
 /** A close-up of one metaslab, with its free ranges in address order. */
 
-import type { FillView, MetaslabView } from '../../../../course/models/fill-level/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { FillView, MetaslabView } from '#course/models/fill-level/model.ts';
+import type { Lang } from '#i18n/language.ts';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';

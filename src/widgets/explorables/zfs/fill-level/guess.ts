@@ -2,8 +2,8 @@
  * Answers the fill level widget's prediction question: how many metaslabs use best-fit allocation in a pool that is
  * 90 % full?
  */
-import { type FillSettings, fillView } from '../../../../course/models/fill-level/model.ts';
-import type { FillRun } from '../../../../course/models/fill-level/workload.ts';
+import { type FillSettings, fillView } from '#course/models/fill-level/model.ts';
+import type { FillRun } from '#course/models/fill-level/workload.ts';
 
 const QUESTION_FILL_PERCENT = 90;
 

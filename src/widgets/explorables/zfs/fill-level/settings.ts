@@ -1,8 +1,8 @@
 /** The fill level widget's initial settings and their URL encoding. */
 
-import { searches } from '../../../../course/models/fill-level/metaslab-store.ts';
-import type { FillSettings } from '../../../../course/models/fill-level/model.ts';
-import { fileKindNames } from '../../../../course/models/fill-level/workload.ts';
+import { searches } from '#course/models/fill-level/metaslab-store.ts';
+import type { FillSettings } from '#course/models/fill-level/model.ts';
+import { fileKindNames } from '#course/models/fill-level/workload.ts';
 import { flag, linkCodec, oneOf, whole } from '../../../ui/controls/link-fields.ts';
 
 const initial: FillSettings = {

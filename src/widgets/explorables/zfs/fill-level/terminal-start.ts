@@ -1,6 +1,6 @@
 /** The ZFS sandbox setup for the widget's terminal link: the same single-disk pool, still empty. */
 
-import { diskBytes } from '../../../../course/models/fill-level/model.ts';
+import { diskBytes } from '#course/models/fill-level/model.ts';
 import type { ZfsSandboxStart } from '../../../workbench/scene/zfs-sandbox-link.ts';
 
 export const fillStart: ZfsSandboxStart = {

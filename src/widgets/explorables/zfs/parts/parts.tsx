@@ -1,10 +1,10 @@
 /** Components shared by the RAID and ZFS explorables. */
 
 import type { ComponentChildren } from 'preact';
-import de from '../../../../../content/i18n/block-parts.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/block-parts.en.json' with { type: 'json' };
-import type { Lang } from '../../../../i18n/language.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+import de from '#content/i18n/block-parts.de.json' with { type: 'json' };
+import en from '#content/i18n/block-parts.en.json' with { type: 'json' };
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { ACTIONS_MAX } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';

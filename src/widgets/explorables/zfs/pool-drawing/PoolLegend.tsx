@@ -1,6 +1,6 @@
 /** The legend of the pool drawing. It lists the kinds of sector shown: data, parity and padding. */
 import type { JSX } from 'preact';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import type { DrawnGroup } from './parts.ts';
 import { drawingTexts } from './texts.ts';

@@ -1,7 +1,7 @@
 /** The data types of the pool drawing, and helpers for its selectable parts. */
-import type { FilledDisk } from '../../../../course/models/pool-design/blocks.ts';
-import type { HasPurpose } from '../../../../course/models/pool-design/purpose.ts';
-import type { PlanDisk } from '../../../../simulator/zfs/planner/task.ts';
+import type { FilledDisk } from '#course/models/pool-design/blocks.ts';
+import type { HasPurpose } from '#course/models/pool-design/purpose.ts';
+import type { PlanDisk } from '#simulator/zfs/planner/task.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 
 export interface DrawnDisk extends PlanDisk, Partial<Pick<FilledDisk, 'sectors' | 'usableBytes'>> {

@@ -5,12 +5,12 @@ import {
   fillDisks,
   type Scale,
   sampleBlocks,
-} from '../../../../course/models/pool-design/blocks.ts';
-import { topLevelsOf } from '../../../../course/models/pool-design/problems.ts';
-import { isData } from '../../../../course/models/pool-design/purpose.ts';
-import { disksAt } from '../../../../course/models/pool-design/rows.ts';
-import type { PoolSetup } from '../../../../course/models/pool-design/setup.ts';
-import { sizeRefusal } from '../../../../simulator/zfs/vdev/parse-vdev-spec.ts';
+} from '#course/models/pool-design/blocks.ts';
+import { topLevelsOf } from '#course/models/pool-design/problems.ts';
+import { isData } from '#course/models/pool-design/purpose.ts';
+import { disksAt } from '#course/models/pool-design/rows.ts';
+import type { PoolSetup } from '#course/models/pool-design/setup.ts';
+import { sizeRefusal } from '#simulator/zfs/vdev/parse-vdev-spec.ts';
 
 /**
  * Returns the filled disks of each vdev. Each disk of a stripe gets its own blocks, and a vdev that cannot be created

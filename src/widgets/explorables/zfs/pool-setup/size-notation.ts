@@ -2,12 +2,12 @@
  * Parses and formats disk sizes as people type them: `4`, `960 GB`, `3.64 TiB`, or `2 × 4 TB + 8 TB` for a mixed
  * vdev.
  */
-import { accepted, type Checked, refused } from '../../../../availability/issue.ts';
-import { chooseReading, quantityReadings } from '../../../../availability/notation/quantity.ts';
-import { convert } from '../../../../availability/notation/units.ts';
-import { diskCatalogue, diskSizeRange } from '../../../../course/models/pool-design/design.ts';
-import { type DiskRow, equalRuns, sizesOf } from '../../../../course/models/pool-design/rows.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { accepted, type Checked, refused } from '#availability/issue.ts';
+import { chooseReading, quantityReadings } from '#availability/notation/quantity.ts';
+import { convert } from '#availability/notation/units.ts';
+import { diskCatalogue, diskSizeRange } from '#course/models/pool-design/design.ts';
+import { type DiskRow, equalRuns, sizesOf } from '#course/models/pool-design/rows.ts';
+import type { Lang } from '#i18n/language.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 
 const CATALOGUE_SIZES: readonly number[] = Object.values(diskCatalogue);

@@ -3,12 +3,8 @@
  * the links that lead to the other tools.
  */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import type {
-  PoolAdapter,
-  SetupProblem,
-  SharedPool,
-} from '../../../../course/models/pool-design/handover.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { PoolAdapter, SetupProblem, SharedPool } from '#course/models/pool-design/handover.ts';
+import type { Lang } from '#i18n/language.ts';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
 import { formatFragment, parseFragment, withPart } from '../../../ui/frame/fragment.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';

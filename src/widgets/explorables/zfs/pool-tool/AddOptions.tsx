@@ -3,10 +3,10 @@
  * role, and `-f`.
  */
 import type { JSX } from 'preact';
-import { type AddMove, VDEV_TYPES } from '../../../../course/models/expansion/move.ts';
-import type { Pool } from '../../../../course/models/expansion/pool.ts';
-import { isData, type Purpose, purposeOf, purposes } from '../../../../course/models/pool-design/purpose.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { type AddMove, VDEV_TYPES } from '#course/models/expansion/move.ts';
+import type { Pool } from '#course/models/expansion/pool.ts';
+import { isData, type Purpose, purposeOf, purposes } from '#course/models/pool-design/purpose.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { SelectInput } from '../../../ui/controls/Select.tsx';
 import { suggestType } from './draft.ts';

@@ -4,13 +4,13 @@
  */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { contentsOf } from '../../../../course/models/expansion/contents.ts';
-import { POOL } from '../../../../course/models/expansion/levels.ts';
-import { formatMove } from '../../../../course/models/expansion/move.ts';
-import { SLOT_NAMES } from '../../../../course/models/expansion/own-pool.ts';
-import { allDisks } from '../../../../course/models/expansion/pool.ts';
-import { obstructionOf } from '../../../../course/models/expansion/ways.ts';
-import { lostBlocks, rowsOf } from '../../../../course/models/pool-design/blocks.ts';
+import { contentsOf } from '#course/models/expansion/contents.ts';
+import { POOL } from '#course/models/expansion/levels.ts';
+import { formatMove } from '#course/models/expansion/move.ts';
+import { SLOT_NAMES } from '#course/models/expansion/own-pool.ts';
+import { allDisks } from '#course/models/expansion/pool.ts';
+import { obstructionOf } from '#course/models/expansion/ways.ts';
+import { lostBlocks, rowsOf } from '#course/models/pool-design/blocks.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import type { DrawnGroup, Part } from '../pool-drawing/parts.ts';
 import { type Draft, drop, EMPTY_DRAFT, grab, moveTo, pick, vdevAt } from './draft.ts';

@@ -1,14 +1,14 @@
 /** The ways to more space for the reader's pool, side by side, and the changes that people wish for. */
 import type { JSX } from 'preact';
-import { gainOf } from '../../../../course/models/expansion/change.ts';
-import { sizesAround } from '../../../../course/models/expansion/disk-sizes.ts';
-import { withSetup } from '../../../../course/models/expansion/game.ts';
-import { wayBack } from '../../../../course/models/expansion/reversal.ts';
-import { obstructionOf, type Way } from '../../../../course/models/expansion/ways.ts';
-import { isData } from '../../../../course/models/pool-design/purpose.ts';
-import { MAX_USED } from '../../../../course/models/pool-design/rows.ts';
-import { isLarger } from '../../../../simulator/zfs/planner/disk-choice.ts';
-import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
+import { gainOf } from '#course/models/expansion/change.ts';
+import { sizesAround } from '#course/models/expansion/disk-sizes.ts';
+import { withSetup } from '#course/models/expansion/game.ts';
+import { wayBack } from '#course/models/expansion/reversal.ts';
+import { obstructionOf, type Way } from '#course/models/expansion/ways.ts';
+import { isData } from '#course/models/pool-design/purpose.ts';
+import { MAX_USED } from '#course/models/pool-design/rows.ts';
+import { isLarger } from '#simulator/zfs/planner/disk-choice.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';

@@ -1,8 +1,8 @@
 /** What the reader must know before copying the commands, and the guide for a wish that needs a new pool. */
 import type { JSX } from 'preact';
-import type { Step } from '../../../../course/models/expansion/plan-script.ts';
-import { vdevOfDisk } from '../../../../course/models/expansion/pool.ts';
-import { NEW } from '../../../../course/models/expansion/real-names.ts';
+import type { Step } from '#course/models/expansion/plan-script.ts';
+import { vdevOfDisk } from '#course/models/expansion/pool.ts';
+import { NEW } from '#course/models/expansion/real-names.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { toolTexts } from './texts.ts';
 import type { Tool } from './tool.ts';

@@ -1,6 +1,6 @@
 /** Commands as a shell shows them, with the answer of `zpool` if it refuses. */
 import type { JSX } from 'preact';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
 import { toolTexts } from './texts.ts';
 

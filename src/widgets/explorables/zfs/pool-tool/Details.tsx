@@ -1,15 +1,15 @@
 /** The contents of the two folds below the result: what to observe on a real pool, and the details behind the three values. */
 import type { JSX } from 'preact';
-import { usableBytes } from '../../../../course/models/expansion/capacity.ts';
-import { poolSurvival } from '../../../../course/models/expansion/failure.ts';
-import type { Game } from '../../../../course/models/expansion/game.ts';
-import { POOL } from '../../../../course/models/expansion/levels.ts';
-import { startOf } from '../../../../course/models/expansion/own-pool.ts';
-import { wayBack } from '../../../../course/models/expansion/reversal.ts';
-import { isAuxiliary, isEssential, purposeOf } from '../../../../course/models/pool-design/purpose.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { enableExpansion } from '../../../../simulator/zfs/planner/format.ts';
-import { listedBytes, rewrittenBytes } from '../../../../simulator/zfs/planner/space.ts';
+import { usableBytes } from '#course/models/expansion/capacity.ts';
+import { poolSurvival } from '#course/models/expansion/failure.ts';
+import type { Game } from '#course/models/expansion/game.ts';
+import { POOL } from '#course/models/expansion/levels.ts';
+import { startOf } from '#course/models/expansion/own-pool.ts';
+import { wayBack } from '#course/models/expansion/reversal.ts';
+import { isAuxiliary, isEssential, purposeOf } from '#course/models/pool-design/purpose.ts';
+import type { Lang } from '#i18n/language.ts';
+import { enableExpansion } from '#simulator/zfs/planner/format.ts';
+import { listedBytes, rewrittenBytes } from '#simulator/zfs/planner/space.ts';
 import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { TryInTerminal } from '../../../ui/frame/TryInTerminal.tsx';

@@ -1,8 +1,8 @@
 /** The pool tool, opened on a puzzle or, with the level `free`, at rest on an example pool. */
 import type { JSX } from 'preact';
-import type { Game } from '../../../../course/models/expansion/game.ts';
-import { EXAMPLE } from '../../../../course/models/expansion/own-pool.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Game } from '#course/models/expansion/game.ts';
+import { EXAMPLE } from '#course/models/expansion/own-pool.ts';
+import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { PoolTool } from './PoolTool.tsx';
 import { toolCodec } from './settings.ts';

@@ -1,7 +1,7 @@
 /** The pool tool, opened on "Plan any layout". */
 import type { JSX } from 'preact';
-import { type PuzzleName, puzzles } from '../../../../course/models/pool-planner/plan-request.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { type PuzzleName, puzzles } from '#course/models/pool-planner/plan-request.ts';
+import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { EXTRAS } from './extras.ts';
 import { PoolTool } from './PoolTool.tsx';

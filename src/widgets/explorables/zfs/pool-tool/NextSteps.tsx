@@ -1,9 +1,9 @@
 /** What follows the result: the commands, the buttons that lead on, and the folded details. */
 import type { JSX } from 'preact';
-import { stepOf, stepsOf } from '../../../../course/models/expansion/commands.ts';
-import { poolSurvival } from '../../../../course/models/expansion/failure.ts';
-import { LEVEL_IDS, POOL } from '../../../../course/models/expansion/levels.ts';
-import { planScript, type Step } from '../../../../course/models/expansion/plan-script.ts';
+import { stepOf, stepsOf } from '#course/models/expansion/commands.ts';
+import { poolSurvival } from '#course/models/expansion/failure.ts';
+import { LEVEL_IDS, POOL } from '#course/models/expansion/levels.ts';
+import { planScript, type Step } from '#course/models/expansion/plan-script.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { AddOptions } from './AddOptions.tsx';

@@ -1,13 +1,13 @@
 /** Takes the reader's `zpool status`, and asks for the disk sizes that it does not show. */
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import de from '../../../../../content/i18n/pool-paste.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/pool-paste.en.json' with { type: 'json' };
-import { COMMON_SIZES } from '../../../../course/models/expansion/disk-sizes.ts';
-import { MAX_DISKS } from '../../../../course/models/expansion/own-pool.ts';
-import { type Purpose, purposeOf, purposes } from '../../../../course/models/pool-design/purpose.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
-import { type ReadPool, readPools } from '../../../../my-cluster/pasted-pools.ts';
+import de from '#content/i18n/pool-paste.de.json' with { type: 'json' };
+import en from '#content/i18n/pool-paste.en.json' with { type: 'json' };
+import { COMMON_SIZES } from '#course/models/expansion/disk-sizes.ts';
+import { MAX_DISKS } from '#course/models/expansion/own-pool.ts';
+import { type Purpose, purposeOf, purposes } from '#course/models/pool-design/purpose.ts';
+import { textsFor } from '#i18n/texts.ts';
+import { type ReadPool, readPools } from '#my-cluster/pasted-pools.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';

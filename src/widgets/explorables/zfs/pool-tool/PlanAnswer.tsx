@@ -1,10 +1,10 @@
 /** What "Plan any layout" adds to the result: a plan's warnings and steps, or the way to a new pool instead. */
 import type { JSX } from 'preact';
-import type { Plan } from '../../../../course/models/expansion/change.ts';
-import { chained } from '../../../../course/models/pool-design/chain.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { listedBytes } from '../../../../simulator/zfs/planner/space.ts';
-import type { PlanStep, Rebuild } from '../../../../simulator/zfs/planner/task.ts';
+import type { Plan } from '#course/models/expansion/change.ts';
+import { chained } from '#course/models/pool-design/chain.ts';
+import type { Lang } from '#i18n/language.ts';
+import { listedBytes } from '#simulator/zfs/planner/space.ts';
+import type { PlanStep, Rebuild } from '#simulator/zfs/planner/task.ts';
 import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';

@@ -1,14 +1,14 @@
 /** The forms for any pool and for any target. An invalid pool stays in its form until it is corrected. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { TROUBLES } from '../../../../course/models/expansion/apply.ts';
-import { withSetup } from '../../../../course/models/expansion/game.ts';
-import { MAX_DISKS, type OwnPool } from '../../../../course/models/expansion/own-pool.ts';
-import { ashiftRange, maxRackSlots, versions } from '../../../../course/models/pool-design/design.ts';
-import { vdevKinds } from '../../../../course/models/pool-design/edit.ts';
-import { sizeProblem } from '../../../../course/models/pool-design/handover.ts';
-import { writeRack, writeVdevs } from '../../../../course/models/pool-design/notation.ts';
-import { isAuxiliary, isData } from '../../../../course/models/pool-design/purpose.ts';
+import { TROUBLES } from '#course/models/expansion/apply.ts';
+import { withSetup } from '#course/models/expansion/game.ts';
+import { MAX_DISKS, type OwnPool } from '#course/models/expansion/own-pool.ts';
+import { ashiftRange, maxRackSlots, versions } from '#course/models/pool-design/design.ts';
+import { vdevKinds } from '#course/models/pool-design/edit.ts';
+import { sizeProblem } from '#course/models/pool-design/handover.ts';
+import { writeRack, writeVdevs } from '#course/models/pool-design/notation.ts';
+import { isAuxiliary, isData } from '#course/models/pool-design/purpose.ts';
 import {
   diskCount,
   fromRows,
@@ -16,7 +16,7 @@ import {
   type PoolRows,
   toRows,
   type VdevRow,
-} from '../../../../course/models/pool-design/rows.ts';
+} from '#course/models/pool-design/rows.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
 import { ONE_MIRROR, RowsEditor, TWO_DISKS } from '../pool-setup/RowsEditor.tsx';

@@ -1,15 +1,15 @@
 /** The reader's pool in one sentence. A common pool is edited right there, and any other in the form below it. */
 import type { JSX } from 'preact';
-import { sizesAround } from '../../../../course/models/expansion/disk-sizes.ts';
-import { POOL } from '../../../../course/models/expansion/levels.ts';
-import { setupOf } from '../../../../course/models/expansion/own-pool.ts';
+import { sizesAround } from '#course/models/expansion/disk-sizes.ts';
+import { POOL } from '#course/models/expansion/levels.ts';
+import { setupOf } from '#course/models/expansion/own-pool.ts';
 import {
   countsOf,
   disksOfSimple,
   SIMPLE_KINDS,
   type SimplePool,
   simplePoolOf,
-} from '../../../../course/models/expansion/simple-pool.ts';
+} from '#course/models/expansion/simple-pool.ts';
 import { SelectInput } from '../../../ui/controls/Select.tsx';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import { setupTexts } from '../pool-setup/texts.ts';

@@ -4,8 +4,8 @@
  */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { LEVEL_IDS } from '#course/models/expansion/levels.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';

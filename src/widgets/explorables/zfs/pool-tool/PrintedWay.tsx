@@ -1,6 +1,6 @@
 /** The pool after a way. Paper has no clicker, so a printed slide shows one below each way. */
 import type { JSX } from 'preact';
-import type { Way } from '../../../../course/models/expansion/ways.ts';
+import type { Way } from '#course/models/expansion/ways.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import { EMPTY_DRAFT } from './draft.ts';
 import { gameViewOf } from './game-view.ts';

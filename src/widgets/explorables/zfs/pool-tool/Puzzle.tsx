@@ -1,8 +1,8 @@
 /** The choice among the puzzles, and the task, goal and score of the open one. */
 import type { JSX } from 'preact';
-import { type Requirement, requirementsOf } from '../../../../course/models/expansion/goal.ts';
-import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { type Requirement, requirementsOf } from '#course/models/expansion/goal.ts';
+import { LEVEL_IDS } from '#course/models/expansion/levels.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { decimalText } from '../../../ui/text/byte-text.ts';

@@ -1,7 +1,7 @@
 /** The pool tool, opened on the removal of a vdev. With two mirrors, a lesson first asks for a prediction. */
 import type { JSX } from 'preact';
-import { wishesOf } from '../../../../course/models/expansion/wishes.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { wishesOf } from '#course/models/expansion/wishes.ts';
+import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';
 import { EXTRAS } from './extras.ts';

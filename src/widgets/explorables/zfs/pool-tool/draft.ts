@@ -7,16 +7,16 @@ import {
   typesFor,
   VDEV_TYPES,
   type VdevType,
-} from '../../../../course/models/expansion/move.ts';
-import type { Pool, PoolVdev } from '../../../../course/models/expansion/pool.ts';
+} from '#course/models/expansion/move.ts';
+import type { Pool, PoolVdev } from '#course/models/expansion/pool.ts';
 import {
   type HasPurpose,
   isAuxiliary,
   isData,
   purposeOf,
   purposeProperty,
-} from '../../../../course/models/pool-design/purpose.ts';
-import { layoutKeyword, vdevName } from '../../../../simulator/zfs/planner/format.ts';
+} from '#course/models/pool-design/purpose.ts';
+import { layoutKeyword, vdevName } from '#simulator/zfs/planner/format.ts';
 import { isSamePart, type Part } from '../pool-drawing/parts.ts';
 
 /** The player's current selection and the move that is planned but has not run yet. */

@@ -1,9 +1,9 @@
 /** The parts of the pool tool that load when they are first needed: the forms, the planner and the folded details. */
-import { replayGame } from '../../../../course/models/expansion/game.ts';
-import { setupOf } from '../../../../course/models/expansion/own-pool.ts';
-import { wayOf } from '../../../../course/models/expansion/ways.ts';
-import { toRows, type VdevRow } from '../../../../course/models/pool-design/rows.ts';
-import { planLayout } from '../../../../course/models/pool-planner/model.ts';
+import { replayGame } from '#course/models/expansion/game.ts';
+import { setupOf } from '#course/models/expansion/own-pool.ts';
+import { wayOf } from '#course/models/expansion/ways.ts';
+import { toRows, type VdevRow } from '#course/models/pool-design/rows.ts';
+import { planLayout } from '#course/models/pool-planner/model.ts';
 import { Details, RealPool } from './Details.tsx';
 import { PlanAnswer } from './PlanAnswer.tsx';
 import { PoolForm, TargetForm } from './PoolForm.tsx';

@@ -1,8 +1,8 @@
 /** The three values below the pool's picture: usable space, what may fail, and whether there is a way back. */
-import { usableBytes } from '../../../../course/models/expansion/capacity.ts';
-import { poolSurvival, worstDisks } from '../../../../course/models/expansion/failure.ts';
-import { wayBack } from '../../../../course/models/expansion/reversal.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { usableBytes } from '#course/models/expansion/capacity.ts';
+import { poolSurvival, worstDisks } from '#course/models/expansion/failure.ts';
+import { wayBack } from '#course/models/expansion/reversal.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import type { GameView } from './game-view.ts';

@@ -2,24 +2,24 @@
  * Builds the message below the pool's picture: what to do next, what a change does, or whether the pool
  * survives a disk failure.
  */
-import { applyMove } from '../../../../course/models/expansion/apply.ts';
-import { isVdevLost, poolSurvival } from '../../../../course/models/expansion/failure.ts';
-import type { Attempt, Position } from '../../../../course/models/expansion/game.ts';
-import { formatMove, type Move } from '../../../../course/models/expansion/move.ts';
-import { type Pool, type PoolVdev, vdevOfDisk } from '../../../../course/models/expansion/pool.ts';
-import type { Rule } from '../../../../course/models/expansion/result.ts';
-import { takeoversOf } from '../../../../course/models/expansion/spares.ts';
+import { applyMove } from '#course/models/expansion/apply.ts';
+import { isVdevLost, poolSurvival } from '#course/models/expansion/failure.ts';
+import type { Attempt, Position } from '#course/models/expansion/game.ts';
+import { formatMove, type Move } from '#course/models/expansion/move.ts';
+import { type Pool, type PoolVdev, vdevOfDisk } from '#course/models/expansion/pool.ts';
+import type { Rule } from '#course/models/expansion/result.ts';
+import { takeoversOf } from '#course/models/expansion/spares.ts';
 import {
   type HasPurpose,
   isData,
   isEssential,
   type Purpose,
   purposeOf,
-} from '../../../../course/models/pool-design/purpose.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
-import { geometryOf } from '../../../../simulator/zfs/planner/space.ts';
-import { deflateRatio } from '../../../../simulator/zfs/space/allocation.ts';
+} from '#course/models/pool-design/purpose.ts';
+import type { Lang } from '#i18n/language.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
+import { geometryOf } from '#simulator/zfs/planner/space.ts';
+import { deflateRatio } from '#simulator/zfs/space/allocation.ts';
 import { purposeRule } from '../pool-setup/purpose-text.ts';
 import { vdevAt } from './draft.ts';
 import type { GameView } from './game-view.ts';

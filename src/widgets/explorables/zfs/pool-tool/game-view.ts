@@ -2,12 +2,12 @@
  * Builds what the pool tool shows from the position (the pool after the moves so far), the reader's input in the
  * picture, and the chosen change. A planned move is previewed on the reader's own pool, but not in a puzzle.
  */
-import { applyMove } from '../../../../course/models/expansion/apply.ts';
-import type { Change } from '../../../../course/models/expansion/change.ts';
-import { fatalLoss, worstDisks } from '../../../../course/models/expansion/failure.ts';
-import type { Attempt, Position } from '../../../../course/models/expansion/game.ts';
-import { formatMove } from '../../../../course/models/expansion/move.ts';
-import type { Pool, PoolVdev } from '../../../../course/models/expansion/pool.ts';
+import { applyMove } from '#course/models/expansion/apply.ts';
+import type { Change } from '#course/models/expansion/change.ts';
+import { fatalLoss, worstDisks } from '#course/models/expansion/failure.ts';
+import type { Attempt, Position } from '#course/models/expansion/game.ts';
+import { formatMove } from '#course/models/expansion/move.ts';
+import type { Pool, PoolVdev } from '#course/models/expansion/pool.ts';
 import { type Draft, EMPTY_DRAFT } from './draft.ts';
 
 export interface Input {

@@ -2,20 +2,20 @@
  * Groups the pool tool's disks for the pool drawing. The disks of a planned move are shown at their destination,
  * but their data moves only in a preview.
  */
-import { contentsOf } from '../../../../course/models/expansion/contents.ts';
-import { isVdevLost } from '../../../../course/models/expansion/failure.ts';
-import type { Move } from '../../../../course/models/expansion/move.ts';
-import { byName, type PoolVdev } from '../../../../course/models/expansion/pool.ts';
-import { takeoversOf } from '../../../../course/models/expansion/spares.ts';
+import { contentsOf } from '#course/models/expansion/contents.ts';
+import { isVdevLost } from '#course/models/expansion/failure.ts';
+import type { Move } from '#course/models/expansion/move.ts';
+import { byName, type PoolVdev } from '#course/models/expansion/pool.ts';
+import { takeoversOf } from '#course/models/expansion/spares.ts';
 import {
   byPurpose,
   isAuxiliary,
   isData,
   purposeOf,
   purposeProperty,
-} from '../../../../course/models/pool-design/purpose.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
+} from '#course/models/pool-design/purpose.ts';
+import type { Lang } from '#i18n/language.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
 import type { DrawnDisk, DrawnGroup, Part } from '../pool-drawing/parts.ts';
 import { groupName, incomingDisksOf, NEW_VDEV, OUTSIDE, outgoingDisksOf, vdevAt } from './draft.ts';
 import type { GameView } from './game-view.ts';

@@ -2,8 +2,8 @@
  * Animates a move in the pool tool: the copied or shifted sectors slide from their old positions to their new
  * ones, one after another.
  */
-import { contentsOf } from '../../../../course/models/expansion/contents.ts';
-import type { Pool } from '../../../../course/models/expansion/pool.ts';
+import { contentsOf } from '#course/models/expansion/contents.ts';
+import type { Pool } from '#course/models/expansion/pool.ts';
 import { elementOf, partOf } from '../pool-drawing/parts.ts';
 
 /**

@@ -1,12 +1,12 @@
 /** The planner's verdict, steps and obstacles in the reader's language. */
-import type { Change } from '../../../../course/models/expansion/change.ts';
-import { poolSurvival } from '../../../../course/models/expansion/failure.ts';
-import type { TargetProblem } from '../../../../course/models/pool-planner/model.ts';
-import { disksToBuy, needsUpgrade, sizeNotes } from '../../../../course/models/pool-planner/outcome.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { isLarger } from '../../../../simulator/zfs/planner/disk-choice.ts';
-import { hasParity } from '../../../../simulator/zfs/planner/goal.ts';
-import type { Obstacle, PlanAnswer, PlanStep, ReachedVdev } from '../../../../simulator/zfs/planner/task.ts';
+import type { Change } from '#course/models/expansion/change.ts';
+import { poolSurvival } from '#course/models/expansion/failure.ts';
+import type { TargetProblem } from '#course/models/pool-planner/model.ts';
+import { disksToBuy, needsUpgrade, sizeNotes } from '#course/models/pool-planner/outcome.ts';
+import type { Lang } from '#i18n/language.ts';
+import { isLarger } from '#simulator/zfs/planner/disk-choice.ts';
+import { hasParity } from '#simulator/zfs/planner/goal.ts';
+import type { Obstacle, PlanAnswer, PlanStep, ReachedVdev } from '#simulator/zfs/planner/task.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 import { sizeText } from '../pool-setup/size-notation.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';

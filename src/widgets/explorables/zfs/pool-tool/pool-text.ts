@@ -1,9 +1,9 @@
 /** Describes disks and pools in words. */
-import { isData, purposeOf } from '../../../../course/models/pool-design/purpose.ts';
-import { groupRows } from '../../../../course/models/pool-design/row-groups.ts';
-import { equalRuns, sizesOf, toRows } from '../../../../course/models/pool-design/rows.ts';
-import type { PoolSetup } from '../../../../course/models/pool-design/setup.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { isData, purposeOf } from '#course/models/pool-design/purpose.ts';
+import { groupRows } from '#course/models/pool-design/row-groups.ts';
+import { equalRuns, sizesOf, toRows } from '#course/models/pool-design/rows.ts';
+import type { PoolSetup } from '#course/models/pool-design/setup.ts';
+import type { Lang } from '#i18n/language.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import { purposeName } from '../pool-setup/purpose-text.ts';
 import { setupTexts } from '../pool-setup/texts.ts';

@@ -1,15 +1,15 @@
 /** The sentence below the pool's picture at rest, and for a chosen way or wish. */
-import { gainOf } from '../../../../course/models/expansion/change.ts';
-import { poolSurvival, worstDisks } from '../../../../course/models/expansion/failure.ts';
-import type { Pool } from '../../../../course/models/expansion/pool.ts';
-import type { Way } from '../../../../course/models/expansion/ways.ts';
-import type { Wish } from '../../../../course/models/expansion/wishes.ts';
-import { isData, isEssential } from '../../../../course/models/pool-design/purpose.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { isLarger } from '../../../../simulator/zfs/planner/disk-choice.ts';
-import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
-import { hasParity } from '../../../../simulator/zfs/planner/goal.ts';
-import { smallestDiskBytes } from '../../../../simulator/zfs/planner/state.ts';
+import { gainOf } from '#course/models/expansion/change.ts';
+import { poolSurvival, worstDisks } from '#course/models/expansion/failure.ts';
+import type { Pool } from '#course/models/expansion/pool.ts';
+import type { Way } from '#course/models/expansion/ways.ts';
+import type { Wish } from '#course/models/expansion/wishes.ts';
+import { isData, isEssential } from '#course/models/pool-design/purpose.ts';
+import type { Lang } from '#i18n/language.ts';
+import { isLarger } from '#simulator/zfs/planner/disk-choice.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
+import { hasParity } from '#simulator/zfs/planner/goal.ts';
+import { smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import { toolTexts } from './texts.ts';
 import type { Feedback, Tool } from './tool.ts';

@@ -1,24 +1,19 @@
 /** Opens the pool tool on the removal of a vdev: `rows:data.mirror.2.12~log.stripe.1.12,zfs:2.4,used:30,vdev:sdc`. */
-import { TROUBLES } from '../../../../course/models/expansion/apply.ts';
-import type { Game } from '../../../../course/models/expansion/game.ts';
-import { ASHIFT } from '../../../../course/models/expansion/levels.ts';
-import { MAX_DISKS } from '../../../../course/models/expansion/own-pool.ts';
-import { diskCatalogue, versions } from '../../../../course/models/pool-design/design.ts';
-import type { VdevKind } from '../../../../course/models/pool-design/edit.ts';
-import { topLevelsOf } from '../../../../course/models/pool-design/problems.ts';
-import {
-  byPurpose,
-  isAuxiliary,
-  type Purpose,
-  purposes,
-} from '../../../../course/models/pool-design/purpose.ts';
+import { TROUBLES } from '#course/models/expansion/apply.ts';
+import type { Game } from '#course/models/expansion/game.ts';
+import { ASHIFT } from '#course/models/expansion/levels.ts';
+import { MAX_DISKS } from '#course/models/expansion/own-pool.ts';
+import { diskCatalogue, versions } from '#course/models/pool-design/design.ts';
+import type { VdevKind } from '#course/models/pool-design/edit.ts';
+import { topLevelsOf } from '#course/models/pool-design/problems.ts';
+import { byPurpose, isAuxiliary, type Purpose, purposes } from '#course/models/pool-design/purpose.ts';
 import {
   fromRows,
   KINDS_WITHOUT_DRAID,
   MAX_USED,
   type PoolRows,
   type VdevRow,
-} from '../../../../course/models/pool-design/rows.ts';
+} from '#course/models/pool-design/rows.ts';
 import {
   anyText,
   type Format,

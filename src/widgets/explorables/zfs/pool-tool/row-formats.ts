@@ -1,9 +1,9 @@
 /** The link formats of the rows in the pool tool's forms. */
-import { maxRackSlots } from '../../../../course/models/pool-design/design.ts';
-import { vdevKinds } from '../../../../course/models/pool-design/edit.ts';
-import { diskBytes, diskToken } from '../../../../course/models/pool-design/notation.ts';
-import { allowsLayout, isData, purposes } from '../../../../course/models/pool-design/purpose.ts';
-import { layoutOfRow, type VdevRow } from '../../../../course/models/pool-design/rows.ts';
+import { maxRackSlots } from '#course/models/pool-design/design.ts';
+import { vdevKinds } from '#course/models/pool-design/edit.ts';
+import { diskBytes, diskToken } from '#course/models/pool-design/notation.ts';
+import { allowsLayout, isData, purposes } from '#course/models/pool-design/purpose.ts';
+import { layoutOfRow, type VdevRow } from '#course/models/pool-design/rows.ts';
 import { type Format, list, oneOf, optional, row, whole } from '../../../ui/controls/link-fields.ts';
 
 export const sizeFormat: Format<number> = { read: (word) => diskBytes(word) || null, write: diskToken };

@@ -3,28 +3,18 @@
  * The reader's own pool follows in the capacity calculator's notation, with the question that is open:
  * `level:free,ask:add,disks:4*hdd4,vdevs:mirror.0-1,ashift:12,used:75`.
  */
-import { TROUBLES } from '../../../../course/models/expansion/apply.ts';
-import { type Game, replayGame } from '../../../../course/models/expansion/game.ts';
-import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
-import { formatMove, type Move, parseMove } from '../../../../course/models/expansion/move.ts';
-import { EXAMPLE, MAX_DISKS, type OwnPool } from '../../../../course/models/expansion/own-pool.ts';
-import { isPlainName, type RealNames } from '../../../../course/models/expansion/real-names.ts';
-import { WAY_KINDS } from '../../../../course/models/expansion/ways.ts';
-import { WISH_KINDS } from '../../../../course/models/expansion/wishes.ts';
-import {
-  ashiftRange,
-  diskCatalogue,
-  maxRackSlots,
-  versions,
-} from '../../../../course/models/pool-design/design.ts';
-import { sizeProblem } from '../../../../course/models/pool-design/handover.ts';
-import {
-  readRack,
-  readVdevs,
-  writeRack,
-  writeVdevs,
-} from '../../../../course/models/pool-design/notation.ts';
-import { MAX_USED, type VdevRow } from '../../../../course/models/pool-design/rows.ts';
+import { TROUBLES } from '#course/models/expansion/apply.ts';
+import { type Game, replayGame } from '#course/models/expansion/game.ts';
+import { LEVEL_IDS } from '#course/models/expansion/levels.ts';
+import { formatMove, type Move, parseMove } from '#course/models/expansion/move.ts';
+import { EXAMPLE, MAX_DISKS, type OwnPool } from '#course/models/expansion/own-pool.ts';
+import { isPlainName, type RealNames } from '#course/models/expansion/real-names.ts';
+import { WAY_KINDS } from '#course/models/expansion/ways.ts';
+import { WISH_KINDS } from '#course/models/expansion/wishes.ts';
+import { ashiftRange, diskCatalogue, maxRackSlots, versions } from '#course/models/pool-design/design.ts';
+import { sizeProblem } from '#course/models/pool-design/handover.ts';
+import { readRack, readVdevs, writeRack, writeVdevs } from '#course/models/pool-design/notation.ts';
+import { MAX_USED, type VdevRow } from '#course/models/pool-design/rows.ts';
 import {
   type Format,
   linkCodec,

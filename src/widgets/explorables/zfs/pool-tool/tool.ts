@@ -1,9 +1,9 @@
 /** What the parts of the pool tool are given: its state, everything that follows from it, and its actions. */
-import type { Change } from '../../../../course/models/expansion/change.ts';
-import type { Way } from '../../../../course/models/expansion/ways.ts';
-import type { Wish } from '../../../../course/models/expansion/wishes.ts';
-import type { TargetProblem } from '../../../../course/models/pool-planner/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Change } from '#course/models/expansion/change.ts';
+import type { Way } from '#course/models/expansion/ways.ts';
+import type { Wish } from '#course/models/expansion/wishes.ts';
+import type { TargetProblem } from '#course/models/pool-planner/model.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import type { GameView, Input } from './game-view.ts';

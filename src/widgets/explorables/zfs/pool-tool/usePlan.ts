@@ -3,7 +3,7 @@
  * time slices.
  */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Task } from '../../../../course/base/task.ts';
+import type { Task } from '#course/base/task.ts';
 import { TaskRunner } from '../../../workbench/scene/task-runner.ts';
 
 /** The number of search steps run synchronously, which is enough for the examples. */

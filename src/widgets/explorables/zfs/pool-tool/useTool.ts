@@ -1,16 +1,16 @@
 /** Keeps the pool tool's state, and computes the answers to its questions. */
 import { useMemo, useRef, useState } from 'preact/hooks';
-import { gameAdapter } from '../../../../course/models/expansion/adapter.ts';
-import { withDisks } from '../../../../course/models/expansion/change.ts';
-import { positionOf, replayGame } from '../../../../course/models/expansion/game.ts';
-import { SLOT_NAMES } from '../../../../course/models/expansion/own-pool.ts';
-import { isBootPool, withRealNames } from '../../../../course/models/expansion/real-names.ts';
-import { type Way, wayOf, waysOf } from '../../../../course/models/expansion/ways.ts';
-import { type Wish, wishesOf } from '../../../../course/models/expansion/wishes.ts';
-import type { PoolAdapter } from '../../../../course/models/pool-design/handover.ts';
-import { isData } from '../../../../course/models/pool-design/purpose.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { smallestDiskBytes } from '../../../../simulator/zfs/planner/state.ts';
+import { gameAdapter } from '#course/models/expansion/adapter.ts';
+import { withDisks } from '#course/models/expansion/change.ts';
+import { positionOf, replayGame } from '#course/models/expansion/game.ts';
+import { SLOT_NAMES } from '#course/models/expansion/own-pool.ts';
+import { isBootPool, withRealNames } from '#course/models/expansion/real-names.ts';
+import { type Way, wayOf, waysOf } from '#course/models/expansion/ways.ts';
+import { type Wish, wishesOf } from '#course/models/expansion/wishes.ts';
+import type { PoolAdapter } from '#course/models/pool-design/handover.ts';
+import { isData } from '#course/models/pool-design/purpose.ts';
+import type { Lang } from '#i18n/language.ts';
+import { smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
 import { type SettingsCodec, useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { useModule } from '../../../ui/frame/useModule.ts';
 import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';

@@ -15,8 +15,8 @@ import {
   STRIPE_STEPS,
   type StripeFailure,
   type StripeRead,
-} from '../../../../course/models/storage/interrupted-write.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+} from '#course/models/storage/interrupted-write.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';

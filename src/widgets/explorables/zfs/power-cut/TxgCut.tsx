@@ -2,8 +2,8 @@
  * A widget in which the reader cuts the power while ZFS writes a transaction group, and sees the pool's state after
  * the next import.
  */
-import { TXG_STEPS, txgAfter, WRITE_MODES } from '../../../../course/models/storage/interrupted-write.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { TXG_STEPS, txgAfter, WRITE_MODES } from '#course/models/storage/interrupted-write.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';

@@ -1,5 +1,5 @@
 /** The two pictures of the transaction group widget: the shop with an order in RAM, and the tree on its disks. */
-import type { txgAfter } from '../../../../course/models/storage/interrupted-write.ts';
+import type { txgAfter } from '#course/models/storage/interrupted-write.ts';
 import { Block } from '../../../ui/drawings/cast/Block.tsx';
 import { Customer } from '../../../ui/drawings/cast/Customer.tsx';
 import { Disk, Order } from '../../../ui/drawings/cast/Disk.tsx';

@@ -8,7 +8,7 @@ import {
   txgAfter,
   WRITE_MODES,
   type WriteMode,
-} from '../../../../course/models/storage/interrupted-write.ts';
+} from '#course/models/storage/interrupted-write.ts';
 import {
   type Format,
   flag,

@@ -1,25 +1,21 @@
 /** Shows how long a RAID rebuild takes, how likely it is to hit a read error, and what data such an error destroys. */
 
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import '../../../ui/drawings/disk.css';
-import de from '../../../../../content/i18n/rebuild-risk.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/rebuild-risk.en.json' with { type: 'json' };
-import {
-  fixedDecimals,
-  formatNumber,
-  upToDecimals,
-} from '../../../../availability/notation/format-number.ts';
-import { TERABYTE } from '../../../../availability/read-errors.ts';
+import { fixedDecimals, formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
+import { TERABYTE } from '#availability/read-errors.ts';
+import de from '#content/i18n/rebuild-risk.de.json' with { type: 'json' };
+import en from '#content/i18n/rebuild-risk.en.json' with { type: 'json' };
 import {
   ARRAY_LAYOUTS,
   DISK_BYTES_PER_SECOND,
   ERRORS_PER_CLUSTER,
   errorChance,
   rebuildOf,
-} from '../../../../course/models/storage/rebuild.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+} from '#course/models/storage/rebuild.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { Chart } from '../../../ui/chart/Chart.tsx';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';

@@ -1,5 +1,5 @@
 /** Presets, slider stops and link format of the rebuild explorable. */
-import { ARRAY_LAYOUTS, type RebuildSetup, rebuildOf } from '../../../../course/models/storage/rebuild.ts';
+import { ARRAY_LAYOUTS, type RebuildSetup, rebuildOf } from '#course/models/storage/rebuild.ts';
 import { flag, type LinkFields, linkCodec, oneOf, optional } from '../../../ui/controls/link-fields.ts';
 
 /** The values of each slider. Every layout can be built from each of the disk counts. */

@@ -10,7 +10,7 @@ import {
   countBlocks,
   POSITIONS,
   spaceOf,
-} from '../../../../course/models/storage/shared-blocks.ts';
+} from '#course/models/storage/shared-blocks.ts';
 import type { SharedBlockTexts } from './texts.ts';
 
 interface Props {

@@ -13,8 +13,8 @@ import {
   type Stored,
   TOTAL_BLOCKS,
   VAR_QUOTA,
-} from '../../../../course/models/storage/shared-space.ts';
-import { type Lang, LOCALES } from '../../../../i18n/language.ts';
+} from '#course/models/storage/shared-space.ts';
+import { type Lang, LOCALES } from '#i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';

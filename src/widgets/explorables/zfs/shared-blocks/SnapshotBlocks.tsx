@@ -10,8 +10,8 @@ import {
   POOL_BLOCKS,
   POSITIONS,
   spaceOf,
-} from '../../../../course/models/storage/shared-blocks.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+} from '#course/models/storage/shared-blocks.ts';
+import type { Lang } from '#i18n/language.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { indices } from '../../../ui/controls/indices.ts';

@@ -5,13 +5,8 @@ import {
   POSITIONS,
   SNAPSHOTS_MAX,
   spaceOf,
-} from '../../../../course/models/storage/shared-blocks.ts';
-import {
-  inPool,
-  onPartitions,
-  type SpaceDemand,
-  TOTAL_BLOCKS,
-} from '../../../../course/models/storage/shared-space.ts';
+} from '#course/models/storage/shared-blocks.ts';
+import { inPool, onPartitions, type SpaceDemand, TOTAL_BLOCKS } from '#course/models/storage/shared-space.ts';
 import { actionCodec } from '../../../ui/controls/action-log.ts';
 import { indices } from '../../../ui/controls/indices.ts';
 import { flag, type LinkFields, linkCodec, whole } from '../../../ui/controls/link-fields.ts';

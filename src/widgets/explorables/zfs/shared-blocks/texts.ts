@@ -1,13 +1,13 @@
-import de from '../../../../../content/i18n/shared-blocks.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/shared-blocks.en.json' with { type: 'json' };
+import de from '#content/i18n/shared-blocks.de.json' with { type: 'json' };
+import en from '#content/i18n/shared-blocks.en.json' with { type: 'json' };
 import {
   type BlockPool,
   countBlocks,
   POSITIONS,
   SNAPSHOTS_MAX,
-} from '../../../../course/models/storage/shared-blocks.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+} from '#course/models/storage/shared-blocks.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 
 export const sharedBlockTexts = (lang: Lang) => textsFor(lang, { de, en });
 export type SharedBlockTexts = ReturnType<typeof sharedBlockTexts>;

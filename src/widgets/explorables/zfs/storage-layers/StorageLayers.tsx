@@ -1,7 +1,7 @@
 /** Injects one fault into three storage stacks and shows how far the bad data gets. */
 
-import de from '../../../../../content/i18n/storage-layers.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/storage-layers.en.json' with { type: 'json' };
+import de from '#content/i18n/storage-layers.de.json' with { type: 'json' };
+import en from '#content/i18n/storage-layers.en.json' with { type: 'json' };
 import {
   FAULTS,
   LAYERS,
@@ -11,9 +11,9 @@ import {
   type Stack,
   type Trace,
   traceFault,
-} from '../../../../course/models/architecture/storage-layers.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { textsFor } from '../../../../i18n/texts.ts';
+} from '#course/models/architecture/storage-layers.ts';
+import type { Lang } from '#i18n/language.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';

@@ -1,10 +1,5 @@
 /** Encodes the storage layers widget's selected fault in the URL. */
-import {
-  FAULTS,
-  type Fault,
-  STACKS,
-  traceFault,
-} from '../../../../course/models/architecture/storage-layers.ts';
+import { FAULTS, type Fault, STACKS, traceFault } from '#course/models/architecture/storage-layers.ts';
 import { oneOf } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 

@@ -1,6 +1,6 @@
 /** Lists the steps of a ZFS pool's capacity calculation, each with its formula and size. */
 
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Lang } from '#i18n/language.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import type { CapacityStep } from './capacity-steps.ts';
 

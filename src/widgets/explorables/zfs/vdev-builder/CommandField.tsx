@@ -1,11 +1,7 @@
 /** The vdev builder's editable field with the pool's `zpool create` command, and a button to copy it. */
-import {
-  commandNotes,
-  readCommand,
-  writeCommand,
-} from '../../../../course/models/pool-design/command-line.ts';
-import type { Design } from '../../../../course/models/pool-design/design.ts';
-import type { LineIssue } from '../../../../course/models/pool-design/line-issue.ts';
+import { commandNotes, readCommand, writeCommand } from '#course/models/pool-design/command-line.ts';
+import type { Design } from '#course/models/pool-design/design.ts';
+import type { LineIssue } from '#course/models/pool-design/line-issue.ts';
 import { announced } from '../../../ui/announce/announced.ts';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';

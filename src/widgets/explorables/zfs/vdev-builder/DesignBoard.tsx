@@ -1,10 +1,10 @@
 /** The capacity tool's drawing of the pool. Picking a disk or a vdev makes it fail, and picking it again repairs it. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Design } from '../../../../course/models/pool-design/design.ts';
-import { poolState } from '../../../../course/models/pool-design/failure.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { diskName } from '../../../../simulator/hardware/disk-name.ts';
+import type { Design } from '#course/models/pool-design/design.ts';
+import { poolState } from '#course/models/pool-design/failure.ts';
+import type { Lang } from '#i18n/language.ts';
+import { diskName } from '#simulator/hardware/disk-name.ts';
 import { announced } from '../../../ui/announce/announced.ts';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';

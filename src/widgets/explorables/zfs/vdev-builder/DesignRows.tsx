@@ -1,10 +1,10 @@
 /** The capacity tool's form for the pool: one row for each group of equal vdevs. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type Design, maxRackSlots } from '../../../../course/models/pool-design/design.ts';
-import { vdevKinds } from '../../../../course/models/pool-design/edit.ts';
-import { writeRack, writeVdevs } from '../../../../course/models/pool-design/notation.ts';
-import { diskCount, type PoolRows, toRows, withRows } from '../../../../course/models/pool-design/rows.ts';
+import { type Design, maxRackSlots } from '#course/models/pool-design/design.ts';
+import { vdevKinds } from '#course/models/pool-design/edit.ts';
+import { writeRack, writeVdevs } from '#course/models/pool-design/notation.ts';
+import { diskCount, type PoolRows, toRows, withRows } from '#course/models/pool-design/rows.ts';
 import { ONE_MIRROR, RowsEditor } from '../pool-setup/RowsEditor.tsx';
 import type { EditorProps } from './props.ts';
 import { builderTexts } from './texts.ts';

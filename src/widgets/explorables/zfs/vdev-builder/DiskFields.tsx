@@ -1,9 +1,9 @@
 /** The capacity tool's fields for the number and size of the disks whose layouts it compares, and for the data on them. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type Design, maxRackSlots } from '../../../../course/models/pool-design/design.ts';
-import { arrangedSlots, withDisks } from '../../../../course/models/pool-design/layouts.ts';
-import { type DiskRow, diskRow, sizesOf } from '../../../../course/models/pool-design/rows.ts';
+import { type Design, maxRackSlots } from '#course/models/pool-design/design.ts';
+import { arrangedSlots, withDisks } from '#course/models/pool-design/layouts.ts';
+import { type DiskRow, diskRow, sizesOf } from '#course/models/pool-design/rows.ts';
 import { RowFields } from '../pool-setup/RowFields.tsx';
 import { TWO_DISKS } from '../pool-setup/RowsEditor.tsx';
 import { BlockSize } from './Properties.tsx';

@@ -1,9 +1,9 @@
 /** A table of the probability that the pool survives one, two, three or more simultaneous disk failures. */
 
-import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
-import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import type { SurvivalChance } from '../../../../simulator/zfs/vdev/survival.ts';
+import { exact, formatNumber } from '#availability/notation/format-number.ts';
+import type { BuilderResult } from '#course/models/pool-design/model.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { SurvivalChance } from '#simulator/zfs/vdev/survival.ts';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { shareText } from './labels.ts';

@@ -1,9 +1,9 @@
 /** The pool's usable capacity and fault tolerance, and the figures that an admin compares them with. */
 import type { JSX } from 'preact';
-import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
-import type { SharedPool } from '../../../../course/models/pool-design/handover.ts';
-import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { effectiveBytes } from '#course/models/pool-design/capacity.ts';
+import type { SharedPool } from '#course/models/pool-design/handover.ts';
+import type { BuilderResult } from '#course/models/pool-design/model.ts';
+import type { Lang } from '#i18n/language.ts';
 import { LinkButton } from '../../../ui/controls/Button.tsx';
 import { encodeFields, formatFragment } from '../../../ui/frame/fragment.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';

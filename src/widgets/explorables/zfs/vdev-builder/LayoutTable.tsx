@@ -1,13 +1,13 @@
 /** Compares the layouts of the pool's disks. Selecting a row applies its layout. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useRef } from 'preact/hooks';
-import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
-import type { Design } from '../../../../course/models/pool-design/design.ts';
-import { arrangedSlots, layoutKey, layoutsOf } from '../../../../course/models/pool-design/layouts.ts';
-import { builderViewOf } from '../../../../course/models/pool-design/model.ts';
-import { problemsOf } from '../../../../course/models/pool-design/problems.ts';
-import { isData } from '../../../../course/models/pool-design/purpose.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { effectiveBytes } from '#course/models/pool-design/capacity.ts';
+import type { Design } from '#course/models/pool-design/design.ts';
+import { arrangedSlots, layoutKey, layoutsOf } from '#course/models/pool-design/layouts.ts';
+import { builderViewOf } from '#course/models/pool-design/model.ts';
+import { problemsOf } from '#course/models/pool-design/problems.ts';
+import { isData } from '#course/models/pool-design/purpose.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { percentText, speedText } from './labels.ts';

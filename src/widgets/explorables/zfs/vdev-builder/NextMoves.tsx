@@ -2,10 +2,10 @@
  * Lists the `zpool` commands that could change this pool later, each with its effect or the reason why it is refused.
  */
 
-import type { Design } from '../../../../course/models/pool-design/design.ts';
-import type { ShownMove } from '../../../../course/models/pool-design/model.ts';
-import { moveCommand } from '../../../../course/models/pool-design/move-command.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Design } from '#course/models/pool-design/design.ts';
+import type { ShownMove } from '#course/models/pool-design/model.ts';
+import { moveCommand } from '#course/models/pool-design/move-command.ts';
+import type { Lang } from '#i18n/language.ts';
 import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { refusalText } from './refusal-text.ts';

@@ -1,9 +1,9 @@
 /** The capacity tool's collapsible panels: a block's layout, the calculation, failures and later changes. */
-import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
-import type { Design } from '../../../../course/models/pool-design/design.ts';
-import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
-import { isEssential } from '../../../../course/models/pool-design/purpose.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { effectiveBytes } from '#course/models/pool-design/capacity.ts';
+import type { Design } from '#course/models/pool-design/design.ts';
+import type { BuilderResult } from '#course/models/pool-design/model.ts';
+import { isEssential } from '#course/models/pool-design/purpose.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { Failures } from './Failures.tsx';

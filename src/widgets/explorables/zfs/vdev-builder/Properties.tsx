@@ -6,7 +6,7 @@ import {
   blockSizes,
   compressionRatioRange,
   versions,
-} from '../../../../course/models/pool-design/design.ts';
+} from '#course/models/pool-design/design.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { NumberField } from '../../../ui/controls/NumberField.tsx';

@@ -1,9 +1,9 @@
 /** Shows why `zpool create` would reject this pool: a localised explanation and zpool's own message. */
 
-import type { Design } from '../../../../course/models/pool-design/design.ts';
-import type { Problems, VdevProblem } from '../../../../course/models/pool-design/problems.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { overridableText, specErrorText } from '../../../../shell/programs/zpool/spec-text.ts';
+import type { Design } from '#course/models/pool-design/design.ts';
+import type { Problems, VdevProblem } from '#course/models/pool-design/problems.ts';
+import type { Lang } from '#i18n/language.ts';
+import { overridableText, specErrorText } from '#shell/programs/zpool/spec-text.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { ProgramOutput, Verdict } from '../../../ui/drawings/Verdict.tsx';
 import { refusalText, replicationSentence } from './refusal-text.ts';

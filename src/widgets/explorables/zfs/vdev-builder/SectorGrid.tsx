@@ -1,9 +1,9 @@
 /** Draws the sectors of one block across the disks of a vdev, with a text description. */
 
-import type { BlockFacts } from '../../../../course/models/pool-design/capacity.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { blockSectors } from '../../../../simulator/zfs/blocks/sectors.ts';
-import type { Geometry } from '../../../../simulator/zfs/vdev/layout.ts';
+import type { BlockFacts } from '#course/models/pool-design/capacity.ts';
+import type { Lang } from '#i18n/language.ts';
+import { blockSectors } from '#simulator/zfs/blocks/sectors.ts';
+import type { Geometry } from '#simulator/zfs/vdev/layout.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';

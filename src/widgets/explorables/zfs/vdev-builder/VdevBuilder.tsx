@@ -1,9 +1,9 @@
 /** The capacity tool: compare the layouts of some disks, and see one's capacity, fault tolerance and expansion options. */
 import { useMemo } from 'preact/hooks';
-import { builderAdapter } from '../../../../course/models/pool-design/adapter.ts';
-import { builderViewOf } from '../../../../course/models/pool-design/model.ts';
-import { type BuilderPreset, presetDesigns } from '../../../../course/models/pool-design/presets.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { builderAdapter } from '#course/models/pool-design/adapter.ts';
+import { builderViewOf } from '#course/models/pool-design/model.ts';
+import { type BuilderPreset, presetDesigns } from '#course/models/pool-design/presets.ts';
+import type { Lang } from '#i18n/language.ts';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';

@@ -5,11 +5,11 @@ import {
   capacityOf,
   effectiveBytes,
   type MeasuredVdev,
-} from '../../../../course/models/pool-design/capacity.ts';
-import { blockBytes, type Design } from '../../../../course/models/pool-design/design.ts';
-import { isData } from '../../../../course/models/pool-design/purpose.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { poolSpace } from '../../../../simulator/zfs/space/pool-space.ts';
+} from '#course/models/pool-design/capacity.ts';
+import { blockBytes, type Design } from '#course/models/pool-design/design.ts';
+import { isData } from '#course/models/pool-design/purpose.ts';
+import type { Lang } from '#i18n/language.ts';
+import { poolSpace } from '#simulator/zfs/space/pool-space.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
 import { sizeText } from '../pool-setup/size-notation.ts';

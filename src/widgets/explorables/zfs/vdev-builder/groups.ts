@@ -1,13 +1,13 @@
 /** Converts a pool design into the disk groups of the pool drawing. Each group is named after its vdev's index. */
-import type { Scale } from '../../../../course/models/pool-design/blocks.ts';
-import { blockBytes, type Design } from '../../../../course/models/pool-design/design.ts';
-import { poolState, vdevState } from '../../../../course/models/pool-design/failure.ts';
-import { problemsOf } from '../../../../course/models/pool-design/problems.ts';
-import { isAuxiliary, isEssential, purposeProperty } from '../../../../course/models/pool-design/purpose.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { diskName } from '../../../../simulator/hardware/disk-name.ts';
-import { compressedBytes } from '../../../../simulator/zfs/blocks/compression.ts';
-import { toleratedFailures } from '../../../../simulator/zfs/vdev/survival.ts';
+import type { Scale } from '#course/models/pool-design/blocks.ts';
+import { blockBytes, type Design } from '#course/models/pool-design/design.ts';
+import { poolState, vdevState } from '#course/models/pool-design/failure.ts';
+import { problemsOf } from '#course/models/pool-design/problems.ts';
+import { isAuxiliary, isEssential, purposeProperty } from '#course/models/pool-design/purpose.ts';
+import type { Lang } from '#i18n/language.ts';
+import { diskName } from '#simulator/hardware/disk-name.ts';
+import { compressedBytes } from '#simulator/zfs/blocks/compression.ts';
+import { toleratedFailures } from '#simulator/zfs/vdev/survival.ts';
 import type { DrawnGroup } from '../pool-drawing/parts.ts';
 import { drawnDisks } from '../pool-setup/drawn-disks.ts';
 import { toleratesText, vdevName } from './labels.ts';

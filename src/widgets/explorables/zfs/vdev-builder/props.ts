@@ -1,5 +1,5 @@
-import type { Design } from '../../../../course/models/pool-design/design.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import type { Design } from '#course/models/pool-design/design.ts';
+import type { Lang } from '#i18n/language.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 
 /** The props shared by the vdev builder's editors. */

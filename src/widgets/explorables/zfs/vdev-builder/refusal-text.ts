@@ -1,9 +1,9 @@
 /** Localised explanations of why a vdev, a pool change or a typed command is rejected. */
 
-import type { LineIssue } from '../../../../course/models/pool-design/line-issue.ts';
-import type { VdevRefusal } from '../../../../course/models/pool-design/problems.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import type { ReplicationRefusal } from '../../../../simulator/zfs/vdev/replication-level.ts';
+import type { LineIssue } from '#course/models/pool-design/line-issue.ts';
+import type { VdevRefusal } from '#course/models/pool-design/problems.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { ReplicationRefusal } from '#simulator/zfs/vdev/replication-level.ts';
 import { builderTexts } from './texts.ts';
 
 export function refusalText(lang: Lang, refusal: VdevRefusal): string {

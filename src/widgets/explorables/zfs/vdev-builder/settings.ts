@@ -1,6 +1,6 @@
 /** Encodes the vdev builder's design in the URL. */
 
-import { isPoolName } from '../../../../course/models/pool-design/command-line.ts';
+import { isPoolName } from '#course/models/pool-design/command-line.ts';
 import {
   ashiftRange,
   blockSizeKinds,
@@ -8,14 +8,9 @@ import {
   compressionRatioRange,
   type Design,
   versions,
-} from '../../../../course/models/pool-design/design.ts';
-import { normalizeVdevs } from '../../../../course/models/pool-design/edit.ts';
-import {
-  readRack,
-  readVdevs,
-  writeRack,
-  writeVdevs,
-} from '../../../../course/models/pool-design/notation.ts';
+} from '#course/models/pool-design/design.ts';
+import { normalizeVdevs } from '#course/models/pool-design/edit.ts';
+import { readRack, readVdevs, writeRack, writeVdevs } from '#course/models/pool-design/notation.ts';
 import {
   flag,
   type LinkFields,

@@ -1,10 +1,10 @@
 /** The vdev builder's live summary: the pool's layout, usable capacity and fault tolerance. */
 
-import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
-import type { Design } from '../../../../course/models/pool-design/design.ts';
-import { kindOf } from '../../../../course/models/pool-design/edit.ts';
-import type { BuilderView } from '../../../../course/models/pool-design/model.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { effectiveBytes } from '#course/models/pool-design/capacity.ts';
+import type { Design } from '#course/models/pool-design/design.ts';
+import { kindOf } from '#course/models/pool-design/edit.ts';
+import type { BuilderView } from '#course/models/pool-design/model.ts';
+import type { Lang } from '#i18n/language.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 import { purposeName } from '../pool-setup/purpose-text.ts';
 import { setupTexts } from '../pool-setup/texts.ts';

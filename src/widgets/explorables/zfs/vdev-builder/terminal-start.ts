@@ -1,8 +1,8 @@
 /** The ZFS sandbox setup for the vdev builder's terminal link. */
 
-import { writeCommand } from '../../../../course/models/pool-design/command-line.ts';
-import type { Design } from '../../../../course/models/pool-design/design.ts';
-import { isData } from '../../../../course/models/pool-design/purpose.ts';
+import { writeCommand } from '#course/models/pool-design/command-line.ts';
+import type { Design } from '#course/models/pool-design/design.ts';
+import { isData } from '#course/models/pool-design/purpose.ts';
 import type { ZfsSandboxStart } from '../../../workbench/scene/zfs-sandbox-link.ts';
 
 /** Returns the available disks and the command that creates the pool; undefined while there is no data vdev. */

@@ -1,5 +1,5 @@
 /** The parts that show time: a countdown as a ring, and the real time beside a time-lapse. */
-import { minuteClockText } from '../../../../i18n/duration.ts';
+import { minuteClockText } from '#i18n/duration.ts';
 import type { Tone } from '../StatusIcon.tsx';
 import { At, type Placement } from './At.tsx';
 import { rounded } from './geometry.ts';

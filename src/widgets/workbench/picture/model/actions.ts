@@ -3,7 +3,7 @@
  * `harms` are the ways in which it can fail; `isDone` means that the failure is currently in effect.
  */
 
-import { corruptInputs, toggleInputs } from '../../../../course/models/faults/inputs.ts';
+import { corruptInputs, toggleInputs } from '#course/models/faults/inputs.ts';
 import {
   type FailureMode,
   findPart,
@@ -11,11 +11,11 @@ import {
   isHostUnit,
   type Part,
   type Rack,
-} from '../../../../course/models/faults/parts.ts';
-import { rackOf } from '../../../../course/models/faults/rack.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import type { World } from '../../../../simulator/cluster.ts';
-import type { Fault } from '../../../../simulator/hardware/types.ts';
+} from '#course/models/faults/parts.ts';
+import { rackOf } from '#course/models/faults/rack.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { Fault } from '#simulator/hardware/types.ts';
 import type { FaultAction } from '../view.ts';
 import { type Context, createContext, isPowered } from './context.ts';
 

@@ -3,16 +3,16 @@
  * not a cluster node: a QDevice or a storage server.
  */
 
-import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
-import { type HostUnit, isHostUnit } from '../../../../course/models/faults/parts.ts';
-import { rackOf, referenceNodeOf } from '../../../../course/models/faults/rack.ts';
-import { isBroken, REPLICATION_STATES } from '../../../../course/models/faults/replication-state.ts';
-import { minuteClockText } from '../../../../i18n/duration.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import type { World } from '../../../../simulator/cluster.ts';
-import { storedManagerStatus } from '../../../../simulator/ha/live/files.ts';
-import { canReach } from '../../../../simulator/hardware/reachability.ts';
-import { corosyncConfig, quorumView } from '../../../../simulator/quorum/views.ts';
+import { type Fact, factsOf } from '#course/models/faults/facts.ts';
+import { type HostUnit, isHostUnit } from '#course/models/faults/parts.ts';
+import { rackOf, referenceNodeOf } from '#course/models/faults/rack.ts';
+import { isBroken, REPLICATION_STATES } from '#course/models/faults/replication-state.ts';
+import { minuteClockText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { World } from '#simulator/cluster.ts';
+import { storedManagerStatus } from '#simulator/ha/live/files.ts';
+import { canReach } from '#simulator/hardware/reachability.ts';
+import { corosyncConfig, quorumView } from '#simulator/quorum/views.ts';
 import type { ClusterView, Conceal, NodeItem, Tone, VoteToken, WitnessItem } from '../view.ts';
 import { type Context, countdown, createContext, isPowered, itemOf } from './context.ts';
 import { counters, latestOutages } from './counters.ts';

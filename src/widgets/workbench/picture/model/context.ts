@@ -1,9 +1,9 @@
 /** The context and helpers shared by the code that builds the view models of the cluster and pool pictures. */
 
-import { keyOf, type Part } from '../../../../course/models/faults/parts.ts';
-import { spanText } from '../../../../i18n/duration.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import type { World } from '../../../../simulator/cluster.ts';
+import { keyOf, type Part } from '#course/models/faults/parts.ts';
+import { spanText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { World } from '#simulator/cluster.ts';
 import { type PictureTexts, pictureTexts } from '../texts.ts';
 import type { Item, Tone } from '../view.ts';
 import { factTexts, partName } from './fact-texts.ts';

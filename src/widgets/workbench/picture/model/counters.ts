@@ -1,15 +1,15 @@
 /** Computes the cluster picture's counters: a guest's downtime, and its last replication or its data at risk or lost. */
 
-import { newestDataMs } from '../../../../course/models/faults/copies.ts';
-import type { DrawnCopy, DrawnGuest, HostUnit } from '../../../../course/models/faults/parts.ts';
-import { isBroken } from '../../../../course/models/faults/replication-state.ts';
-import type { World } from '../../../../simulator/cluster.ts';
-import { answeredSpans } from '../../../../simulator/guests/client-reach.ts';
-import { downtimes } from '../../../../simulator/guests/heartbeat.ts';
-import { missingWrites } from '../../../../simulator/guests/written-data.ts';
-import { isWritable } from '../../../../simulator/pmxcfs/cluster-status.ts';
-import { lastOutage, type Outage } from '../../../../simulator/story/outages.ts';
-import { isPlanned } from '../../../../simulator/story/planned-outage.ts';
+import { newestDataMs } from '#course/models/faults/copies.ts';
+import type { DrawnCopy, DrawnGuest, HostUnit } from '#course/models/faults/parts.ts';
+import { isBroken } from '#course/models/faults/replication-state.ts';
+import type { World } from '#simulator/cluster.ts';
+import { answeredSpans } from '#simulator/guests/client-reach.ts';
+import { downtimes } from '#simulator/guests/heartbeat.ts';
+import { missingWrites } from '#simulator/guests/written-data.ts';
+import { isWritable } from '#simulator/pmxcfs/cluster-status.ts';
+import { lastOutage, type Outage } from '#simulator/story/outages.ts';
+import { isPlanned } from '#simulator/story/planned-outage.ts';
 import type { Counter } from '../view.ts';
 import type { GuestContext } from './guests.ts';
 

@@ -1,14 +1,14 @@
 /** Builds the text description that accompanies the cluster picture. Loaded when the description is opened. */
-import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
-import { findPart, isHostUnit, type Rack } from '../../../../course/models/faults/parts.ts';
-import { rackOf } from '../../../../course/models/faults/rack.ts';
-import { isBroken } from '../../../../course/models/faults/replication-state.ts';
-import { clockText, spanText } from '../../../../i18n/duration.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import type { Forecast } from '../../../../shell/forecast.ts';
-import type { World } from '../../../../simulator/cluster.ts';
-import { obstacleText, type StoryFormatOptions } from '../../../../simulator/story/format.ts';
-import { guestLabel } from '../../../../simulator/story/outages.ts';
+import { type Fact, factsOf } from '#course/models/faults/facts.ts';
+import { findPart, isHostUnit, type Rack } from '#course/models/faults/parts.ts';
+import { rackOf } from '#course/models/faults/rack.ts';
+import { isBroken } from '#course/models/faults/replication-state.ts';
+import { clockText, spanText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { Forecast } from '#shell/forecast.ts';
+import type { World } from '#simulator/cluster.ts';
+import { obstacleText, type StoryFormatOptions } from '#simulator/story/format.ts';
+import { guestLabel } from '#simulator/story/outages.ts';
 import { workbenchTexts } from '../../texts.ts';
 import type { Item, NodeItem } from '../view.ts';
 import { clusterView } from './cluster.ts';

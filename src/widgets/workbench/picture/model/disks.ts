@@ -1,5 +1,5 @@
 /** Builds the items for disks and pools, with their status, for both the cluster picture and the pool picture. */
-import type { DrawnDisk, DrawnPool, HostUnit } from '../../../../course/models/faults/parts.ts';
+import type { DrawnDisk, DrawnPool, HostUnit } from '#course/models/faults/parts.ts';
 import type { DiskGroup, Item, Tone } from '../view.ts';
 import { type Context, isPowered, itemOf } from './context.ts';
 

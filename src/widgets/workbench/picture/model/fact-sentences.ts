@@ -1,13 +1,13 @@
 /** Formats facts about the cluster as sentences. Loaded together with the simulator. */
 
-import type { Fact } from '../../../../course/models/faults/facts.ts';
-import { spanText } from '../../../../i18n/duration.ts';
-import type { Lang } from '../../../../i18n/language.ts';
-import { formatList } from '../../../../i18n/list.ts';
-import type { TextValues } from '../../../../i18n/placeholders.ts';
-import type { World } from '../../../../simulator/cluster.ts';
-import type { Obstacle } from '../../../../simulator/story/outages.ts';
-import { isPlanned } from '../../../../simulator/story/planned-outage.ts';
+import type { Fact } from '#course/models/faults/facts.ts';
+import { spanText } from '#i18n/duration.ts';
+import type { Lang } from '#i18n/language.ts';
+import { formatList } from '#i18n/list.ts';
+import type { TextValues } from '#i18n/placeholders.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { Obstacle } from '#simulator/story/outages.ts';
+import { isPlanned } from '#simulator/story/planned-outage.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { countdown } from './context.ts';
 import { factTexts } from './fact-texts.ts';

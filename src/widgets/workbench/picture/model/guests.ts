@@ -1,11 +1,11 @@
 /** Builds the view models of the guests and replicas that the cluster picture shows inside a node. */
 
-import type { DrawnCopy, DrawnGuest, HostUnit } from '../../../../course/models/faults/parts.ts';
-import { isBroken } from '../../../../course/models/faults/replication-state.ts';
-import { durationText } from '../../../../i18n/duration.ts';
-import type { ManagerStatus } from '../../../../simulator/ha/types.ts';
-import type { Outage } from '../../../../simulator/story/outages.ts';
-import { isPlanned } from '../../../../simulator/story/planned-outage.ts';
+import type { DrawnCopy, DrawnGuest, HostUnit } from '#course/models/faults/parts.ts';
+import { isBroken } from '#course/models/faults/replication-state.ts';
+import { durationText } from '#i18n/duration.ts';
+import type { ManagerStatus } from '#simulator/ha/types.ts';
+import type { Outage } from '#simulator/story/outages.ts';
+import { isPlanned } from '#simulator/story/planned-outage.ts';
 import type { GuestItem, Tone } from '../view.ts';
 import { type Context, isPowered, itemOf } from './context.ts';
 

@@ -1,8 +1,8 @@
 /** Builds a network's item in the cluster picture: the status of its switch and of each node's cable. */
 
-import type { DrawnPort, HostUnit, Part } from '../../../../course/models/faults/parts.ts';
-import { hasOwnCuts, isSilenced } from '../../../../simulator/hardware/path-cuts.ts';
-import { hasCarrier } from '../../../../simulator/hardware/reachability.ts';
+import type { DrawnPort, HostUnit, Part } from '#course/models/faults/parts.ts';
+import { hasOwnCuts, isSilenced } from '#simulator/hardware/path-cuts.ts';
+import { hasCarrier } from '#simulator/hardware/reachability.ts';
 import type { NetworkItem, Tone } from '../view.ts';
 import { type Context, isPowered, itemOf } from './context.ts';
 

@@ -1,17 +1,17 @@
 /** Builds the view model of the pool picture: one host's ZFS pools with their vdevs, disks and running scans. */
 
-import { type DrawnPool, keyOf } from '../../../../course/models/faults/parts.ts';
-import { storageOf } from '../../../../course/models/faults/storage.ts';
-import { type Lang, separators } from '../../../../i18n/language.ts';
-import type { World } from '../../../../simulator/cluster.ts';
-import { bytesText } from '../../../../simulator/os/format.ts';
-import { isLeafOnDisk } from '../../../../simulator/zfs/pool/event-daemon.ts';
-import { doneBytesAt } from '../../../../simulator/zfs/progress.ts';
-import { poolRawSpace } from '../../../../simulator/zfs/space/space.ts';
-import type { Pool, Progress } from '../../../../simulator/zfs/types.ts';
-import { pathName, vdevName } from '../../../../simulator/zfs/vdev/names.ts';
-import type { LeafVdev } from '../../../../simulator/zfs/vdev/types.ts';
-import { poolTree, stateName, type VdevView } from '../../../../simulator/zfs/views/pool-tree.ts';
+import { type DrawnPool, keyOf } from '#course/models/faults/parts.ts';
+import { storageOf } from '#course/models/faults/storage.ts';
+import { type Lang, separators } from '#i18n/language.ts';
+import type { World } from '#simulator/cluster.ts';
+import { bytesText } from '#simulator/os/format.ts';
+import { isLeafOnDisk } from '#simulator/zfs/pool/event-daemon.ts';
+import { doneBytesAt } from '#simulator/zfs/progress.ts';
+import { poolRawSpace } from '#simulator/zfs/space/space.ts';
+import type { Pool, Progress } from '#simulator/zfs/types.ts';
+import { pathName, vdevName } from '#simulator/zfs/vdev/names.ts';
+import type { LeafVdev } from '#simulator/zfs/vdev/types.ts';
+import { poolTree, stateName, type VdevView } from '#simulator/zfs/views/pool-tree.ts';
 import type { PoolDisk, PoolItem, PoolView, VdevItem } from '../view.ts';
 import { type Context, createContext } from './context.ts';
 import { diskFault, otherDisks, poolItem, zfsTone } from './disks.ts';

@@ -1,8 +1,8 @@
 /** Chooses the status sentence below the cluster picture: the most important current fact. */
 
-import type { Fact } from '../../../../course/models/faults/facts.ts';
-import { guestLabel, type Outage } from '../../../../simulator/story/outages.ts';
-import { isPlanned } from '../../../../simulator/story/planned-outage.ts';
+import type { Fact } from '#course/models/faults/facts.ts';
+import { guestLabel, type Outage } from '#simulator/story/outages.ts';
+import { isPlanned } from '#simulator/story/planned-outage.ts';
 import type { Item, Summary } from '../view.ts';
 import { type Context, countdown } from './context.ts';
 import { mainOutage } from './counters.ts';

@@ -1,7 +1,7 @@
 /** The fields that offer options: drop-downs, radio buttons and grids. */
 import { useState } from 'preact/hooks';
-import type { Option } from '../../../../course/web-interface/form.ts';
-import { splitList } from '../../../../simulator/settings/values.ts';
+import type { Option } from '#course/web-interface/form.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import type { ControlProps } from './control-props.ts';
 
 function optionLabel({ label, isNotSimulated }: Option, notSimulated: string): string {

@@ -1,9 +1,9 @@
 /** A dialog's buttons, and the shell command that is equivalent to submitting it. */
 import { useState } from 'preact/hooks';
-import type { OpenDialog } from '../../../../course/web-interface/browser.ts';
-import type { Form } from '../../../../course/web-interface/form.ts';
-import { requestText } from '../../../../shell/requests.ts';
-import type { Request } from '../../../../shell/types.ts';
+import type { OpenDialog } from '#course/web-interface/browser.ts';
+import type { Form } from '#course/web-interface/form.ts';
+import { requestText } from '#shell/requests.ts';
+import type { Request } from '#shell/types.ts';
 import { copyText } from '../../../ui/frame/copy-text.ts';
 import { useControls } from '../controls.ts';
 import { deferClick } from '../pending-clicks.ts';

@@ -1,10 +1,10 @@
 /** Renders the dialog of a web interface action from its form definition. */
 import { CircleAlert, Info, TriangleAlert } from 'lucide-preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import type { FilledForm } from '../../../../course/web-interface/action.ts';
-import { controlOf, type OpenDialog } from '../../../../course/web-interface/browser.ts';
-import { type Field, type Form, isEditable, type Note } from '../../../../course/web-interface/form.ts';
-import type { ShownDialog } from '../../../../course/web-interface/press.ts';
+import type { FilledForm } from '#course/web-interface/action.ts';
+import { controlOf, type OpenDialog } from '#course/web-interface/browser.ts';
+import { type Field, type Form, isEditable, type Note } from '#course/web-interface/form.ts';
+import type { ShownDialog } from '#course/web-interface/press.ts';
 import { useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 import { DialogFooter } from './DialogFooter.tsx';

@@ -1,8 +1,8 @@
 /** One field of a dialog, with its label and its hint or validation error. */
 import { CircleAlert, Trash2 } from 'lucide-preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import { controlOf } from '../../../../course/web-interface/browser.ts';
-import type { Field } from '../../../../course/web-interface/form.ts';
+import { controlOf } from '#course/web-interface/browser.ts';
+import type { Field } from '#course/web-interface/form.ts';
 import { useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 import { Grid, MultiSelect, Radios, Select } from './Choices.tsx';

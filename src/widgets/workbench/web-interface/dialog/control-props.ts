@@ -1,5 +1,5 @@
 /** The props shared by the input controls of a dialog's fields. */
-import type { Field } from '../../../../course/web-interface/form.ts';
+import type { Field } from '#course/web-interface/form.ts';
 
 export interface ControlProps<Kind extends Field['kind'] = Field['kind']> {
   readonly field: Field & { readonly kind: Kind };

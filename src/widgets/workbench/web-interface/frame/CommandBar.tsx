@@ -1,7 +1,7 @@
 /** Shows the command equivalent to the latest action, and its result. */
 import { useLayoutEffect } from 'preact/hooks';
-import { requestText } from '../../../../shell/requests.ts';
-import type { RequestState } from '../../../../shell/types.ts';
+import { requestText } from '#shell/requests.ts';
+import type { RequestState } from '#shell/types.ts';
 import { announceChanges } from '../../../ui/announce/announced.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { useControls } from '../controls.ts';

@@ -1,7 +1,7 @@
 /** The panel at the bottom: the cluster's tasks and its log. */
 import { ChevronDown, ChevronUp } from 'lucide-preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
-import type { Viewer } from '../../../../course/web-interface/action.ts';
+import type { Viewer } from '#course/web-interface/action.ts';
 import { Icon } from '../Icon.tsx';
 import { Grid } from '../parts/Grid.tsx';
 import { clusterLogTable, clusterTaskTable } from '../task-log.ts';

@@ -1,6 +1,6 @@
 /** The simulated browser's error page, shown when a node's web interface does not respond. */
 import { Unplug } from 'lucide-preact';
-import type { ShellWorld } from '../../../../shell/types.ts';
+import type { ShellWorld } from '#shell/types.ts';
 import { useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 

@@ -1,8 +1,8 @@
 /** The menu of pages for the selected resource. A group starts collapsed if none of its entries is simulated. */
 import { ChevronDown } from 'lucide-preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { controlOf } from '../../../../course/web-interface/browser.ts';
-import type { PageId, ResourceKind } from '../../../../course/web-interface/menus.ts';
+import { controlOf } from '#course/web-interface/browser.ts';
+import type { PageId, ResourceKind } from '#course/web-interface/menus.ts';
 import { isSelected, useTabStops } from '../../../ui/frame/useTabStops.ts';
 import { notSimulatedAttributes, useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';

@@ -1,7 +1,7 @@
 /** The selected resource: its title bar, its menu and the open page. */
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
-import { kindOf } from '../../../../course/web-interface/menus.ts';
+import { kindOf } from '#course/web-interface/menus.ts';
 import { Parts } from '../parts/Parts.tsx';
 import { Toolbar } from '../tools/Toolbar.tsx';
 import type { Panel } from '../view-model.ts';

@@ -1,6 +1,6 @@
 /** The content of the task viewer: the live log and the status. */
 import { useState } from 'preact/hooks';
-import type { Context } from '../../../../course/web-interface/action.ts';
+import type { Context } from '#course/web-interface/action.ts';
 import { announced } from '../../../ui/announce/announced.ts';
 import { notSimulatedAttributes } from '../controls.ts';
 import { CellView } from '../parts/CellView.tsx';

@@ -1,7 +1,7 @@
 /** Renders a tab's open windows in stacking order: an action's dialog, the task viewer, an error. */
-import { contextOf, fillForm } from '../../../../course/web-interface/action.ts';
-import { findAction } from '../../../../course/web-interface/actions/index.ts';
-import type { NodeTab, OpenDialog } from '../../../../course/web-interface/browser.ts';
+import { contextOf, fillForm } from '#course/web-interface/action.ts';
+import { findAction } from '#course/web-interface/actions/index.ts';
+import type { NodeTab, OpenDialog } from '#course/web-interface/browser.ts';
 import { useControls } from '../controls.ts';
 import { DialogView } from '../dialog/DialogView.tsx';
 import { Window } from '../dialog/Window.tsx';

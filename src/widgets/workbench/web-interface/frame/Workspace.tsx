@@ -4,8 +4,8 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { NodeTab } from '../../../../course/web-interface/browser.ts';
-import { DATACENTER } from '../../../../course/web-interface/menus.ts';
+import type { NodeTab } from '#course/web-interface/browser.ts';
+import { DATACENTER } from '#course/web-interface/menus.ts';
 import { useIsShown } from '../../../ui/frame/useIsShown.ts';
 import { useControls } from '../controls.ts';
 import { REVEAL_EVENT } from '../reveal.ts';

@@ -3,7 +3,7 @@
  * download on first use.
  */
 import { signal } from '@preact/signals';
-import type { Context } from '../../../../course/web-interface/action.ts';
+import type { Context } from '#course/web-interface/action.ts';
 import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
 import type { Part, WindowContent } from '../panel.ts';
 

@@ -4,7 +4,7 @@
  */
 import { ChevronDown } from 'lucide-preact';
 import { useId } from 'preact/hooks';
-import { controlOf } from '../../../../course/web-interface/browser.ts';
+import { controlOf } from '#course/web-interface/browser.ts';
 import { useControls } from '../controls.ts';
 import { useHighlight } from '../highlight.ts';
 import { Icon } from '../Icon.tsx';

@@ -1,6 +1,6 @@
 /** Renders the tables, tiles, logs and messages of a page or window. */
 import { useContext, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Context } from '../../../../course/web-interface/action.ts';
+import type { Context } from '#course/web-interface/action.ts';
 import { namedStop, useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { buttonOf } from '../buttons.ts';
 import { HighlightContext, useHighlight } from '../highlight.ts';

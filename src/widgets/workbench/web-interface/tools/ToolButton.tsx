@@ -2,7 +2,7 @@
  * A toolbar or menu button of the web interface. A button without a `gesture` (the user action that a click
  * dispatches) is marked as not simulated.
  */
-import { controlOf } from '../../../../course/web-interface/browser.ts';
+import { controlOf } from '#course/web-interface/browser.ts';
 import type { Button } from '../buttons.ts';
 import { notSimulatedAttributes, useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';

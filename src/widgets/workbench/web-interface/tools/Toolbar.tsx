@@ -1,8 +1,8 @@
 /** A row of buttons with one tab stop. Disabled buttons stay focusable, so that the focus survives a change. */
 import { ChevronDown } from 'lucide-preact';
 import { useContext, useRef, useState } from 'preact/hooks';
-import { controlOf } from '../../../../course/web-interface/browser.ts';
-import type { Label } from '../../../../course/web-interface/labels.ts';
+import { controlOf } from '#course/web-interface/browser.ts';
+import type { Label } from '#course/web-interface/labels.ts';
 import { useTabStops } from '../../../ui/frame/useTabStops.ts';
 import type { Button } from '../buttons.ts';
 import { OpenMenuContext, useControls } from '../controls.ts';

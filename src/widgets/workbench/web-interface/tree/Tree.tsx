@@ -4,8 +4,8 @@
  */
 import { ChevronDown } from 'lucide-preact';
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks';
-import { controlOf } from '../../../../course/web-interface/browser.ts';
-import { DATACENTER } from '../../../../course/web-interface/menus.ts';
+import { controlOf } from '#course/web-interface/browser.ts';
+import { DATACENTER } from '#course/web-interface/menus.ts';
 import { useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 import { ITEM_ICONS } from '../icons.ts';

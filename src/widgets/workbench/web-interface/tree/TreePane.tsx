@@ -1,7 +1,7 @@
 /** The view selector, the resource tree and its context menu. */
 import { EllipsisVertical } from 'lucide-preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { controlOf } from '../../../../course/web-interface/browser.ts';
+import { controlOf } from '#course/web-interface/browser.ts';
 import { useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 import { PopupMenu } from '../tools/PopupMenu.tsx';

@@ -1,6 +1,6 @@
 /** The entries of the resource tree, shared by all its views. */
-import type { LabelText } from '../../../../course/web-interface/labels.ts';
-import type { GuestResourceRow, ResourceRow, StorageResourceRow } from '../../../../shell/api/resources.ts';
+import type { LabelText } from '#course/web-interface/labels.ts';
+import type { GuestResourceRow, ResourceRow, StorageResourceRow } from '#shell/api/resources.ts';
 import type { Mark } from '../marks.ts';
 
 /** The kind of an entry, which determines its icon. */

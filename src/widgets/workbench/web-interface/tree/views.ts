@@ -1,8 +1,8 @@
 /** Builds the resource tree for each view: server, folder, storage, pool and tag. */
-import type { TreeView } from '../../../../course/web-interface/browser.ts';
-import { DATACENTER } from '../../../../course/web-interface/menus.ts';
-import type { GuestResourceRow, ResourceRow } from '../../../../shell/api/resources.ts';
-import { splitList } from '../../../../simulator/settings/values.ts';
+import type { TreeView } from '#course/web-interface/browser.ts';
+import { DATACENTER } from '#course/web-interface/menus.ts';
+import type { GuestResourceRow, ResourceRow } from '#shell/api/resources.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import type { ClusterViewTexts } from '../texts.ts';
 import { type ItemKind, isGuest, itemOf, type TreeItem } from './item.ts';
 

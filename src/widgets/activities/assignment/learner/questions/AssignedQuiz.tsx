@@ -1,11 +1,11 @@
 /** The quiz of an assignment: one attempt per question, with immediate feedback. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { matchesQuestionType } from '../../../../../course/quiz/grade.ts';
-import { withFirstAnswer } from '../../../../../course/quiz/question-work.ts';
-import { PASS_PERCENT } from '../../../../../course/record/progress.ts';
-import { QuestionForm } from '../../../../study/quiz/QuestionForm.tsx';
-import { quizTexts } from '../../../../study/quiz/texts.ts';
-import { Button } from '../../../../ui/controls/Button.tsx';
+import { matchesQuestionType } from '#course/quiz/grade.ts';
+import { withFirstAnswer } from '#course/quiz/question-work.ts';
+import { PASS_PERCENT } from '#course/record/progress.ts';
+import { QuestionForm } from '#widgets/study/quiz/QuestionForm.tsx';
+import { quizTexts } from '#widgets/study/quiz/texts.ts';
+import { Button } from '#widgets/ui/controls/Button.tsx';
 import { assignmentTexts } from '../../texts.ts';
 import { Outcome } from './Outcome.tsx';
 import type { QuestionSheet } from './sheet.ts';

@@ -1,11 +1,11 @@
 /** The score of a finished quiz or exam, and its questions with their explanations. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { scoreWritten } from '../../../../../course/exam/blueprint.ts';
-import { isRightAnswer } from '../../../../../course/quiz/grade.ts';
-import { PASS_PERCENT } from '../../../../../course/record/progress.ts';
-import { LinkButton } from '../../../../ui/controls/Button.tsx';
+import { scoreWritten } from '#course/exam/blueprint.ts';
+import { isRightAnswer } from '#course/quiz/grade.ts';
+import { PASS_PERCENT } from '#course/record/progress.ts';
+import { LinkButton } from '#widgets/ui/controls/Button.tsx';
 import '../../../exam/exam.css';
-import { AnswerReview } from '../../../../study/quiz/AnswerReview.tsx';
+import { AnswerReview } from '#widgets/study/quiz/AnswerReview.tsx';
 import { WrittenResult } from '../../../exam/WrittenResult.tsx';
 import { assignmentTexts } from '../../texts.ts';
 import type { QuestionSheet } from './sheet.ts';

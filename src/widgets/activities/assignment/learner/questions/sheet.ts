@@ -1,7 +1,7 @@
-import type { Attempt } from '../../../../../course/exam/attempt.ts';
-import type { QuestionWork } from '../../../../../course/quiz/question-work.ts';
-import type { Questions } from '../../../../../course/quiz/round.ts';
-import type { Lang } from '../../../../../i18n/language.ts';
+import type { Attempt } from '#course/exam/attempt.ts';
+import type { QuestionWork } from '#course/quiz/question-work.ts';
+import type { Questions } from '#course/quiz/round.ts';
+import type { Lang } from '#i18n/language.ts';
 
 /** The props shared by an assigned quiz and an assigned exam: the questions and the learner's answers. */
 export interface QuestionSheet {

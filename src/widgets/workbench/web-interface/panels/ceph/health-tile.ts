@@ -1,10 +1,7 @@
-import type { Viewer } from '../../../../../course/web-interface/action.ts';
-import {
-  configuredCluster,
-  reachableCluster,
-} from '../../../../../course/web-interface/actions/ceph/state.ts';
-import { healthChecks, healthStatus } from '../../../../../simulator/ceph/on-demand.ts';
-import type { HealthCheck } from '../../../../../simulator/ceph/types.ts';
+import type { Viewer } from '#course/web-interface/action.ts';
+import { configuredCluster, reachableCluster } from '#course/web-interface/actions/ceph/state.ts';
+import { healthChecks, healthStatus } from '#simulator/ceph/on-demand.ts';
+import type { HealthCheck } from '#simulator/ceph/types.ts';
 import type { Mark } from '../../marks.ts';
 import type { Tile } from '../../panel.ts';
 

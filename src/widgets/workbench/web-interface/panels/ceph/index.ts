@@ -1,13 +1,13 @@
 /** Registers the Ceph pages of the datacenter and the nodes. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import { configureCeph } from '../../../../../course/web-interface/actions/ceph/setup.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { configureCeph } from '#course/web-interface/actions/ceph/setup.ts';
 import {
   configuredCluster,
   isCephInstalled,
   reachableCluster,
-} from '../../../../../course/web-interface/actions/ceph/state.ts';
-import { cephConfigText } from '../../../../../simulator/ceph/config.ts';
-import type { CephCluster } from '../../../../../simulator/ceph/types.ts';
+} from '#course/web-interface/actions/ceph/state.ts';
+import { cephConfigText } from '#simulator/ceph/config.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
 import type { Area, Message, Part } from '../../panel.ts';
 import { pageOnDemand } from '../on-demand.ts';
 import { monitorPage, osdPage, poolsPage } from './lists.ts';

@@ -1,5 +1,5 @@
 /** Node > Ceph: Monitor, OSD and Pools. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
+import type { Context } from '#course/web-interface/action.ts';
 import {
   createOsd,
   destroyOsd,
@@ -8,12 +8,12 @@ import {
   markOsdOut,
   startOsd,
   stopOsd,
-} from '../../../../../course/web-interface/actions/ceph/osds.ts';
-import { createCephPool, editCephPool } from '../../../../../course/web-interface/actions/ceph/pools.ts';
-import { createManager, createMonitor } from '../../../../../course/web-interface/actions/ceph/setup.ts';
-import { reachableHosts, usedBytes, usedBytesByOsd } from '../../../../../simulator/ceph/on-demand.ts';
-import type { CephCluster, Osd } from '../../../../../simulator/ceph/types.ts';
-import { bytesText } from '../../../../../simulator/os/format.ts';
+} from '#course/web-interface/actions/ceph/osds.ts';
+import { createCephPool, editCephPool } from '#course/web-interface/actions/ceph/pools.ts';
+import { createManager, createMonitor } from '#course/web-interface/actions/ceph/setup.ts';
+import { reachableHosts, usedBytes, usedBytesByOsd } from '#simulator/ceph/on-demand.ts';
+import type { CephCluster, Osd } from '#simulator/ceph/types.ts';
+import { bytesText } from '#simulator/os/format.ts';
 import type { Part, Row, Value } from '../../panel.ts';
 import { usageBarCell, yesNoCell } from '../../values.ts';
 

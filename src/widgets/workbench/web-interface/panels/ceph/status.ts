@@ -1,11 +1,11 @@
 /** The status page of Ceph: health, OSDs, placement groups and services. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import { reachableCluster } from '../../../../../course/web-interface/actions/ceph/state.ts';
-import { groupStates } from '../../../../../simulator/ceph/groups.ts';
-import { healthChecks } from '../../../../../simulator/ceph/health.ts';
-import { reachableHosts } from '../../../../../simulator/ceph/reach.ts';
-import { totalBytes, usedBytes } from '../../../../../simulator/ceph/space.ts';
-import type { CephCluster } from '../../../../../simulator/ceph/types.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { reachableCluster } from '#course/web-interface/actions/ceph/state.ts';
+import { groupStates } from '#simulator/ceph/groups.ts';
+import { healthChecks } from '#simulator/ceph/health.ts';
+import { reachableHosts } from '#simulator/ceph/reach.ts';
+import { totalBytes, usedBytes } from '#simulator/ceph/space.ts';
+import type { CephCluster } from '#simulator/ceph/types.ts';
 import type { Mark } from '../../marks.ts';
 import type { Part, Table, Tile } from '../../panel.ts';
 import { usedOfTotalText } from '../../values.ts';

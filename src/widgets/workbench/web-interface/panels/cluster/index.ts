@@ -1,7 +1,7 @@
 /** Datacenter > Cluster: its name and version, and its nodes with their links. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import { CLUSTER_ACTIONS } from '../../../../../course/web-interface/actions/cluster/index.ts';
-import { configuredNodes, corosyncConfig } from '../../../../../shell/api/cluster-config.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { CLUSTER_ACTIONS } from '#course/web-interface/actions/cluster/index.ts';
+import { configuredNodes, corosyncConfig } from '#shell/api/cluster-config.ts';
 import { type Area, factsTable, type Part } from '../../panel.ts';
 import { NO_VALUE } from '../../values.ts';
 

@@ -1,25 +1,21 @@
 /** A VM's Hardware page, a container's Resources page, and the Options page of both. */
-import { type Context, isEnabled } from '../../../../../course/web-interface/action.ts';
-import { deviceLabel, deviceName } from '../../../../../course/web-interface/actions/guests/devices.ts';
-import { selectedFile, selectedId } from '../../../../../course/web-interface/actions/guests/guest.ts';
+import { type Context, isEnabled } from '#course/web-interface/action.ts';
+import { deviceLabel, deviceName } from '#course/web-interface/actions/guests/devices.ts';
+import { selectedFile, selectedId } from '#course/web-interface/actions/guests/guest.ts';
 import {
   detachDisk,
   editSetting,
   isDiskRow,
   moveDisk,
   removeDevice,
-} from '../../../../../course/web-interface/actions/guests/settings.ts';
-import { CONTROLLERS } from '../../../../../course/web-interface/actions/guests/vm-tabs.ts';
-import type { Label, LabelText } from '../../../../../course/web-interface/labels.ts';
-import { type GuestConfig, guestCores, guestMemoryBytes } from '../../../../../simulator/guests/config.ts';
-import { bootOrder } from '../../../../../simulator/guests/vm-boot.ts';
-import { bytesText } from '../../../../../simulator/os/format.ts';
-import {
-  CONTAINER_OPTIONS,
-  type GuestType,
-  guestOptions,
-} from '../../../../../simulator/settings/guest-options.ts';
-import { isOn, splitList } from '../../../../../simulator/settings/values.ts';
+} from '#course/web-interface/actions/guests/settings.ts';
+import { CONTROLLERS } from '#course/web-interface/actions/guests/vm-tabs.ts';
+import type { Label, LabelText } from '#course/web-interface/labels.ts';
+import { type GuestConfig, guestCores, guestMemoryBytes } from '#simulator/guests/config.ts';
+import { bootOrder } from '#simulator/guests/vm-boot.ts';
+import { bytesText } from '#simulator/os/format.ts';
+import { CONTAINER_OPTIONS, type GuestType, guestOptions } from '#simulator/settings/guest-options.ts';
+import { isOn, splitList } from '#simulator/settings/values.ts';
 import type { Part, Row, Tool } from '../../panel.ts';
 
 /** A setting's key, its name and its value. */

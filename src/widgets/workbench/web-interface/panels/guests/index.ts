@@ -1,9 +1,9 @@
 /** Registers the pages, buttons and context menus of VMs and containers. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import { createCt } from '../../../../../course/web-interface/actions/guests/create-ct.ts';
-import { createVm } from '../../../../../course/web-interface/actions/guests/create-vm.ts';
-import { selectedId } from '../../../../../course/web-interface/actions/guests/guest.ts';
-import { tasksOfNode } from '../../../../../shell/api/tasks.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { createCt } from '#course/web-interface/actions/guests/create-ct.ts';
+import { createVm } from '#course/web-interface/actions/guests/create-vm.ts';
+import { selectedId } from '#course/web-interface/actions/guests/guest.ts';
+import { tasksOfNode } from '#shell/api/tasks.ts';
 import type { Area, Part } from '../../panel.ts';
 import { taskTable } from '../../task-log.ts';
 import { hardwarePage, optionsPage, resourcesPage } from './hardware.ts';

@@ -1,12 +1,8 @@
 /** A guest's snapshots as a tree that ends in its present state. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import { selectedFile } from '../../../../../course/web-interface/actions/guests/guest.ts';
-import {
-  removeSnapshot,
-  rollBack,
-  takeSnapshot,
-} from '../../../../../course/web-interface/actions/guests/snapshots.ts';
-import { clockText, dateText, wallTime } from '../../../../../simulator/os/wall-clock.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { selectedFile } from '#course/web-interface/actions/guests/guest.ts';
+import { removeSnapshot, rollBack, takeSnapshot } from '#course/web-interface/actions/guests/snapshots.ts';
+import { clockText, dateText, wallTime } from '#simulator/os/wall-clock.ts';
 import type { Part, Row } from '../../panel.ts';
 
 export function snapshotsPage(context: Context): Part[] {

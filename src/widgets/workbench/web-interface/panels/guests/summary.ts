@@ -1,8 +1,8 @@
 /** Builds a guest's Summary page: its status, resource usage and notes. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import { selectedFile, selectedGuest } from '../../../../../course/web-interface/actions/guests/guest.ts';
-import { editNotes } from '../../../../../course/web-interface/actions/guests/settings.ts';
-import { bytesText } from '../../../../../simulator/os/format.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { selectedFile, selectedGuest } from '#course/web-interface/actions/guests/guest.ts';
+import { editNotes } from '#course/web-interface/actions/guests/settings.ts';
+import { bytesText } from '#simulator/os/format.ts';
 import { factsTable, type Part } from '../../panel.ts';
 import { markOf } from '../../tree/item.ts';
 import { cpuText, NO_VALUE, uptimeText, usagePercentText } from '../../values.ts';

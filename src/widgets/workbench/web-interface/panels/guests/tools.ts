@@ -1,7 +1,7 @@
 /** A guest's buttons in the title bar and in the tree's context menu. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import { selectedGuest } from '../../../../../course/web-interface/actions/guests/guest.ts';
-import { hasOtherNodes, migrateGuest } from '../../../../../course/web-interface/actions/guests/migrate.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { selectedGuest } from '#course/web-interface/actions/guests/guest.ts';
+import { hasOtherNodes, migrateGuest } from '#course/web-interface/actions/guests/migrate.ts';
 import {
   isPaused,
   pauseGuest,
@@ -12,9 +12,9 @@ import {
   shutDownGuest,
   startGuest,
   stopGuest,
-} from '../../../../../course/web-interface/actions/guests/power.ts';
-import { takeSnapshot } from '../../../../../course/web-interface/actions/guests/snapshots.ts';
-import { manageHa } from '../../../../../course/web-interface/actions/ha/index.ts';
+} from '#course/web-interface/actions/guests/power.ts';
+import { takeSnapshot } from '#course/web-interface/actions/guests/snapshots.ts';
+import { manageHa } from '#course/web-interface/actions/ha/index.ts';
 import type { Tool } from '../../panel.ts';
 
 function commonTools(context: Context) {

@@ -1,5 +1,5 @@
 /** Registers the HA and replication pages. */
-import { showJobLog } from '../../../../../course/web-interface/actions/replication.ts';
+import { showJobLog } from '#course/web-interface/actions/replication.ts';
 import type { Area } from '../../panel.ts';
 import { groupParts, ruleParts } from './placement.ts';
 import { datacenterJobs, jobLog, nodeJobs } from './replication.ts';

@@ -1,19 +1,12 @@
 /** The pages for HA placement: the affinity rules of Proxmox VE 9, and the groups of 7 and 8. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import {
-  createGroup,
-  editGroup,
-  removeGroup,
-} from '../../../../../course/web-interface/actions/ha/groups.ts';
-import {
-  NODE_RULE_ACTIONS,
-  RESOURCE_RULE_ACTIONS,
-} from '../../../../../course/web-interface/actions/ha/rules.ts';
-import { type HaRuleRow, haGroupRows, haRuleRows } from '../../../../../shell/api/ha-rules.ts';
-import { RULES, readText } from '../../../../../simulator/ha/live/files.ts';
-import { compileRules } from '../../../../../simulator/ha/rules/compile.ts';
-import { readRules } from '../../../../../simulator/ha/rules/parse.ts';
-import { isOn } from '../../../../../simulator/settings/values.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { createGroup, editGroup, removeGroup } from '#course/web-interface/actions/ha/groups.ts';
+import { NODE_RULE_ACTIONS, RESOURCE_RULE_ACTIONS } from '#course/web-interface/actions/ha/rules.ts';
+import { type HaRuleRow, haGroupRows, haRuleRows } from '#shell/api/ha-rules.ts';
+import { RULES, readText } from '#simulator/ha/live/files.ts';
+import { compileRules } from '#simulator/ha/rules/compile.ts';
+import { readRules } from '#simulator/ha/rules/parse.ts';
+import { isOn } from '#simulator/settings/values.ts';
 import type { Cell, Part, Row } from '../../panel.ts';
 import { yesNoCell } from '../../values.ts';
 

@@ -1,22 +1,22 @@
 /** The Replication page of the datacenter, a node or a guest: the jobs and, except for the datacenter, their status. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
+import type { Context } from '#course/web-interface/action.ts';
 import {
   addJob,
   editJob,
   removeJob,
   scheduleJob,
   showJobLog,
-} from '../../../../../course/web-interface/actions/replication.ts';
-import { configuredNodes } from '../../../../../shell/api/cluster-config.ts';
+} from '#course/web-interface/actions/replication.ts';
+import { configuredNodes } from '#shell/api/cluster-config.ts';
 import {
   type ReplicationJobRow,
   type ReplicationStatusRow,
   replicationJobRows,
   replicationStatusRows,
-} from '../../../../../shell/api/replication.ts';
-import { timestampText } from '../../../../../shell/pve-cli/renderers.ts';
-import { DEFAULT_SCHEDULE } from '../../../../../simulator/replication/jobs.ts';
-import { jobLogPath } from '../../../../../simulator/replication/state.ts';
+} from '#shell/api/replication.ts';
+import { timestampText } from '#shell/pve-cli/renderers.ts';
+import { DEFAULT_SCHEDULE } from '#simulator/replication/jobs.ts';
+import { jobLogPath } from '#simulator/replication/state.ts';
 import type { Cell, Part, Row, Table, WindowContent } from '../../panel.ts';
 import { NO_VALUE } from '../../values.ts';
 

@@ -1,17 +1,13 @@
 /** Datacenter > HA: the manager's status and the resources. */
 
-import { type Context, isAtLeast } from '../../../../../course/web-interface/action.ts';
-import { ARMING_ACTIONS } from '../../../../../course/web-interface/actions/ha/arming.ts';
-import { editCrs } from '../../../../../course/web-interface/actions/ha/crs.ts';
-import { guestsOf, sidOf } from '../../../../../course/web-interface/actions/ha/fields.ts';
-import {
-  addResource,
-  editResource,
-  removeResource,
-} from '../../../../../course/web-interface/actions/ha/resources.ts';
-import { hasFeature } from '../../../../../course/web-interface/features.ts';
-import { type HaStatusRow, haResourceRows, haStatusRows } from '../../../../../shell/api/ha.ts';
-import { isOn } from '../../../../../simulator/settings/values.ts';
+import { type Context, isAtLeast } from '#course/web-interface/action.ts';
+import { ARMING_ACTIONS } from '#course/web-interface/actions/ha/arming.ts';
+import { editCrs } from '#course/web-interface/actions/ha/crs.ts';
+import { guestsOf, sidOf } from '#course/web-interface/actions/ha/fields.ts';
+import { addResource, editResource, removeResource } from '#course/web-interface/actions/ha/resources.ts';
+import { hasFeature } from '#course/web-interface/features.ts';
+import { type HaStatusRow, haResourceRows, haStatusRows } from '#shell/api/ha.ts';
+import { isOn } from '#simulator/settings/values.ts';
 import type { Part, Table } from '../../panel.ts';
 import { NO_VALUE } from '../../values.ts';
 

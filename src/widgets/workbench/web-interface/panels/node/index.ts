@@ -1,10 +1,10 @@
 /** Registers a node's pages, buttons and context menu. */
-import { type Context, isAtLeast } from '../../../../../course/web-interface/action.ts';
-import { createCt } from '../../../../../course/web-interface/actions/guests/create-ct.ts';
-import { createVm } from '../../../../../course/web-interface/actions/guests/create-vm.ts';
-import { rebootNode, shutDownNode } from '../../../../../course/web-interface/actions/node/power.ts';
-import { showServiceLog } from '../../../../../course/web-interface/actions/node/services.ts';
-import { tasksOfNode } from '../../../../../shell/api/tasks.ts';
+import { type Context, isAtLeast } from '#course/web-interface/action.ts';
+import { createCt } from '#course/web-interface/actions/guests/create-ct.ts';
+import { createVm } from '#course/web-interface/actions/guests/create-vm.ts';
+import { rebootNode, shutDownNode } from '#course/web-interface/actions/node/power.ts';
+import { showServiceLog } from '#course/web-interface/actions/node/services.ts';
+import { tasksOfNode } from '#shell/api/tasks.ts';
 import type { Area, Part, Tool } from '../../panel.ts';
 import { taskTable } from '../../task-log.ts';
 import { pageOnDemand, windowOnDemand } from '../on-demand.ts';

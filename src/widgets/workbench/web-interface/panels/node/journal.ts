@@ -1,7 +1,7 @@
 /** The system log page and the service log window, which show the last lines of a node's journal. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import { formatEntry } from '../../../../../shell/programs/systemd/journal-text.ts';
-import { journalOf } from '../../../../../simulator/journal.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { formatEntry } from '#shell/programs/systemd/journal-text.ts';
+import { journalOf } from '#simulator/journal.ts';
 import type { Log, WindowContent } from '../../panel.ts';
 
 const LINES_MAX = 200;

@@ -1,6 +1,6 @@
 /** Builds a node's Summary page: its resource usage, CPU model and versions. */
-import { type Context, isAtLeast } from '../../../../../course/web-interface/action.ts';
-import { nodeStatus } from '../../../../../shell/api/node-status.ts';
+import { type Context, isAtLeast } from '#course/web-interface/action.ts';
+import { nodeStatus } from '#shell/api/node-status.ts';
 import { type Cell, factsTable, type Part } from '../../panel.ts';
 import { cpuText, uptimeText, usagePercentText } from '../../values.ts';
 

@@ -1,14 +1,14 @@
 /** A node's System menu: services, network, hosts and time. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import { applyNetwork, editInterface } from '../../../../../course/web-interface/actions/node/network.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { applyNetwork, editInterface } from '#course/web-interface/actions/node/network.ts';
 import {
   restartService,
   showServiceLog,
   startService,
   stopService,
-} from '../../../../../course/web-interface/actions/node/services.ts';
-import { networkRows, serviceRows } from '../../../../../shell/api/node-settings.ts';
-import { clockText, dateText, timezoneOf, wallTime } from '../../../../../simulator/os/wall-clock.ts';
+} from '#course/web-interface/actions/node/services.ts';
+import { networkRows, serviceRows } from '#shell/api/node-settings.ts';
+import { clockText, dateText, timezoneOf, wallTime } from '#simulator/os/wall-clock.ts';
 import { factsTable, type Part } from '../../panel.ts';
 
 export function serviceParts({ world, text, node }: Context): Part[] {

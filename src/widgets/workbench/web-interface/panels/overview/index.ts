@@ -1,7 +1,7 @@
 /** Registers the Search pages, the datacenter's Summary and the pages of resource pools. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import { poolsOf } from '../../../../../shell/api/pools.ts';
-import type { ResourceRow } from '../../../../../shell/api/resources.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { poolsOf } from '#shell/api/pools.ts';
+import type { ResourceRow } from '#shell/api/resources.ts';
 import { type Area, factsTable } from '../../panel.ts';
 import { resourcesTable } from './search.ts';
 import { summaryParts } from './summary.ts';

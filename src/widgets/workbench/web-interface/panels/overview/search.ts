@@ -1,6 +1,6 @@
 /** The Search page: a table of all resources, or of those in the selected folder. */
-import type { ResourceRow } from '../../../../../shell/api/resources.ts';
-import { splitList } from '../../../../../simulator/settings/values.ts';
+import type { ResourceRow } from '#shell/api/resources.ts';
+import { splitList } from '#simulator/settings/values.ts';
 import type { Table } from '../../panel.ts';
 import { isGuest, markOf, nameOf } from '../../tree/item.ts';
 import { NO_VALUE, uptimeText, usageBarCell } from '../../values.ts';

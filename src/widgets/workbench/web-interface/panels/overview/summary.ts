@@ -1,7 +1,7 @@
 /** Datacenter > Summary: Health, Guests, Resources, Nodes. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import { type ClusterStatusRow, clusterStatus } from '../../../../../shell/api/cluster-status.ts';
-import type { GuestResourceRow, NodeResourceRow, ResourceRow } from '../../../../../shell/api/resources.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { type ClusterStatusRow, clusterStatus } from '#shell/api/cluster-status.ts';
+import type { GuestResourceRow, NodeResourceRow, ResourceRow } from '#shell/api/resources.ts';
 import type { Part, Table, Tile, Tiles } from '../../panel.ts';
 import { isGuest } from '../../tree/item.ts';
 import { NO_VALUE, uptimeText, usageBarCell, usedOfTotalText, yesNoCell } from '../../values.ts';

@@ -1,15 +1,11 @@
 /** Node > Disks, and the S.M.A.R.T. window. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import {
-  initializeDisk,
-  showSmart,
-  wipeDisk,
-} from '../../../../../course/web-interface/actions/storage/disks.ts';
-import { type DiskRow, diskRows, partitionRows } from '../../../../../shell/api/disks.ts';
-import { attributesText, smartDisk } from '../../../../../shell/programs/block/smart-text.ts';
-import { cephClusterOf } from '../../../../../simulator/ceph/config.ts';
-import { findDisk } from '../../../../../simulator/hardware/disks.ts';
-import { bytesText } from '../../../../../simulator/os/format.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { initializeDisk, showSmart, wipeDisk } from '#course/web-interface/actions/storage/disks.ts';
+import { type DiskRow, diskRows, partitionRows } from '#shell/api/disks.ts';
+import { attributesText, smartDisk } from '#shell/programs/block/smart-text.ts';
+import { cephClusterOf } from '#simulator/ceph/config.ts';
+import { findDisk } from '#simulator/hardware/disks.ts';
+import { bytesText } from '#simulator/os/format.ts';
 import type { Part, Row, WindowContent } from '../../panel.ts';
 
 const TYPES = { ssd: 'SSD', hdd: 'Hard Disk', nvme: 'nvme' } as const;

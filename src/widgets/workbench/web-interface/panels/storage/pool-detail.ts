@@ -1,6 +1,6 @@
 /** The window with a pool's status and devices. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import { zfsPoolDetail } from '../../../../../shell/api/zfs-pool-detail.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { zfsPoolDetail } from '#shell/api/zfs-pool-detail.ts';
 import { factsTable, type Table, type WindowContent } from '../../panel.ts';
 import { healthCell } from './pool-health.ts';
 

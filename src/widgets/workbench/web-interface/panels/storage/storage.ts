@@ -1,24 +1,20 @@
 /** Datacenter > Storage, and the pages of one storage on a node. */
 
-import type { Context } from '../../../../../course/web-interface/action.ts';
+import type { Context } from '#course/web-interface/action.ts';
 import {
   contentName,
   storageTypeName,
   storageTypes,
-} from '../../../../../course/web-interface/actions/storage/storage-form.ts';
-import {
-  ADD_STORAGE,
-  editStorage,
-  removeStorage,
-} from '../../../../../course/web-interface/actions/storage/storages.ts';
-import { removeVolume } from '../../../../../course/web-interface/actions/storage/volumes.ts';
-import type { PageId } from '../../../../../course/web-interface/menus.ts';
-import { bytesText } from '../../../../../simulator/os/format.ts';
-import { storagesOf } from '../../../../../simulator/storage/config.ts';
-import { isShared } from '../../../../../simulator/storage/plugins.ts';
-import { storageRefusalText } from '../../../../../simulator/storage/texts.ts';
-import type { Content, Storage } from '../../../../../simulator/storage/types.ts';
-import { listVolumes } from '../../../../../simulator/storage/volumes.ts';
+} from '#course/web-interface/actions/storage/storage-form.ts';
+import { ADD_STORAGE, editStorage, removeStorage } from '#course/web-interface/actions/storage/storages.ts';
+import { removeVolume } from '#course/web-interface/actions/storage/volumes.ts';
+import type { PageId } from '#course/web-interface/menus.ts';
+import { bytesText } from '#simulator/os/format.ts';
+import { storagesOf } from '#simulator/storage/config.ts';
+import { isShared } from '#simulator/storage/plugins.ts';
+import { storageRefusalText } from '#simulator/storage/texts.ts';
+import type { Content, Storage } from '#simulator/storage/types.ts';
+import { listVolumes } from '#simulator/storage/volumes.ts';
 import { factsTable, type Part, type Tool } from '../../panel.ts';
 import { usagePercentText, yesNoCell } from '../../values.ts';
 

@@ -1,9 +1,9 @@
 /** Node > Disks > ZFS: the list of pools. */
-import type { Context } from '../../../../../course/web-interface/action.ts';
-import { createPool } from '../../../../../course/web-interface/actions/storage/create-pool.ts';
-import { destroyPool, showPool } from '../../../../../course/web-interface/actions/storage/pools.ts';
-import { zfsPoolRows } from '../../../../../shell/api/zfs-pools.ts';
-import { bytesText } from '../../../../../simulator/os/format.ts';
+import type { Context } from '#course/web-interface/action.ts';
+import { createPool } from '#course/web-interface/actions/storage/create-pool.ts';
+import { destroyPool, showPool } from '#course/web-interface/actions/storage/pools.ts';
+import { zfsPoolRows } from '#shell/api/zfs-pools.ts';
+import { bytesText } from '#simulator/os/format.ts';
 import type { Part } from '../../panel.ts';
 import { healthCell } from './pool-health.ts';
 
