@@ -7,14 +7,17 @@ import { chained } from '../pool-design/chain.ts';
 export type Step = Pick<PlanStep, 'kind' | 'purpose' | 'command'>;
 type Target = Pick<PlanTask, 'pool' | 'version'>;
 
+/** A removal copies data only from a data or special vdev, not from a log, cache or spare. */
 function copiesData(step: Step): boolean {
   return step.kind === 'remove' ? isEssential(step) : ['attach', 'expand', 'replace'].includes(step.kind);
 }
 
-/** The step's command, which returns only when its data has been copied. The option `-w` came with OpenZFS 2.0. */
+/** The step's command, which returns only when its data has been copied. */
 function stepCommand({ pool, version }: Target, step: Step): string {
   if (!copiesData(step)) return step.command;
+  // The option `-w` needs OpenZFS 2.0, and the model has no version between 0.8 and 2.1.
   if (isAtLeast(version, '2.1')) return step.command.replace(/^zpool \w+/, '$& -w');
+  // The first pause lets the copy start, so that `zpool status` shows it.
   return `${step.command} && sleep 10 && while zpool status ${pool} | grep -q 'in progress'; do sleep 10; done`;
 }
 

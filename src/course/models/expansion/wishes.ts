@@ -33,7 +33,7 @@ interface Situation {
   readonly size: number;
 }
 
-const isRefused = ({ attempts }: Change): boolean => attempts.some(({ result }) => !result.ok);
+export const isRefused = ({ attempts }: Change): boolean => attempts.some(({ result }) => !result.ok);
 
 function attach({ game, vdev, disk, size }: Situation): Change {
   const target = hasParity(vdev) ? vdevName(vdev) : (vdev.disks[0]?.name ?? '');
@@ -47,21 +47,20 @@ function convert({ game, vdevs, vdev, size }: Situation, layout: Layout): Change
   return runSync(plannedChange(game, taskOf(withDisks(game, [size]), wanted), [size]));
 }
 
+/** Tries each wish, or returns `false` if it does not apply to this pool. */
 const TRIALS: Readonly<Record<Exclude<WishKind, 'remove'>, (at: Situation) => Omit<Wish, 'kind'> | false>> = {
+  // Adds a single disk as a vdev to a pool with redundancy.
   single({ game, vdevs, disk, size }) {
+    if (poolSurvival(vdevs).guaranteed <= 0) return false;
     const move: Move = { verb: 'add', type: 'stripe', disks: [disk], isForced: false };
     const result = changeOf(game, [move], [size]).attempts[0]?.result;
     const warning = result?.ok === false ? result.message : undefined;
-    return (
-      poolSurvival(vdevs).guaranteed > 0 && {
-        ...changeOf(game, [{ ...move, isForced: true }], [size]),
-        warning,
-      }
-    );
+    return { ...changeOf(game, [{ ...move, isForced: true }], [size]), warning };
   },
-  // Where a RAIDZ can take one more disk, that is a way instead.
+  // Attaches a disk to a RAIDZ or dRAID. If ZFS accepts that, the tool lists it among the ways to grow instead.
   wider: (at) => hasParity(at.vdev) && isRefused(attach(at)) && attach(at),
   copy: (at) => at.vdev.layout.type === 'mirror' && attach(at),
+  // Adds a parity level, of which ZFS offers at most three.
   parity(at) {
     const { layout } = at.vdev;
     return 'parity' in layout && layout.parity < 3 && convert(at, { ...layout, parity: layout.parity + 1 });
@@ -71,14 +70,21 @@ const TRIALS: Readonly<Record<Exclude<WishKind, 'remove'>, (at: Situation) => Om
     disks.length > 1 && changeOf(game, [{ verb: 'detach', target: disks.at(-1)?.name ?? '' }]),
 };
 
-/** The wishes that apply to the game's current pool. `removed` names a vdev or a disk, and defaults to the last vdev. */
+/** Tries `zpool remove`. `removed` names a vdev or a disk, and defaults to the last vdev. */
+export function removalOf(game: Game, removed?: string): Change {
+  const { vdevs } = replayGame(game).pool;
+  const names = vdevs.flatMap((one) => [...one.disks.map(({ name }) => name), vdevName(one)]);
+  const target = names.find((name) => name === removed) ?? names.at(-1) ?? '';
+  return changeOf(game, [{ verb: 'remove', target }]);
+}
+
+/** The wishes that apply to the game's current pool. A pool in trouble, or with a full rack, gets only the removal. */
 export function wishesOf(game: Game, removed?: string): Wish[] {
   const { vdevs } = replayGame(game).pool;
   const { rack } = game.setup;
-  const names = vdevs.flatMap((one) => [...one.disks.map(({ name }) => name), vdevName(one)]);
-  const target = names.find((name) => name === removed) ?? names.at(-1) ?? '';
-  const removal: Wish = { kind: 'remove', ...changeOf(game, [{ verb: 'remove', target }]) };
-  const vdev = lowest(vdevs.filter(isData), ({ disks }) => (disks.length > 1 ? disks.length : maxRackSlots));
+  const removal: Wish = { kind: 'remove', ...removalOf(game, removed) };
+  const singleDisksLast = ({ disks }: PlanVdev): number => (disks.length > 1 ? disks.length : maxRackSlots);
+  const vdev = lowest(vdevs.filter(isData), singleDisksLast);
   if (!vdev || obstructionOf(game) || rack.length >= maxRackSlots) return [removal];
   const situation = { game, vdevs, vdev, disk: diskName(rack.length), size: smallestDiskBytes(vdev) };
   return WISH_KINDS.flatMap((kind) => {

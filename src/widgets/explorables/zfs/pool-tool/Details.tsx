@@ -1,4 +1,4 @@
-/** The contents of the two folds below the result: what to observe on a real pool, and the details behind the three values. */
+/** The pool tool's two collapsible sections: precautions for a real pool, and the details of the result. */
 import type { JSX } from 'preact';
 import { usableBytes } from '#course/models/expansion/capacity.ts';
 import { poolSurvival } from '#course/models/expansion/failure.ts';
@@ -30,7 +30,7 @@ export function sandboxStart({ setup, version, trouble }: Game): ZfsSandboxStart
   const vdevs = startOf(setup).pool.vdevs.map((vdev) => ({
     ...vdev,
     purpose: purposeOf(vdev),
-    ashift: isAuxiliary(vdev) ? 0 : vdev.ashift,
+    ashift: isAuxiliary(vdev) ? 0 : vdev.ashift, // 0 leaves out `-o ashift`.
   }));
   const checkpoint = trouble === 'checkpoint' ? [`zpool checkpoint ${POOL}`] : [];
   return { bench: { version, disks: setup.rack }, lines: [...poolSetupCommands(POOL, vdevs), ...checkpoint] };
@@ -43,17 +43,20 @@ function diskText(lang: Lang, disk: DrawnDisk): string {
   return `${name} (${notes.filter(Boolean).join(', ')})${labels && `: ${labels}`}`;
 }
 
-const OBSTACLES = ['raidz-present', 'not-mirrored', 'too-small', 'no-space'] as const;
+/** The reasons why a change cannot be undone that have an explanatory text. */
+const EXPLAINED_RULES = ['raidz-present', 'not-mirrored', 'too-small', 'no-space'] as const;
 
-/** The sentences under "Details" that explain the three values. */
-function factNotes(lang: Lang, { pool: { vdevs }, attempts, before, position }: GameView): string[] {
+/** Explains the result's usable space, which disks may fail, and whether the change can be undone. */
+function resultNotes(lang: Lang, { pool: { vdevs }, attempts, before, position }: GameView): string[] {
   const text = extraTexts(lang);
   const size = (bytes: number): string => diskSizeText(lang, bytes);
   const [usable, rewritten] = [usableBytes(vdevs), rewrittenBytes(vdevs)];
   const { guaranteed, best } = poolSurvival(vdevs);
   const reversal = before && wayBack(attempts, position.conditions);
-  const obstacle = OBSTACLES.find((rule) => reversal?.ok === false && rule === reversal.rule);
-  const hasAdded = attempts.some(({ move }) => move.verb === 'add' && isEssential(move));
+  const blockingRule = EXPLAINED_RULES.find((rule) => reversal?.ok === false && rule === reversal.rule);
+  const hasAddedVdev = attempts.some(({ move }) => move.verb === 'add' && isEssential(move));
+  const hasExpandedRaidz = attempts.some(({ result }) => result.ok && result.effect === 'expand');
+  const gainsByRewriting = size(usable) !== size(rewritten);
   const notes = [
     text('note.units', {
       size: size(usable),
@@ -61,13 +64,12 @@ function factNotes(lang: Lang, { pool: { vdevs }, attempts, before, position }: 
       listed: zfsSizeText(listedBytes(vdevs)),
       used: size(position.conditions.usedBytes),
     }),
-    size(usable) !== size(rewritten) && text('note.widened', { rewritten: size(rewritten) }),
+    gainsByRewriting && text('note.widened', { rewritten: size(rewritten) }),
     vdevs.some(({ purpose }) => purpose === 'special') && text('note.special'),
     best > guaranteed && text('note.best', { count: best }),
-    obstacle && text(`no.${obstacle}`),
-    reversal?.ok && hasAdded && text('yes.remapped'),
-    attempts.some(({ result }) => result.ok && result.effect === 'expand') &&
-      text('note.feature', { command: enableExpansion(POOL) }),
+    blockingRule && text(`no.${blockingRule}`),
+    reversal?.ok && hasAddedVdev && text('yes.remapped'),
+    hasExpandedRaidz && text('note.feature', { command: enableExpansion(POOL) }),
   ];
   return notes.filter((note) => typeof note === 'string');
 }
@@ -96,7 +98,7 @@ export function Details({ tool }: { readonly tool: Tool }): JSX.Element {
   const groups = groupsOf(lang, scene).filter(({ disks }) => disks.length > 0);
   return (
     <>
-      {factNotes(lang, scene).map((note) => (
+      {resultNotes(lang, scene).map((note) => (
         <p key={note}>{tool.named(note)}</p>
       ))}
       <p>{extraTexts(lang)('asTextHelp')}</p>

@@ -1,6 +1,6 @@
 /** The pool tool, opened on the removal of a vdev. With two mirrors, a lesson first asks for a prediction. */
 import type { JSX } from 'preact';
-import { wishesOf } from '#course/models/expansion/wishes.ts';
+import { isRefused, removalOf } from '#course/models/expansion/wishes.ts';
 import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';
@@ -17,15 +17,15 @@ interface Props {
 }
 
 /** The answers to choose from: the pool's usage in per cent. */
-const LIMITS = [50, 70, 90];
+const USED_PERCENTS = [50, 70, 90];
 
-/** Up to what usage can the pool lose its last vdev? The answer is known once the reader has gone beyond it. */
-export function removalGuess(lang: Lang, pool: Settings, { setup }: Settings): GuessProps {
+/** Asks at what usage ZFS refuses to remove the last vdev. The answer shows once the reader has set such a usage. */
+export function removalGuess(lang: Lang, initial: Settings, current: Settings): GuessProps {
   const isRefusedAt = (used: number): boolean =>
-    wishesOf({ ...pool, setup: { ...pool.setup, used } }).at(-1)?.attempts[0]?.result.ok === false;
+    isRefused(removalOf({ ...initial, setup: { ...initial.setup, used } }));
   return {
-    options: Object.fromEntries(LIMITS.map((used) => [used, toolTexts(lang)('guess', { used })])),
-    outcome: isRefusedAt(setup.used) ? LIMITS.find(isRefusedAt)?.toString() : undefined,
+    options: Object.fromEntries(USED_PERCENTS.map((used) => [used, toolTexts(lang)('guess', { used })])),
+    outcome: isRefusedAt(current.setup.used) ? USED_PERCENTS.find(isRefusedAt)?.toString() : undefined,
   };
 }
 
@@ -35,6 +35,7 @@ function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: Props): 
   return (
     <PoolTool
       lang={lang}
+      // Only with an `opening` state does the frame track the reader's first change, which the question waits for.
       codec={{ ...codec, opening: codec.initial }}
       extras={EXTRAS}
       guess={(settings) => removalGuess(lang, codec.initial, settings)}
