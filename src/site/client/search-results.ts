@@ -5,8 +5,8 @@ import { fillPlaceholders } from '../../i18n/placeholders.ts';
 import { plural } from '../../i18n/plural.ts';
 import { type Chapter, handOnLinks } from '../how-to/hand-on.ts';
 import { createSearch, type Hit } from '../search/engine.ts';
+import { chapterFor, forumWords } from '../search/external-search.ts';
 import type { SearchIndex } from '../search/index-file.ts';
-import { chapterFor, forumWords } from '../search/way-on.ts';
 
 /** The maximum number of results shown. Refining the query works better than scrolling. */
 const MAX_HITS = 12;

@@ -6,21 +6,26 @@ import { withoutLogPrefixes } from './query.ts';
 const PREFIX_LENGTH_MIN = 5;
 /** The forum finds only threads that have every word. */
 const FORUM_WORDS_MAX = 12;
-/** An address, a host name, a long number or id, a prompt, or a quoted name. These differ between clusters, and may be private. */
-const OWN_VALUE =
-  /\d[.:]\d+[.:]|::|@|(?<![a-z\d])\d{3}|\d{5}|^\W*['‘][^./]+['’]\W*$|\w\.[\w-]+\.\w|\.(?:lan|local|com|net|org|[a-z]{2})\W*$/i;
-/** A host name where a message expects one, if a digit or a hyphen shows that it is no ordinary word. */
+/** Words that differ between clusters, and may be private. */
+const PRIVATE_VALUES = [
+  /\d[.:]\d+[.:]|::|@/, // 192.0.2.5, 2001:db8::1, root@north
+  /(?<![a-z\d])\d{3}|\d{5}/i, // The id 100, but not the driver e1000e
+  /^\W*['‘][^./]+['’]\W*$/, // 'payroll', but not the file 'storage.cfg'
+  /\w\.[\w-]+\.\w|\.(?:lan|local|com|net|org|[a-z]{2})\W*$/i, // pbs.example.org, example.de
+];
+/** The name in `on host: payroll-1`. A digit or a hyphen shows that it is no ordinary word. */
 const HOST_NAME = /(?<=\b(?:host|node|on):? )[a-z]+[\d-]\S*/gi;
+const OUTER_PUNCTUATION = /^[^\p{L}\p{N}]+|[^\p{L}\p{N}]+$/gu;
 
-/** Returns the query's words without its own values. Of a path, only the file's name stays. */
+/** Returns the query's words without private values. Of a path, only the file's name stays. */
 function publicWords(query: string): readonly string[] {
   return withoutLogPrefixes(query)
     .replaceAll(HOST_NAME, '')
     .split(/\s+/)
-    .map((piece) => piece.replace(/\S*\/\S*\//, ''))
-    .filter((piece) => !OWN_VALUE.test(piece))
+    .map((piece) => piece.replace(/\S*\/\S*\//, '')) // /etc/pve/storage.cfg becomes storage.cfg
+    .filter((piece) => !PRIVATE_VALUES.some((pattern) => pattern.test(piece)))
     .flatMap((piece) => piece.split(/[()[\]]/))
-    .map((piece) => piece.replaceAll(/^[^\p{L}\p{N}]+|[^\p{L}\p{N}]+$/gu, ''))
+    .map((piece) => piece.replaceAll(OUTER_PUNCTUATION, ''))
     .filter((piece) => piece !== '');
 }
 

@@ -3,7 +3,7 @@ import chapters from '../../../../content/admin-guide.json' with { type: 'json' 
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
 import { handOnLinks } from '../../../../src/site/how-to/hand-on.ts';
 import { siteTexts } from '../../../../src/site/lang.ts';
-import { chapterFor, forumWords } from '../../../../src/site/search/way-on.ts';
+import { chapterFor, forumWords } from '../../../../src/site/search/external-search.ts';
 
 describe('the chapter for a query', () => {
   it.each([
