@@ -1,4 +1,4 @@
-/** Shows the reader's names in the fields and placeholders of the page. */
+/** Shows the names that the reader has entered, such as a node's or a pool's, in the page's fields and placeholders. */
 import { markOf, shellWords, wordFor } from '../../course/how-to/fill-command.ts';
 import { fieldNameOf } from '../../course/how-to/names.ts';
 import { toLang } from '../../i18n/language.ts';
@@ -14,7 +14,7 @@ export const text = guideTexts(toLang(document.documentElement.lang));
 export const labelOf = (name = ''): string =>
   document.querySelector(`[data-field="${fieldNameOf(name)}"] label`)?.textContent ?? name;
 
-/** Empty if the field is valid or empty. */
+/** The field's validation message. Empty if the field is valid or empty. */
 export function issueOf(form: NameForm, name: string): string {
   const { problem, other } = form.readings.get(name) ?? {};
   return problem ? text(`invalid.${problem}`, { other: labelOf(other) }) : '';
@@ -24,32 +24,31 @@ export function drawIssues(form: NameForm, controls: readonly Control[] = all<Co
   for (const control of controls) {
     const issue = issueOf(form, control.name);
     setAttribute(control, 'aria-invalid', String(issue !== ''));
-    const note = form.isCarried(control.name) ? text('names.carried') : '';
-    setText(document.getElementById(`${control.id}-issue`), issue || note);
+    const fromOtherGuide = form.isCarried(control.name) ? text('names.carried') : '';
+    setText(document.getElementById(`${control.id}-issue`), issue || fromOtherGuide);
   }
 }
 
-function drawWord(slot: HTMLElement, word: string | undefined): void {
+/** Without a word, the placeholder shows its label or a mark such as `{GUEST}`, and gets `data-open` as unfilled. */
+function drawPlaceholder(slot: HTMLElement, word: string | undefined): void {
   setText(slot, word ?? slot.dataset.label ?? markOf(slot.dataset.name ?? ''));
   slot.toggleAttribute('data-open', word === undefined);
 }
 
-/** Leaves out new messages, because most names are invalid while half typed. */
+/** Clears the validation messages of valid fields, but adds none, because most names are invalid while half typed. */
 export function drawNames(form: NameForm): void {
   const controls = all<Control>(CONTROLS);
   for (const control of controls) {
     const value = form.view.values[control.name] ?? '';
     if (control.value !== value) control.value = value;
   }
-  drawIssues(
-    form,
-    controls.filter(({ name }) => !issueOf(form, name)),
-  );
+  const validControls = controls.filter(({ name }) => !issueOf(form, name));
+  drawIssues(form, validControls);
   for (const slot of all('var[data-name]:not([data-template] *)'))
-    drawWord(slot, wordFor(slot.dataset.name ?? '', form));
+    drawPlaceholder(slot, wordFor(slot.dataset.name ?? '', form));
   for (const command of all('[data-template]')) {
     const words = shellWords(command.dataset.template ?? '', form);
-    for (const [index, slot] of all('var', command).entries()) drawWord(slot, words[index]);
+    for (const [index, slot] of all('var', command).entries()) drawPlaceholder(slot, words[index]);
   }
   showAll('[data-vm-only]', form.type !== 'ct');
   for (const field of all('.name-field'))

@@ -1,5 +1,8 @@
 /**
- * Stores an incident on the device, the names of another page in the tab, and a plan in the tab or, on request, in both.
+ * Stores what the reader enters on a page, on the device (`localStorage`) or in the tab (`sessionStorage`). A page `keeps`:
+ * - an `incident`, the answers and names that troubleshooting guides share: on the device;
+ * - a `plan`, the names chosen beforehand for one guide: in the tab and, on request, also on the device;
+ * - only `names` for its commands: in the tab.
  * Each change is applied to what is stored at that moment, so that tabs keep each other's entries.
  */
 import { isObject, parseJson } from '../../course/base/json.ts';
@@ -34,7 +37,7 @@ function parse(text: string | null): Saved | undefined {
 function merge(device: Entries = {}, tab: Entries = {}): Entries {
   const newer = Object.entries(tab).filter(([key, { at, usedAt }]) => {
     const other = device[key];
-    return !other || (at - other.at || usedAt - other.usedAt) > 0;
+    return !other || at > other.at || (at === other.at && usedAt > other.usedAt);
   });
   return { ...device, ...Object.fromEntries(newer) };
 }
@@ -43,7 +46,7 @@ export class EntryStore {
   entries: Entries = {};
   /** Whether the entries belong on the device. */
   isOnDevice = false;
-  /** Whether the device has refused them. */
+  /** Whether saving them on the device has failed. */
   isUnsaved = false;
   /** Whether the device holds another plan than this tab. */
   hasRival = false;
@@ -65,12 +68,14 @@ export class EntryStore {
   update(...changes: readonly ((entries: Entries) => Entries)[]): void {
     const tab = this.#inMemory ?? parse(readSessionStorage(this.#tabKey));
     const device = this.#keeps === 'names' ? undefined : parse(readStorage(this.#deviceKey));
-    const hasOwn = this.#keeps !== 'incident' && Object.values(tab?.entries ?? {}).some(({ value }) => value);
-    this.#id = (hasOwn ? tab?.id : device?.id) ?? this.#id;
-    this.isOnDevice = this.#keeps === 'incident' || device?.id === this.#id;
+    // All tabs share one incident. A tab adopts the device's plan only while it has no values itself.
+    const isIncident = this.#keeps === 'incident';
+    const hasOwnPlan = !isIncident && Object.values(tab?.entries ?? {}).some(({ value }) => value);
+    this.#id = (hasOwnPlan ? tab?.id : device?.id) ?? this.#id;
+    const applies = (saved: Saved | undefined): boolean => isIncident || saved?.id === this.#id;
+    this.isOnDevice = applies(device);
     this.hasRival = device !== undefined && !this.isOnDevice;
-    const isSamePlan = this.#keeps === 'incident' || tab?.id === this.#id;
-    this.entries = merge(this.isOnDevice ? device?.entries : {}, isSamePlan ? tab?.entries : {});
+    this.entries = merge(applies(device) ? device?.entries : {}, applies(tab) ? tab?.entries : {});
     for (const change of changes) this.entries = { ...this.entries, ...change(this.entries) };
     this.isUnsaved = false;
     if (Object.keys(this.entries).length > 0) this.#save();
