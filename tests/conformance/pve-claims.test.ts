@@ -18,7 +18,7 @@ describe.each(['de', 'en'])('a guide that says it was tried on the real programs
     (slug) => {
       const claims = claimsOf(slug, loadGuide(slug, lang), pageOf(slug, lang), recordings);
       expect(falseClaims(claims)).toEqual([]);
-      expect(claims.some(({ name, isMarked }) => name.startsWith('verdict') && !isMarked)).toBe(true);
+      expect(claims.some(({ name, isUntried }) => name.startsWith('verdict') && !isUntried)).toBe(true);
     },
   );
 

@@ -13,15 +13,15 @@ import {
 import { procedureOf, settingOf } from '../../../src/site/how-to/page-parts.ts';
 import { prefixesOf } from '../../../src/site/how-to/read-page.ts';
 import { commandPattern } from './command-pattern.ts';
-import { commandsOf, isEarlier, type PveEntry, type PveRecording } from './read.ts';
+import { commandsOf, followsOldGuides, type PveEntry, type PveRecording } from './read.ts';
 
-/** A verdict, folded case, `<Played>` or `<NotSimulated>`. */
+/** A part of a page that was tried or says that it was not: `<Verdict>`, a collapsible `<If>`, `<Played>` or `<NotSimulated>`. */
 export interface Claim {
   readonly line: number;
   /** Such as `verdict wait`, `fold STEP/CONDITION` or `played STEP`. */
   readonly name: string;
   /** Whether the page says that this was not tried. */
-  readonly isMarked: boolean;
+  readonly isUntried: boolean;
   /** What no recording holds. */
   readonly missing: readonly string[];
 }
@@ -34,27 +34,40 @@ interface Evidence {
   readonly recordings: readonly PveRecording[];
 }
 
-/**
- * A command must have been typed, with success unless its script allows a failure. If it changes something, it must
- * also have been typed or clicked in this very guide. Other commands made the edits for which the page opens an editor.
- */
-function missingOfAction({ command, script }: Action, { guide, own, all }: Evidence): readonly string[] {
-  const faults = [...script.matchAll(/^@ (fault [\w-]+)/gm)]
+/** A script's line such as `@ fault power-off PMX1`. Captures `fault power-off`. */
+const FAULT_LINE = /^@ (fault [\w-]+)/gm;
+/** A script's line such as `? PMX1# qm start 100`, whose command may fail. */
+const MAY_FAIL_LINE = /^\?/m;
+
+function missingFaults(script: string, { own }: Evidence): readonly string[] {
+  return [...script.matchAll(FAULT_LINE)]
     .map(([, fault = '']) => fault)
     .filter((fault) => !own.some((one) => one.kind === 'action' && one.text.startsWith(fault)));
-  if (!command) return faults;
+}
+
+/**
+ * A command must have been typed, with success unless its script allows a failure. If it changes something, it must
+ * also have been typed or clicked in this very guide.
+ */
+function isRecorded(command: string, script: string, { guide, own, all }: Evidence): boolean {
   const ownCommands = own.flatMap(commandsOf).map((one) => one.command);
-  const pattern = commandPattern(guide, command.text);
+  const pattern = commandPattern(guide, command);
+  // Recordings use no editor, so `nano FILE` is proved by a command that ends with the file, such as `sed -i … FILE`.
+  if (command.startsWith('nano '))
+    return ownCommands.some((one) => !isReadOnly(one) && pattern.test(`nano ${one.split(' ').at(-1)}`));
   // The exit status of a command that only reads, such as `grep`, is part of its answer.
-  const mayFail = /^\?/m.test(script) || isReadOnly(command.text);
+  const mayFail = MAY_FAIL_LINE.test(script) || isReadOnly(command);
+  // `killed` means that the shell ended before the command returned, which shows no failure.
   const hasFailed = (exit: number | string): boolean => exit !== 0 && exit !== 'killed';
   const isTyped = all.some(
     (one) => one.kind === 'command' && pattern.test(one.command) && (mayFail || !hasFailed(one.exit)),
   );
-  const isRecorded = command.text.startsWith('nano ')
-    ? ownCommands.some((one) => !isReadOnly(one) && pattern.test(`nano ${one.split(' ').at(-1)}`))
-    : isTyped && (isReadOnly(command.text) || ownCommands.some((one) => pattern.test(one)));
-  return isRecorded ? faults : [...faults, command.text];
+  return isTyped && (isReadOnly(command) || ownCommands.some((one) => pattern.test(one)));
+}
+
+function missingOfAction({ command, script }: Action, evidence: Evidence): readonly string[] {
+  const faults = missingFaults(script, evidence);
+  return !command || isRecorded(command.text, script, evidence) ? faults : [...faults, command.text];
 }
 
 const missingOfPlayed = (node: MdastNode, evidence: Evidence): readonly string[] =>
@@ -63,7 +76,7 @@ const missingOfPlayed = (node: MdastNode, evidence: Evidence): readonly string[]
   );
 
 function claimOf(node: MdastNode, step: string, evidence: Evidence): Claim | undefined {
-  const common = { line: lineOf(node), isMarked: attribute(node, 'untried') !== '' };
+  const common = { line: lineOf(node), isUntried: attribute(node, 'untried') !== '' };
   const followed = (name: string): Claim => {
     const isFound = evidence.own.some((one) => one.kind === 'followed' && `${one.what} ${one.name}` === name);
     return { ...common, name, missing: isFound ? [] : [`followed: ${name}`] };
@@ -85,38 +98,39 @@ function claimOf(node: MdastNode, step: string, evidence: Evidence): Claim | und
       const missing = evidence.recordings.some(({ name }) => name === recording)
         ? played.flatMap((one) => missingOfPlayed(one, evidence))
         : [`the recording '${recording}'`];
-      return { ...common, name: `unsimulated ${step}`, isMarked: recording === '', missing };
+      return { ...common, name: `unsimulated ${step}`, isUntried: recording === '', missing };
     }
     default:
       return undefined;
   }
 }
 
-/** The claims of a page, without those inside a marked part. The earlier run followed other texts, so it proves none. */
+/** The claims of a page, without those inside an untried or unsimulated part. */
 export function claimsOf(
   slug: string,
   guide: Guide,
   mdx: string,
   allRecordings: readonly PveRecording[],
 ): readonly Claim[] {
-  const recordings = allRecordings.filter(({ name }) => !isEarlier(name));
+  const recordings = allRecordings.filter(({ name }) => !followsOldGuides(name));
   const all = recordings.flatMap(({ entries }) => entries);
   const evidence = { guide, recordings, all, own: all.filter((one) => one.guide === slug) };
+  // The id of the latest step's heading. A guide's checks come before its first step.
   let step = 'checks';
   function visit(node: MdastNode): readonly Claim[] {
     if (isHeading(node, 3)) step = settingOf(node, 'id') ?? step;
     const claim = claimOf(node, step, evidence);
     const inner = childrenOf(node).flatMap(visit);
     if (!claim) return inner;
-    return claim.isMarked || componentOf(node) === 'NotSimulated' ? [claim] : [claim, ...inner];
+    return claim.isUntried || componentOf(node) === 'NotSimulated' ? [claim] : [claim, ...inner];
   }
   return procedureOf(mdxToMdast(mdx)).flatMap(visit);
 }
 
 /** Describes each claim that the recordings contradict. */
 export function falseClaims(claims: readonly Claim[]): readonly string[] {
-  return claims.flatMap(({ line, name, isMarked, missing }) => {
-    if (isMarked)
+  return claims.flatMap(({ line, name, isUntried, missing }) => {
+    if (isUntried)
       return missing.length > 0 ? [] : `Line ${line}, ${name}: it is recorded, so remove 'untried'.`;
     return missing.map((one) => `Line ${line}, ${name}: record \`${one}\`, or mark the part as 'untried'.`);
   });

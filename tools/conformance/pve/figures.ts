@@ -1,13 +1,15 @@
 /** The figures that only the recordings of Proxmox VE's tools have. */
 import type { PveFigures } from '../../../src/site/conformance/schema.ts';
 import type { ScenarioResult } from '../result.ts';
-import { isEarlier } from './read.ts';
+import { followsOldGuides } from './read.ts';
 
 export const PVE_FAMILY = 'pve';
 export const PVE_MANAGER_VERSION = '9.2.11';
 
 export function pveFigures(results: readonly ScenarioResult[]): PveFigures {
-  const steps = results.filter(({ scenario }) => !isEarlier(scenario)).flatMap((result) => result.steps);
+  const steps = results
+    .filter(({ scenario }) => !followsOldGuides(scenario))
+    .flatMap((result) => result.steps);
   const deciding = steps.flatMap((step) => (step.deciding?.length ? [step.deciding] : []));
   return {
     steps: steps.length,

@@ -22,6 +22,25 @@ const EVENTS = ['watchdog-reset', 'reboot', 'shutdown'] as const;
 const ENDINGS = ['interrupted', 'killed', 'off'] as const;
 const FOLLOWED = ['verdict', 'stop', 'resume', 'fold', 'procedure', 'day-after'] as const;
 
+/** `machines: containers` */
+const HEADER_LINE = /^([a-z]+): (.+)$/;
+/** `[12] PMX1# pvecm status`: the first line of an entry, with its second. The next four match what follows that. */
+const ENTRY_START = /^\[(\d+)\] (.+)$/s;
+/** `guide: node-down` */
+const GUIDE = /^guide: ([a-z][a-z-]*)$/;
+/** `PMX1# qm list`, `PMX1 rig# qm list` for a command that is not compared, or `PMX1 web: 101 → Migrate` */
+const COMMAND_OR_CLICKS = /^([\w.]+)(#| rig#| web:) (.+)$/;
+/** `PMX1 setup# qm start 100` */
+const SETUP = /^(\w+) setup# (.+)$/;
+/** `@ fault power-off PMX1`, `! reboot PMX1`, `// A note` or `followed: verdict wait` */
+const MARKED_ENTRY = /^(@|!|\/\/|followed:) ?(.*)$/;
+/** `| Quorate: Yes`, or `|` for an empty line */
+const OUTPUT_LINE = /^\|( |$)/;
+/** `< "Are you sure" yes`: a prompt and what was typed at it */
+const ANSWER_LINE = /^< "(.*?)"(?: (.*))?$/;
+/** `= 0 after 3 s` or `= interrupted after 60 s` */
+const EXIT_LINE = /^= (\w+) after (\d+) s$/;
+
 export interface HostCommand {
   readonly host: string;
   readonly command: string;
@@ -74,11 +93,11 @@ export type PveEntry =
   | (Position & { readonly kind: 'note'; readonly text: string });
 
 export interface PveRecording {
-  /** The path below the family's folder, without `.txt`, such as `node-down/wait`. */
+  /** The path below `tests/recordings/pve`, without `.txt`, such as `node-down/wait`. */
   readonly name: string;
   readonly title: string;
   readonly machines: (typeof MACHINES)[number];
-  /** A cluster of the guides' matrix, or `fresh`. A recording has either this or `continues`. */
+  /** A cluster of `labs/how-to/matrix.yaml`, or `fresh`. A recording has either this or `continues`. */
   readonly start?: string;
   /** The name of the recording whose state and clock this one takes over. */
   readonly continues?: string;
@@ -111,7 +130,7 @@ function parseSame(text: string): HostCommand[] | undefined {
 
 /** Parses the entries that take a single line. */
 function parseSingleLine(text: string, position: Position): PveEntry | undefined {
-  const [, mark, rest = ''] = /^(@|!|\/\/|followed:) ?(.*)$/.exec(text) ?? [];
+  const [, mark, rest = ''] = MARKED_ENTRY.exec(text) ?? [];
   const [first, ...words] = rest.split(' ');
   if (mark === '//') return { kind: 'note', ...position, text: rest };
   if (mark === '@' && words.length > 0) return { kind: 'action', ...position, text: rest };
@@ -121,7 +140,7 @@ function parseSingleLine(text: string, position: Position): PveEntry | undefined
   const what = oneOf(FOLLOWED, first);
   if (mark === 'followed:' && what && words.length > 0)
     return { kind: 'followed', ...position, what, name: words.join(' ') };
-  const [, host, command] = /^(\w+) setup# (.+)$/.exec(text) ?? [];
+  const [, host, command] = SETUP.exec(text) ?? [];
   return host && command ? { kind: 'setup', ...position, host, command } : undefined;
 }
 
@@ -132,15 +151,15 @@ function createEntryReader() {
   let clicks: Draft<WebEntry> | undefined;
   let guide: string | undefined;
 
-  function readHead(text: string, line: number, atS: number): boolean {
+  function startEntry(text: string, line: number, atS: number): boolean {
     clicks = undefined;
-    const [, slug] = /^guide: ([a-z][a-z-]*)$/.exec(text) ?? [];
+    const [, slug] = GUIDE.exec(text) ?? [];
     if (slug) {
       guide = slug === 'none' ? undefined : slug;
       return true;
     }
     const position = { line, atS, guide };
-    const [, host, mode, rest] = /^([\w.]+)(#| rig#| web:) (.+)$/.exec(text) ?? [];
+    const [, host, mode, rest] = COMMAND_OR_CLICKS.exec(text) ?? [];
     if (host && rest && mode === ' web:') {
       clicks = { kind: 'web', ...position, host, steps: rest, requests: [], seen: [], same: [] };
       entries.push(clicks);
@@ -167,17 +186,17 @@ function createEntryReader() {
     const same = text.startsWith('same: ') ? parseSame(text.slice('same: '.length)) : undefined;
     if (same) entry.same.push(...same);
     else if (text.startsWith('> ')) entry.requests.push(text.slice(2));
-    else if (/^\|( |$)/.test(text)) entry.seen.push(text.slice(2));
+    else if (OUTPUT_LINE.test(text)) entry.seen.push(text.slice(2));
     else return false;
     return true;
   }
 
   function readResult(entry: Draft<CommandEntry>, text: string): boolean {
-    const [, prompt, answer = ''] = /^< "(.*?)"(?: (.*))?$/.exec(text) ?? [];
-    const [, status = '', seconds] = /^= (\w+) after (\d+) s$/.exec(text) ?? [];
+    const [, prompt, answer = ''] = ANSWER_LINE.exec(text) ?? [];
+    const [, status = '', seconds] = EXIT_LINE.exec(text) ?? [];
     const exit = /^\d+$/.test(status) ? Number(status) : oneOf(ENDINGS, status);
     if (prompt !== undefined) entry.answers.push({ prompt, text: answer });
-    else if (/^\|( |$)/.test(text)) entry.output.push(text.slice(2));
+    else if (OUTPUT_LINE.test(text)) entry.output.push(text.slice(2));
     else if (exit === undefined) return false;
     else {
       Object.assign(entry, { exit, durationS: Number(seconds) });
@@ -188,8 +207,8 @@ function createEntryReader() {
 
   /** Returns whether the line was understood. */
   function read(text: string, line: number): boolean {
-    const [, seconds, head] = /^\[(\d+)\] (.+)$/s.exec(text) ?? [];
-    if (head) return readHead(head, line, Number(seconds));
+    const [, seconds, entry] = ENTRY_START.exec(text) ?? [];
+    if (entry) return startEntry(entry, line, Number(seconds));
     if (clicks) return readClicks(clicks, text);
     const command = running.at(-1);
     return command !== undefined && readResult(command, text);
@@ -198,11 +217,12 @@ function createEntryReader() {
   return { entries, running, read };
 }
 
-function describe(name: string, header: Header): Omit<PveRecording, 'entries'> {
+function checkHeader(name: string, header: Header): Omit<PveRecording, 'entries'> {
   const { case: title, machines: machinesText, began, ...rest } = header;
   const machines = oneOf(MACHINES, machinesText);
   const beganMs = began === undefined ? undefined : Date.parse(began);
-  if (!title || !machines || Number.isNaN(beganMs) || !rest.start === !rest.continues)
+  const hasOneOrigin = Boolean(rest.start) !== Boolean(rest.continues);
+  if (!title || !machines || !hasOneOrigin || Number.isNaN(beganMs))
     throw new Error(
       `${name}.txt:1: the header needs case, machines, either start or continues, and a valid date`,
     );
@@ -219,7 +239,7 @@ export function parsePveRecording(name: string, text: string): PveRecording {
   let isInHeader = true;
   for (const [index, raw] of text.split(/\r?\n/).entries()) {
     const line = raw.startsWith('|') ? raw : raw.trimEnd();
-    const [, key, value] = /^([a-z]+): (.+)$/.exec(line) ?? [];
+    const [, key, value] = HEADER_LINE.exec(line) ?? [];
     const field = isInHeader ? oneOf(HEADERS, key) : undefined;
     if (line === '') isInHeader = false;
     else if (field) header[field] = value;
@@ -228,7 +248,7 @@ export function parsePveRecording(name: string, text: string): PveRecording {
   }
   const [unfinished] = running;
   if (unfinished) throw new Error(`${name}.txt:${unfinished.line}: the command has no exit status`);
-  return { ...describe(name, header), entries };
+  return { ...checkHeader(name, header), entries };
 }
 
 /**
@@ -259,5 +279,5 @@ export function commandsOf(entry: PveEntry): readonly HostCommand[] {
   return entry.kind === 'command' && entry.isCompared ? [entry] : [];
 }
 
-/** Whether a recording is from the first run on real programs, which followed the guides of version 1.0.0. */
-export const isEarlier = (name: string): boolean => name.startsWith('earlier/');
+/** The recordings in `earlier/` follow guide texts that differ from the present ones, and are counted separately. */
+export const followsOldGuides = (name: string): boolean => name.startsWith('earlier/');
