@@ -31,6 +31,7 @@ function blocksAfter(part: Element | null | undefined, end: string | undefined):
 
 function drawCheck(check: HTMLElement, key: string, state: PartState, form: NameForm): void {
   const answer = state === 'open' || state === 'waiting' ? undefined : form.view.values[key];
+  // `CheckFrame.astro` renders a summary line for each answer, with the answer's value in `data-said`.
   for (const line of all('[data-said]', check)) line.toggleAttribute('hidden', line.dataset.said !== answer);
   for (const button of all<HTMLButtonElement>('.guide-answers > button', check))
     setAttribute(button, 'aria-pressed', button.value === answer ? 'true' : undefined);
@@ -73,10 +74,12 @@ export function guideDrawer(form: NameForm, unfolded: Unfolded): (state: GuideSt
     for (const part of new Set([...hidden, ...unwanted])) setHidden(part, unwanted.has(part));
     hidden = unwanted;
 
+    // `Confirm.astro` renders a reminder for each answer (`data-option`) to a check (`data-confirms`).
     for (const line of all('[data-confirms]')) {
       const { confirms = '', option } = line.dataset;
       line.toggleAttribute('hidden', parts.get(confirms) !== 'done' || form.view.values[confirms] !== option);
     }
+    // A step warns while the check that guards it is open. The build puts that check's key in `data-guard`.
     for (const note of all('[data-guard]'))
       note.toggleAttribute('hidden', parts.get(note.dataset.guard ?? '') !== 'open');
     for (const link of all<HTMLAnchorElement>('.guide-outline a')) {

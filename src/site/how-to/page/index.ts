@@ -6,9 +6,9 @@ import { text } from '../../names/draw.ts';
 import { form } from '../../names/page.ts';
 import { markCurrentSection } from '../../page/on-this-page.ts';
 import { guideDrawer, partAt, titleOf, type Unfolded } from './draw.ts';
-import { leadOn } from './lead-on.ts';
 import { closeAlert, drawEarlier, showAlert, watchStorage } from './notices.ts';
 import { focusOn, offerRepeats } from './repeat.ts';
+import { showNext } from './show-next.ts';
 
 /** A step can be very short, so it is current only near the top of the window. */
 const READING_LINE = 0.16;
@@ -33,7 +33,7 @@ function pressInItem(button: HTMLButtonElement, item: HTMLElement): void {
   if (button.matches('.guide-answers > *, .guide-tick > *')) {
     if (!form.store.isUnsaved) showAlert('');
     form.answer({ [key]: button.value || DONE });
-    leadOn(item, form.setup, before, state);
+    showNext(item, form.setup, before, state);
   } else if (button.matches('.guide-change, .guide-unfold')) {
     unfolded.checks.add(key);
     form.answer({ [key]: '' });

@@ -3,8 +3,8 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { withVerify } from '../../../../src/course/how-to/outline.ts';
 import { guideState } from '../../../../src/course/how-to/state.ts';
 import { guideDrawer, partAt } from '../../../../src/site/how-to/page/draw.ts';
-import { leadOn } from '../../../../src/site/how-to/page/lead-on.ts';
 import { drawEarlier, watchStorage } from '../../../../src/site/how-to/page/notices.ts';
+import { showNext } from '../../../../src/site/how-to/page/show-next.ts';
 import { drawNames } from '../../../../src/site/names/draw.ts';
 import { NameForm } from '../../../../src/site/names/form.ts';
 import { ALL_ANSWERS, setupOf } from '../../course/how-to/sample-page.ts';
@@ -121,7 +121,7 @@ it('says each tick, names the final check after the last, and moves the focus in
   const tick = (key: string) => {
     const before = state();
     form.answer({ [key]: 'done' });
-    leadOn(partAt(key), setup, before, state());
+    showNext(partAt(key), setup, before, state());
     expect(document.activeElement).toBe(partAt(key).querySelector('.guide-change'));
     return textOf('.names-status');
   };
