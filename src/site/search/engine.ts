@@ -97,12 +97,13 @@ export function createSearch(index: SearchIndex): (query: string) => readonly Hi
   return (input) => {
     const { typed, text, volumeKinds, quotations } = parseQuery(input);
     const form = messages.formOf(typed);
-    const read = form === 'ending' ? vocabulary.words : messages.subjectWords;
+    const read = form === 'ending-only' ? vocabulary.words : messages.subjectWords;
     const quoted = quotations.map(vocabulary.words).filter(({ length }) => length > 0);
     // To a reader, "replication exit code 255" means that replication failed.
-    const failure = (form === 'own' || form === 'terse') && messages.hasEnding(text) ? ' failed' : '';
+    const mayBeOwnWords = form === 'own-words' || form === 'maybe-printed';
+    const failure = mayBeOwnWords && messages.hasEnding(text) ? ' failed' : '';
     const { words, incidental } = wordsOf(text + failure, volumeKinds, read);
-    const matches = matchesOf(words, form === 'own');
+    const matches = matchesOf(words, form === 'own-words');
     const scored = [
       ...matches,
       ...incidental.map((word) => wordIndex.match(word, INCIDENTAL_WEIGHT)),
@@ -115,7 +116,7 @@ export function createSearch(index: SearchIndex): (query: string) => readonly Hi
     const clauses = fixed.map((clause) => unread.splice(0, vocabulary.words(clause).length));
     const phraseIn = createPhraseMatcher(
       clauses.filter(({ length }) => length > 0),
-      (label) => (isOtherVolume(label, volumeKinds) ? false : messages.isSameFile(label, typed)),
+      (label) => (isOtherVolume(label, volumeKinds) ? 'different' : messages.compareFiles(label, typed)),
     );
     const evidence = pages.flatMap(({ page, wording, contents, isDestructive }, id): Evidence[] => {
       const wordScore = scored.reduce((sum, { scores, weight }) => sum + weight * (scores.get(id) ?? 0), 0);
@@ -143,7 +144,7 @@ export function createSearch(index: SearchIndex): (query: string) => readonly Hi
       asksToRemove: words.some(means('remove')),
     });
     const isAnswered = ranked[0]?.isWeak === false;
-    const isUnknownMessage = !isAnswered && (form === 'printed' || form === 'ending');
+    const isUnknownMessage = !isAnswered && (form === 'printed' || form === 'ending-only');
     const list = isUnknownMessage ? messageList.map((page) => ({ page, isWeak: true })) : [];
     const near = ranked.filter(({ page }) => !list.some((one) => one.page === page));
     const hits = isAnswered ? ranked : [...near.slice(0, NEAR_HITS_MAX), ...list];

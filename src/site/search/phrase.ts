@@ -1,5 +1,6 @@
 /** Finds the wording of a query on a page. */
 import type { SearchPage } from './index-file.ts';
+import type { FileMatch } from './message.ts';
 import { withoutValues } from './query.ts';
 import { isMeaningful, type Vocabulary, type Word } from './vocabulary.ts';
 
@@ -116,11 +117,11 @@ export interface PhraseMatch {
 
 /**
  * @param clauses The query's words without values, split at punctuation.
- * @param isSameFile Settles whether a label matches by its path, or leaves that to its words.
+ * @param compareFiles Settles whether a label matches by its path, or leaves that to its words.
  */
 export function createPhraseMatcher(
   clauses: readonly Words[],
-  isSameFile: (label: string) => boolean | undefined,
+  compareFiles: (label: string) => FileMatch,
 ): (wording: Wording, isPageNamed: boolean) => PhraseMatch {
   const query = clauses.flat();
   const meaningful = query.filter(isMeaningful).length;
@@ -172,9 +173,9 @@ export function createPhraseMatcher(
     const lengths = labels.map(({ text, words, isMessage }) => {
       // A message that is only an ending, such as "failed: exit code 255", needs the page's subject beside it.
       const isLogged = isMessage && isInLog(words) && (isPageNamed || runIn(words).meaningful > 0);
-      const byFile = isSameFile(text);
-      if (byFile ?? isLogged) return words.length;
-      return byFile === false ? 0 : inLabel(words, isRemedy);
+      const file = compareFiles(text);
+      if (file === 'different') return 0;
+      return file === 'same' || isLogged ? words.length : inLabel(words, isRemedy);
     });
     const whole = lengths.filter((length, at) => isRemedy && length === labels[at]?.words.length);
     return {

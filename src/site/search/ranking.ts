@@ -1,4 +1,4 @@
-/** Orders the pages that share words with a query, and decides which of them fit. */
+/** Orders the pages that share words with a query, and decides which fit. `search-queries.txt` tests the thresholds. */
 import type { Fit } from './fit.ts';
 import type { PageKind, SearchPage } from './index-file.ts';
 import type { QueryForm } from './message.ts';
@@ -29,6 +29,7 @@ interface Ranked extends Evidence {
   readonly score: number;
 }
 
+/** A guide that only mentions a word, such as "watchdog", must rank below the lesson that explains it. */
 const KIND_WEIGHTS: Readonly<Record<PageKind, number>> = {
   lesson: 1.1,
   page: 0.9,
@@ -38,26 +39,29 @@ const KIND_WEIGHTS: Readonly<Record<PageKind, number>> = {
   lab: 0.55,
   term: 0.55,
 };
-/** Replaces the kind's weight for a guide or an error message that is about the query. */
+/** Replaces the kind's weight for a guide or an error message that is about the query, to outweigh a lesson. */
 const ANSWER_WEIGHT = 1.3;
-/** A page is about a query if its title and one label have this share of it. */
+/** A page is about a query if its title and one label have this share. Adding up labels lets unrelated guides lead. */
 const TOPIC_FIT_MIN = 0.75;
-/** With this share, the page is on a related topic, and one more sign makes it fit. */
+/** A page with this share is related, and one more sign makes it fit. It is low because queries have extra words. */
 const RELATED_FIT_MIN = 0.3;
 /** So many shared words are no coincidence, however much else the query says. */
 const TOPIC_WORDS_MIN = 3;
+/** A related page fits if a single label has more than this share, which is most of the query. */
 const LABEL_FIT_MIN = 0.5;
+/** Likeness is the product of two shares, so this asks that query and label have about two thirds of each other. */
 const LIKENESS_MIN = 0.4;
-/** A query that names a whole term of a page is about that page if the term is this share of it. */
+/** A query that names a whole term of a page is about it if the term is this share. The rest may be filler words. */
 const NAMED_FIT_MIN = 0.35;
-/** Without a page's wording, a printed message must be this much like one of its labels. */
+/** A printed message that no page quotes must be this much like a label, as unrelated messages share many words. */
 const PRINTED_LIKENESS_MIN = 0.7;
-/** A page on a related topic fits if its text has this share of the query. */
+/** A page on a related topic fits if its text has this share of the query. Any other needs it in one sentence. */
 const PAGE_FIT_MIN = 0.8;
 /** Below this share, a page is not even a weak hit. */
 const WEAK_FIT_MIN = 0.2;
-/** Pages that score below this share of the best score are dropped, because they only mention the words in passing. */
+/** Pages below this share of the best score are dropped, because over a hundred may mention a word in passing. */
 const SCORE_SHARE_MIN = 0.02;
+/** A page that lists the quoted message or term ranks above one that only has its words. */
 const LABEL_PHRASE_WEIGHT = 2;
 /** Up to this length, a phrase may be a common way to name a task, such as "replace a disk". */
 const COMMON_PHRASE_WORDS = 4;
@@ -87,9 +91,9 @@ function textFits({ page, fit, hasOtherSubject }: Evidence): boolean {
 
 /** Unrelated messages are made of the same few words, so sharing words with one is not enough. */
 function mayAnswer({ page, fit, phrase, isQuoted }: Evidence, form: QueryForm): boolean {
-  if (form === 'ending') return phrase.inWholeLabel > 0;
-  if (form === 'own' || isQuoted || phrase.inLabel + phrase.inText > 0) return true;
-  if (form === 'terse' && isNamed({ fit })) return true;
+  if (form === 'ending-only') return phrase.inWholeLabel > 0;
+  if (form === 'own-words' || isQuoted || phrase.inLabel + phrase.inText > 0) return true;
+  if (form === 'maybe-printed' && isNamed({ fit })) return true;
   const hasWords = fit.topicWords >= TOPIC_WORDS_MIN;
   if (page.kind === 'term' || fit.topicWords < 2 || (fit.topic < TOPIC_FIT_MIN && !hasWords)) return false;
   if (form === 'printed') return fit.likeness >= PRINTED_LIKENESS_MIN || (hasWords && fit.label === 1);
@@ -147,7 +151,7 @@ function withSafeLead(ranked: readonly Ranked[], intent: Intent): readonly Ranke
       (!one.isDestructive || isMeant(one, ranked, intent)));
   const candidates = ranked.filter(mayLead);
   const answers = candidates.filter(({ isWeak }) => !isWeak);
-  const leaders = intent.form !== 'own' && answers.length > 0 ? answers : candidates;
+  const leaders = intent.form !== 'own-words' && answers.length > 0 ? answers : candidates;
   // A weak hit that only shares many words must not hide the page whose term the query names.
   const lead = (leaders[0]?.isWeak && leaders.find(isNamed)) || leaders[0];
   if (!lead) return ranked;

@@ -3,6 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { createSearch } from '../../../../src/site/search/engine.ts';
 import type { PageKind, SearchIndex, SearchPage } from '../../../../src/site/search/index-file.ts';
+import { createMessageReader } from '../../../../src/site/search/message.ts';
+import { createVocabulary } from '../../../../src/site/search/vocabulary.ts';
 
 const LIST = 'how-to/error-messages/';
 const signs: Record<string, string> = parse(readFileSync('content/search.yaml', 'utf8')).messageSigns;
@@ -71,6 +73,50 @@ const index: SearchIndex = {
   ],
 };
 const search = createSearch(index);
+
+describe('the message reader', () => {
+  const { formOf, compareFiles } = createMessageReader(createVocabulary(index), index.messageSigns);
+
+  it.each(['error: no such pool', '11:02:13', 'pvesr[812]:', 'TASK ERROR:', '[TOTEM ]'])(
+    "takes the log mark in %s for output, even beside a reader's word",
+    (mark) => expect(formOf(`${mark} why`)).toBe('printed'),
+  );
+
+  it.each([
+    "bridge 'vmbr1'",
+    'failed: no quorum',
+    'not ready - no quorum',
+    'no quorum (500)',
+    'service vm:100',
+  ])('takes the punctuation in %s for output, beside a word for a failure', (text) =>
+    expect(formOf(`${text} missing`)).toBe('printed'),
+  );
+
+  it.each([
+    ["bridge 'vmbr1' does not exist", 'printed'],
+    ['cannot change the address', 'maybe-printed'],
+    ['unable to migrate', 'maybe-printed'],
+    ['Permission denied', 'ending-only'],
+    ['got timeout', 'ending-only'],
+    ['failed: exit code', 'ending-only'],
+    ["why can't I change the address", 'own-words'],
+    ["bridge 'vmbr1'", 'own-words'],
+    ['bridge missing', 'own-words'],
+    ['[SOLVED] no quorum', 'own-words'],
+  ])('reads %s as %s', (query, form) => expect(formOf(query)).toBe(form));
+
+  it.each([
+    ['/etc/pve/nodes: Permission denied', 'touch /etc/pve/nodes: permission denied', 'same'],
+    ['/etc/pve/nodes: Permission denied', '/etc/pve/user.cfg: Permission denied', 'undecided'],
+    ['/etc/pve/nodes: Permission denied', '/etc/hosts: Permission denied', 'different'],
+    ['/dev/sdb: Permission denied', '/dev/sdc: Permission denied', 'undecided'],
+    ['/dev/sdb: Permission denied', 'Permission denied', 'different'],
+    ['wipe /dev/sdb: Permission denied', 'Permission denied', 'undecided'],
+    ['/dev/sdb is missing', '/etc/hosts is missing', 'undecided'],
+  ])('compares the files of %s and %s: %s', (label, query, match) => {
+    expect(compareFiles(label, query)).toBe(match);
+  });
+});
 
 describe('a message that no page has', () => {
   const UNKNOWN = [
