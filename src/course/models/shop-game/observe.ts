@@ -10,8 +10,10 @@ import { NODES, type NodeName } from './game.ts';
 import { CUSTOMER_S, type NodeView, otherNode, type Snapshot } from './rounds.ts';
 
 const CUSTOMER_MS = CUSTOMER_S * 1000;
+/** A customer comes in the middle of each interval. */
+const ARRIVAL_MS = CUSTOMER_MS / 2;
 /** When each of the eight orders before the first move was confirmed. */
-const FIRST_ORDERS_MS = Array.from({ length: 8 }, (_, at) => START_MS - (7.5 - at) * CUSTOMER_MS);
+const FIRST_ORDERS_MS = [8, 7, 6, 5, 4, 3, 2, 1].map((ago) => START_MS - ago * CUSTOMER_MS + ARRIVAL_MS);
 
 /** Whether the node's watchdog has reset it, and it has not finished booting. */
 function isResetting({ os, events }: ShellWorld, node: NodeName): boolean {
@@ -35,7 +37,7 @@ function shopOn(world: ShellWorld, node: NodeName, owner: NodeName): NodeView['s
   return guest.phase === 'up' || guest.isHanging ? 'stuck' : 'booting';
 }
 
-const numbersOf = (confirmedMs: readonly number[]): number[] => confirmedMs.map((_, at) => at + 1);
+const orderNumbers = (confirmedMs: readonly number[]): number[] => confirmedMs.map((_, at) => at + 1);
 
 /** What a node's disks hold. A replication run replaces that with what the other node had at its start. */
 function dataOn(world: ShellWorld, node: NodeName, { nodes, confirmedMs }: Snapshot) {
@@ -52,7 +54,7 @@ function dataOn(world: ShellWorld, node: NodeName, { nodes, confirmedMs }: Snaps
 
 const BEFORE_START: Snapshot = {
   nodes: {
-    PMX1: { state: 'on', syncedMs: 0, orders: numbersOf(FIRST_ORDERS_MS) },
+    PMX1: { state: 'on', syncedMs: 0, orders: orderNumbers(FIRST_ORDERS_MS) },
     PMX2: { state: 'on', syncedMs: 0, orders: [] },
   },
   owner: 'PMX1',
@@ -66,23 +68,25 @@ const BEFORE_START: Snapshot = {
 export function observe(world: ShellWorld, before = BEFORE_START): Snapshot {
   // A node without quorum may have an outdated configuration.
   const quorate = NODES.find((node) => isWritable(world, node));
-  const owner =
-    NODES.find((node) => quorate && findGuest(world, quorate, GUEST)?.node === node) ?? before.owner;
+  const ownerName = quorate && findGuest(world, quorate, GUEST)?.node;
+  const owner = NODES.find((node) => node === ownerName) ?? before.owner;
   const open = NODES.filter((node) => shopOn(world, node, owner) === 'open');
-  const hasCustomer = world.kernel.nowMs % CUSTOMER_MS === CUSTOMER_MS / 2;
+  const hasCustomer = world.kernel.nowMs % CUSTOMER_MS === ARRIVAL_MS;
+  const orderNumber = before.confirmedMs.length + 1;
   // Two open shops take turns.
-  const seller = hasCustomer ? open[before.confirmedMs.length % open.length] : undefined;
+  const seller = hasCustomer && open.length > 0 ? open[(orderNumber - 1) % open.length] : undefined;
   const confirmedMs = seller ? [...before.confirmedMs, world.kernel.nowMs] : before.confirmedMs;
   const viewOf = (node: NodeName): NodeView => {
     const data = dataOn(world, node, before);
-    const orders = node === seller ? [...data.orders, confirmedMs.length] : data.orders;
+    const orders = node === seller ? [...data.orders, orderNumber] : data.orders;
     return { ...data, orders, state: stateOf(world, node), shop: shopOn(world, node, owner) };
   };
   const nodes = { PMX1: viewOf('PMX1'), PMX2: viewOf('PMX2') };
-  const lacking = (holders: readonly NodeName[]) =>
-    numbersOf(confirmedMs).filter((order) => !holders.some((node) => nodes[node].orders.includes(order)));
-  const lost = lacking(NODES);
-  const missing = (open.length > 0 ? lacking(open) : before.missing).filter((order) => !lost.includes(order));
+  const ordersNotOn = (holders: readonly NodeName[]) =>
+    orderNumbers(confirmedMs).filter((order) => !holders.some((node) => nodes[node].orders.includes(order)));
+  const lost = ordersNotOn(NODES);
+  const notInShop = open.length > 0 ? ordersNotOn(open) : before.missing;
+  const missing = notInShop.filter((order) => !lost.includes(order));
   const turnedAway = before.turnedAway + Number(hasCustomer && !seller);
   return { nodes, owner, confirmedMs, turnedAway, missing, lost };
 }

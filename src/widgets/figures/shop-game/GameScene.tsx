@@ -35,7 +35,7 @@ import {
   ToneSign,
   WIDTHS,
 } from '../authoring.ts';
-import { customersAt, diskOf, insideOf, lanY, qdeviceAt, routeOf, serverOf } from './layout.ts';
+import { CUSTOMERS, diskOf, INSIDE, LAN_Y, QDEVICE, routeOf, serverOf } from './layout.ts';
 
 const ORDERS_SHOWN = 4;
 const SHUTTERS = { open: 1, stuck: 1, booting: 0.4, stopped: 0 } as const;
@@ -50,7 +50,7 @@ interface StateProps {
 
 function Node({ lang, layout, game, snapshot, node }: StateProps & { readonly node: NodeName }) {
   const { state, shop, orders } = snapshot.nodes[node];
-  const inside = insideOf(layout);
+  const inside = INSIDE[layout];
   // The shop keeps its lost orders in view, and leaves a place for its newest one.
   const lost = node === snapshot.owner ? snapshot.lost.slice(Math.sign(orders.length) - ORDERS_SHOWN) : [];
   const shown = [...lost, ...orders.slice(lost.length - ORDERS_SHOWN)].toSorted((a, b) => a - b);
@@ -95,7 +95,7 @@ const Parts = memoized((props: StateProps) => {
     const { kind } = partOf(id);
     const isBroken = broken.includes(id);
     if (kind === 'node') return null;
-    if (kind === 'qdevice') return <QDevice key={id} {...qdeviceAt(layout)} isOff={isBroken} />;
+    if (kind === 'qdevice') return <QDevice key={id} {...QDEVICE[layout]} isOff={isBroken} />;
     if (kind === 'disk')
       return <Disk key={id} {...diskOf(layout, id)} state={isBroken ? 'broken' : 'present'} />;
     return (
@@ -110,11 +110,11 @@ const Parts = memoized((props: StateProps) => {
   };
   return (
     <>
-      <path d={`M8 ${lanY(layout)}H${WIDTHS[layout] - 8}`} stroke="var(--line-strong)" stroke-width={5} />
-      <Label x={WIDTHS[layout] / 2} y={lanY(layout) + 20} colour="muted">
+      <path d={`M8 ${LAN_Y[layout]}H${WIDTHS[layout] - 8}`} stroke="var(--line-strong)" stroke-width={5} />
+      <Label x={WIDTHS[layout] / 2} y={LAN_Y[layout] + 20} colour="muted">
         LAN
       </Label>
-      <Customers {...customersAt(layout)} areTurnedAway={!openNodeOf(snapshot)} />
+      <Customers {...CUSTOMERS[layout]} areTurnedAway={!openNodeOf(snapshot)} />
       {NODES.map((node) => (
         <Node key={node} {...props} node={node} />
       ))}
@@ -138,7 +138,7 @@ export function GameScene({ time, ordering, copying, ...state }: Props) {
   const areBothUp = NODES.every((node) => ['on', 'blocked'].includes(snapshot.nodes[node].state));
   const openOn = openNodeOf(snapshot);
   const lanCable = whole.find((id) => partOf(id).kind === 'lan' && partOf(id).node === openOn);
-  const entrance = { x: customersAt(layout).x, y: lanY(layout) };
+  const entrance = { x: CUSTOMERS[layout].x, y: LAN_Y[layout] };
   return (
     <>
       <Parts {...state} />
