@@ -8,6 +8,7 @@ import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { isDataSaverOn } from '../../ui/browser/data-saver.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { initialPart } from '../../ui/frame/saved-part.ts';
@@ -35,6 +36,7 @@ export interface ScriptSource {
 export interface DemoSource extends ScriptSource {
   readonly scene: string;
   readonly scenario: string | Start;
+  /** The ids and titles of all steps. */
   readonly outline: readonly OutlineStep[];
   /** Index of the first step. */
   readonly from: number;
@@ -59,19 +61,25 @@ export function stepFilesOf({ lang, stepFolder }: ScriptSource): StepFiles | und
   return stepFolder ? stepFilesAt(pagePath(lang, stepFolder)) : undefined;
 }
 
+/** The index of the step that the link names, or else of the first shown step at or after `from`. */
+function initialStepIndex(source: DemoSource, link: Fields | undefined): number {
+  const { outline, from, part: lessonStepIds } = source;
+  const version = versionOf(outline, link, lessonStepIds);
+  const shownIndexes = chosenIndexes(outline, planOfVersion(version, lessonStepIds).steps);
+  return openingOf(outline, link)?.stepIndex ?? shownIndexes.find((index) => index >= from) ?? from;
+}
+
 /** Loads everything for the initial step, in parallel with the simulator. */
-function loadOpening(source: DemoSource, files: StepFiles): Promise<unknown> {
-  const { scene, outline, from, part } = source;
-  const saved = initialPart(scene);
-  const fields = saved.kind === 'fields' ? saved.fields : undefined;
-  if (fields?.run !== undefined) return loadAllPrograms();
-  const plan = planOfVersion(versionOf(outline, fields, part), part);
-  const first = chosenIndexes(outline, plan.steps).find((index) => index >= from) ?? from;
-  const form = initialInputMode(fields);
+function loadInitialStep(source: DemoSource, files: StepFiles): Promise<unknown> {
+  const savedOrLinked = initialPart(source.scene);
+  const link = savedOrLinked.kind === 'fields' ? savedOrLinked.fields : undefined;
+  // A recorded run is replayed, which needs the programs instead of a snapshot.
+  if (link?.run !== undefined) return loadAllPrograms();
+  const inputMode = initialInputMode(link);
   return Promise.all([
-    files(stepFileName(form, openingOf(outline, fields)?.stepIndex ?? first)),
+    files(stepFileName(inputMode, initialStepIndex(source, link))),
     importWithRetry(() => loadScript(source)),
-    form === 'click' &&
+    inputMode === 'click' &&
       importWithRetry(() =>
         Promise.all([import('./click-mode.tsx'), import('../../workbench/browser-view/index.ts')]),
       ),
@@ -89,7 +97,7 @@ export function openDemoScene(source: DemoSource): ClusterScene {
     ...(files && {
       programs: 'on-demand',
       loadWorld: () => files(START_FILE),
-      loadMore: () => loadOpening(source, files),
+      loadMore: () => loadInitialStep(source, files),
     }),
   });
 }

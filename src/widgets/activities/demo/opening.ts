@@ -12,9 +12,9 @@ export type Version = (typeof VERSIONS)[number];
 
 export type OpeningPosition = Pick<PlaybackStatus, 'stepIndex' | 'phase'>;
 
-/** The short version has the webinar's steps or, in a lesson, the ids in `part`. */
-export function planOfVersion(version: Version, part?: readonly string[]): DemoPlan {
-  return version === 'short' ? { steps: part ?? planOfDeck('webinar').steps } : {};
+/** The short version has the webinar's steps or, in a lesson, the lesson's. */
+export function planOfVersion(version: Version, lessonStepIds?: readonly string[]): DemoPlan {
+  return version === 'short' ? { steps: lessonStepIds ?? planOfDeck('webinar').steps } : {};
 }
 
 /** Parses the opening position from link fields. Returns undefined if they name no step of this script. */
@@ -50,11 +50,11 @@ export function isDamagedOpening(steps: readonly OutlineStep[], fields: Fields |
 export function versionOf(
   steps: readonly OutlineStep[],
   fields: Fields | undefined,
-  part?: readonly string[],
+  lessonStepIds?: readonly string[],
 ): Version {
   const opening = openingOf(steps, fields);
   const isShort = opening
-    ? chosenIndexes(steps, planOfVersion('short', part).steps).includes(shownIndex(opening))
+    ? chosenIndexes(steps, planOfVersion('short', lessonStepIds).steps).includes(shownIndex(opening))
     : fields?.run === undefined;
   return isShort && fields?.version !== 'whole' ? 'short' : 'whole';
 }
