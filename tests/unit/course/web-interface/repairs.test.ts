@@ -82,6 +82,19 @@ describe('Network', async () => {
     expect(clickLines(command, clicker.stage.world, 'en')).toEqual([]);
   });
 
+  test('a sed script that replaces an address is an edit of the interface that has it', () => {
+    const recognize = (script: string) =>
+      editInterface.recognize?.(
+        { host: 'PMX1', words: ['sed', '-i', script, '/etc/network/interfaces'] },
+        clicker.stage.world,
+      );
+    expect(recognize(`s/${addresses().eno3}\\b/10.10.20.22/`)).toMatchObject([
+      { row: 'eno3', values: { cidr: '10.10.20.22/24' } },
+    ]);
+    expect(recognize('s/10.9.9.9/10.10.20.22/')).toBeUndefined();
+    expect(recognize('s/eno/ens/')).toBeUndefined();
+  });
+
   test('an edit changes only its own interface, and only once it is applied', () => {
     const before = addresses();
     edit(`${before.eno2}/24`);
