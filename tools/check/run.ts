@@ -1,7 +1,8 @@
-/** `npm run check`: runs all static checks. With `--styles PATH…`, it only lists what the style check counts there. */
+/**
+ * `npm run check`: runs all static checks but those named by `--skip NAME`. With `--styles PATH…`, it only lists what the
+ * style check counts there.
+ */
 import { spawn } from 'node:child_process';
-import { checkLessonWords } from './lesson-words.ts';
-import { checkQuizzes } from './quizzes.ts';
 import { type CheckResult, checkSizes } from './sizes.ts';
 import { checkSpelling } from './spelling.ts';
 import { checkStyles, listOwnStyles } from './styles.ts';
@@ -32,23 +33,27 @@ function commandCheck(command: string, args: readonly string[]): () => Promise<C
 const npxCheck = (...args: string[]) => commandCheck('npx', args);
 const astroCheck = (...args: string[]) => commandCheck('node', ['tools/astro/run.ts', ...args]);
 
-/**
- * Type-checks with `tsc`, and only the Astro components with `astro check`, which is slow because it queries a
- * language server for each file.
- */
-async function checkTypes(): Promise<CheckResult> {
-  const generated = await astroCheck('sync')();
-  if (!generated.ok) return generated;
-  const results = await Promise.all([
-    npxCheck('tsc')(),
-    astroCheck('check', '--noSync', '--tsconfig', 'tools/check/tsconfig.astro.json')(),
-  ]);
-  const failed = results.filter(({ ok }) => !ok);
-  return { ok: failed.length === 0, lines: failed.flatMap(({ lines }) => lines) };
-}
+let generatedTypes: Promise<CheckResult> | undefined;
+
+/** Runs a check once Astro has written the types of the content to `.astro/`. */
+const withGeneratedTypes = (check: () => Promise<CheckResult>) => async (): Promise<CheckResult> => {
+  generatedTypes ??= astroCheck('sync')();
+  const generated = await generatedTypes;
+  return generated.ok ? check() : generated;
+};
 
 const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckResult> }[] = [
-  { name: 'types', run: checkTypes },
+  {
+    name: 'types',
+    run: withGeneratedTypes(
+      npxCheck('tsc', '--incremental', '--tsBuildInfoFile', 'node_modules/.cache/tsc.json'),
+    ),
+  },
+  {
+    // `astro check` gets only the components, because it queries a language server for each file.
+    name: 'types of components',
+    run: withGeneratedTypes(astroCheck('check', '--noSync', '--tsconfig', 'tools/check/tsconfig.astro.json')),
+  },
   { name: 'format and lint', run: npxCheck('biome', 'check', '--error-on-warnings') },
   {
     name: 'layers and circles',
@@ -58,13 +63,23 @@ const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckRes
   { name: 'files that only tests use', run: npxCheck('knip', '--no-progress', '--production', '--files') },
   { name: 'file sizes', run: checkSizes },
   { name: 'shared styles', run: checkStyles },
-  { name: 'lessons', run: checkLessonWords },
-  { name: 'questions', run: checkQuizzes },
+  { name: 'lessons', run: async () => (await import('./lesson-words.ts')).checkLessonWords() },
+  { name: 'questions', run: async () => (await import('./quizzes.ts')).checkQuizzes() },
   { name: 'spelling', run: checkSpelling },
 ];
 
+const skipped = process.argv.filter((_, index) => process.argv[index - 1] === '--skip');
+const unknown = skipped.find((name) => !CHECKS.some((check) => check.name === name));
+if (unknown !== undefined) {
+  console.error(
+    `There is no check '${unknown}'. The checks are: ${CHECKS.map(({ name }) => name).join(', ')}.`,
+  );
+  process.exit(2);
+}
+const chosen = CHECKS.filter(({ name }) => !skipped.includes(name));
+
 /** The checks run in parallel, because most are separate single-threaded programs. */
-const results = await Promise.all(CHECKS.map(async ({ name, run }) => ({ name, ...(await run()) })));
+const results = await Promise.all(chosen.map(async ({ name, run }) => ({ name, ...(await run()) })));
 
 for (const { name, ok, lines } of results) {
   console.log(`${ok ? '✓' : '✗'} ${name}`);
@@ -72,6 +87,6 @@ for (const { name, ok, lines } of results) {
 }
 const failed = results.filter(({ ok }) => !ok).length;
 console.log(
-  failed === 0 ? `All ${CHECKS.length} checks passed.` : `${failed} of ${CHECKS.length} checks failed.`,
+  failed === 0 ? `All ${chosen.length} checks passed.` : `${failed} of ${chosen.length} checks failed.`,
 );
 process.exitCode = failed === 0 ? 0 : 1;

@@ -2,6 +2,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { ensureChromium } from '../browser/chromium.ts';
 import { findFirefox, findNginx, findWebKit } from '../browser/programs.ts';
+import type { Selection } from './changed/select.ts';
 import { NODE_FLAGS } from './node-flags.ts';
 import type { Stage, Step } from './steps.ts';
 
@@ -14,10 +15,11 @@ export function vitest(name: string, mode: string, filters: readonly string[] = 
 /** Playwright's workers inherit the flags. */
 const PLAYWRIGHT = `node ${NODE_FLAGS.join(' ')} node_modules/@playwright/test/cli.js`;
 
-function playwright(name: string, options = ''): Step {
+function playwright(name: string, options: string, ...moreReporters: readonly string[]): Step {
+  const reporters = ['list', './tools/test/playwright-times.ts', ...moreReporters].join(',');
   return {
     name,
-    command: `${PLAYWRIGHT} test ${options} --reporter list,./tools/test/playwright-times.ts`,
+    command: `${PLAYWRIGHT} test ${options} --reporter ${reporters}`,
     prepare() {
       ensureChromium();
       // The tests of prerendering need this one.
@@ -25,6 +27,9 @@ function playwright(name: string, options = ''): Step {
     },
   };
 }
+
+const browserTests = (name: string, options = ''): Step =>
+  playwright(name, options, './tools/test/playwright-visits.ts');
 
 const EXPORT = 'node build/npm/quorate.js export';
 const OPERATOR_LINKS = '--legal-notice https://example.org/impressum --privacy /datenschutz.html';
@@ -34,7 +39,7 @@ const CHECKS: Step = { name: 'checks', command: 'node tools/check/run.ts' };
 export const UNIT_TESTS = vitest('unit tests', 'main');
 export const SWEEPS = vitest('sweeps and fuzzing', 'slow');
 const BUILD: Step = { name: 'site', command: 'node tools/start/run.ts' };
-const BROWSER_TESTS = playwright('browser tests');
+const BROWSER_TESTS = browserTests('browser tests');
 
 /** The build from which a whole run takes its sites and packages. */
 const ARCHIVE: Step = {
@@ -55,19 +60,48 @@ const PACKAGES: readonly Step[] = [
 const EXPORTED_SITE: Step = { name: 'site from the archive', command: `rm -rf dist && ${EXPORT} dist` };
 const RELEASE_TESTS = playwright('release tests', RELEASE_CONFIG);
 
+export const WHOLE_RUN: readonly Stage[] = [
+  [
+    [CHECKS, UNIT_TESTS, SWEEPS],
+    [ARCHIVE, ...PACKAGES, EXPORTED_SITE],
+  ],
+  [BROWSER_TESTS],
+  [RELEASE_TESTS],
+];
+
+/**
+ * The part of the whole run that `selection` names. Its steps have names of their own, so that their times do not
+ * replace those of the whole run. `skipFile` lists the browser tests to leave out.
+ */
+export function chosenStages(selection: Selection, skipFile: string): readonly Stage[] {
+  const { skippedChecks, unitTests, exercises = [], releaseTests } = selection;
+  const skips = skippedChecks.map((name) => ` --skip "${name}"`).join('');
+  const isSweep = (file: string): boolean => file.includes('.slow.test.');
+  const vitestSteps = (name: string, mode: string, files: readonly string[]): Step[] =>
+    files.length > 0 ? [{ ...vitest(name, mode, files), env: { TEST_EXERCISES: exercises.join(',') } }] : [];
+  const files = [...unitTests.keys()];
+  const logic = [
+    { ...CHECKS, command: CHECKS.command + skips },
+    ...vitestSteps(
+      'chosen unit tests',
+      'main',
+      files.filter((file) => !isSweep(file)),
+    ),
+    ...vitestSteps('chosen sweeps', 'slow', files.filter(isSweep)),
+  ];
+  const needsBrowser = selection.browserTests.size > 0;
+  const browser = browserTests('chosen browser tests', `--test-list-invert ${skipFile} --pass-with-no-tests`);
+  if (releaseTests.size === 0) return needsBrowser ? [[logic, BUILD], [browser]] : [[logic]];
+  const release = playwright('chosen release tests', [RELEASE_CONFIG, ...releaseTests.keys()].join(' '));
+  return [[logic, [ARCHIVE, ...PACKAGES, EXPORTED_SITE]], ...(needsBrowser ? [[browser]] : []), [release]];
+}
+
 export const SUITES: Readonly<Record<string, (args: readonly string[]) => readonly Stage[]>> = {
   main: () => [[UNIT_TESTS]],
   quick: () => [[CHECKS], [UNIT_TESTS]],
   slow: (args) => [args.includes('--no-build') ? [SWEEPS] : [SWEEPS, BUILD], [BROWSER_TESTS]],
   unit: () => [[CHECKS], [UNIT_TESTS], [SWEEPS]],
-  browser: ([shard = '1/1']) => [[BUILD], [playwright(`browser tests ${shard}`, `--shard ${shard}`)]],
+  browser: ([shard = '1/1']) => [[BUILD], [browserTests(`browser tests ${shard}`, `--shard ${shard}`)]],
   release: () => [[ARCHIVE], PACKAGES, [RELEASE_TESTS]],
-  all: () => [
-    [
-      [CHECKS, UNIT_TESTS, SWEEPS],
-      [ARCHIVE, ...PACKAGES, EXPORTED_SITE],
-    ],
-    [BROWSER_TESTS],
-    [RELEASE_TESTS],
-  ],
+  all: () => WHOLE_RUN,
 };

@@ -14,7 +14,7 @@ import {
   questionsSchema,
   type WordedQuestion,
 } from '../../course/how-to/schema.ts';
-import type { Lang } from '../../i18n/language.ts';
+import { type Lang, languageFolder } from '../../i18n/language.ts';
 import { checkSentences } from '../../widgets/ui/text/check-sentences.ts';
 import { contentFile } from '../build/content-file.ts';
 import { loadCode } from '../exercises/code.ts';
@@ -25,7 +25,7 @@ import { withVerifyText } from './verify.ts';
 export const GUIDES_FOLDER = join(LABS_FOLDER, 'how-to');
 
 export const pageFile = (id: string, lang: Lang): string =>
-  join('content/docs', lang === 'de' ? '' : lang, 'how-to', `${id}.mdx`);
+  `content/docs/${languageFolder(lang)}how-to/${id}.mdx`;
 
 export const outcomesFile = (id: string): string => join(GUIDES_FOLDER, id, 'outcomes.json');
 

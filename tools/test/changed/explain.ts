@@ -1,0 +1,62 @@
+/** The text in which `npm test -- changed` says what it has chosen, and why. */
+import { isPage } from './pages.ts';
+import type { Chosen, Selection } from './select.ts';
+import { EVERY_PAGE } from './visits.ts';
+
+/** More lines than these would push the beginning off the screen. `--list` shows all. */
+const SHOWN_REASONS = 6;
+
+const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
+
+function nameOf(node: string): string {
+  if (node === EVERY_PAGE) return 'every page';
+  return isPage(node) ? `the page ${node}` : node.replace(/(.*)#slides$/, 'the slides of $1');
+}
+
+function listed(lines: readonly string[], showsAll: boolean, noun: string): string[] {
+  const hidden = showsAll ? 0 : lines.length - SHOWN_REASONS;
+  if (hidden <= 1) return [...lines];
+  return [...lines.slice(0, SHOWN_REASONS), `  … and ${hidden} more ${noun}`];
+}
+
+/** One line for each changed file, with its longest reach shortened to one example. */
+function reasons(chosen: Chosen): string[] {
+  const byChange = Map.groupBy(chosen.values(), ([changed = '']) => changed);
+  return [...byChange]
+    .sort(([, one], [, other]) => other.length - one.length)
+    .map(([changed, chains]) => {
+      const pages = new Set(chains.flatMap((chain) => chain.filter(isPage)));
+      const shown = pages.has(EVERY_PAGE) ? [EVERY_PAGE] : [...pages];
+      const more = shown.length > 2 ? ` and ${shown.length - 2} more` : '';
+      const where =
+        shown.length > 0 ? `, which shows on ${shown.slice(0, 2).map(nameOf).join(', ')}${more}` : '';
+      return `  ${chains.length} for ${changed}${where}`;
+    });
+}
+
+function section(title: string, noun: string, chosen: Chosen, showsAll: boolean): string[] {
+  if (chosen.size === 0) return [`${title}: none is reached.`];
+  const details = showsAll
+    ? [...chosen].map(([test, chain]) => `  ${test}\n      ${chain.map(nameOf).join(' → ')}`)
+    : listed(reasons(chosen), false, 'changed files');
+  return [`${title}: ${count(chosen.size, noun)}`, ...details];
+}
+
+export function explainChanges(base: string, paths: readonly string[], showsAll: boolean): string {
+  const lines = paths.map((path) => `  ${path}`);
+  return [`${count(paths.length, 'file')} changed since ${base}:`, ...listed(lines, showsAll, 'files')].join(
+    '\n',
+  );
+}
+
+export function explainSelection(selection: Selection, showsAll: boolean): string {
+  const { skippedChecks, unitTests, exercises, browserTests, releaseTests } = selection;
+  const skipped = skippedChecks.map((name) => `"${name}"`).join(', ');
+  return [
+    skipped ? `Checks: all but ${skipped}, whose inputs are the same.` : 'Checks: all.',
+    ...section('Unit tests and sweeps', 'file', unitTests, showsAll),
+    ...(exercises ? [`  Sweeps over all exercises play only what depends on ${exercises.join(', ')}.`] : []),
+    ...section('Browser tests', 'test', browserTests, showsAll),
+    ...section('Release tests', 'file', releaseTests, showsAll),
+  ].join('\n');
+}
