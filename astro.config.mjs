@@ -25,6 +25,7 @@ import { starlightOptions } from './src/site/build/starlight-options.ts';
 import { tablePlugin } from './src/site/build/tables.ts';
 import { watchData } from './src/site/build/watch-data.ts';
 import { widgetImports } from './src/site/build/widget-imports.ts';
+import { devProgress } from './tools/astro/dev-progress.ts';
 import { buildProgress } from './tools/build/progress.ts';
 
 /** The origin is for link previews, canonical links and the sitemap: `SITE=https://example.org npm run build`. */
@@ -96,5 +97,6 @@ export default defineConfig({
     preactIslands(),
     finishSite(base),
     buildProgress(),
+    devProgress(),
   ],
 });
