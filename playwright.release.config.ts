@@ -1,4 +1,4 @@
-/** The browser tests of `npm run test:release`. They use what its earlier steps wrote to `build/`. */
+/** The release tests. They use what the earlier steps of their suite wrote to `build/`. */
 import { defineConfig } from '@playwright/test';
 import { findChromium, TEST_FLAGS } from './tools/browser/chromium.ts';
 

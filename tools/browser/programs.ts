@@ -1,4 +1,4 @@
-/** Locates the external programs that only `npm run test:release` needs: nginx, Firefox and WebKit. */
+/** Locates the external programs that only the release tests need: nginx, Firefox and WebKit. */
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
