@@ -31,7 +31,7 @@ function isCovered(key: string, value: string, nodeVotes: number, paste: Paste):
   if (key === 'expected_votes') return Number(value) === totalVotes;
   // A QDevice without a vote has a warning of its own. Without `links`, no node list was pasted to check against.
   if (key === 'device votes') return value === '0' || links === undefined || Number(value) === deviceVotes;
-  // With an odd number of votes, only `wait_for_all` keeps the tie breaker on, and the simulation lacks it.
+  // With an odd number of votes, only `wait_for_all` keeps the tie breaker on. That case is not simulated.
   const isOddTieBreaker = key === 'wait_for_all' && value === '1' && autoTieBreaker && nodeVotes % 2 === 1;
   return !isOddTieBreaker && COVERED.some((pattern) => pattern.test(`${key}: ${value}`));
 }

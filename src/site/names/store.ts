@@ -34,6 +34,7 @@ function parse(text: string | null): Saved | undefined {
   return { id: String(data.id), entries: Object.fromEntries(entries) };
 }
 
+/** Of two entries with one key, takes the one that was entered later (`at`), or else used later (`usedAt`). */
 function merge(device: Entries = {}, tab: Entries = {}): Entries {
   const newer = Object.entries(tab).filter(([key, { at, usedAt }]) => {
     const other = device[key];

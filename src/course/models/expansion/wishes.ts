@@ -83,7 +83,8 @@ export function wishesOf(game: Game, removed?: string): Wish[] {
   const { vdevs } = replayGame(game).pool;
   const { rack } = game.setup;
   const removal: Wish = { kind: 'remove', ...removalOf(game, removed) };
-  const singleDisksLast = ({ disks }: PlanVdev): number => (disks.length > 1 ? disks.length : maxRackSlots);
+  const singleDisksLast = ({ disks }: PlanVdev): number =>
+    disks.length > 1 ? disks.length : Number.MAX_VALUE;
   const vdev = lowest(vdevs.filter(isData), singleDisksLast);
   if (!vdev || obstructionOf(game) || rack.length >= maxRackSlots) return [removal];
   const situation = { game, vdevs, vdev, disk: diskName(rack.length), size: smallestDiskBytes(vdev) };

@@ -42,7 +42,7 @@ function drawCheck(check: HTMLElement, key: string, state: PartState, form: Name
   showAll('.guide-unfold', state === 'waiting', check);
 }
 
-/** A check or step of another case still takes answers and ticks when the page shows all cases. */
+/** A `ruled-out` item is seen only among all cases. There, it and a `skipped` one still take answers and ticks. */
 function itemState(state: PartState, key: string, form: NameForm, unfolded: Unfolded): PartState {
   if (state === 'ruled-out' || (state === 'skipped' && unfolded.showsAll))
     return form.view.values[key] ? 'done' : 'open';

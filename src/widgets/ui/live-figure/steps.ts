@@ -55,6 +55,7 @@ export function stepsOf(frameAt: FrameAt, stills: readonly Moment[], actions: re
   const done = pressesOf(actions);
   let latest = stepAt({ time: 0, actions: actions.filter((action) => !done.includes(action)) });
   const steps = [latest];
+  // Adds the stops before the press, and goes on from there. A press that sets nothing in motion is a step itself.
   const press = (action: Action): void => {
     steps.push(...stopsAfter(frameAt, latest, action.at));
     latest = stepAt({ time: action.at, actions: [...latest.moment.actions, action] });
