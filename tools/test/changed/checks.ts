@@ -26,6 +26,7 @@ function changesImports({ path, before, after }: Change): boolean {
     scriptReferences(path, text)
       .map(({ target }) => target)
       .join();
+  // The graph has no packages, as in `from 'preact'` or `import('zod')`.
   const packages = (text: string): string => String(text.match(/(?:from |import[ (])'[^.#'][^']*'/g));
   return SCRIPT.test(path) && (imports(before) !== imports(after) || packages(before) !== packages(after));
 }

@@ -5,6 +5,8 @@ import { EVERY_PAGE } from './visits.ts';
 
 /** More lines than these would push the beginning off the screen. `--list` shows all. */
 const SHOWN_REASONS = 6;
+/** So many fit on a line. */
+const SHOWN_PAGES = 2;
 
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
@@ -19,19 +21,21 @@ function listed(lines: readonly string[], showsAll: boolean, noun: string): stri
   return [...lines.slice(0, SHOWN_REASONS), `  … and ${hidden} more ${noun}`];
 }
 
-/** One line for each changed file, with its longest reach shortened to one example. */
+/** `, which shows on the page /tour/, the page /course/ and 3 more`, or nothing if the chains pass no page. */
+function pagesOf(chains: readonly (readonly string[])[]): string {
+  const reached = new Set(chains.flat().filter(isPage));
+  const pages = reached.has(EVERY_PAGE) ? [EVERY_PAGE] : [...reached];
+  const named = pages.slice(0, SHOWN_PAGES).map(nameOf).join(', ');
+  const more = pages.length > SHOWN_PAGES ? ` and ${pages.length - SHOWN_PAGES} more` : '';
+  return named && `, which shows on ${named}${more}`;
+}
+
+/** One line for each changed file, with the number of tests that it brings in. The file with the most comes first. */
 function reasons(chosen: Chosen): string[] {
   const byChange = Map.groupBy(chosen.values(), ([changed = '']) => changed);
   return [...byChange]
     .sort(([, one], [, other]) => other.length - one.length)
-    .map(([changed, chains]) => {
-      const pages = new Set(chains.flatMap((chain) => chain.filter(isPage)));
-      const shown = pages.has(EVERY_PAGE) ? [EVERY_PAGE] : [...pages];
-      const more = shown.length > 2 ? ` and ${shown.length - 2} more` : '';
-      const where =
-        shown.length > 0 ? `, which shows on ${shown.slice(0, 2).map(nameOf).join(', ')}${more}` : '';
-      return `  ${chains.length} for ${changed}${where}`;
-    });
+    .map(([changed, chains]) => `  ${chains.length} for ${changed}${pagesOf(chains)}`);
 }
 
 function section(title: string, noun: string, chosen: Chosen, showsAll: boolean): string[] {

@@ -42,7 +42,8 @@ function mdxReferences(path: string, mdx: string): Reference[] {
   });
   const imports = [...mdx.matchAll(/^import .* from ['"](.+)['"]/gm)].flatMap(([, specifier = '']) => {
     const target = resolveImport(path, specifier);
-    return target ? [target, new RegExp(`/${RegExp.escape(posix.basename(target))}$`)] : [];
+    // The build leads a released path, such as `widgets/Wager.astro`, to the file of that name in today's folder.
+    return target ? [new RegExp(`/${RegExp.escape(posix.basename(target))}$`)] : [];
   });
   return [...[...components, ...imports].map(importOf), ...(/^guide:/m.test(mdx) ? GUIDE_PARTS : [])];
 }

@@ -48,7 +48,7 @@ function usersOfExercise(exercise: Exercise, files: Project['files']): string[] 
 
 /** The layout's components and style sheets, and scripts such as the service worker: only the build names them. */
 function isEntryOfBuild(file: string, usersOf: UsersOf): boolean {
-  // The build names these two only to rewrite their imports.
+  // The build names the authors' entry modules only to rewrite the imports from them.
   if (file.endsWith('/authoring.ts')) return false;
   const users = usersOf(file);
   const isImported = filesOf(users, 'import').some((user) => !/^(tests|tools)\//.test(user));

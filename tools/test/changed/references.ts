@@ -1,6 +1,7 @@
 /** Finds what one script or style sheet uses: its imports, and the files that it names in a string. */
 import { posix } from 'node:path';
-import { parseSync, Visitor } from 'rolldown/utils';
+import { type ParseResult, parseSync } from 'rolldown/utils';
+import { namedPaths } from './named-paths.ts';
 import { ANY_TEXT, pathPattern } from './path-pattern.ts';
 
 export interface Reference {
@@ -15,15 +16,6 @@ export interface Reference {
 }
 
 export const SCRIPT = /\.(tsx?|mjs|astro)$/;
-const BUNDLED = /\.(tsx?|mjs|astro|css)$/;
-const USES_FILES = /node:(fs|child_process|worker_threads)|import\.meta\.(glob|url|dirname)/;
-
-/** The start of a path from the root, as in `labs/index.ts`, `./src/` or `{content,labs}/`. */
-const FROM_ROOT = /^(\.\/)?\{?(src|labs|content|docs|public|tests|tools|\.ci|\.github)([/,}]|$)/;
-/** A file or glob in the root, as in `README.md` or `*.{ts,mjs}`. */
-const IN_ROOT = /^([\w*{},.-]*\.(md|json|ts|mjs|gitignore|\{[\w,]+\})|LICENSE[\w-]*|NOTICE)$/;
-/** Code that opens no file uses `labs/lab-11` as a link, but `content/cards.yaml` only as a path. */
-const DATA_FILE = /^content\/|^labs\/.*\.\w+$/;
 
 /** The file that an import names, or undefined for a package. Virtual modules keep their name. */
 export function resolveImport(from: string, specifier: string): string | undefined {
@@ -41,25 +33,7 @@ function scriptsOf(path: string, text: string): string[] {
   return [...[...blocks].map(([, head, body]) => head ?? body ?? ''), ...sources];
 }
 
-/** The paths from the root that a string in the file `from` may mean. */
-function pathsMeant(from: string, word: string, usesFiles: boolean): string[] {
-  if (!usesFiles) return DATA_FILE.test(word) ? [word] : [];
-  const fromRoot = FROM_ROOT.test(word) || IN_ROOT.test(word) ? [word.replace(/^\.\//, '')] : [];
-  const relative = /^\.\.?\//.test(word)
-    ? [posix.join(posix.dirname(from), word).replace(/^\.\/?$/, '')]
-    : [];
-  // A helper that puts any path behind the root gets that path from a string elsewhere.
-  return [...fromRoot, ...relative].filter((path) => !path.startsWith(ANY_TEXT));
-}
-
-function namedFile(path: string): Reference {
-  const isScript = BUNDLED.test(path) && !path.includes('*');
-  return { kind: isScript ? 'start' : 'read', target: pathPattern(path) };
-}
-
-type Parsed = ReturnType<typeof parseSync>;
-
-function staticImports(path: string, { module }: Parsed): Reference[] {
+function staticImports(path: string, { module }: ParseResult): Reference[] {
   const imports = module.staticImports.map(({ moduleRequest, entries }) => ({
     specifier: moduleRequest.value,
     isType: entries.length > 0 && entries.every(({ isType }) => isType),
@@ -76,7 +50,7 @@ function staticImports(path: string, { module }: Parsed): Reference[] {
 }
 
 /** `import('./a.ts')`, ``import(`./${name}.ts`)`` and `import.meta.glob('./*.ts')`. */
-function dynamicImports(path: string, script: string, { module }: Parsed): Reference[] {
+function dynamicImports(path: string, script: string, { module }: ParseResult): Reference[] {
   const requests = module.dynamicImports.map(({ moduleRequest: { start, end } }) => script.slice(start, end));
   const globs = [...script.matchAll(/import\.meta\.glob(?:<.*?>)?\(\s*(\[[^\]]*\]|'[^']*')/g)].flatMap(
     ([, patterns = '']) => patterns.match(/'[^']*'/g) ?? [],
@@ -89,35 +63,16 @@ function dynamicImports(path: string, script: string, { module }: Parsed): Refer
     const target = resolveImport(path, written.replace(/\$\{.*?\}/g, ANY_TEXT));
     if (!target) return [];
     if (!target.includes(ANY_TEXT) && !target.includes('*')) return [{ kind: 'import', target }];
+    // A glob with the option `?raw` imports the files' text. It is not worth finding out which glob has it.
     const kinds: Reference['kind'][] = script.includes('?raw') ? ['import', 'read'] : ['import'];
     return kinds.map((kind) => ({ kind, target: pathPattern(target) }));
   });
 }
 
-function namedFiles(path: string, script: string, parsed: Parsed): Reference[] {
-  const usesFiles =
-    USES_FILES.test(script) || !/^(src|labs)\//.test(path) || path.startsWith('src/site/build/');
-  // Most files name nothing, and walking their syntax trees would take several seconds.
-  if (!usesFiles && !/['`](content|labs)\//.test(script)) return [];
-  const { staticImports, staticExports, dynamicImports } = parsed.module;
-  const importsAt = new Set(
-    [...staticImports, ...dynamicImports, ...staticExports.flatMap(({ entries }) => entries)].map(
-      ({ moduleRequest }) => moduleRequest?.start,
-    ),
-  );
-  const strings = script.includes('import.meta.dirname') ? ['./'] : [];
-  new Visitor({
-    Literal: ({ value, start }) => typeof value === 'string' && !importsAt.has(start) && strings.push(value),
-    TemplateLiteral: ({ quasis }) => strings.push(quasis.map(({ value }) => value.raw).join(ANY_TEXT)),
-  }).visit(parsed.program);
-  const isCommand = (text: string): boolean => text.startsWith('node ');
-  // Without a file function, a single word such as `labs` is a key, and `../` no folder.
-  const isVague = (word: string): boolean => !USES_FILES.test(script) && /^(\w+|[./]+)$/.test(word);
-  return strings
-    .flatMap((text) => (isCommand(text) ? text.split(' ') : text))
-    .filter((word) => !/\s/.test(word) && !isVague(word))
-    .flatMap((word) => pathsMeant(path, word, usesFiles))
-    .map(namedFile);
+/** A glob such as `src/*.ts` lists files to read them, while a single script or style sheet is usually run or bundled. */
+function namedFile(path: string): Reference {
+  const isRun = (SCRIPT.test(path) || path.endsWith('.css')) && !path.includes('*');
+  return { kind: isRun ? 'start' : 'read', target: pathPattern(path) };
 }
 
 export function scriptReferences(path: string, text: string): Reference[] {
@@ -126,7 +81,7 @@ export function scriptReferences(path: string, text: string): Reference[] {
     return [
       ...staticImports(path, parsed),
       ...dynamicImports(path, script, parsed),
-      ...namedFiles(path, script, parsed),
+      ...namedPaths(path, script, parsed).map(namedFile),
     ];
   });
 }

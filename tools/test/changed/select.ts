@@ -3,6 +3,7 @@ import { skippedChecks } from './checks.ts';
 import { filesOf, type Reach } from './graph.ts';
 import { isPage, reachInSite } from './pages.ts';
 import type { Project } from './project.ts';
+import { pagesNamedIn } from './release-pages.ts';
 import { reachInUnitTests } from './unit-reach.ts';
 import { EVERY_PAGE, overlap, parseVisits, VISITS_FILE } from './visits.ts';
 import type { Change } from './work.ts';
@@ -118,24 +119,12 @@ function chooseBrowserTests(
   return { browserTests, skippedBrowserTests: [...visits.keys()].filter((test) => !browserTests.has(test)) };
 }
 
-/** The release tests use other servers and browsers, so their pages are taken from their source. */
 function chooseReleaseTests(site: Reach, project: Project): Chosen {
-  const constants = [...project.files]
-    .filter(([path]) => path.startsWith('tests/release/'))
-    .flatMap(([, text]) => [...text.matchAll(/^export const ([A-Z_]+) = '(.*)'/gm)]);
-  const pages = [...site.keys()].filter((node) => isPage(node) && node !== '/');
+  const pages = [...site.keys()].filter(isPage);
   return choose(project, RELEASE_TEST, (file) => {
-    const source = project.files.get(file) ?? '';
-    const values = constants.flatMap(([, name = '', value = '']) =>
-      source.includes(name) ? `'${value}'` : [],
-    );
-    const text = [source, ...values].join('\n');
-    const named = pages.filter((page) => {
-      const start = RegExp.escape(page.slice(1).replace('*', ''));
-      // As in 'progress/', `${root}en/offline/` or 'presenter/deck/?view=print'.
-      return new RegExp(`(['\`}]/?|en/)${start}${page.endsWith('*') ? '' : "['`?#]"}`).test(text);
-    });
-    return firstChain(site, [file, ...PACKAGING, EVERY_PAGE, ...named]);
+    const named = pagesNamedIn(file, project.files);
+    const changed = pages.filter((page) => named.some((other) => overlap(page, other)));
+    return firstChain(site, [file, ...PACKAGING, EVERY_PAGE, ...changed]);
   });
 }
 

@@ -14,21 +14,43 @@ const CATALOGUE =
   /^src\/(site\/exercises\/|site\/build\/exercises\.ts|compat\/labs\/find\.ts)|^virtual:exercises$/;
 
 /** The exports of those modules that concern one exercise, which the caller has to name. */
-const FOR_ONE_EXERCISE =
-  /^(type .*|loadExercise|readExercise|compileSource|codeOf|labName|labSlug|revisionOf|guideOf|\w+_ID|)$/;
+const FOR_ONE_EXERCISE = [
+  ...['loadExercise', 'loadSetup', 'loadCode', 'readExercise', 'compileSource', 'codeOf'],
+  ...[
+    'labName',
+    'labSlug',
+    'revisionOf',
+    'guideOf',
+    'isLessonLab',
+    'MAIN_FILE',
+    'FIRST_HOUR_ID',
+    'DUAL_NODE_ID',
+  ],
+];
+/** These go through the drills' tickets, but through no lab or guide. */
+const FOR_ALL_TICKETS = ['loadTickets', 'collectTickets', 'ticketSummaries'];
+
+/** As in `import { labIds, type Revision } from '../exercises/index.ts'`. */
 const CATALOGUE_IMPORT = /^import \{([^}]*)\} from '[^']*(?:\/exercises(?:\/\w+)?|\/labs\/find)\.ts'/gm;
 
 /** The released links are compressed, so the exercises that they name cannot be seen. */
 const RELEASED_SAMPLES = 'tests/released/samples.ts';
 
-function usesEveryExercise(path: string, text: string): boolean {
-  const names = [...text.matchAll(CATALOGUE_IMPORT)].flatMap(([, list = '']) => list.split(','));
-  return !CATALOGUE.test(path) && names.some((name) => !FOR_ONE_EXERCISE.test(name.trim()));
+/** The files that import anything from the catalogue but these names. */
+function usersBeyond(harmless: readonly string[], files: Project['files']): string[] {
+  return [...files].flatMap(([path, text]) => {
+    const names = [...text.matchAll(CATALOGUE_IMPORT)].flatMap(([, list = '']) => list.split(','));
+    const values = names
+      .map((name) => name.trim())
+      .filter((name) => name !== '' && !name.startsWith('type '));
+    return !CATALOGUE.test(path) && values.some((name) => !harmless.includes(name)) ? path : [];
+  });
 }
 
 /** For each of the changes, and for whatever they reach, the files that import, start or read it. */
 export function reachInUnitTests(changes: readonly Change[], { files, usersOf, exerciseOf }: Project): Reach {
-  const usersOfAll = [...files].flatMap(([path, text]) => (usesEveryExercise(path, text) ? path : []));
+  const usersOfAllTickets = usersBeyond(FOR_ONE_EXERCISE, files);
+  const usersOfAllLabs = usersBeyond([...FOR_ONE_EXERCISE, ...FOR_ALL_TICKETS], files);
   const outsideCatalogue = (paths: readonly string[]): string[] =>
     paths.filter((path) => !CATALOGUE.test(path));
 
@@ -45,6 +67,7 @@ export function reachInUnitTests(changes: readonly Change[], { files, usersOf, e
     const naming = filesNaming(exercise, files).flatMap((path) =>
       SCRIPT.test(path) ? path : readersOf(path),
     );
+    const usersOfAll = exercise.folder.startsWith('drills/') ? usersOfAllTickets : usersOfAllLabs;
     return [...usersOfAll, RELEASED_SAMPLES, ...outsideCatalogue(naming)];
   }
 
