@@ -167,7 +167,7 @@ function stepAfterDetour(record: LearnerRecord, path: LearningPath, from?: Learn
 }
 
 /** Returns the one way on from the end of a page: the tour, a lesson, a quiz, or the overview of a module. */
-export function stepAfter(record: LearnerRecord, path: LearningPath, page: string): LearningStep {
+export function stepAfter(record: LearnerRecord, path: LearningPath, page: string, nowMs: number) {
   const { steps } = path;
   if (page === path.tour.slug) return routeStep(record, path);
   const step = steps.find(({ slug }) => slug === page);
@@ -177,11 +177,11 @@ export function stepAfter(record: LearnerRecord, path: LearningPath, page: strin
       one.kind === 'lesson' ? isUnread(record, path, one) : !readEntry(record, 'scores', one.id),
     );
     // A quiz that is left counts as taken, so that it is not its own way on.
-    const left = step ? withEntry(record, 'scores', step.id, { right: 0, total: 1 }, Date.now()) : record;
+    const left = step ? withEntry(record, 'scores', step.id, { right: 0, total: 1 }, nowMs) : record;
     return open.find(({ core }) => core) ?? open[0] ?? stepAfterDetour(left, path);
   }
   // Following the link marks the lesson as read.
-  const read = withEntry(record, 'lessons', step.id, true, Date.now());
+  const read = withEntry(record, 'lessons', step.id, true, nowMs);
   const interrupted = interruptedStep(read, path);
   if (interrupted) return interrupted;
   if (!step.core) return stepAfterDetour(read, path, step);

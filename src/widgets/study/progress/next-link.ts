@@ -54,7 +54,7 @@ export function pathInPackage(path: LearningPath): LearningPath {
  */
 export function nextLink(lang: Lang, record: LearnerRecord, path: LearningPath, page?: string): NextLink {
   if (page === undefined) return linkTo(lang, record, path, nextStep(record, path));
-  const link = linkTo(lang, record, path, stepAfter(record, path, page), 'next');
+  const link = linkTo(lang, record, path, stepAfter(record, path, page, Date.now()), 'next');
   return page.endsWith('/quiz') ? { ...link, label: pathTexts(lang)('skipQuiz') } : link;
 }
 
@@ -76,10 +76,10 @@ export function linkAfterActivity(
   const isUnread = lesson !== undefined && !readEntry(record, 'lessons', lesson.id);
   if (from && isUnread && !isSkip) return { href: from.href, label: text('back') };
   if (lesson && (isUnread || !lesson.core))
-    return linkTo(lang, record, path, stepAfter(record, path, lesson.slug));
+    return linkTo(lang, record, path, stepAfter(record, path, lesson.slug, Date.now()));
   const step = nextStep(record, path);
   if (pathname.startsWith(pagePath(lang, 'quiz')) && step === path.exam)
-    return linkTo(lang, record, path, stepAfter(record, path, 'quiz'));
+    return linkTo(lang, record, path, stepAfter(record, path, 'quiz', Date.now()));
   // A run from a shared link earns no credit, so the activity that has just ended may still count as unfinished.
   const isOwnPage = step === path.tour || pathname.startsWith(pagePath(lang, step.slug));
   return linkTo(lang, record, path, isOwnPage ? routeStep(record, path) : step);
