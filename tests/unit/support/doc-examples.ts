@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 const BLOCK = /^(`{3,})\w+ title="([^"]+)"\n([\s\S]*?)^\1$/gm;
 
 /** Title → text of each code block on a page that opens like this: ```yaml title="content/course.yaml" */
-function docExamples(page: string): ReadonlyMap<string, string> {
+export function docExamples(page: string): ReadonlyMap<string, string> {
   const markdown = readFileSync(page, 'utf8').replaceAll('\r\n', '\n');
   return new Map([...markdown.matchAll(BLOCK)].map(([, , title = '', text = '']) => [title, text]));
 }
