@@ -2,8 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { loadGuide, readOutcomes } from '../../../src/site/how-to/files.ts';
 import { guideIds, playMatrix, playMistakes, playVariant } from '../../../tools/exercise/matrix.ts';
+import { foldersOfGuide, selected, selectedGuides } from '../support/selected-exercises.ts';
 
-it.each(guideIds())(
+it.each(selectedGuides(guideIds()))(
   '%s reaches its goal or stops the reader, as its page says',
   { timeout: 360_000 },
   (id) => {
@@ -22,7 +23,7 @@ const without = (instructions, safeguard: string) =>
   });
 
 describe('without its safeguard', () => {
-  it.each([
+  const cases: readonly (readonly [string, string, string, RegExp])[] = [
     ['free-full-pool', 'zfs-root', 'play restart', /Device or resource busy/],
     ['repair-replication', 'host-keys', 'if host-key', /Timed out/],
     ['repair-replication', 'source-full', 'if source-full', /Timed out/],
@@ -66,14 +67,19 @@ describe('without its safeguard', () => {
     ['update-node', 'pinned', 'if pinned', /Timed out/],
     ['update-node', 'pinned-8-4', 'play pin-again', /Timed out.*groups\.cfg/],
     ['remove-dead-node', 'expendable-guests', 'if expendable', /Timed out.*101\.conf/],
-  ])('%s fails on %s', (id, variant, safeguard, damage) => {
-    const guide = loadGuide(id);
-    const { problems } = playVariant(
-      { ...guide, instructions: without(guide.instructions, safeguard) },
-      variant,
-    );
-    expect(problems.join('\n')).toMatch(damage);
-  });
+  ];
+
+  it.each(selected(cases, ([id]) => foldersOfGuide(id)))(
+    '%s fails on %s',
+    (id, variant, safeguard, damage) => {
+      const guide = loadGuide(id);
+      const { problems } = playVariant(
+        { ...guide, instructions: without(guide.instructions, safeguard) },
+        variant,
+      );
+      expect(problems.join('\n')).toMatch(damage);
+    },
+  );
 });
 
 it.each([

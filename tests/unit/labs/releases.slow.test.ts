@@ -5,6 +5,7 @@ import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { specOf } from '../../../src/shell/simulation.ts';
 import { supportsEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
 import { loadSetup } from '../../../src/site/exercises/index.ts';
+import { selectedLabs } from '../support/selected-exercises.ts';
 import { clusterLabs } from './learner.ts';
 
 async function isSolvable({ start, steps }, release) {
@@ -12,11 +13,10 @@ async function isSolvable({ start, steps }, release) {
   return simulation !== undefined && steps.every((step) => !playStep(step, simulation));
 }
 
+const offered = clusterLabs.filter(({ start }) => supportsEveryRelease(specOf(start.cluster)));
+
 describe.each(['8.4', '7.3'])('with Proxmox VE %s', (release) => {
-  it.each(clusterLabs.filter(({ start }) => supportsEveryRelease(specOf(start.cluster))))(
-    '$id',
-    async (lab) => {
-      expect(await isSolvable(lab, release)).toBe(!lab.needsNewest);
-    },
-  );
+  it.each(selectedLabs(offered))('$id', async (lab) => {
+    expect(await isSolvable(lab, release)).toBe(!lab.needsNewest);
+  });
 });

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { openClickLab } from '../../labs/click-learner.ts';
 import { clusterLabs, openLab } from '../../labs/learner.ts';
+import { selectedDrills, selectedLabs } from '../../support/selected-exercises.ts';
 import { grade, labTask, openDrill, play, recorder, statuses, tickets, truncateJournal } from './grading.ts';
 
 const isFinished = ({ guide, view }) => view().stepIndex === guide.lab.steps.length;
@@ -28,7 +29,7 @@ async function expectAgreement(learner, takeStep: () => void) {
   expect(results.flatMap(({ note }) => note ?? [])).toEqual([]);
 }
 
-describe.each(clusterLabs)('$id', (lab) => {
+describe.each(selectedLabs(clusterLabs))('$id', (lab) => {
   it('agrees with the page for typed work', async () => {
     const learner = await openLab(lab);
     await expectAgreement(learner, learner.solve);
@@ -69,7 +70,7 @@ it.each(['first-hour', 'LAB-01'])('%s agrees with the page after "Do it for me"'
   await expectAgreement(learner, () => learner.doIt());
 });
 
-it.each(tickets.flatMap(({ drills }) => drills))(
+it.each(selectedDrills(tickets.flatMap(({ drills }) => drills)))(
   '%s is passed by its solution, and its trap does harm',
   async (id) => {
     const { task, incident } = await openDrill(id);

@@ -7,6 +7,7 @@ import { LESSONS } from '../../../../src/site/course/course-map.ts';
 import { CATALOG } from '../../../../src/site/exercises/index.ts';
 import { collectTickets, loadTickets } from '../../../../src/site/exercises/tickets.ts';
 import releasedStarts from '../../../released/drill-starts.json' with { type: 'json' };
+import { selectedDrills } from '../../support/selected-exercises.ts';
 import { beginIncident, incidentFor, LOADED_TICKETS, TICKETS } from './play.ts';
 
 const byLanguage = await Promise.all(LANGUAGES.map(loadTickets));
@@ -34,7 +35,7 @@ describe.each(LOADED_TICKETS)('$path', ({ path, summary, compiled }) => {
     }
   });
 
-  it.each(summary.drills)('keeps the setup of %s out of history, undo and explain', (id) => {
+  it.each(selectedDrills(summary.drills))('keeps the setup of %s out of history, undo and explain', (id) => {
     const incident = incidentFor(id);
     const run = beginIncident(incident);
     expect(run.simulation.undo()).toBe(false);
