@@ -10,9 +10,10 @@ import { COURSE } from '../../../src/site/course/course-map.ts';
 import { BANK, LESSON_CHECKS, localBank, retiredBank } from '../../../src/site/quizzes/bank.ts';
 import { checkQuizFiles, readQuiz } from '../../../src/site/quizzes/quiz-files.ts';
 import { bankProblems } from '../../../tools/content/quiz-rules.ts';
+import { testSeeds } from '../../seed.ts';
 
 const BANKS = { de: localBank('de'), en: localBank('en') };
-const SEEDS = Array.from({ length: 200 }, (_, seed) => seed);
+const SEEDS = testSeeds(200);
 
 describe.each(['de', 'en'] as const)('the question bank in %s', (lang) => {
   const bank = BANKS[lang];

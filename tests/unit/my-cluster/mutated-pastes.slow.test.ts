@@ -9,6 +9,7 @@ import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
 import { faultsOf } from '../../../src/my-cluster/twin/faults.ts';
 import { twinStart } from '../../../src/my-cluster/twin/start.ts';
 import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
+import { testSeed } from '../../seed.ts';
 import { assertNeverBetter, remarked, rewrapped } from './altered-pastes.ts';
 import { REPORT } from './pvereport.ts';
 
@@ -53,7 +54,7 @@ it('turns any mutated or truncated paste into a valid Start or a refusal', () =>
       expect(playable.filter((failure) => faultsOf(cluster, failure).length === 0)).toEqual([]);
     },
   );
-  fc.assert(property, { seed: 25, numRuns: 600 });
+  fc.assert(property, { seed: testSeed(25), numRuns: 600 });
 });
 
 it('never gives a better report for a paste with a remark', () => assertNeverBetter(remarked, 400), 300_000);

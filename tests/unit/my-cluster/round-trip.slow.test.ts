@@ -14,6 +14,7 @@ import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { assumedSentences } from '../../../src/my-cluster/sentences/assumed-text.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
+import { testSeed } from '../../seed.ts';
 import {
   brokenDesign,
   collect,
@@ -26,7 +27,7 @@ import {
 } from './broken-clusters.ts';
 import { rowsOf } from './support.ts';
 
-const SEED = Number(process.env.TEST_SEED ?? 7);
+const SEED = testSeed(7);
 const RUNS = Number(process.env.INSPECT_RUNS ?? 10);
 const CUTS = 4;
 /** The HA daemons work in rounds of ten seconds, whose phases differ between the two runs. */

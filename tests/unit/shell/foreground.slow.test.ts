@@ -9,11 +9,12 @@ import {
   type SimulationDefinition,
 } from '../../../src/simulator/kernel/simulation.ts';
 import type { Input } from '../../../src/simulator/kernel/types.ts';
+import { testSeed } from '../../seed.ts';
 import { runUninterrupted, runWithCopies } from './copied-world.ts';
 import { logins, randomInput } from './foreground-lines.ts';
 
 const COPY_INTERVAL_MS = 2_700;
-const SEED = 20261127;
+const SEED = testSeed(20261127);
 const STEPS = { minLength: 20, maxLength: 40 };
 
 let definition: SimulationDefinition<ShellWorld>;

@@ -7,6 +7,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { Simulation, type SimulationDefinition } from '../../../src/simulator/kernel/simulation.ts';
+import { testSeed } from '../../seed.ts';
 import { terminalInput } from './command-lines.ts';
 
 const RUNS = 200;
@@ -66,7 +67,7 @@ describe('random command lines on a running cluster', () => {
           if (!/undefined|NaN|object/.test(typed)) expect(shown).not.toMatch(/undefined|\bNaN\b|\[object/);
         },
       ),
-      { numRuns: RUNS, seed: 20261122 },
+      { numRuns: RUNS, seed: testSeed(20261122) },
     );
     /** The remaining inputs are keys and lines that are not commands. */
     expect(commands).toBeGreaterThan(RUNS * LINES_PER_RUN * 0.7);
@@ -90,7 +91,7 @@ describe('random command lines on a running cluster', () => {
           expect(parsed).toEqual(simulation.world);
         },
       ),
-      { numRuns: 25, seed: 20261122 },
+      { numRuns: 25, seed: testSeed(20261122) },
     );
   }, 120_000);
 });

@@ -52,6 +52,6 @@ describe('matches', () => {
       const native = new RegExp(source).exec(subject);
       expect([found?.start, found?.groups[0]]).toEqual([native?.index, native?.[0]]);
     });
-    fc.assert(property, { seed: 1, numRuns: 1000 });
+    fc.assert(property, { numRuns: 1000 });
   });
 });

@@ -4,9 +4,9 @@ import { DONT_KNOW } from '../../../../src/course/advice/placement.ts';
 import { shownOrder, shuffledIndexes } from '../../../../src/course/quiz/shuffle.ts';
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
+import { testSeeds } from '../../../seed.ts';
 import { moduleOf, takePlacement } from './learners.ts';
 
-const seeds = (count: number) => Array.from({ length: count }, (_, seed) => seed);
 const choose = (option: number) => ({ kind: 'choice', chosen: [option] });
 
 describe.each(['de', 'en'] as const)('blind guessing (%s)', (lang) => {
@@ -17,8 +17,9 @@ describe.each(['de', 'en'] as const)('blind guessing (%s)', (lang) => {
   };
   const atRandom = ({ id }, seed) => shuffledIndexes(4, textSeed(`guess ${id} ${seed}`))[0];
   const rateOf = (answer) =>
-    seeds(1000).filter((seed) => takePlacement((question) => answer(question, seed), seed).skipped.length > 0)
-      .length / 1000;
+    testSeeds(1000).filter(
+      (seed) => takePlacement((question) => answer(question, seed), seed).skipped.length > 0,
+    ).length / 1000;
 
   it.each([
     ['at random', atRandom],

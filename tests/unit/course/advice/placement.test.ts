@@ -14,6 +14,7 @@ import { summarize } from '../../../../src/course/record/summary.ts';
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
 import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '../../../../src/site/course/course-map.ts';
 import { placementModules } from '../../../../src/site/quizzes/placement.ts';
+import { testSeeds } from '../../../seed.ts';
 import {
   answerCorrectly,
   bank,
@@ -24,7 +25,6 @@ import {
   takePlacement,
 } from './learners.ts';
 
-const seeds = (count: number) => Array.from({ length: count }, (_, seed) => seed);
 const choose = (option: number) => ({ kind: 'choice', chosen: [option] });
 const lessonsOf = (id: string) => MODULES.find((module) => module.id === id).lessons;
 
@@ -40,7 +40,7 @@ describe('the placement questions', () => {
       .map((lessons) => [...new Set(lessons)]);
     const tested = byModule.flat();
     const count = byModule.reduce((sum, { length }) => sum + Math.max(RIGHT_NEEDED, length), 0);
-    for (const seed of seeds(50)) {
+    for (const seed of testSeeds(50)) {
       const asked = drawPlacement(bank, MODULES, seed).map((key) => questions.get(key));
       expect(asked).toHaveLength(count);
       expect(new Set(asked.map(({ lesson }) => lesson))).toEqual(new Set(tested));
@@ -76,7 +76,7 @@ describe('the placement result', () => {
   });
 
   it('never skips a lesson that was missed or not asked about', () => {
-    for (const seed of seeds(50)) {
+    for (const seed of testSeeds(50)) {
       const { right, unknown, skipped } = takePlacement(
         (question) => (textSeed(`${question.id} ${seed}`) % 5 ? answerCorrectly(question) : DONT_KNOW),
         seed,

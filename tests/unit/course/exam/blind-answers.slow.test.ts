@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { gradeOf } from '../../../../src/course/exam/attempt.ts';
 import { shownOrder, shuffledIndexes } from '../../../../src/course/quiz/shuffle.ts';
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
-import { EXAMS, takeExam } from './drawn-exams.ts';
+import { EXAM_SEEDS, takeExam } from './drawn-exams.ts';
 
 describe.each(['de', 'en'] as const)('a blind strategy in %s', (lang) => {
   const byLength = (sign: number) => (question) => [
@@ -29,8 +29,8 @@ describe.each(['de', 'en'] as const)('a blind strategy in %s', (lang) => {
       return { kind: 'choice', chosen: choose(question, seed) };
     };
     expect(
-      EXAMS.flatMap((_keys, seed) =>
-        gradeOf(takeExam(lang, seed, answerTo))?.isPassed === false ? [] : [seed],
+      EXAM_SEEDS.flatMap((seed, index) =>
+        gradeOf(takeExam(lang, index, answerTo))?.isPassed === false ? [] : [seed],
       ),
     ).toEqual([]);
   });

@@ -3,13 +3,15 @@ import { startAttempt, submitWritten } from '../../../../src/course/exam/attempt
 import { drawExam } from '../../../../src/course/exam/draw.ts';
 import { byKey } from '../../../../src/course/quiz/local-bank.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
+import { testSeeds } from '../../../seed.ts';
 
 export const BANKS = { de: localBank('de'), en: localBank('en') };
 export const QUESTIONS = { de: byKey(BANKS.de), en: byKey(BANKS.en) };
-export const EXAMS = Array.from({ length: 1000 }, (_, seed) => drawExam(BANKS.en, seed));
+export const EXAM_SEEDS = testSeeds(1000);
+export const EXAMS = EXAM_SEEDS.map((seed) => drawExam(BANKS.en, seed));
 
-export function takeExam(lang: 'de' | 'en', seed: number, answerTo) {
-  const keys = EXAMS[seed];
+export function takeExam(lang: 'de' | 'en', index: number, answerTo) {
+  const [keys, seed] = [EXAMS[index], EXAM_SEEDS[index]];
   const answers = Object.fromEntries(keys.map((key) => [key, answerTo(QUESTIONS[lang].get(key), seed)]));
   return submitWritten({ ...startAttempt(keys, seed, 1), answers }, QUESTIONS[lang], 2);
 }

@@ -29,11 +29,12 @@ import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/recor
 import { bestExam } from '../../../../src/course/record/standing.ts';
 import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
 import { SECOND_RELEASE } from '../../../released/samples.ts';
+import { testSeeds } from '../../../seed.ts';
 import { TICKETS } from '../../labs/drills/play.ts';
 
 const DRILLS = TICKETS.flatMap(({ drills }) => drills);
 const DRAWABLE = DRILLS.filter((drill) => !FIXED_BLINDLY.includes(drill));
-const SEEDS = Array.from({ length: 300 }, (_, seed) => seed);
+const SEEDS = testSeeds(300);
 const CLEAN = { isSolved: true, isHarmless: true };
 
 const ticketOf = (drill: string) => drill.replace(/-\d+$/, '');

@@ -26,14 +26,14 @@ import { startRound } from '../../../../src/course/quiz/round.ts';
 import { toSavedRound } from '../../../../src/course/quiz/saved-round.ts';
 import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
 import { bestExam } from '../../../../src/course/record/standing.ts';
-import { BANKS, EXAMS, QUESTIONS, takeExam } from './drawn-exams.ts';
+import { BANKS, EXAM_SEEDS, EXAMS, QUESTIONS, takeExam } from './drawn-exams.ts';
 
 const entryOf = (key: string) => BANKS.en.find(({ id }) => id === idOfKey(key));
 
 describe('a drawn exam', () => {
   it('has 40 different questions, the same in both languages', () => {
     expect(new Set(EXAMS.map((keys) => new Set(keys.map(idOfKey)).size))).toEqual(new Set([40]));
-    expect(drawExam(BANKS.de, 7)).toEqual(EXAMS[7]);
+    expect(drawExam(BANKS.de, EXAM_SEEDS[7])).toEqual(EXAMS[7]);
   });
 
   it.each(BLOCKS)('follows the blueprint in block $id', (block) => {
@@ -54,18 +54,20 @@ describe('a drawn exam', () => {
   });
 
   it('repeats at most a fifth of the previous attempt', () => {
-    for (const [seed, first] of EXAMS.slice(0, 50).entries()) {
-      const second = drawExam(BANKS.en, seed + 5000, new Map(first.map((key) => [key, 1]))).map(idOfKey);
+    for (const [at, first] of EXAMS.slice(0, 50).entries()) {
+      const second = drawExam(BANKS.en, EXAM_SEEDS[at] + 5000, new Map(first.map((key) => [key, 1]))).map(
+        idOfKey,
+      );
       expect(first.filter((key) => second.includes(idOfKey(key))).length).toBeLessThanOrEqual(8);
     }
   });
 
   it('leaves out seen questions, except where the blueprint needs them', () => {
     const keys = [...QUESTIONS.en.keys()];
-    for (const [seed, fresh] of EXAMS.slice(0, 30).entries()) {
+    for (const [at, fresh] of EXAMS.slice(0, 30).entries()) {
       const ids = fresh.map(idOfKey);
       const seen = new Map(keys.filter((key) => !ids.includes(idOfKey(key))).map((key) => [key, 1]));
-      const again = drawExam(BANKS.en, seed + 5000, seen).filter((key) => seen.has(key));
+      const again = drawExam(BANKS.en, EXAM_SEEDS[at] + 5000, seen).filter((key) => seen.has(key));
       expect(again.length).toBeLessThanOrEqual(2);
     }
   });

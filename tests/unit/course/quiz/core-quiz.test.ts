@@ -3,11 +3,12 @@ import { CORE_QUIZ_SIZE, drawAcrossLessons, questionsOn } from '../../../../src/
 import { byKey } from '../../../../src/course/quiz/local-bank.ts';
 import { CORE_LESSONS } from '../../../../src/site/course/course-map.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
+import { testSeeds } from '../../../seed.ts';
 
 const bank = localBank('en');
 const questions = byKey(bank);
 const CORE = CORE_LESSONS.map(({ id }) => id);
-const SEEDS = Array.from({ length: 50 }, (_, seed) => seed);
+const SEEDS = testSeeds(50);
 
 describe('the quiz on the core', () => {
   it('asks about eight different core lessons, in their order and without a long gap', () => {

@@ -181,6 +181,6 @@ export function expectRoundTrip(
   };
   fc.assert(
     fc.property(fc.nat(), (seed) => check(fill(seed))),
-    { numRuns: action.form ? 40 : 1, seed: 1, endOnFailure: true, maxSkipsPerRun: 20 },
+    { numRuns: action.form ? 40 : 1, endOnFailure: true, maxSkipsPerRun: 20 },
   );
 }

@@ -4,12 +4,11 @@ import { describe, expect, it } from 'vitest';
 import { gapsOf } from '../../../../src/my-cluster/report/gaps.ts';
 import { verdictOf } from '../../../../src/my-cluster/report/verdict.ts';
 import { risksOf } from '../../../../src/my-cluster/risks/risks.ts';
+import { TEST_SEED } from '../../../seed.ts';
 import { clusterOf } from '../support.ts';
 import type { Probe } from './entries.ts';
 import { REGISTER } from './register.ts';
 import { objectionsTo, pasteOf, reportOf, soundOutputs } from './sound-clusters.ts';
-
-const SEED = Number(process.env.TEST_SEED ?? 1);
 
 interface Change {
   readonly place: string;
@@ -30,7 +29,7 @@ function change(command: string, { at, on = ['pair', 'ceph'], given = [] }: Prob
     ),
   );
   // Each case has its own seed, so that it makes the same choice when it runs alone.
-  const seed = fc.hash(`${SEED} ${command} ${at} ${value}`);
+  const seed = fc.hash(`${TEST_SEED} ${command} ${at} ${value}`);
   const [chosen] =
     occurrences.length > 0
       ? fc.sample(fc.constantFrom(...occurrences), { seed, numRuns: 1, unbiased: true })

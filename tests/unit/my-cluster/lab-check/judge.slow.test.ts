@@ -9,6 +9,7 @@ import { SHOWN_CHECKS } from '../../../../src/my-cluster/lab-check/observable-ch
 import { storedResult } from '../../../../src/my-cluster/lab-check/result.ts';
 import { importCluster } from '../../../../src/my-cluster/resolve/resolve.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
+import { testSeed } from '../../../seed.ts';
 import { importOrThrow } from '../support.ts';
 import { build, collect, exercise, STEP_IDS } from './builds.ts';
 
@@ -208,7 +209,7 @@ describe('incomplete output', () => {
       const world = build('ha', script);
       const sections = sectionsOf(collect(world));
       const kept = fc.array(fc.nat(2), { minLength: sections.length, maxLength: sections.length });
-      for (const draw of fc.sample(kept, { seed: 5, numRuns: 15 })) {
+      for (const draw of fc.sample(kept, { seed: testSeed(5), numRuns: 15 })) {
         const text = sections.filter((_, at) => draw[at] > 0).join('');
         if (importCluster(text).ok) judgeAndVerify(world, text);
       }

@@ -14,7 +14,6 @@ import { interfaceModelOf, panelOf } from '../../../../src/widgets/workbench/web
 import { play, REPLICATED_VM } from './play.ts';
 import { CREATE_CONTAINER, pveCommands } from './pve-commands.ts';
 
-const SEED = Number(process.env.DAMAGE_SEED ?? 1);
 const ROUNDS = Number(process.env.DAMAGE_ROUNDS ?? 6);
 const TIMEOUT_MS = 10_000;
 
@@ -59,7 +58,7 @@ const damages = fc
   )
   .chain((all) => fc.shuffledSubarray(all, { minLength: all.length }));
 
-const [shuffled = []] = fc.sample(fc.noBias(damages), { seed: SEED, numRuns: 1 });
+const [shuffled = []] = fc.sample(fc.noBias(damages), { numRuns: 1 });
 const rounds = [
   ...MASKING.map((unit) => [`systemctl stop ${unit}`]),
   ...Array.from({ length: ROUNDS }, (_, round) => shuffled.filter((_line, at) => at % ROUNDS === round)),

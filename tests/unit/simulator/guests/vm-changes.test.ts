@@ -3,6 +3,7 @@ import type { GuestConfig, GuestConfigFile } from '../../../../src/simulator/gue
 import { attachedDisks } from '../../../../src/simulator/guests/disks.ts';
 import { applyPending, withPending } from '../../../../src/simulator/guests/vm-changes.ts';
 import { drawInt } from '../../../../src/simulator/kernel/random.ts';
+import { testSeeds } from '../../../seed.ts';
 
 const VMID = '100';
 const START: GuestConfig = {
@@ -64,7 +65,7 @@ function comparableConfig({ config }: GuestConfigFile) {
 
 describe('changes of a VM', () => {
   it('give the same config whether made while it is stopped, or while it runs and then restarted', () => {
-    for (let seed = 1; seed <= 500; seed++) {
+    for (const seed of testSeeds(500, 1)) {
       const changes = drawChanges(seed);
       expect(comparableConfig(play(changes, true)), `seed ${seed}`).toEqual(
         comparableConfig(play(changes, false)),
@@ -73,7 +74,7 @@ describe('changes of a VM', () => {
   });
 
   it('lose no volume, and never list an attached one as unused', () => {
-    for (let seed = 1; seed <= 500; seed++) {
+    for (const seed of testSeeds(500, 1)) {
       const changes = drawChanges(seed);
       const named = changes.flatMap(({ settings }) => attachedDisks(settings)).map(({ volume }) => volume);
       const text = play(changes, seed % 2 === 0);

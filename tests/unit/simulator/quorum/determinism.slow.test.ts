@@ -6,6 +6,7 @@ import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { cloneWorld, Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
+import { testSeed } from '../../../seed.ts';
 
 const host = fc.constantFrom('PMX1', 'PMX2', 'zeuge');
 const nic = fc.constantFrom('eno1');
@@ -49,7 +50,7 @@ describe('a run', () => {
         play(b, moves);
         expect(JSON.stringify(a.world)).toBe(JSON.stringify(b.world));
       }),
-      { numRuns: 25, seed: 4 },
+      { numRuns: 25, seed: testSeed(4) },
     );
   });
 
@@ -64,7 +65,7 @@ describe('a run', () => {
         simulation.rewindToTime(endMs);
         expect(JSON.parse(JSON.stringify(simulation.world))).toEqual(end);
       }),
-      { numRuns: 25, seed: 5 },
+      { numRuns: 25, seed: testSeed(5) },
     );
   });
 

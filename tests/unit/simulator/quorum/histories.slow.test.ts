@@ -9,6 +9,7 @@ import { setExpectedVotes } from '../../../../src/simulator/quorum/operations.ts
 import type { CorosyncConfig } from '../../../../src/simulator/quorum/types.ts';
 import { type ClusterSpec, createWorld } from '../../../../src/simulator/scenario.ts';
 import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import { testSeed } from '../../../seed.ts';
 import { clusterSpec, inject, memberIds, nodeName, viewOf, wait } from './cluster.ts';
 import { type ModelOptions, ReferenceModel } from './reference-model.ts';
 
@@ -121,7 +122,7 @@ function checkHistories(options: ModelOptions, numRuns: number): void {
         compare(actor, model, `after step ${index} (${JSON.stringify(move)})`);
       }
     }),
-    { numRuns, seed: 20_260_302 },
+    { numRuns, seed: testSeed(20_260_302) },
   );
 }
 

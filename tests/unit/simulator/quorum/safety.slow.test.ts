@@ -10,6 +10,7 @@ import { startUnit } from '../../../../src/simulator/os/units.ts';
 import { quorumView } from '../../../../src/simulator/quorum/views.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import { testSeed } from '../../../seed.ts';
 import { type ClusterOptions, clusterSpec, inject, viewOf, wait } from './cluster.ts';
 
 const SETTLED_MS = 90_000;
@@ -88,7 +89,7 @@ function checkSafety(nodes: number, options: ClusterOptions): void {
         expect({ isQuorate, members: members.length }).toEqual({ isQuorate: true, members: nodes });
       }
     }),
-    { numRuns: 150, seed: 42 },
+    { numRuns: 150, seed: testSeed(42) },
   );
 }
 

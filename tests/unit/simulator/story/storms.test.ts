@@ -10,11 +10,12 @@ import { guestLabel, outagesOf } from '../../../../src/simulator/story/outages.t
 import type { StoryStep } from '../../../../src/simulator/story/step.ts';
 import { storiesOf } from '../../../../src/simulator/story/stories.ts';
 import { makeStorm, playStorm } from '../../../../tools/storm/storm.ts';
+import { testSeed } from '../../../seed.ts';
 
 /** A sentence that starts with a letter or a path, ends with a full stop, and has no missing value. */
 const SENTENCE = /^[\p{L}/](?:(?!undefined|NaN|null|\[object| {2}| [,.]).)*\.$/u;
 
-describe.each([3, 12, 27])('the stories of storm %i', (seed) => {
+describe.each([3, 12, 27].map((usual) => testSeed(usual)))('the stories of storm %i', (seed) => {
   const { world } = playStorm(makeStorm(seed));
   const stories = storiesOf(world);
   const steps = stories.flatMap((story) => [...story.faults, ...story.steps]);

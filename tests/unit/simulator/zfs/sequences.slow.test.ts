@@ -20,6 +20,7 @@ import { cancelRemoval } from '../../../../src/simulator/zfs/pool/removal.ts';
 import { removeDevice } from '../../../../src/simulator/zfs/pool/remove.ts';
 import { startScrub } from '../../../../src/simulator/zfs/scan.ts';
 import { syncPool } from '../../../../src/simulator/zfs/txg.ts';
+import { testSeed } from '../../../seed.ts';
 import { HOST, ZfsTestHost } from './pool/test-host.ts';
 import { poolViolations } from './pool-invariants.ts';
 
@@ -205,6 +206,6 @@ it(`${SEQUENCES} sequences of commands lead to no impossible state`, { timeout: 
       if (played++ % SEQUENCES_PER_HOST === 0) fixture = new ZfsTestHost();
       play(fixture, one);
     }),
-    { numRuns: SEQUENCES, seed: 20_221_128 },
+    { numRuns: SEQUENCES, seed: testSeed(20_221_128) },
   );
 });

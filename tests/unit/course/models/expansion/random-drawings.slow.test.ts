@@ -9,6 +9,7 @@ import { lostBlocks } from '../../../../../src/course/models/pool-design/blocks.
 import { isData } from '../../../../../src/course/models/pool-design/purpose.ts';
 import { factsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/facts.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/groups.ts';
+import { testSeed } from '../../../../seed.ts';
 import { feedbackOn } from '../../../widgets/explorables/zfs/pool-tool/opened-tool.ts';
 import { games, gestures, playGestures } from './random-play.ts';
 
@@ -51,6 +52,6 @@ it('draws every disk once, loses no block, and survives exactly the failures tha
         );
       }
     }),
-    { seed: 63, numRuns: 100 },
+    { seed: testSeed(63), numRuns: 100 },
   );
 }, 60_000);

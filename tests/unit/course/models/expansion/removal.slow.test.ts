@@ -6,6 +6,7 @@ import { type Game, replayGame } from '../../../../../src/course/models/expansio
 import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { vdevName } from '../../../../../src/simulator/zfs/planner/format.ts';
 import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';
+import { testSeed } from '../../../../seed.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 import { removalPools } from './removal-pools.ts';
 
@@ -49,7 +50,7 @@ it('gives the verdict and the message of zpool remove for every vdev and disk of
   const seen = new Set<string>();
   const differences: string[] = [];
   const cases = fc.tuple(removalPools, fc.constantFrom('none', ...TROUBLES), fc.nat());
-  for (const [healthy, trouble, pick] of fc.sample(cases, { seed: 12, numRuns: 150 })) {
+  for (const [healthy, trouble, pick] of fc.sample(cases, { seed: testSeed(12), numRuns: 150 })) {
     const game = canHave(healthy, trouble) ? { ...healthy, trouble } : healthy;
     const shell = shellWith(game);
     const names = replayGame(game).pool.vdevs.flatMap((vdev) => [vdevName(vdev), vdev.disks.at(-1).name]);

@@ -26,6 +26,7 @@ import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
 import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
 import { poolSetupCommands } from '../../../../../src/widgets/workbench/terminal/pool-commands.ts';
+import { testSeed } from '../../../../seed.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 import { possibleMoves } from './moves.ts';
 import { GAME_VERSIONS, games, gestures, playGestures } from './random-play.ts';
@@ -123,7 +124,7 @@ it('agrees with zpool on layouts, refusals, capacities and failures', () => {
         for (const outcome of expectSameFailure(shell, pool, failed)) roles.add(outcome);
       },
     ),
-    { seed: 63, numRuns: 400 },
+    { seed: testSeed(63), numRuns: 400 },
   );
   const effects =
     'add add-single add-support attach expand replace replace-larger use-spare grow detach remove remove-special release';

@@ -16,6 +16,7 @@ import { vdevName } from '../../../../../src/simulator/zfs/planner/format.ts';
 import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';
 import { REMOVALS, removalCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/removal-link.ts';
 import { poolSetupCommands } from '../../../../../src/widgets/workbench/terminal/pool-commands.ts';
+import { testSeed } from '../../../../seed.ts';
 import { requests } from '../../../simulator/zfs/planner/random-requests.ts';
 import { SOLUTIONS, scriptOf } from '../expansion/solutions.ts';
 import { planOf } from '../pool-planner/planned.ts';
@@ -119,7 +120,7 @@ it('the expansion tool detaches no disk if its successor could not be attached',
 
 it('plans for random pools', () => {
   const seen = new Set<string>();
-  for (const [at, request] of fc.sample(requests, { numRuns: 70, seed: 4 }).entries()) {
+  for (const [at, request] of fc.sample(requests, { numRuns: 70, seed: testSeed(4) }).entries()) {
     const view = planOf(request);
     if ('rule' in view || (!view.answer.ok && view.answer.rebuild.missingDisks > 0)) continue;
     for (const kind of expectSafePlan(request, at % 2 === 0)) seen.add(kind);

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../../../../../src/shell/programs/catalog.ts';
+import { testSeed } from '../../../../seed.ts';
 import { Console } from './console.ts';
 
 const WORDS = [
@@ -103,7 +104,7 @@ describe('every system program', () => {
           expect(Number.isInteger(answer.exitCode)).toBe(true);
         },
       ),
-      { numRuns: 1500, seed: 7 },
+      { numRuns: 1500, seed: testSeed(7) },
     );
   });
 });

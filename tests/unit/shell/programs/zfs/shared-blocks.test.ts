@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clonedSpace } from '../../../../../src/simulator/zfs/space/cloned-space.ts';
+import { testSeed } from '../../../../seed.ts';
 import { Console } from '../system/console.ts';
 
 function poolWithFile(create = 'zpool create tank mirror sda sdb', mib = 8): Console {
@@ -91,7 +92,7 @@ describe('cp within a pool', () => {
         const content = Object.values(on.world.zfs.PMX1?.pools ?? {})[0]?.content;
         expect(content && clonedSpace(content).savedBytes).toBe((files.size - 1) * 2 ** 20);
       }),
-      { numRuns: 15, seed: 7 },
+      { numRuns: 15, seed: testSeed(7) },
     );
   });
 });

@@ -1,6 +1,7 @@
 /** Plays a few storms: random sequences of faults and commands. `npm run storm` plays any number. */
 import { describe, expect, it } from 'vitest';
 import { makeStorm, playStorm } from '../../../../../tools/storm/storm.ts';
+import { testSeeds } from '../../../../seed.ts';
 
 /** Three independent histories for each of the 24 clusters. */
 const STORMS = 72;
@@ -10,7 +11,7 @@ describe('one-hour storms', () => {
   it('have at least fifteen faults each, break no invariant, and can be repaired', {
     timeout: 600_000,
   }, () => {
-    const bad = Array.from({ length: STORMS }, (_, at) => at + 1).flatMap((seed) => {
+    const bad = testSeeds(STORMS, 1).flatMap((seed) => {
       const { violation, kinds } = playStorm(makeStorm(seed));
       const faults = Object.values(kinds).reduce((sum, times) => sum + times, 0);
       return violation === undefined && faults >= FAULTS_MIN ? [] : [{ seed, faults, ...violation }];

@@ -9,6 +9,7 @@ import { type PlanRequest, puzzles } from '../../../../../src/course/models/pool
 import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/game-view.ts';
 import { planCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/plan-link.ts';
 import { noteTexts, planFeedback } from '../../../../../src/widgets/explorables/zfs/pool-tool/plan-text.ts';
+import { testSeed } from '../../../../seed.ts';
 import { planOf } from '../../../course/models/pool-planner/planned.ts';
 import { detailsOn } from '../../../widgets/explorables/zfs/pool-tool/opened-tool.ts';
 import { requests } from './random-requests.ts';
@@ -125,7 +126,7 @@ describe('larger disks', () => {
         const free = request.free.with(at, { ...request.free[at], sizes: [24e12] });
         if (hasPlan(request)) expect(hasPlan({ ...request, free })).toBe(true);
       }),
-      { numRuns: 500, seed: 6 },
+      { numRuns: 500, seed: testSeed(6) },
     );
   }, 60_000);
 });

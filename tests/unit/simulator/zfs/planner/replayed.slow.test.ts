@@ -17,6 +17,7 @@ import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
 import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
 import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';
+import { testSeed } from '../../../../seed.ts';
 import { type Planned, planOf } from '../../../course/models/pool-planner/planned.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 import { requests } from './random-requests.ts';
@@ -122,7 +123,7 @@ it('random plans give the promised layout, and the promised capacity to the byte
     fc.property(requests, (request) => {
       for (const step of replay(request)) seen.add(step);
     }),
-    { numRuns: 600, seed: 4 },
+    { numRuns: 600, seed: testSeed(4) },
   );
   const steps = (kinds: string, purposes: string): string[] =>
     kinds.split(' ').flatMap((kind) => purposes.split(' ').map((purpose) => `${kind} ${purpose}`));

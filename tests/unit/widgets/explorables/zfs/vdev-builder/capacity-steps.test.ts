@@ -40,7 +40,7 @@ it('adds up to each total, and ends at the headline’s figure', () => {
       }
       expect(steps.at(-1)).toMatchObject({ key: 'usable', bytes: effectiveBytes(capacity) });
     }),
-    { seed: 1, numRuns: 500 },
+    { numRuns: 500 },
   );
   expect(seen.size).toBe(12);
 });
