@@ -110,7 +110,7 @@ it.each(['update-node', 'add-node'])('%s types the same commands after each skip
   for (const [id, option] of skipped) {
     const typed: string[] = [];
     const context = { ...runContext(), ...recorder(typed) };
-    runMistaken(guide, variant, context, { mistakes: { [id]: option } });
+    runMistaken(guide, { ...variant, mistakes: { [id]: option } }, context);
     expect(typed).toEqual(right);
   }
 });
