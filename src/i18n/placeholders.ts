@@ -2,7 +2,7 @@
 
 export type TextValues = Readonly<Record<string, string | number>>;
 
-type Lookup = (name: string, followsDollar: boolean) => string | number | undefined;
+type Lookup = (name: string, followsDollar: boolean) => unknown;
 
 /**
  * Replaces each placeholder with what `lookUp` returns. One without a value stays, which keeps awk's `'{print}'` intact
@@ -25,7 +25,7 @@ export function fillPlaceholders(text: string, values?: TextValues): string {
 }
 
 /** Fills a text that may contain shell code, where `${name}` is a variable and stays. */
-export function fillShellText(text: string, values: TextValues): string {
+export function fillShellText(text: string, values: Readonly<Record<string, unknown>>): string {
   return replacePlaceholders(text, (name, followsDollar) =>
     followsDollar ? undefined : ownValue(values, name),
   );

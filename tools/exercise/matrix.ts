@@ -28,13 +28,13 @@ import { claimChecker } from './guide-claims.ts';
 import { lintGuide } from './lint-guide.ts';
 import { playReentries } from './reentry.ts';
 
-const codeByGuide = await loadGuideCode();
+const context = { ...runContext(), codeByGuide: await loadGuideCode() };
 
 export const guideIds = (): readonly string[] =>
   globSync(`*/${MAIN_FILE}`, { cwd: GUIDES_FOLDER }).map(dirname).sort();
 
 function variantOf(guide: Guide, id: string): Variant {
-  const variant = variantsOf(guide, runContext().matrix).find((one) => one.id === id);
+  const variant = variantsOf(guide, context.matrix).find((one) => one.id === id);
   if (!variant) throw new RangeError(`The guide '${guide.lab.id}' has no variant '${id}'.`);
   return variant;
 }
@@ -63,8 +63,7 @@ export function playVariant(guide: Guide, id: string, observer: Observer = {}): 
   };
   try {
     const result = runVariant(guide, variant, {
-      ...runContext(),
-      codeByGuide,
+      ...context,
       ...claims,
       onFinished,
       ...observer,
@@ -87,9 +86,9 @@ function playMistake(
 ): readonly string[] {
   const [question = '', option = ''] = mistake.split('=');
   const falseClaims: string[] = [];
-  const context = { ...runContext(), codeByGuide, ...claimChecker(falseClaims, guide), ...observer };
+  const observed = { ...context, ...claimChecker(falseClaims, guide), ...observer };
   const mistakes = { [question]: option };
-  return [...runMistaken(guide, { ...variantOf(guide, id), mistakes }, context, stoppedBy), ...falseClaims];
+  return [...runMistaken(guide, { ...variantOf(guide, id), mistakes }, observed, stoppedBy), ...falseClaims];
 }
 
 /**
@@ -136,7 +135,6 @@ export function playMatrix(guide: Guide): { outcomes: Outcomes; problems: string
   const reached = new Set<Instruction>();
   const outcomes: Outcomes = {};
   const problems: string[] = [];
-  const context = { ...runContext(), codeByGuide };
   const onInstruction: Observer['onInstruction'] = (_, one) => reached.add(one);
   for (const variant of variantsOf(guide, context.matrix)) {
     const { id } = variant;
@@ -172,7 +170,6 @@ const printTranscript: Observer['onCommand'] = (_, { host, text }) => {
 function printRun(guide: Guide, variant: string, mistake: string | undefined): readonly string[] {
   const observer = { onCommand: printTranscript };
   if (!mistake) return playVariant(guide, variant, observer).problems;
-  const context = { ...runContext(), codeByGuide };
   if (mistake.startsWith('after:'))
     return playReentries(
       guide,

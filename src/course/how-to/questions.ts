@@ -1,4 +1,5 @@
 /** The questions that a guide asks once, and the conditions that their answers decide. */
+import { memoize } from '../../simulator/kernel/memoize.ts';
 
 export interface Question {
   readonly id: string;
@@ -30,10 +31,11 @@ export function factsFrom(questions: readonly Question[], answers: Answers): Fac
 type Term = readonly [name: string, isTrue: boolean];
 
 /** Splits a condition such as `qdevice !quorate | forced` into its alternatives, whose terms must all hold. */
-export const alternativesOf = (condition: string): readonly (readonly Term[])[] =>
+export const alternativesOf = memoize((condition): readonly (readonly Term[])[] =>
   condition
     .split('|')
-    .map((part) => (part.match(/\S+/g) ?? []).map((term) => [term.replace(/^!/, ''), !term.startsWith('!')]));
+    .map((part) => (part.match(/\S+/g) ?? []).map((term) => [term.replace(/^!/, ''), !term.startsWith('!')])),
+);
 
 export const termsOf = (condition: string): readonly Term[] => alternativesOf(condition).flat();
 

@@ -177,12 +177,13 @@ function thingsIn(kind: NameKind, { value }: Reading): readonly string[] {
 interface Field {
   readonly name: string;
   readonly reading: Reading;
+  readonly prefix: string;
 }
 
 /** What is wrong with an address or network beside another one, if anything. */
 function conflictOf(rules: NameRules, one: Field, other: Field): Problem | undefined {
   const [rule, otherRule] = [rules[one.name], rules[other.name]];
-  const [prefix, otherPrefix] = [prefixOf(one.reading.value), prefixOf(other.reading.value)];
+  const [prefix, otherPrefix] = [one.prefix, other.prefix];
   if (!prefix || !otherPrefix || one.name === other.name) return undefined;
   if (rule?.versionOf === other.name && prefix[0] !== otherPrefix[0]) return 'otherVersion';
   if (!(rule?.cable || otherRule?.cable) || otherRule?.kind === 'network') return undefined;
@@ -205,11 +206,11 @@ export function readNames(
 ): ReadonlyMap<string, Reading> {
   const fields = Object.entries(rules).map(([name, { kind, format }]) => {
     const reading = readName(format ?? kind, typed[name] ?? '');
-    return { name, reading, things: thingsIn(kind, reading) };
+    return { name, reading, prefix: prefixOf(reading.value), things: thingsIn(kind, reading) };
   });
   const guest = fields.find(({ name }) => name === 'guest')?.reading.value;
   return new Map<string, Reading>(
-    fields.map(({ name, reading, things }) => {
+    fields.map(({ name, reading, prefix, things }) => {
       const owner = rules[name]?.ofGuest && OWNER.exec(reading.value ?? '')?.[1];
       if (guest && owner && owner !== guest) return [name, { problem: 'otherGuest', other: 'guest' }];
       const key = (rules[name]?.format && reading.value) ?? '';
@@ -223,7 +224,7 @@ export function readNames(
       if (twin) return [name, { problem: 'same', other: twin.name }];
       if (rules[name]?.cable && SUBNET_EDGE.test(bitsOf(reading.value))) return [name, { problem: 'noHost' }];
       for (const other of fields) {
-        const problem = conflictOf(rules, { name, reading }, other);
+        const problem = conflictOf(rules, { name, reading, prefix }, other);
         if (problem) return [name, { problem, other: other.name }];
       }
       return [name, reading];

@@ -87,6 +87,7 @@ class Pass {
   isDecided = false;
   readonly #outline: Outline;
   readonly #progress: Answers;
+  readonly #asked: readonly string[];
   /** The answer to the latest check, if that check is one of the reader's case. */
   #answer: string | undefined;
   #hasOpenCheck = false;
@@ -95,6 +96,7 @@ class Pass {
   constructor(outline: Outline, progress: Answers) {
     this.#outline = outline;
     this.#progress = progress;
+    this.#asked = outline.questions?.flatMap(factsDecidedBy) ?? [];
     const placed = checksOf(outline).map(({ question }) => question);
     this.facts = factsFrom(outline.questions?.filter(({ id }) => !placed.includes(id)) ?? [], progress);
   }
@@ -151,8 +153,7 @@ class Pass {
   #branch({ key, condition, body }: Branch, applies: boolean): void {
     const stops = allInstructions(body).filter((one) => one.kind === 'stop');
     const isHidden = isRuledOut(condition, this.facts) && !stops.some(({ standsAlone }) => standsAlone);
-    const asked = this.#outline.questions?.flatMap(factsDecidedBy) ?? [];
-    let state: PartState = isSettled(condition, this.facts, asked) ? 'settled' : 'open';
+    let state: PartState = isSettled(condition, this.facts, this.#asked) ? 'settled' : 'open';
     if (isConfirmed(condition, this.facts)) state = 'confirmed';
     this.parts.set(key, applies && !isHidden ? state : 'ruled-out');
     this.visit(body, applies && !isHidden);

@@ -1,5 +1,6 @@
 /** A guide's exercise is written with placeholders. Filled with the example's names, it is an ordinary lab. */
 import { fillShellText, ownValue } from '../../i18n/placeholders.ts';
+import { memoize } from '../../simulator/kernel/memoize.ts';
 import { isObject } from '../base/json.ts';
 import type { Problem } from '../exercise/problem.ts';
 import type { ExerciseFile } from '../exercise/schema.ts';
@@ -14,7 +15,7 @@ export interface GuideTemplate extends GuideFile {
 
 /** Fills every string in `data`. A string that is only a placeholder becomes the value, so it can be a number or list. */
 export function fillTemplate<T>(data: T, values: GuideValues): T {
-  if (typeof data === 'string')
+  if (typeof data === 'string' && data.includes('{'))
     return (ownValue(values, /^\{(\w+)\}$/.exec(data)?.[1] ?? '') ?? fillText(data, values)) as T;
   if (Array.isArray(data)) return data.map((item: unknown) => fillTemplate(item, values)) as T;
   if (!isObject(data)) return data;
@@ -24,18 +25,21 @@ export function fillTemplate<T>(data: T, values: GuideValues): T {
 }
 
 export function fillText(text: string, values: GuideValues): string {
-  if (!text.includes('{')) return text;
-  const words = Object.entries(values).map(([name, value]) => [name, String(value)]);
-  return fillShellText(text, Object.fromEntries(words));
+  return text.includes('{') ? fillShellText(text, values) : text;
 }
 
+const valuesByOverrides = memoize((guide: GuideFile['guide']) =>
+  memoize((overrides): GuideValues => {
+    const examples = Object.entries(guide.names).map(([name, { example }]) => [name, example]);
+    const own: GuideValues = { ...Object.fromEntries(examples), ...guide.values, ...JSON.parse(overrides) };
+    const values = { ...GUEST_WORDS[own.type === 'ct' ? 'ct' : 'vm'], ...own };
+    return fillTemplate(values, values);
+  }),
+);
+
 /** The values of all placeholders: the example's, unless `overrides` has others. A value may refer to other values. */
-export function valuesOf({ guide }: GuideFile, overrides: GuideValues = {}): GuideValues {
-  const examples = Object.entries(guide.names).map(([name, { example }]) => [name, example]);
-  const own: GuideValues = { ...Object.fromEntries(examples), ...guide.values, ...overrides };
-  const values = { ...GUEST_WORDS[own.type === 'ct' ? 'ct' : 'vm'], ...own };
-  return fillTemplate(values, values);
-}
+export const valuesOf = ({ guide }: GuideFile, overrides: GuideValues = {}): GuideValues =>
+  valuesByOverrides(guide)(JSON.stringify(overrides));
 
 const without = (data: unknown, fields: object): Record<string, unknown> =>
   Object.fromEntries(Object.entries(Object(data)).filter(([key]) => !(key in fields)));
