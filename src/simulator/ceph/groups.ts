@@ -38,6 +38,7 @@ function shortfall(size: number, record: GroupRecord, copies: readonly Copy[]) {
   let [degraded, misplaced] = [0, 0];
   if (cannotPeer(record)) return { degraded, misplaced };
   const missing = (osd: number | undefined) => (osd === undefined ? 1 : missingShare(copies, osd));
+  if (up.length >= size && !up.some(missing)) return { degraded, misplaced };
   const wanted = Array.from({ length: size }, (_, at) => missing(up[at])).sort((a, b) => b - a);
   const standIns = acting.filter((osd) => !up.includes(osd)).map(missing);
   standIns.sort((a, b) => a - b);

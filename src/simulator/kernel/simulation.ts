@@ -60,7 +60,11 @@ function deepCopy(value: unknown, copies: Map<object, unknown>): unknown {
   const copy: unknown[] | Record<string, unknown> = Array.isArray(value) ? [...value] : { ...value };
   copies.set(value, copy);
   if (Array.isArray(copy)) for (let at = 0; at < copy.length; at++) copy[at] = deepCopy(copy[at], copies);
-  else for (const key of Object.keys(copy)) copy[key] = deepCopy(copy[key], copies);
+  else
+    for (const key of Object.keys(copy)) {
+      const item = copy[key];
+      if (typeof item === 'object') copy[key] = deepCopy(item, copies);
+    }
   return copy;
 }
 
@@ -68,16 +72,11 @@ function deepCopy(value: unknown, copies: Map<object, unknown>): unknown {
  * Deep-copies a World. The arrays named in `appendOnly` are long lists of immutable entries and are copied shallowly.
  */
 export function cloneWorld<W extends KernelWorld>(world: W, appendOnly: readonly (keyof W)[]): W {
-  const shared: Partial<W> = {};
-  for (const key of appendOnly) {
-    const value = world[key];
-    shared[key] = value;
-  }
   const rest = { ...world };
   for (const key of appendOnly) delete rest[key];
   const copy = deepCopy(rest, new Map());
   for (const key of appendOnly) {
-    const list = shared[key];
+    const list = world[key];
     if (list !== undefined) Object.assign(copy, { [key]: Array.isArray(list) ? list.slice() : list });
   }
   return copy;

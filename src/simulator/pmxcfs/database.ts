@@ -1,4 +1,5 @@
 /** Operations on one node's replica of the pmxcfs database, which holds the files of /etc/pve. */
+import { memoize } from '../kernel/memoize.ts';
 import { byteLength } from '../os/files/content.ts';
 import { invalidateGuestList } from './guests.ts';
 import type { Database, DatabaseEntry } from './types.ts';
@@ -64,9 +65,13 @@ export function childNames(database: Database, path: string): string[] {
     .sort();
 }
 
+/** The web interface asks for the total on every tick, and long files such as certificates rarely change. */
+const sizeOf = memoize(({ content }: DatabaseEntry) => ({ bytes: byteLength(content) }), 256);
+
 export function totalBytes(database: Database): number {
   let bytes = 0;
-  for (const entry of Object.values(database.entries)) bytes += byteLength(entry.content);
+  for (const entry of Object.values(database.entries))
+    bytes += entry.content.length > 256 ? sizeOf(entry).bytes : byteLength(entry.content);
   return bytes;
 }
 

@@ -166,7 +166,7 @@ export function repeatedBytes({ text, from, bytes }: PieceOf<'repeated'>): Uint8
 /** The canonical form of a piece: short runs of zeros become text, and long runs within text become `zero` pieces. */
 function canonical(piece: Piece): readonly Piece[] {
   if (piece.kind === 'zero' && piece.bytes < ZEROS_MIN) return textPiece('\0'.repeat(piece.bytes));
-  if (piece.kind !== 'text' || !piece.text.includes('\0'.repeat(ZEROS_MIN))) return [piece];
+  if (piece.kind !== 'text' || !piece.text.includes('\0')) return [piece];
   return piece.text
     .split(new RegExp(`(\\0{${ZEROS_MIN},})`))
     .flatMap((part, index): Piece[] =>

@@ -2,6 +2,7 @@
  * File content, encoded as a string. Small content is the text itself. Large content contains bulk pieces,
  * placeholders for bytes that are not stored: random data, zeros, repeated text or a `zfs send` stream.
  */
+import { memoize } from '../../kernel/memoize.ts';
 import { BULK_OPEN, contentFrom, type Piece, piecesOf, piecesOfBytes, rawBytes } from './content-pieces.ts';
 import { isAscii, utf8Bytes, utf8Length } from './utf8.ts';
 
@@ -37,18 +38,15 @@ export function isBulk(content: string): boolean {
   return content.includes(BULK_OPEN);
 }
 
-const lengths = new Map<string, number>();
-const LENGTHS_MAX = 200;
+const countBytes = (content: string): number => piecesOf(content).reduce((sum, { bytes }) => sum + bytes, 0);
+
+/** An image is measured many times. Shorter content is counted faster than it is hashed. */
+const measureImage = memoize((content) => ({ bytes: countBytes(content) }), 100);
 
 /** The length of the decoded content in bytes. */
 export function byteLength(content: string): number {
   if (!isBulk(content)) return utf8Length(content);
-  const known = lengths.get(content);
-  if (known !== undefined) return known;
-  if (lengths.size >= LENGTHS_MAX) lengths.clear();
-  const counted = piecesOf(content).reduce((sum, { bytes }) => sum + bytes, 0);
-  lengths.set(content, counted);
-  return counted;
+  return content.length > 2 ** 14 ? measureImage(content).bytes : countBytes(content);
 }
 
 /** The part of a text between two byte positions; a character that is cut leaves raw bytes. */

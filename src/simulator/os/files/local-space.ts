@@ -10,7 +10,7 @@ import { updateIndex } from './directory-index.ts';
 const SYSTEM_BYTES = 4 * 2 ** 30;
 const BLOCK_BYTES = 4096;
 
-/** Cached file sizes. File nodes are immutable, so entries stay valid. */
+/** The sizes of long files and of logs. File nodes are immutable, so entries stay valid. */
 const sizes = new WeakMap<FileNode, number>();
 
 /** The file size that `stat` reports, in bytes. */
@@ -18,7 +18,7 @@ export function fileBytes(node: FileNode): number {
   const known = sizes.get(node);
   if (known !== undefined) return known;
   const counted = byteLength(node.content);
-  sizes.set(node, counted);
+  if (node.content.length > BLOCK_BYTES) sizes.set(node, counted);
   return counted;
 }
 

@@ -59,6 +59,7 @@ function isSamePlace(a: BlockRun, b: BlockRun): boolean {
 
 /** Blocks of the run that none of the others holds in the same place. */
 function blocksNotIn(run: BlockRun, others: readonly BlockRun[]): number {
+  if (others.includes(run)) return 0;
   const shared = others
     .filter((other) => isSamePlace(run, other))
     .map(({ first, count }) => ({ from: first, to: first + count }))

@@ -37,9 +37,8 @@ function usedBy(content: PoolContent): UsedSpace {
   const ranges = new Map<number, Range[]>();
   for (const { dvas, count } of reachableRuns(content)) {
     for (const { vdev, offset, allocatedBytes } of dvas) {
-      const list = ranges.get(vdev) ?? [];
-      list.push({ from: offset, to: offset + count * allocatedBytes });
-      ranges.set(vdev, list);
+      const range = { from: offset, to: offset + count * allocatedBytes };
+      if (!ranges.get(vdev)?.push(range)) ranges.set(vdev, [range]);
     }
   }
   return new Map([...ranges].map(([vdev, list]) => [vdev, normaliseRanges(list)]));

@@ -1,5 +1,5 @@
 /** Encodes and decodes the records of a send stream. */
-import { byteLength, joinContent, piecesOf, recordContent, sliceContent } from '../../os/files/content.ts';
+import { byteLength, piecesOf, recordContent, sliceContent } from '../../os/files/content.ts';
 import { RECORD_BYTES, recordBytes, type StreamRecord, type WriteRecord } from './records.ts';
 
 /** A checksum that detects forged or corrupted records. */
@@ -19,15 +19,12 @@ function blocksOf(record: StreamRecord): number {
 
 function encodeOne(record: StreamRecord): string {
   const text = JSON.stringify(record);
-  return recordContent(
-    JSON.stringify({ sum: checksum(text), record }),
-    recordBytes(record, blocksOf(record)),
-  );
+  return recordContent(`{"sum":${checksum(text)},"record":${text}}`, recordBytes(record, blocksOf(record)));
 }
 
 /** Encodes a stream or part of one. */
 export function encodeRecords(records: readonly StreamRecord[]): string {
-  return joinContent(...records.map(encodeOne));
+  return records.map(encodeOne).join('');
 }
 
 function isStreamRecord(value: unknown, sum: unknown): value is StreamRecord {
