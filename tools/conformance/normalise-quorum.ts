@@ -4,6 +4,7 @@
  * `tests/recordings/quorum/README.md`. Counters and ring ids are not masked: `counters.ts` and `ring-pairs.ts`
  * compare them.
  */
+import { memoize } from '../../src/simulator/kernel/memoize.ts';
 
 interface Rule {
   readonly what: string;
@@ -113,11 +114,16 @@ function sortListing(text: string): string {
     .join('\n\n');
 }
 
+/** Tests compare a recording again for each value that they change in it. */
+const applyRules = memoize(
+  (text) => ({
+    replaced: RULES.reduce((result, { pattern, replacement }) => result.replace(pattern, replacement), text),
+  }),
+  1024,
+);
+
 /** Replaces everything in a command's output that may differ between two runs. */
 export function normaliseOutput(command: string, text: string): string {
-  const replaced = RULES.reduce(
-    (result, { pattern, replacement }) => result.replace(pattern, replacement),
-    text,
-  );
+  const { replaced } = applyRules(text);
   return sortGuestVersions(/^ls\b/.test(command) ? sortListing(replaced) : replaced);
 }

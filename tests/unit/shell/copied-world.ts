@@ -29,8 +29,25 @@ export function runUninterrupted(
   return engine.world;
 }
 
-function throughJson(world: ShellWorld): ShellWorld {
-  return JSON.parse(JSON.stringify(world));
+/** The same as `JSON.parse(JSON.stringify(value))`, but it does not write out and read again every string. */
+export function throughJson(value) {
+  const type = typeof value;
+  if (type === 'string' || type === 'boolean' || value === null) return value;
+  if (type === 'number') return Number.isFinite(value) ? value + 0 : null;
+  const prototype = type === 'object' && !('toJSON' in value) && Object.getPrototypeOf(value);
+  if (prototype === Array.prototype) return [...value].map((item) => throughJson(item) ?? null);
+  if (prototype !== Object.prototype) {
+    const text = JSON.stringify(value);
+    return text && JSON.parse(text);
+  }
+  const copy = { ...value };
+  for (const key of Object.keys(copy)) {
+    if (typeof copy[key] === 'string') continue;
+    const item = throughJson(copy[key]);
+    if (item === undefined) delete copy[key];
+    else copy[key] = item;
+  }
+  return copy;
 }
 
 /**

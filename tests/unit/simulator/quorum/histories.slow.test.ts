@@ -4,6 +4,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
 import { killUnit, startUnit, stopUnit } from '../../../../src/simulator/os/units.ts';
 import { setExpectedVotes } from '../../../../src/simulator/quorum/operations.ts';
 import type { CorosyncConfig } from '../../../../src/simulator/quorum/types.ts';
@@ -50,7 +51,7 @@ function idleCluster(options: ModelOptions): WorldDriver {
   const spec: ClusterSpec = clusterSpec(options.nodes, { isIdle: true, config });
   const world = idle.get(key) ?? createWorld(spec, 7);
   idle.set(key, world);
-  return createWorldDriver(structuredClone(world));
+  return createWorldDriver(cloneWorld(world, ['events']));
 }
 
 /**

@@ -3,6 +3,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
+import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { createWorldDriver } from '../../../../tools/conformance/world-driver.ts';
 import { type ClusterOptions, clusterSpec, inject, memberIds, nodeName, viewOf, wait } from './cluster.ts';
@@ -72,7 +73,7 @@ function checkAll(n: number, device?: ClusterOptions['device']): number {
   const whole = createWorld(clusterSpec(n, { device }), n);
   let checked = 0;
   for (const groups of partitionsOf(n)) {
-    const actor = createWorldDriver(structuredClone(whole));
+    const actor = createWorldDriver(cloneWorld(whole, ['events']));
     // Every group can reach qnetd.
     const sides = groups.map((group) => [...group.map(nodeName), 'w']);
     inject(actor, { kind: 'partition', groups: sides } satisfies Fault);

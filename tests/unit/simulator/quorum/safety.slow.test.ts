@@ -5,6 +5,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
+import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
 import { faultRefusal } from '../../../../src/simulator/os/faults.ts';
 import { startUnit } from '../../../../src/simulator/os/units.ts';
 import { quorumView } from '../../../../src/simulator/quorum/views.ts';
@@ -74,7 +75,7 @@ function checkSafety(nodes: number, options: ClusterOptions): void {
   const history = fc.array(fc.tuple(faultIn(nodes), fc.nat(15_000)), { minLength: 1, maxLength: 8 });
   fc.assert(
     fc.property(history, (moves) => {
-      const actor = createWorldDriver(structuredClone(whole));
+      const actor = createWorldDriver(cloneWorld(whole, ['events']));
       for (const [fault, ms] of moves) {
         if (faultRefusal(actor.world, fault) !== undefined) continue;
         if (fault.kind === 'partition' && !isTransitive(fault.groups)) continue;

@@ -1,5 +1,6 @@
 /** auto_tie_breaker and uneven votes in every split into two. */
 import { describe, expect, test } from 'vitest';
+import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { createWorldDriver } from '../../../../tools/conformance/world-driver.ts';
 import { type ClusterOptions, clusterSpec, inject, nodeName, viewOf, wait } from './cluster.ts';
@@ -14,7 +15,7 @@ function quorateBySplit(n: number, options: ClusterOptions): Map<string, number[
   for (let mask = 0; mask < 2 ** (n - 1); mask++) {
     const left = ids.filter((id) => ((mask >> (id - 1)) & 1) === 0);
     const right = ids.filter((id) => !left.includes(id));
-    const actor = createWorldDriver(structuredClone(whole));
+    const actor = createWorldDriver(cloneWorld(whole, ['events']));
     inject(actor, { kind: 'partition', groups: [left.map(nodeName), right.map(nodeName)] });
     wait(actor, SETTLED_MS);
     result.set(

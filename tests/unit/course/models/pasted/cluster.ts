@@ -9,6 +9,7 @@ import { hideSetup } from '../../../../../src/course/start/hide-setup.ts';
 import { playSetup } from '../../../../../src/course/start/setup.ts';
 import type { GuestSpec } from '../../../../../src/course/start/start.ts';
 import type { ShellWorld } from '../../../../../src/shell/types.ts';
+import { memoize } from '../../../../../src/simulator/kernel/memoize.ts';
 import type { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
 import { localJobs } from '../../../../../src/simulator/replication/due.ts';
 import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
@@ -55,33 +56,42 @@ const GUESTS = [
   { id: 102, type: 'vm', host: 'PMX2' },
 ] as const;
 
+function workingWorld({ bench, lines }: ZfsSandboxStart, ha: boolean, setup: readonly string[]): ShellWorld {
+  const guests = GUESTS.map(
+    (guest): GuestSpec => ({
+      ...guest,
+      name: `guest${guest.id}`,
+      memoryMib: 512,
+      storage: 'vmdata',
+      diskGib: 4,
+      replication: { schedule: '*/1' },
+      ha,
+    }),
+  );
+  const cluster = zfsSandboxName('pair-qdevice', bench);
+  const pools = [
+    ...lines.map((line) => `PMX1# ${line}`),
+    'PMX2# zpool create tank mirror sda sdb',
+    'PMX1# pvesm add zfspool vmdata --pool tank',
+  ];
+  const building = openCluster({ cluster, setup: pools.join('\n') });
+  const rest = { cluster, workload: { guests }, setup: [...setup, '@ advance 70s'] };
+  runSync(playSetup(building, rest, undefined));
+  return building.world;
+}
+
+/** Tests try several commands on the same pool, each on a copy. */
+const starts = memoize((): { world?: ShellWorld } => ({}), 16);
+
 /** Two nodes and a QDevice. PMX1 has the tool's pool, and guests are replicated every minute in both directions. */
 export class WorkingCluster {
   readonly run: Run;
   readonly harms: () => string[];
 
   constructor({ bench, lines }: ZfsSandboxStart, ha: boolean, setup: readonly string[] = []) {
-    const guests = GUESTS.map(
-      (guest): GuestSpec => ({
-        ...guest,
-        name: `guest${guest.id}`,
-        memoryMib: 512,
-        storage: 'vmdata',
-        diskGib: 4,
-        replication: { schedule: '*/1' },
-        ha,
-      }),
-    );
-    const cluster = zfsSandboxName('pair-qdevice', bench);
-    const pools = [
-      ...lines.map((line) => `PMX1# ${line}`),
-      'PMX2# zpool create tank mirror sda sdb',
-      'PMX1# pvesm add zfspool vmdata --pool tank',
-    ];
-    const building = openCluster({ cluster, setup: pools.join('\n') });
-    const rest = { cluster, workload: { guests }, setup: [...setup, '@ advance 70s'] };
-    runSync(playSetup(building, rest, undefined));
-    ({ run: this.run, harms: this.harms } = watchHarms(building.world));
+    const start = starts(JSON.stringify([bench, lines, ha, setup]));
+    start.world ??= workingWorld({ bench, lines }, ha, setup);
+    ({ run: this.run, harms: this.harms } = watchHarms(start.world));
   }
 
   paste(lines: readonly string[]): string {
