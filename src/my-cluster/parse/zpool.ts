@@ -215,7 +215,9 @@ export const readZpoolStatus: Reader = (context, line, at) => {
   // Ignore the output of `zpool import`, recognised by its `id:` line, because those pools are not in use.
   if (head && context.lines[at + 1]?.text.startsWith('id: ')) return { count };
   const root = first && isRoot(first, head?.name, hasHeader) ? first : undefined;
-  const [name, state] = [head?.name ?? root?.name, head?.state ?? root?.state];
+  // A pool's name may contain spaces, so only its row in the table shows where a remark after it begins.
+  const hasRemark = root && head?.name.startsWith(`${root.name} `);
+  const [name, state] = [head && !hasRemark ? head.name : root?.name, head?.state ?? root?.state];
   if (name === undefined || state === undefined) {
     if (first) addNote(context.paste, { code: 'noPoolName', line: first.line });
     return { count };
