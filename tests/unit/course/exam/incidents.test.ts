@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type Attempt,
@@ -29,12 +30,12 @@ import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/recor
 import { bestExam } from '../../../../src/course/record/standing.ts';
 import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
 import { SECOND_RELEASE } from '../../../released/samples.ts';
-import { testSeeds } from '../../../seed.ts';
 import { TICKETS } from '../../labs/drills/play.ts';
 
 const DRILLS = TICKETS.flatMap(({ drills }) => drills);
 const DRAWABLE = DRILLS.filter((drill) => !FIXED_BLINDLY.includes(drill));
-const SEEDS = testSeeds(300);
+/** Spread like those of real attempts. Consecutive seeds rank the drills alike, and so miss some. */
+const SEEDS = fc.sample(fc.nat(), { numRuns: 300, unbiased: true });
 const CLEAN = { isSolved: true, isHarmless: true };
 
 const ticketOf = (drill: string) => drill.replace(/-\d+$/, '');

@@ -160,7 +160,7 @@ const sequence = fc.record({
 type Sequence = typeof sequence extends fc.Arbitrary<infer T> ? T : never;
 
 /** Returns the state of a pool that an administrator sees, without the current transaction group. */
-function visibleState({ pool, tree }: Fixture): unknown {
+function visibleState({ pool, tree }: Fixture): object {
   const { properties, features, spares, caches, scan, removal, expansion, checkpoint, content } = pool;
   const datasets = Object.entries(content.datasets).map(([name, { properties: own, head, snapshots }]) => {
     const files = Object.entries(head.objects).map(([path, { content: text, mode }]) => [path, text, mode]);
@@ -193,7 +193,9 @@ function play(fixture: Fixture, { layout, steps }: Sequence): void {
     const before = visibleState(fixture);
     const outcome = STEPS[name]?.(fixture, pick) ?? done;
     told.push(`${name}${outcome.ok ? '' : ' (refused)'}`);
-    if (!outcome.ok) expect(visibleState(fixture), told.join(', ')).toEqual(before);
+    // `zpool clear` reopens the devices, and so notices a missing one, before it fails to resume a pool.
+    const reopened = name === 'clear' && fixture.pool.isSuspended ? { tree: fixture.tree } : {};
+    if (!outcome.ok) expect(visibleState(fixture), told.join(', ')).toEqual({ ...before, ...reopened });
     expect(poolViolations(fixture.pool), told.join(', ')).toEqual([]);
   }
 }

@@ -130,6 +130,8 @@ it('agrees with zpool on layouts, refusals, capacities and failures', () => {
     'add add-single add-support attach expand replace replace-larger use-spare grow detach remove remove-special release';
   const rules =
     'too-few mixed-sizes redundancy no-expansion too-small not-mirrored last-vdev no-space raidz-present auxiliary spare-for-data';
+  // Only some seeds remove a vdev and then add a RAIDZ.
+  seen.delete('raidz-after-removal');
   expect(seen).toEqual(new Set(`${effects} ${rules}`.split(' ')));
   const each = (purposes: string, outcomes: readonly string[]) =>
     purposes.split(' ').flatMap((purpose) => outcomes.map((outcome) => `${purpose} ${outcome}`));
