@@ -10,7 +10,9 @@ const captures = (file: string, pattern: RegExp): string[] =>
   [...readFileSync(file, 'utf8').matchAll(pattern)].map(([, captured]) => captured);
 
 const importsOf = (file: string): string[] =>
-  captures(file, /(?:from |import[ (])['"](\.[^'"]+)/g).map((target) => path.resolve(file, '..', target));
+  captures(file, /(?:from |import[ (])['"]([.#][^'"]+)/g).map((target) =>
+    target.startsWith('#') ? path.resolve('src', target.slice(1)) : path.resolve(file, '..', target),
+  );
 
 test.each(Object.entries(offered))('%s exports its released values and types', (file, names) => {
   expect(exportedNames(file)).toEqual(expect.arrayContaining(names));

@@ -31,8 +31,8 @@ it('the examples import only the entry modules, texts and each other', () => {
     const titles = blocks.map(([, , title]) => title);
     return blocks
       .flatMap(([, , title = '', code]) =>
-        captures(code, /(?:from |import[ (])['"](\.[^'"]+)/g).map((target) =>
-          posix.join(title, '..', target),
+        captures(code, /(?:from |import[ (])['"]([.#][^'"]+)/g).map((target) =>
+          target.startsWith('#') ? target : posix.join(title, '..', target),
         ),
       )
       .filter((file) => !titles.includes(file) && !/content\/i18n\/.+\.json$/.test(file));

@@ -60,7 +60,7 @@ describe('plurals', () => {
 });
 
 /** Type imports do not count, because they load nothing. */
-const TEXT_IMPORT = /^import (?!type )[^']*'[./]*content\/i18n\/([\w.-]+)\.json'/gm;
+const TEXT_IMPORT = /^import (?!type )[^']*'[./#]*content\/i18n\/([\w.-]+)\.json'/gm;
 const imports = globSync('{src,tools}/**/*.{ts,tsx,astro}').flatMap((path) =>
   [...readFileSync(path, 'utf8').matchAll(TEXT_IMPORT)].map(([, file]) => ({ file, path })),
 );
