@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
-import { ERRATUM_COUNT, TERM_COUNT } from './support/content.ts';
+import { ERRATUM_COUNT } from './support/content.ts';
 import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
 
@@ -70,16 +70,6 @@ for (const { lang, root } of LANGUAGES) {
         expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(320);
         await expectNoSidewaysScroll(page);
       }
-    });
-
-    test('are listed in the glossary with working links to their lessons', async ({ page, request }) => {
-      await page.goto(`${root}glossary/`);
-      await expect(page.locator('.entry')).toHaveCount(TERM_COUNT);
-      const hrefs = await page
-        .locator('.entry-lesson a')
-        .evaluateAll((links) => [...new Set(links.map((link) => link.getAttribute('href') ?? ''))]);
-      expect(hrefs.length).toBeGreaterThan(3);
-      for (const href of hrefs) expect((await request.get(href)).status(), href).toBe(200);
     });
   });
 }

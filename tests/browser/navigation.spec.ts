@@ -1,13 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { parse } from 'node-html-parser';
-import { mergedLessons } from '../../src/site/course/merged-lessons.ts';
-import { ROUTES } from '../released/samples.ts';
 import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
-
-/** Pages that open from a shared link or from a script's button. */
-const OPENED_WITH_STATE = /^\/en\/(embed\/|exercise\/|assignment\/task\/|drills\/ticket\/|presenter\/deck\/)/;
 
 const sectionsOf = (page: Page): Locator => page.getByRole('banner').getByRole('navigation');
 const sidebarOf = (page: Page): Locator => page.locator('.section-pages');
@@ -44,21 +38,6 @@ test('each of the five sections is marked and has its own sidebar', async ({ pag
     await expect(sidebarOf(page).getByRole('link')).toHaveCount(entries.length);
     await expect(sidebarOf(page).locator('[aria-current]')).toHaveCount(1);
   }
-});
-
-test('links lead from the landing page to every released page that has not been merged', async ({
-  request,
-}) => {
-  const reached = new Set(['/en/']);
-  for (const path of reached) {
-    const html = await (await request.get(path, { failOnStatusCode: true })).text();
-    for (const link of parse(html).querySelectorAll('a[href^="/en/"]'))
-      reached.add(link.getAttribute('href')?.replace(/[?#].*/, '') ?? path);
-  }
-  const pages = ROUTES.filter((route) => /^\/en\/.*\/$/.test(route) && !OPENED_WITH_STATE.test(route));
-  expect(pages.length).toBeGreaterThan(100);
-  const forwarding = mergedLessons().map(({ page }) => `/en/${page}/`);
-  expect(pages.filter((route) => !reached.has(route)).sort()).toEqual(forwarding.sort());
 });
 
 test('the sidebar scrolls to a late lesson', async ({ page }) => {

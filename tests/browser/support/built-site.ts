@@ -1,0 +1,20 @@
+/** The files of `dist/` by their address. Each is read and parsed once. */
+import { globSync, readFileSync, statSync } from 'node:fs';
+import { parse } from 'node-html-parser';
+import { cached } from '../../../src/site/build/chunk-rules.ts';
+
+const fileOf = (address: string) => `dist${address.replace(/[?#].*/, '').replace(/\/$/, '/index.html')}`;
+
+const readText = cached((file) => readFileSync(file, 'utf8'));
+const readDocument = cached((file) => parse(readText(file)));
+
+export const isBuilt = (address: string): boolean =>
+  statSync(fileOf(address), { throwIfNoEntry: false })?.isFile() ?? false;
+
+export const textAt = (address: string): string => readText(fileOf(address));
+
+export const documentAt = (address: string) => readDocument(fileOf(address));
+
+/** The address of every page. */
+export const builtPages = (): readonly string[] =>
+  globSync('**/*.html', { cwd: 'dist' }).map((path) => `/${path.replace(/index\.html$/, '')}`);
