@@ -1,17 +1,17 @@
 /** The layout of the first hour, the labs and the dock. Each state is reached once and measured at both sizes. */
 import { expect, type Page } from '@playwright/test';
-import { builtInCatalog, FIRST_HOUR_ID, labSlug } from '../../src/site/exercises/catalog.ts';
+import { FIRST_HOUR_ID, labSlug } from '../../src/site/exercises/catalog.ts';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { goToNextStep } from './support/guide.ts';
 import { expectWorkbenchInView, firstHourCheck, LAPTOP, layoutCheck } from './support/lab-layout.ts';
 import { expectNothingClipped, findLayoutFlaws } from './support/layout.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { LABS, scannedRootOf } from './support/pages.ts';
 import { test } from './support/test.ts';
 
 const PATIENT = { timeout: 60_000 };
 const MODES = ['Klicken', 'Tippen'];
-const LABS = builtInCatalog().filter(({ kind, id }) => kind === 'lab' && id !== FIRST_HOUR_ID);
 
 test.use({ viewport: LAPTOP, reducedMotion: 'reduce' });
 
@@ -39,7 +39,9 @@ test('the layout check reports a clipped name and overlapping controls', async (
 });
 
 // `first-hour.spec.ts` checks the English pages on its way.
-test('each step of the German first hour and its result fit the screen in both modes', async ({ page }) => {
+test('first-hour fits the screen in German, at each step and its result and in both modes', async ({
+  page,
+}) => {
   test.setTimeout(600_000);
   const complaints = collectPageErrors(page);
   const { steps } = await loadExercise(FIRST_HOUR_ID, 'de');
@@ -94,27 +96,38 @@ test('each step of the German first hour and its result fit the screen in both m
   expect(complaints).toEqual([]);
 });
 
+/** Every lab must have its buttons where this one has them. */
+const REFERENCE_LAB = 'LAB-01';
+
 for (const { lang, root } of LANGUAGES) {
-  test(`the first step of each lab fits the screen: ${lang}`, async ({ page }) => {
-    test.setTimeout(LABS.length * 25_000);
-    const expectLayout = layoutCheck(page);
-    const errors = collectPageErrors(page);
-    await chooseMode(page, lang === 'de' ? 'click' : 'type');
-    for (const { id } of LABS) {
-      await page.goto(`${root}${labSlug(id)}/`);
-      await expect(page.locator('astro-island:not([ssr]) .guide h2'), id).toBeVisible(PATIENT);
-      await expectLayout(id);
+  const places = new Map<string, string>();
+  const expectFirstStepFits = async (page: Page, id: string) => {
+    await page.goto(`${root}${labSlug(id)}/`);
+    await expect(page.locator('astro-island:not([ssr]) .guide h2'), id).toBeVisible(PATIENT);
+    await layoutCheck(page, places)(id);
+  };
+  for (const { id } of LABS) {
+    const isScanned = scannedRootOf(`${labSlug(id)}/`) === root;
+    test(`${id} fits the screen at its first step${isScanned ? ' and breaks no rule' : ''} (${lang})`, async ({
+      page,
+    }) => {
+      const errors = collectPageErrors(page);
+      await chooseMode(page, lang === 'de' ? 'click' : 'type');
+      if (places.size === 0 && id !== REFERENCE_LAB) await expectFirstStepFits(page, REFERENCE_LAB);
+      await expectFirstStepFits(page, id);
       const { start, guided } = await loadExercise(id, lang);
-      if (!start || guided) continue;
-      if (lang === 'de') await page.locator('.input-mode').getByText('Tippen').click();
-      await expectWorkbenchInView(page, id);
-    }
-    expect(errors).toEqual([]);
-  });
+      if (start && !guided) {
+        if (lang === 'de') await page.locator('.input-mode').getByText('Tippen').click();
+        await expectWorkbenchInView(page, id);
+      }
+      if (isScanned) await expectNoViolations(page, { bothThemes: false });
+      expect(errors).toEqual([]);
+    });
+  }
 }
 
 for (const lesson of ['getting-started/arriving', 'clustering/what-a-cluster-is']) {
-  test(`the dock beside the German lesson ${lesson} shows whole names`, async ({ page }) => {
+  test(`/${lesson}/ shows whole names in its dock`, async ({ page }) => {
     await page.goto(`/${lesson}/`);
     for (const fold of await page.locator(':is(.in-depth, .live-more):has(.command-run) > summary').all())
       await fold.click();

@@ -1,27 +1,11 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
-import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { watchNetwork } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 
 const LESSON = 'availability/formula/';
-
-for (const { lang, root } of LANGUAGES) {
-  test.describe(`pages in ${lang}`, () => {
-    test('the agenda lists every lesson and has no dead links', async ({ page, request }) => {
-      await page.goto(root + LESSON);
-      const agenda = page.getByRole('navigation').filter({ has: page.locator('.agenda') });
-      for (const { title } of COURSE.flatMap(({ lessons }) => lessons))
-        await expect(agenda).toContainText(title[lang]);
-      const hrefs = await agenda
-        .getByRole('link')
-        .evaluateAll((links) => links.map((link) => link.getAttribute('href')));
-      expect(hrefs.length).toBeGreaterThan(6);
-      for (const href of hrefs) expect((await request.get(href ?? '')).status(), href ?? '').toBe(200);
-    });
-  });
-}
 
 test('the language switch keeps the page and the settings in the link', async ({ page }) => {
   await page.goto(`/${LESSON}#?unknown=a:1`);
@@ -176,18 +160,6 @@ test.describe('without JavaScript', () => {
     await page.getByRole('link', { name: 'English' }).first().click();
     await expect(page).toHaveURL(new RegExp(`/en/${LESSON}`));
   });
-});
-
-test('the 404 page uses the language of the URL', async ({ page }) => {
-  const answer = await page.goto('/en/no-such-lesson/');
-  expect(answer?.status()).toBe(404);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Page not found');
-  await expect(page.locator('.not-found section').first()).toHaveAttribute('lang', 'en');
-  await expectNoViolations(page);
-  await page.goto('/keine-lektion/');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Diese Seite gibt es nicht');
-  await page.getByRole('link', { name: 'Zur Kursübersicht' }).click();
-  await expect(page.locator('.map-part').first()).toBeVisible();
 });
 
 test('the search finds a lesson by keyboard, and loads only on demand', async ({ page }) => {

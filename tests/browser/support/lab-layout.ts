@@ -8,8 +8,10 @@ export const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 844 };
 
 /** Returns a function that checks the page's state at both sizes, and that Next is where it was first seen. */
-export function layoutCheck(page: Page): (state: string) => Promise<void> {
-  const places = new Map<string, string>();
+export function layoutCheck(
+  page: Page,
+  places = new Map<string, string>(),
+): (state: string) => Promise<void> {
   const expectSamePlace = async (key: string, selector: string, message: string) => {
     const [place] = await page.locator(selector).evaluateAll((elements) =>
       elements.map((element) => {

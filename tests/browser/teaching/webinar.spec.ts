@@ -19,11 +19,9 @@ async function open(page: Page, address: string) {
 for (const { lang, root, colorScheme } of LANGUAGES) {
   test.describe(`the webinar (${lang})`, () => {
     const format = lang === 'de' ? '16:9' : '4:3';
-    // Both languages have the same markup and colours.
-    const isScanned = lang === 'de';
     test.use({ colorScheme, viewport: { width: 1280, height: 720 } });
 
-    test(`shows every slide and reveal unclipped${isScanned ? ', legible and accessible' : ''} in ${format}`, async ({
+    test(`shows every slide and reveal unclipped${lang === 'de' ? ', legible' : ''} and accessible in ${format}`, async ({
       page,
     }) => {
       test.slow();
@@ -32,14 +30,15 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       for (const id of WEBINAR_SLIDES) {
         await expect(current(page)).toHaveId(id);
         await expect(current(page).locator('astro-island[ssr]')).toHaveCount(0, PATIENT);
-        if (isScanned) await expect.poll(() => tooSmall(page, 1), id).toEqual([]);
+        if (lang === 'de') await expect.poll(() => tooSmall(page, 1), id).toEqual([]);
         const parts = await current(page).locator('.slide-stage').count();
         const hidden = await current(page).locator('[data-unrevealed]').count();
         for (let left = Math.max(parts - 1, hidden); left >= 0; left--) {
           await expect.poll(async () => (await page.evaluate(slideLayout, 'current')).problems).toEqual([]);
           if (left > 0) await page.keyboard.press('PageDown');
         }
-        if (isScanned && id !== 'slide-12') await expectNoViolations(page);
+        // The languages have the same colours and open in different themes, so each theme is scanned once.
+        if (id !== 'slide-12') await expectNoViolations(page, { state: id, bothThemes: false });
         await page.keyboard.press('Shift+ArrowRight');
       }
       expect(complaints).toEqual([]);
