@@ -1,64 +1,21 @@
-/** Data and links saved since 0.2.0 must still open without loss. */
+/** One released sample of each format opens on its page without loss. `tests/unit/released/` opens the others. */
 
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { needsBrowser, RELEASES, type Sample } from '../released/samples.ts';
+import { BROWSER_SAMPLES } from '../released/browser-samples.ts';
+import { readSettings, readText, squeeze, wantedSettings } from '../released/read-page.ts';
+import { linkKind, madeAt, RELEASES, type Sample } from '../released/samples.ts';
 import { LONG_TIMEOUT } from './support/admin.ts';
 import { answerCard } from './support/cards.ts';
 import { expectRun, openSample, runStatusCommands } from './support/released.ts';
 import { test } from './support/test.ts';
 import { waitForWidget } from './support/widgets.ts';
-
-const squeeze = (text: string) => text.replace(/\s/g, '');
-
-/**
- * The page's text, each table row as one line, the terminal's text, what was entered, and the names that only a screen
- * reader gets.
- */
-const readText = (page: Page) =>
-  page.evaluate(() =>
-    [
-      document.body.innerText,
-      ...[...document.querySelectorAll('tr')]
-        .filter((row) => row.checkVisibility())
-        .map((row) => row.innerText.replaceAll('\n', ' ')),
-      document.querySelector('[data-pane=terminal]')?.textContent,
-      ...[...document.querySelectorAll('[aria-label]')].map((element) => element.ariaLabel),
-      ...[...document.images].map(({ alt }) => alt),
-      ...[...document.querySelectorAll<HTMLInputElement>('input, textarea')].map(({ value }) => value),
-      // The samples quote a chosen option as Playwright's accessibility tree prints it.
-      ...[...document.querySelectorAll('option:checked')].map((one) => `"${one.textContent}" [selected]`),
-      ...[...document.querySelectorAll<HTMLInputElement>('input:checked')].map(
-        (one) => `"${one.ariaLabel ?? one.labels?.[0]?.textContent}" [checked]`,
-      ),
-      ...[...document.querySelectorAll('[aria-pressed=true]')].map((one) => `chosen: ${one.textContent}`),
-    ]
-      .join('\n')
-      .replace(/[^\S\n]+/g, ' '),
-  );
+import { openMenu } from './support/workbench.ts';
 
 const unfold = (page: Page) =>
   page.locator('main details').evaluateAll((sections: HTMLDetailsElement[]) => {
     for (const section of sections) section.open = true;
   });
-
-/** The values of all fields, and the labels of whatever is switched on. */
-async function readSettings(page: Page): Promise<string[]> {
-  const settings = await page
-    .locator('input, select, textarea, [aria-pressed=true]')
-    .evaluateAll((controls: HTMLInputElement[]) =>
-      controls.flatMap((control) => {
-        // The samples have an answer's digit key and text, without the verdict that its card adds.
-        const answer = control.closest('.answer-card')?.querySelector('.answer-text')?.textContent;
-        if (control.checked && answer) return [control.value, `${control.dataset.digit ?? ''}${answer}`];
-        if (control.matches('[type=radio], [type=checkbox]'))
-          return control.checked ? [control.value, control.labels?.[0]?.textContent] : [];
-        if (control.matches('[aria-pressed]')) return [control.textContent, control.ariaLabel];
-        return [control.value, control.ariaValueText, control.querySelector(':checked')?.textContent];
-      }),
-    );
-  return settings.flatMap((setting) => (setting ? squeeze(setting) : []));
-}
 
 const readPictures = (page: Page) =>
   page
@@ -66,7 +23,9 @@ const readPictures = (page: Page) =>
     .evaluateAll((all: HTMLImageElement[]) => all.map((img) => `${img.naturalWidth}x${img.naturalHeight}`));
 
 async function expectProgress(page: Page, { expected: { kept } }: Sample) {
-  await expect(page.locator('a[data-next-step]')).toContainText(/^(Continue: |Start the )/);
+  await expect(page.locator('a[data-next-step]')).toContainText(
+    /^(Continue: |Start the |Weiter: |Den Kurzkurs beginnen)/,
+  );
   const address = page.url();
   await page.goto('/en/progress/');
   const openedLast = page.locator('[data-opened-last] a');
@@ -81,11 +40,12 @@ async function expectProgress(page: Page, { expected: { kept } }: Sample) {
 
 async function expectQuiz(page: Page, { expected: { kept } }: Sample) {
   const [position, count] = kept.counts?.[0]?.split('/') ?? [];
+  if (kept.wrong) return expect(page.locator('.quiz-score')).toContainText(`${position} von ${count}`);
   await expect(page.locator('.question-label')).toHaveText(
     new RegExp(`^(Question|Frage) ${position} (of|von) ${count}$`),
   );
   await expect
-    .poll(() => readSettings(page))
+    .poll(() => page.evaluate(readSettings))
     .toEqual(expect.arrayContaining(kept.answer?.[0]?.split('|').map(squeeze) ?? []));
   await expect(page.locator('.quiz [data-verdict]')).toHaveAttribute('data-verdict', kept.verdict ?? '');
 }
@@ -132,13 +92,47 @@ async function expectGuideProgress(page: Page, { expected: { kept } }: Sample) {
   for (const id of kept.ticked) await expect(ticked.locator(`[id="${id}"]`)).toHaveCount(1);
 }
 
-/** Two answers of "A node is down" now quote what the reader sees. */
-const REWORDED_ANSWERS = {
-  'Without quorum': 'No quorum or Quorate: No',
-  'With HA': 'started, fence or recovery, on the failed node',
-};
+async function expectFields(page: Page, { id, expected }: Sample) {
+  const { theme, isPlain } = expected.kept;
+  if (id) await openMenu(await waitForWidget(page, id));
+  if (theme) await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
+  if (isPlain) await expect(page.getByRole('button', { name: /full terminal/i })).toBeVisible();
+}
+
+async function expectChosen(page: Page, chosen: readonly string[]) {
+  const fields = page
+    .locator('main')
+    .locator('select, textarea, input:checked, input:not([type="radio"], [type="checkbox"])');
+  await expect
+    .poll(() => fields.evaluateAll((all: HTMLInputElement[]) => all.map(({ value }) => value)))
+    .toEqual(expect.arrayContaining(chosen.map((field) => field.split('|')[0])));
+}
+
+async function expectTalk(page: Page, { expected }: Sample) {
+  const { view = '', format, slide = '', presenter = [] } = expected.kept;
+  await expect(page.locator('.slide[data-place="current"]')).toHaveId(slide);
+  await expect(page.locator('html')).toHaveAttribute('data-deck', view);
+  if (format) await expect(page.locator('html')).toHaveAttribute('data-format', format);
+  for (const text of presenter) await expect(page.locator('body')).toContainText(text);
+}
+
+async function expectBet(page: Page, { id = '', expected }: Sample) {
+  const bet = await waitForWidget(page, id);
+  for (const duration of expected.kept.durations ?? [])
+    await expect(bet).toContainText(`Ihre Wette: ${duration}`);
+}
+
+async function openSafeguards(page: Page, { id }: Sample) {
+  const game = page.locator(`#${id}`);
+  await game.scrollIntoViewIfNeeded();
+  await expect(game.locator('astro-island:not([ssr])')).toHaveCount(1);
+  await game.getByRole('button', { name: 'Safeguards' }).click();
+}
 
 const BY_KIND = {
+  fields: expectFields,
+  talk: expectTalk,
+  durations: expectBet,
   work: expectWork,
   run: expectRun,
   progress: expectProgress,
@@ -146,24 +140,26 @@ const BY_KIND = {
   cards: expectCards,
 };
 
-for (const { version, made, samples } of RELEASES.slice(1))
-  for (const sample of samples.filter(needsBrowser)) {
+for (const { version, samples } of RELEASES)
+  for (const sample of samples.filter((one) => BROWSER_SAMPLES.includes(one))) {
     test(`${version}, ${sample.name}`, async ({ page }) => {
-      const { says = [], matches = [], settings = [], pictures = [] } = sample.expected.kept;
-      await openSample(page, { clock: made, ...sample });
+      const { says = [], matches = [], settings, pictures = [], chosen } = sample.expected.kept;
+      await openSample(page, { ...sample, clock: madeAt(sample) });
       if (sample.kind in BY_KIND) await BY_KIND[sample.kind](page, sample);
+      else if (linkKind(sample) === 'game') await openSafeguards(page, sample);
       else if (sample.id) await waitForWidget(page, sample.id);
+      if (chosen && sample.kind !== 'run') await expectChosen(page, chosen);
       await expectGuideProgress(page, sample);
       const read = async () => {
         if (sample.unfolds) await unfold(page);
-        return readText(page);
+        return page.evaluate(readText);
       };
       // The page may have to replay a saved run or set up a whole deck first.
       for (const text of says) await expect.poll(read, LONG_TIMEOUT).toContain(text);
       for (const pattern of matches) await expect.poll(read, LONG_TIMEOUT).toMatch(new RegExp(pattern, 'i'));
       await expect
-        .poll(() => readSettings(page))
-        .toEqual(expect.arrayContaining(settings.map((one) => squeeze(REWORDED_ANSWERS[one] ?? one))));
+        .poll(() => page.evaluate(readSettings))
+        .toEqual(expect.arrayContaining(wantedSettings(settings)));
       await expect.poll(() => readPictures(page)).toEqual(expect.arrayContaining([...pictures]));
     });
   }

@@ -80,6 +80,9 @@ export interface Sample {
       readonly pictures?: Texts;
       readonly due?: Texts;
       readonly counts?: Texts;
+      /** The missed questions of a quiz that has ended. */
+      readonly wrong?: Texts;
+      readonly durations?: Texts;
       readonly answer?: Texts;
       readonly verdict?: string;
       /** A guide's answers: `question=option`, or the line that another check has folded to. */
@@ -123,6 +126,14 @@ export const [
 ] = RELEASES.map(({ samples }) => samples);
 
 export const ALL_SAMPLES = RELEASES.flatMap(({ samples }) => samples);
+
+/** The time at which a test opens the sample. */
+export const madeAt = (sample: Sample): string =>
+  sample.clock ?? RELEASES.find(({ samples }) => samples.includes(sample))?.made ?? '';
+
+/** The sample's page, without language, query and fragment. */
+export const pathOf = ({ link, page }: Sample): string =>
+  (link ?? page ?? '').replace(/^\/en(?=\/)|[?#].*/g, '');
 
 export const readTrainerFile = (name: string) => readFile(`trainer-17908dc5/${name}`);
 
@@ -180,23 +191,9 @@ export function linkKind(sample: Sample): string {
   if (link.includes(',before:')) return 'comparison';
   if (link.includes('?pool=')) return 'pool alone';
   if (link.includes('&pool=')) return link.includes(`&${sample.id}=`) ? 'changed pool' : 'passed pool';
-  if (widget.startsWith('lab-')) return link.includes('/labs/') ? 'lab' : 'lab in a lesson';
-  return /=(run|case|v):/.test(link) ? widget : 'explorable';
-}
-
-/** Unit tests open every sample of 1.0.0. These also show that the page hands the data to the tested code. */
-const ALSO_IN_BROWSER = [
-  'guide: checks, answers and a tick',
-  'plan: remembered, with its progress',
-  'calculator: a month of 28 days',
-];
-
-/** Of the earlier releases' links, the browser opens only the newest of each kind. */
-export function needsBrowser(sample: Sample): boolean {
-  if (SEVENTH_RELEASE.includes(sample)) return ALSO_IN_BROWSER.includes(sample.name);
-  return (
-    !LINKS.includes(sample) || sample === LINKS.findLast((other) => linkKind(other) === linkKind(sample))
-  );
+  if (link.includes('/labs/')) return 'lab';
+  if (widget.startsWith('lab-')) return 'lab in a lesson';
+  return /=(run|case|v|file|assignment):/.test(link) ? widget : 'explorable';
 }
 
 /** The widget's fields in the sample's link, or in what its tab had kept. */

@@ -1,16 +1,18 @@
-/** The answers, ticks and plans that 1.0.0 stored are still those of the same checks, steps and fields. */
+/** Stored names, answers, ticks and plans are still those of the same checks, steps and fields. */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { fillCommand } from '../../../src/course/how-to/fill-command.ts';
 import { checksOf, stepsOf } from '../../../src/course/how-to/outline.ts';
 import { oldAnchorsOf, targetOf } from '../../../src/site/course/old-anchors.ts';
-import { loadGuide, pageFile } from '../../../src/site/how-to/files.ts';
+import { loadGuide, pageFile, templatesOf } from '../../../src/site/how-to/files.ts';
 import { setupOfGuide } from '../../../src/site/how-to/setup.ts';
 import { NameForm } from '../../../src/site/names/form.ts';
 import { elementsOf, parsePage } from '../../../tools/content/lesson-page.ts';
-import { type Sample, SEVENTH_RELEASE } from '../../released/samples.ts';
-
-const SAMPLES = SEVENTH_RELEASE.filter(({ page }) => page?.includes('/how-to/'));
+import { squeeze, wantedSettings } from '../../released/read-page.ts';
+import { madeAt, type Sample } from '../../released/samples.ts';
+import { OPENED } from './opened.ts';
+import { expectTexts, withoutMarkup } from './support.ts';
 
 const slugOf = (heading: string) =>
   heading
@@ -19,7 +21,7 @@ const slugOf = (heading: string) =>
     .replaceAll(' ', '-');
 
 /** Restores the sample as the page's script does. */
-function open({ page, local = {}, session = {}, clock, presses }: Sample) {
+function open({ page, local = {}, session = {}, presses }: Sample, clock: string | number) {
   const [id, lang] = [basename(page), page.startsWith('/en/') ? 'en' : 'de'] as const;
   localStorage.clear();
   sessionStorage.clear();
@@ -45,22 +47,28 @@ function open({ page, local = {}, session = {}, clock, presses }: Sample) {
   const headingAt = (line: number) => /### (.*) \{/.exec(source.split('\n')[line - 1])[1];
   const ticked = stepsOf(guide).flatMap(({ key, line }) => (values[key] ? slugOf(headingAt(line)) : []));
   const currentId = (slug: string) => targetOf(oldAnchorsOf(lang, `how-to/${id}`), slug) ?? slug;
-  return { form, answers, ticked, currentId };
+  const commands = templatesOf(guide).map((template) => fillCommand(template, form));
+  const chosen = guide.questions.flatMap(({ id, options }) => options.filter((one) => one.id === values[id]));
+  const settings = [
+    ...Object.keys(form.setup.rules).flatMap((name) => form.valueFor(name) ?? []),
+    ...chosen.map(({ label }) => withoutMarkup(label[lang])),
+    form.type === 'ct' ? 'Container' : 'VM',
+  ];
+  return { form, commands, settings, answers, ticked, currentId };
 }
 
-test.each(SAMPLES)('$name', (sample) => {
-  const { answers = [], ticked, settings = [], matches = [] } = sample.expected.kept;
-  const page = open(sample);
+test.each(OPENED.guides)('$name', (sample) => {
+  const { answers = [], ticked, settings } = sample.expected.kept;
+  const page = open(sample, madeAt(sample));
   expect(page.answers).toEqual(expect.arrayContaining([...answers]));
-  for (const pattern of matches) expect(page.answers.join()).toMatch(new RegExp(pattern));
+  expectTexts([...page.answers, ...page.commands].join('\n'), sample);
   if (ticked) expect(page.ticked.toSorted()).toEqual(ticked.map(page.currentId).toSorted());
-  const names = Object.keys(page.form.setup.rules).map((name) => page.form.valueFor(name));
-  expect(names).toEqual(expect.arrayContaining([...settings]));
+  expect(page.settings.map(squeeze)).toEqual(expect.arrayContaining(wantedSettings(settings)));
 });
 
 test('answers of three days ago do not count until the reader continues', () => {
-  const sample = SAMPLES.find(({ presses }) => presses);
-  expect(open({ ...sample, presses: undefined })).toMatchObject({ answers: [], ticked: [] });
+  const sample = OPENED.guides.find(({ presses }) => presses);
+  expect(open({ ...sample, presses: undefined }, madeAt(sample))).toMatchObject({ answers: [], ticked: [] });
 });
 
 test('the plan takes back a name that 0.6.0 shared under another id', () => {
@@ -68,7 +76,6 @@ test('the plan takes back a name that 0.6.0 shared under another id', () => {
   const sample = {
     page: '/how-to/build-cluster/',
     session: { 'quorate-kept /how-to/ names': shared },
-    clock: 0,
   };
-  expect(open(sample).form.valueFor('first')).toBe('keller');
+  expect(open(sample, 0).form.valueFor('first')).toBe('keller');
 });

@@ -1,23 +1,13 @@
 /** What learners finished in a released version stays finished on the path. */
 import { expect, test } from 'vitest';
-import { parseRecord } from '../../../src/course/record/format.ts';
 import { finishedStops } from '../../../src/course/record/learning-path.ts';
-import { withSuccessors } from '../../../src/course/record/merged-lessons.ts';
-import { migrate } from '../../../src/course/record/migrate.ts';
 import { nextStep } from '../../../src/course/record/next-step.ts';
-import { EMPTY_RECORD, readSection } from '../../../src/course/record/record.ts';
-import { withSummary } from '../../../src/course/record/summary.ts';
+import { readSection } from '../../../src/course/record/record.ts';
 import { coursePath } from '../../../src/site/course/course-path.ts';
-import { recordSuccessors } from '../../../src/site/course/merged-lessons.ts';
 import { ALL_SAMPLES } from '../../released/samples.ts';
+import { recordOf } from './support.ts';
 
 const path = coursePath('en', () => true);
-
-function recordOf({ local = {}, suspendData }) {
-  const text = local['quorate.record /'];
-  const stored = text ? parseRecord(text).record : migrate(local).record;
-  return withSuccessors(suspendData ? withSummary(EMPTY_RECORD, suspendData) : stored, recordSuccessors());
-}
 
 const learners = ALL_SAMPLES.map((sample) => ({ ...sample, record: recordOf(sample) }));
 

@@ -6,12 +6,12 @@ import { parseRound, withKnownQuestions } from '../../../src/course/quiz/saved-r
 import { migrate } from '../../../src/course/record/migrate.ts';
 import { readSection } from '../../../src/course/record/record.ts';
 import { retiredBank } from '../../../src/site/quizzes/bank.ts';
-import { samplesOf } from '../../released/samples.ts';
+import { OPENED } from './opened.ts';
 
 const RETIRED = { de: byKey(retiredBank('de')), en: byKey(retiredBank('en')) };
 const plain = (text = '') => text.replace(/[\s`]/g, '');
 
-test.each(samplesOf('quiz'))(
+test.each(OPENED.firstQuizzes)(
   '$name keeps its questions, answers and marks',
   ({ local = {}, page, expected }) => {
     const questions = RETIRED[page?.startsWith('/en/') ? 'en' : 'de'];
@@ -29,7 +29,7 @@ test.each(samplesOf('quiz'))(
   },
 );
 
-test.each(samplesOf('cards'))('$name keeps every card', ({ local }) => {
+test.each(OPENED.firstCards)('$name keeps every card', ({ local }) => {
   const cards = [...readSection(migrate(local).record, 'cards')].map(([id, card]) => [
     id,
     parseCardHistory(card),

@@ -1,18 +1,18 @@
 /** Work that 0.4.0 stored with a revision and an outcome continues, is handed in and gets the same verdicts. */
 import { expect, test } from 'vitest';
-import { readAssignment } from '../../../src/course/assignment/assignment.ts';
+import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../src/course/assignment/assignment.ts';
 import { collectHandIn } from '../../../src/course/assignment/collect.ts';
 import { readHandIn, writeHandIn } from '../../../src/course/assignment/hand-in.ts';
 import { hasFailed, progressOf } from '../../../src/course/assignment/task-progress.ts';
 import { runSync } from '../../../src/course/base/task.ts';
-import { parseRecord } from '../../../src/course/record/format.ts';
+import { unpackFile } from '../../../src/course/files/packed.ts';
 import { readEntry } from '../../../src/course/record/record.ts';
 import { loadExercise } from '../../../src/widgets/workbench/exercises.ts';
-import { FOURTH_RELEASE, type Sample } from '../../released/samples.ts';
+import { FOURTH_RELEASE, fieldsOf } from '../../released/samples.ts';
 import { gradeClass } from '../course/assignment/grading.ts';
 import { openLab } from '../labs/learner.ts';
-
-const recordOf = ({ local }: Sample) => parseRecord(local['quorate.record /']).record;
+import { OPENED } from './opened.ts';
+import { expectTexts, recordOf } from './support.ts';
 
 const [assignmentFile, handInFile] = FOURTH_RELEASE.find(({ drops }) => drops).drops;
 const assignment = readAssignment(assignmentFile.text);
@@ -30,7 +30,16 @@ test('the stored work keeps its failed task and gives the same hand-in', () => {
   );
   const collected = runSync(collectHandIn(record, assignment, handIn.name, handIn.handedInAt));
   expect(collected).toMatchObject({ handIn, damaged: [] });
-  for (const text of sample.expected.kept.saved) expect(writeHandIn(collected.handIn)).toContain(text);
+});
+
+test.each(OPENED.assignments)('$name', (sample) => {
+  const linked = readAssignment(unpackFile(fieldsOf(sample).file, ASSIGNMENT_FILE.bytesMax).text);
+  const [record, id] = [recordOf(sample), assignmentId(linked)];
+  const verdicts = linked.tasks.map((task) => (hasFailed(record, id, task) ? 'Not passed' : ''));
+  expectTexts(JSON.stringify([linked, verdicts]), sample);
+  const name = readEntry(record, 'runs', `assignment:${id}/hand-in`).name;
+  const file = writeHandIn(runSync(collectHandIn(record, linked, name, 0)).handIn);
+  for (const text of sample.expected.kept.saved) expect(file).toContain(text);
 });
 
 test('the hand-in replays to its outcomes and is graded as before', async () => {

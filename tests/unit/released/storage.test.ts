@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest';
 import { unpackFile } from '../../../src/course/files/packed.ts';
 import { parseRecord } from '../../../src/course/record/format.ts';
-import { withSuccessors } from '../../../src/course/record/merged-lessons.ts';
 import { migrate } from '../../../src/course/record/migrate.ts';
 import { EMPTY_RECORD, readEntry, readSection } from '../../../src/course/record/record.ts';
 import { summarize, withSummary } from '../../../src/course/record/summary.ts';
-import { CORE_LESSONS, findLesson } from '../../../src/site/course/course-map.ts';
-import { recordSuccessors } from '../../../src/site/course/merged-lessons.ts';
+import { CORE_LESSONS, findLesson, LESSONS } from '../../../src/site/course/course-map.ts';
 import { improvedResultValues } from '../../../src/site/lms/result.ts';
 import { readBet, writeBet } from '../../../src/widgets/study/bet/model.ts';
-import { FIFTH_RELEASE, FOURTH_RELEASE, SEVENTH_RELEASE, samplesOf } from '../../released/samples.ts';
+import { FIFTH_RELEASE, FOURTH_RELEASE, SEVENTH_RELEASE } from '../../released/samples.ts';
+import { OPENED } from './opened.ts';
+import { recordOf } from './support.ts';
 
 const lessonAt = (path: string) => findLesson(path.slice(1, -1))?.lesson.id;
 
-test.each(samplesOf('progress'))('$name names the same lessons', ({ local, expected: { kept } }) => {
+test.each(OPENED.firstProgress)('$name names the same lessons', ({ local, expected: { kept } }) => {
   const { record } = migrate(local ?? {});
   expect([...readSection(record, 'lessons').keys()]).toEqual(kept.read?.map(lessonAt));
   expect([readEntry(record, 'place', 'lesson')]).toEqual(kept.goesOnAt?.map(lessonAt));
 });
 
-test.each(samplesOf('durations'))('$name keeps its values', ({ local }) => {
+test.each(OPENED.firstBets)('$name keeps its values', ({ local }) => {
   const text = local?.['quorate.wager'] ?? '';
   const stored = readBet(text);
   expect(stored.kind === 'placed' && writeBet(stored.wager)).toBe(text);
@@ -47,17 +47,13 @@ test('the SCORM summary of 0.5.0 keeps its required lesson and the score of the 
   expect(JSON.parse(summarize(withSummary(EMPTY_RECORD, suspendData)))).toEqual(JSON.parse(suspendData));
 });
 
-test.each(SEVENTH_RELEASE.filter(({ kind }) => kind === 'progress'))(
-  '$name has read the same lessons',
-  ({ local, suspendData, expected: { kept } }) => {
-    const stored = suspendData
-      ? withSummary(EMPTY_RECORD, suspendData)
-      : parseRecord(local['quorate.record /']).record;
-    const record = withSuccessors(stored, recordSuccessors());
-    const isRead = (path: string) => readEntry(record, 'lessons', lessonAt(path)) === true;
-    expect([...kept.read, ...(kept.unread ?? [])].filter(isRead)).toEqual(kept.read);
-  },
-);
+test.each(OPENED.progress)('$name has read the same lessons', (sample) => {
+  const { read, unread = [] } = sample.expected.kept;
+  const isRead = (id: string) => readEntry(recordOf(sample), 'lessons', id) === true;
+  expect([...read, ...unread].filter((path) => isRead(lessonAt(path)))).toEqual(read);
+  // The sample of a passed package names only some of its lessons.
+  if (!sample.completion) expect(LESSONS.filter(({ id }) => isRead(id))).toHaveLength(read.length);
+});
 
 test('the SCORM summary of 1.0.0 still passes the short course', () => {
   const { suspendData, completion, expected } = SEVENTH_RELEASE.find((sample) => sample.completion);

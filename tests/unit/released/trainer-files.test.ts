@@ -11,9 +11,11 @@ import { checkRecording } from '../../../src/course/demo/check-recording.ts';
 import { unpackFile } from '../../../src/course/files/packed.ts';
 import type { FileProblem } from '../../../src/course/files/problem.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { parseDeck } from '../../../src/presenter/custom/deck.ts';
+import { type CustomDeck, parseDeck } from '../../../src/presenter/custom/deck.ts';
 import { exerciseDraftFile } from '../../../src/widgets/activities/maker/draft.ts';
 import { ALL_SAMPLES, readTrainerFile } from '../../released/samples.ts';
+import { OPENED } from './opened.ts';
+import { expectTexts } from './support.ts';
 
 function opened<Content extends object>(result: Content | FileProblem): Content {
   if ('problem' in result) throw new Error(`The file does not open: ${JSON.stringify(result)}`);
@@ -54,11 +56,20 @@ test.each([
   expect(reader.read(text)).toMatchObject(content);
 });
 
+const demoProblems = ({ slides }: CustomDeck) =>
+  slides
+    .filter((slide) => slide.kind === 'demo')
+    .map(({ start, steps }) => runSync(checkRecording(simulationOf(start), steps)));
+
 test('the demo in the deck plays as it was recorded', () => {
-  const demos = opened(parseDeck(readTrainerFile('deck.json'))).slides.filter(
-    (slide) => slide.kind === 'demo',
-  );
-  expect(demos.map(({ start, steps }) => runSync(checkRecording(simulationOf(start), steps)))).toEqual([[]]);
+  expect(demoProblems(opened(parseDeck(readTrainerFile('deck.json'))))).toEqual([[]]);
+});
+
+test.each(OPENED.decks)('$name', (sample) => {
+  const deck = opened(parseDeck(sample.file?.text ?? sample.local['quorate.presenter.deck']));
+  expect(demoProblems(deck)).toEqual([[]]);
+  // The presenter's page reports this sentence for a demo without problems.
+  expectTexts(`${deck.slides.map(({ notes }) => notes)} Every step ends as recorded.`, sample);
 });
 
 test.each([

@@ -34,16 +34,9 @@ import { GAME_ANCHOR, GAME_CODEC } from '../../../src/widgets/figures/shop-game/
 import { gameTexts } from '../../../src/widgets/figures/shop-game/texts.ts';
 import { type Fields, trimPunctuation } from '../../../src/widgets/ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../src/widgets/ui/frame/useLinkedSettings.ts';
-import {
-  ALL_SAMPLES,
-  ANCHORS,
-  fieldsOf,
-  LINKS,
-  linkedWidget,
-  linkKind,
-  samplesOf,
-} from '../../released/samples.ts';
+import { ANCHORS, fieldsOf, linkedWidget, samplesOf } from '../../released/samples.ts';
 import { gameCodec } from '../widgets/explorables/zfs/pool-tool/opened-tool.ts';
+import { OPENED } from './opened.ts';
 
 const CODECS: readonly SettingsCodec<unknown>[] = [
   comparisonCodec('arena', presetSettings('F3')),
@@ -136,21 +129,17 @@ function expectKept(id: string | undefined, fields: Fields): void {
   }
 }
 
-const EXPLORABLES = LINKS.filter((sample) =>
-  ['explorable', 'embedded', 'figure', 'comparison', 'changed pool'].includes(linkKind(sample)),
-);
-
-test.each(EXPLORABLES)('$name keeps every field', (sample) => {
+test.each(OPENED.explorables)('$name keeps every field', (sample) => {
   expectKept(sample.id, fieldsOf(sample));
 });
 
-test.each(LINKS.filter((sample) => linkKind(sample) === 'pool alone'))('$name keeps the pool', (sample) => {
+test.each(OPENED.pools)('$name keeps the pool', (sample) => {
   const fields = fieldsOf({ ...sample, id: 'pool' });
   const pool = decodePool(fields);
   expect(pool && encodePool(pool)).toEqual(fields);
 });
 
-test.each(LINKS.filter((sample) => linkKind(sample).endsWith(' pool')))(
+test.each(OPENED.passedPools)(
   '$name keeps the pool and the settings of the tool that passed it',
   (sample) => {
     const fields = fieldsOf({ ...sample, id: 'pool' });
@@ -160,15 +149,16 @@ test.each(LINKS.filter((sample) => linkKind(sample).endsWith(' pool')))(
   },
 );
 
-test.each([
-  ['game: the copied link, with moves and safeguards', ['link1', 'pmx2']],
-  ['tour: the address of its game', ['lan2b', 'qcable', 'replication']],
-])('%s keeps its moves and safeguards', (name, broken) => {
-  const sample = LINKS.find((one) => one.name === name);
+const BROKEN_IN_GAME = {
+  'game: the copied link, with moves and safeguards': ['link1', 'pmx2'],
+  'tour: the address of its game': ['lan2b', 'qcable', 'replication'],
+};
+
+test.each(OPENED.games)('$name keeps its moves and safeguards', (sample) => {
   const fields = fieldsOf({ ...sample, id: GAME_CODEC.id });
   const game = GAME_CODEC.decode(fields);
   expect([sample.id, GAME_CODEC.encode(game)]).toEqual([GAME_ANCHOR, fields]);
-  expect(brokenParts(game).toSorted()).toEqual(broken);
+  expect(brokenParts(game).toSorted()).toEqual(BROKEN_IN_GAME[sample.name]);
   const labelsOf = (safeguards) => safeguards.map((one) => gameTexts('en')(`safeguard.${one}`));
   expect(labelsOf(SAFEGUARDS.filter((one) => !game.without.includes(one)))).toEqual(
     // These links are older than the switch for the majority rule, which stays on.
@@ -176,7 +166,7 @@ test.each([
   );
 });
 
-test.each(ALL_SAMPLES.filter(({ kind }) => kind === 'target'))(
+test.each(OPENED.targets)(
   '$name is among the anchors that the browser tests look for',
   ({ link, expected }) => expect(ANCHORS.get(link.split('#')[0])).toContain(expected.kept.target),
 );

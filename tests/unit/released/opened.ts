@@ -1,0 +1,47 @@
+/** Which samples each unit test opens and compares with `expected.kept`. `coverage.test.ts` checks that none is left out. */
+import { BROWSER_SAMPLES } from '../../released/browser-samples.ts';
+import { ALL_SAMPLES, LINKS, linkKind, pathOf, type Sample, samplesOf } from '../../released/samples.ts';
+
+const where = (fits: (sample: Sample) => unknown) => ALL_SAMPLES.filter(fits);
+const linksOf = (...kinds: string[]) => LINKS.filter((sample) => kinds.includes(linkKind(sample)));
+
+/** For tests that stand in for a page, and so add nothing where the page itself is opened. */
+const withoutBrowser = (fits: (sample: Sample) => unknown) =>
+  where((sample) => fits(sample) && !BROWSER_SAMPLES.includes(sample));
+
+const hasRecord = ({ local, file, suspendData, database }: Sample) =>
+  local?.['quorate.record /'] || file?.of === 'record' || suspendData || database;
+
+const RECORD_PAGE = /^\/(progress|exam\/final|placement|course\/quiz|drills)\/$/;
+const TOOL_PAGE = /^\/(tools\/availability-calculator|embed\/calculator)\/$/;
+const WORKBENCH_PAGE = /^\/(labs\/.+|first-hour|sandbox|terminal)\/$/;
+
+/** The tool does not show the architecture that this link names. `explorables` checks that the link keeps it. */
+const LINK_WITH_ARCHITECTURE = 'calculator: the chosen architecture';
+
+export const OPENED = {
+  firstProgress: samplesOf('progress'),
+  firstQuizzes: samplesOf('quiz'),
+  firstCards: samplesOf('cards'),
+  firstBets: samplesOf('durations'),
+  progress: where((sample) => sample.kind === 'progress' && hasRecord(sample)),
+  pages: withoutBrowser(
+    (sample) =>
+      (TOOL_PAGE.test(pathOf(sample)) && sample.name !== LINK_WITH_ARCHITECTURE) ||
+      (RECORD_PAGE.test(pathOf(sample)) && hasRecord(sample) && !sample.asks),
+  ),
+  guides: where(({ page }) => page?.includes('/how-to/')),
+  explorables: linksOf('explorable', 'embedded', 'figure', 'comparison', 'changed pool'),
+  pools: linksOf('pool alone'),
+  passedPools: linksOf('passed pool', 'changed pool'),
+  games: linksOf('game'),
+  targets: where(({ kind }) => kind === 'target'),
+  clusters: withoutBrowser(({ id }) => id === 'my-cluster'),
+  runs: [...samplesOf('run'), ...LINKS.filter(({ link }) => link.includes('=run:2-'))],
+  drills: linksOf('drill'),
+  savedRuns: where((sample) => hasRecord(sample) && WORKBENCH_PAGE.test(pathOf(sample))),
+  exercises: where(({ file }) => file?.of === 'exercise'),
+  decks: withoutBrowser(({ file, local }) => file?.of === 'deck' || local?.['quorate.presenter.deck']),
+  assignments: where(({ link, saves }) => link?.includes('?assignment=file:') && saves),
+  handIns: withoutBrowser(({ drops }) => drops),
+} satisfies Record<string, readonly Sample[]>;

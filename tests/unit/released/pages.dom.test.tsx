@@ -1,0 +1,88 @@
+/** Samples in the widget of their page, with the texts and settings that a browser test would look for. */
+import { render } from '@testing-library/preact/pure';
+import { afterEach, expect, test, vi } from 'vitest';
+import { CORE_QUIZ_SIZE } from '../../../src/course/quiz/draw.ts';
+import { CORE_QUIZ } from '../../../src/course/record/core-progress.ts';
+import { formatRecord } from '../../../src/course/record/format.ts';
+import { CORE_LESSONS, COURSE, PARTS, PLACEMENT_QUESTIONS } from '../../../src/site/course/course-map.ts';
+import { courseOutline } from '../../../src/site/course/progress-outline.ts';
+import { ticketSummaries } from '../../../src/site/exercises/tickets.ts';
+import { localBank, retiredBank } from '../../../src/site/quizzes/bank.ts';
+import { placementModules } from '../../../src/site/quizzes/placement.ts';
+import DrillList from '../../../src/widgets/activities/drill/DrillList.tsx';
+import Exam from '../../../src/widgets/activities/exam/Exam.tsx';
+import Calculator from '../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
+import Placement from '../../../src/widgets/study/placement/Placement.tsx';
+import Progress from '../../../src/widgets/study/progress/Progress.tsx';
+import Quiz from '../../../src/widgets/study/quiz/Quiz.tsx';
+import { adoptParts, writeAnchor } from '../../../src/widgets/ui/frame/address.ts';
+import { parseFragment } from '../../../src/widgets/ui/frame/fragment.ts';
+import { localBackend } from '../../../src/widgets/ui/record/backend.ts';
+import { recordStore } from '../../../src/widgets/ui/record/store.ts';
+import { readSettings, readText, squeeze } from '../../released/read-page.ts';
+import { madeAt, pathOf } from '../../released/samples.ts';
+import { OPENED } from './opened.ts';
+import { expectTexts, recordOf } from './support.ts';
+
+const course = await courseOutline('en', () => true);
+const tickets = await ticketSummaries('en');
+const idsOf = (items) => items.map(({ id }) => id);
+const parts = PARTS.map((part) => ({ title: part.quiz, modules: idsOf(part.modules) }));
+const exam = { parts, path: course.path, tasks: [], tickets, lessons: {}, hours: 1 };
+const coreQuiz = {
+  quiz: CORE_QUIZ,
+  modules: idsOf(COURSE),
+  lessons: idsOf(CORE_LESSONS),
+  size: CORE_QUIZ_SIZE,
+};
+
+const WIDGETS = {
+  '/progress/': (lang) => <Progress lang={lang} course={course} />,
+  '/exam/final/': (lang) => <Exam lang={lang} course={exam} />,
+  '/drills/': (lang) => <DrillList lang={lang} tickets={tickets} />,
+  '/course/quiz/': (lang) => <Quiz lang={lang} {...coreQuiz} pool={CORE_QUIZ_SIZE} />,
+  '/placement/': (lang) => (
+    <Placement
+      lang={lang}
+      course={course}
+      modules={placementModules(COURSE, PLACEMENT_QUESTIONS, localBank(lang))}
+    />
+  ),
+  '/tools/availability-calculator/': (lang) => <Calculator lang={lang} isTool />,
+  '/embed/calculator/': (lang) => <Calculator lang={lang} isTool />,
+};
+
+async function serveQuestions(url: string) {
+  const [, folder, file] = /^(\/en)?\/questions\/(\w+)\.json$/.exec(url);
+  const lang = folder ? 'en' : 'de';
+  return { ok: true, json: async () => (file === 'retired' ? retiredBank(lang) : localBank(lang, file)) };
+}
+
+function setAddress(hash: string): void {
+  writeAnchor(parseFragment(hash).anchor);
+  adoptParts(hash);
+}
+
+afterEach(() => {
+  recordStore.setBackend(localBackend());
+  setAddress('');
+});
+
+test.each(OPENED.pages)('$name', async (sample) => {
+  const { settings = [], counts = [], verdict, saved = [] } = sample.expected.kept;
+  const { pathname, hash } = new URL(sample.link ?? sample.page, 'http://localhost');
+  vi.setSystemTime(madeAt(sample));
+  vi.stubGlobal('fetch', serveQuestions);
+  localStorage.setItem('quorate.record /', formatRecord(recordOf(sample)));
+  recordStore.setBackend(localBackend());
+  setAddress(hash);
+  render(WIDGETS[pathOf(sample)](pathname.startsWith('/en/') ? 'en' : 'de'));
+  await vi.waitFor(() => {
+    if (sample.unfolds) for (const fold of document.querySelectorAll('details:not([open])')) fold.open = true;
+    expectTexts(readText(), sample);
+    expect(readSettings()).toEqual(expect.arrayContaining(settings.map(squeeze)));
+    for (const count of counts) expect(readText()).toMatch(new RegExp(count.replace('/', ' (of|von) ')));
+    if (verdict) expect(document.querySelector('[data-verdict]').dataset.verdict).toBe(verdict);
+  });
+  for (const text of saved) expect(formatRecord(recordStore.export())).toContain(text);
+});
