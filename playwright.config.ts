@@ -1,5 +1,11 @@
 import { defineConfig } from '@playwright/test';
-import { findChromium, INTRANET_HOST, SHARED_PROCESS_FLAGS, TEST_FLAGS } from './tools/browser/chromium.ts';
+import {
+  findChromium,
+  INTRANET_HOST,
+  NO_PIXELS_FLAGS,
+  SHARED_PROCESS_FLAGS,
+  TEST_FLAGS,
+} from './tools/browser/chromium.ts';
 
 const port = Number(process.env.QUORATE_PORT ?? 4329);
 /** Set it to test a site that is served already; otherwise the built `dist` is served. */
@@ -22,6 +28,7 @@ export default defineConfig({
       executablePath: findChromium(),
       args: [
         ...TEST_FLAGS,
+        ...NO_PIXELS_FLAGS,
         ...SHARED_PROCESS_FLAGS,
         '--no-proxy-server',
         `--host-resolver-rules=MAP ${INTRANET_HOST} localhost`,

@@ -73,6 +73,14 @@ export const TEST_FLAGS = [
   '--in-process-gpu',
 ];
 
+/**
+ * Without memory for tiles, Chromium lays out and paints as usual but computes no pixels, which no test reads.
+ * `QUORATE_PIXELS=1` brings them back for a trace, a screenshot or a window.
+ */
+export const NO_PIXELS_FLAGS: readonly string[] = process.env.QUORATE_PIXELS
+  ? []
+  : ['--force-gpu-mem-available-mb=0'];
+
 /** A new tab joins the process of its context's other tabs, which has compiled the site's scripts already. */
 export const SHARED_PROCESS_FLAGS: readonly string[] = ['--process-per-site', '--renderer-process-limit=1'];
 
