@@ -1,5 +1,4 @@
 /** The questions that a guide asks once, and the conditions that their answers decide. */
-import { memoize } from '../../simulator/kernel/memoize.ts';
 
 export interface Question {
   readonly id: string;
@@ -30,12 +29,18 @@ export function factsFrom(questions: readonly Question[], answers: Answers): Fac
 
 type Term = readonly [name: string, isTrue: boolean];
 
+/** Not `memoize`, because a guide's page must not load a chunk of the simulator for it. */
+const alternatives = new Map<string, readonly (readonly Term[])[]>();
+
+const termsIn = (part: string): readonly Term[] =>
+  (part.match(/\S+/g) ?? []).map((term) => [term.replace(/^!/, ''), !term.startsWith('!')]);
+
 /** Splits a condition such as `qdevice !quorate | forced` into its alternatives, whose terms must all hold. */
-export const alternativesOf = memoize((condition): readonly (readonly Term[])[] =>
-  condition
-    .split('|')
-    .map((part) => (part.match(/\S+/g) ?? []).map((term) => [term.replace(/^!/, ''), !term.startsWith('!')])),
-);
+export function alternativesOf(condition: string): readonly (readonly Term[])[] {
+  const split = alternatives.get(condition) ?? condition.split('|').map(termsIn);
+  alternatives.set(condition, split);
+  return split;
+}
 
 export const termsOf = (condition: string): readonly Term[] => alternativesOf(condition).flat();
 
