@@ -1,6 +1,6 @@
 /**
- * `npm run check`: runs all static checks but those named by `--skip NAME`. With `--styles PATH…`, it only lists what the
- * style check counts there.
+ * `npm run check`: runs all static checks but those named by `--skip NAME`. `--lint PATH` limits format and lint to the
+ * given files. With `--styles PATH…`, it only lists what the style check counts there.
  */
 import { spawn } from 'node:child_process';
 import { type CheckResult, checkSizes } from './sizes.ts';
@@ -33,6 +33,14 @@ function commandCheck(command: string, args: readonly string[]): () => Promise<C
 const npxCheck = (...args: string[]) => commandCheck('npx', args);
 const astroCheck = (...args: string[]) => commandCheck('node', ['tools/astro/run.ts', ...args]);
 
+const valuesOf = (name: string): string[] =>
+  process.argv.filter((_, index) => process.argv[index - 1] === name);
+
+/** Some of the files may be of a kind that Biome leaves alone. */
+const linted = valuesOf('--lint');
+const LINTED_FILES =
+  linted.length > 0 ? ['--no-errors-on-unmatched', '--files-ignore-unknown=true', ...linted] : [];
+
 let generatedTypes: Promise<CheckResult> | undefined;
 
 /** Runs a check once Astro has written the types of the content to `.astro/`. */
@@ -54,7 +62,7 @@ const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckRes
     name: 'types of components',
     run: withGeneratedTypes(astroCheck('check', '--noSync', '--tsconfig', 'tools/check/tsconfig.astro.json')),
   },
-  { name: 'format and lint', run: npxCheck('biome', 'check', '--error-on-warnings') },
+  { name: 'format and lint', run: npxCheck('biome', 'check', '--error-on-warnings', ...LINTED_FILES) },
   {
     name: 'layers and circles',
     run: npxCheck('depcruise', '--config', 'tools/check/layers.mjs', 'src', 'labs'),
@@ -68,7 +76,7 @@ const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckRes
   { name: 'spelling', run: checkSpelling },
 ];
 
-const skipped = process.argv.filter((_, index) => process.argv[index - 1] === '--skip');
+const skipped = valuesOf('--skip');
 const unknown = skipped.find((name) => !CHECKS.some((check) => check.name === name));
 if (unknown !== undefined) {
   console.error(

@@ -74,14 +74,17 @@ export const WHOLE_RUN: readonly Stage[] = [
  * replace those of the whole run. `skipFile` lists the browser tests to leave out.
  */
 export function chosenStages(selection: Selection, skipFile: string): readonly Stage[] {
-  const { skippedChecks, unitTests, exercises = [], releaseTests } = selection;
-  const skips = skippedChecks.map((name) => ` --skip "${name}"`).join('');
+  const { skippedChecks, lintedFiles, unitTests, exercises = [], releaseTests } = selection;
+  const options = [
+    ...skippedChecks.map((name) => `--skip "${name}"`),
+    ...lintedFiles.map((path) => `--lint ${path}`),
+  ];
   const isSweep = (file: string): boolean => file.includes('.slow.test.');
   const vitestSteps = (name: string, mode: string, files: readonly string[]): Step[] =>
     files.length > 0 ? [{ ...vitest(name, mode, files), env: { TEST_EXERCISES: exercises.join(',') } }] : [];
   const files = [...unitTests.keys()];
   const logic = [
-    { ...CHECKS, command: CHECKS.command + skips },
+    { ...CHECKS, command: [CHECKS.command, ...options].join(' ') },
     ...vitestSteps(
       'chosen unit tests',
       'main',

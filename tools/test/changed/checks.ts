@@ -5,7 +5,11 @@ import { SCRIPT, scriptReferences } from './references.ts';
 import { reachInUnitTests } from './unit-reach.ts';
 import type { Change } from './work.ts';
 
-const CHECK_SETUP = /^tools\/check\/|^(knip\.ts|astro\.config\.mjs|content\.config\.ts)$/;
+const CHECK_SETUP =
+  /^tools\/check\/|^(biome\.json|\.gitignore|knip\.ts|astro\.config\.mjs|content\.config\.ts)$/;
+
+/** Windows takes 8,191 characters in a command. */
+const LINTED_FILES_MAX = 80;
 
 /** The type checker leaves out the tests, and takes the types of interface texts from their JSON files. */
 const hasTypes = ({ path }: Change): boolean =>
@@ -35,6 +39,15 @@ function changesImports({ path, before, after }: Change): boolean {
 function changesUse({ path, before = '', after = '' }: Change): boolean {
   const used = (mdx: string): string => [...new Set(mdx.match(/<[A-Z]\w*|^import .*/gm))].sort().join();
   return SCRIPT.test(path) || (path.endsWith('.mdx') && used(before) !== used(after));
+}
+
+/** The files to format and lint, which Biome does one by one. Empty means all. */
+export function lintedFiles(changes: readonly Change[]): string[] {
+  const paths = changes.flatMap(({ path, after }) => (after === undefined ? [] : path));
+  const needsAll = changes.some(({ path }) => CHECK_SETUP.test(path));
+  // The paths become part of a command line.
+  const areSafe = paths.length <= LINTED_FILES_MAX && paths.every((path) => /^\w[\w./-]*$/.test(path));
+  return needsAll || !areSafe ? [] : paths;
 }
 
 /** The names of the checks to leave out, as in `tools/check/run.ts`. */

@@ -1,5 +1,5 @@
 /** Chooses the checks and tests that a set of changes can reach, each with a reason. */
-import { skippedChecks } from './checks.ts';
+import { lintedFiles, skippedChecks } from './checks.ts';
 import { filesOf, type Reach } from './graph.ts';
 import { isPage, reachInSite } from './pages.ts';
 import type { Project } from './project.ts';
@@ -13,6 +13,8 @@ export type Chosen = ReadonlyMap<string, readonly string[]>;
 
 export interface Selection {
   readonly skippedChecks: readonly string[];
+  /** Empty means all. */
+  readonly lintedFiles: readonly string[];
   /** Files of unit tests and sweeps. */
   readonly unitTests: Chosen;
   /** Folders below `labs/`, if the sweeps over all exercises need to play only these. */
@@ -132,6 +134,7 @@ export function select(changes: readonly Change[], project: Project): Selection 
   const site = reachInSite(changes, project);
   return {
     skippedChecks: skippedChecks(changes, project),
+    lintedFiles: lintedFiles(changes),
     unitTests: chooseUnitTests(changes, project),
     exercises: onlyExercises(changes, project),
     ...chooseBrowserTests(site, project),

@@ -190,6 +190,12 @@ it('checks the layers only if an import has changed', () => {
   expect(added.map(skipsLayers)).toEqual([true, false, false, false]);
 });
 
+it('lints the changed files alone, unless the rules have changed or a name would need quotes', () => {
+  expect(chosenFor('src/course/sum.ts').lintedFiles).toEqual(['src/course/sum.ts']);
+  expect(chosenFor('src/course/sum.ts', 'biome.json').lintedFiles).toEqual([]);
+  expect(chosenFor('src/course/sum.ts', 'src/a copy.ts').lintedFiles).toEqual([]);
+});
+
 it.each([
   ['package-lock.json', 'every test depends on package-lock.json'],
   ['.env', 'it is not known what uses .env'],
