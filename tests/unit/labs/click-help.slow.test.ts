@@ -1,8 +1,8 @@
 /** Every cluster lab can be finished with each kind of help, on the guide's own clock. */
 import { describe, expect, it } from 'vitest';
 import { selectedLabs } from '../support/selected-exercises.ts';
+import { clusterLabs } from './all-labs.ts';
 import { openClickLab } from './click-learner.ts';
-import { clusterLabs } from './learner.ts';
 
 const HELP_KINDS = [
   ['Show me where', (learner) => learner.follow(), 'hints', 'click'],

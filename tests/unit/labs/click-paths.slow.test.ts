@@ -15,8 +15,8 @@ import { supportsEveryRelease } from '../../../src/simulator/scenarios/releases.
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 import { releasedEntries } from '../../released/samples.ts';
 import { selectedLabs } from '../support/selected-exercises.ts';
+import { clusterLabs } from './all-labs.ts';
 import { clickStep } from './click-step.ts';
-import { clusterLabs } from './learner.ts';
 
 const demo = await loadExercise(DEMO_ID);
 

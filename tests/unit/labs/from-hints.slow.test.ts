@@ -6,7 +6,8 @@ import { isLrmActive } from '../../../src/course/exercise/facts/cluster.ts';
 import { type Command, commandsOf } from '../../../src/course/script/script.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { selectedLabs } from '../support/selected-exercises.ts';
-import { allLabs, type Learner, clusterLabs as labs, openLab } from './learner.ts';
+import { allLabs, clusterLabs as labs } from './all-labs.ts';
+import { type Learner, openLab } from './learner.ts';
 import { expectValidQuestion } from './valid-question.ts';
 
 const splitCommands = (line: string) => (/^(for|while) /.test(line) ? [line] : line.split('; '));

@@ -12,7 +12,8 @@ import { stepButtons } from '../../../src/widgets/activities/lab/next-move.ts';
 import { cutOffNodes } from '../../../src/widgets/workbench/browser-view/SmallPicture.tsx';
 import { describePath } from '../../../src/widgets/workbench/click-path/describe.ts';
 import { clusterView } from '../../../src/widgets/workbench/picture/model/index.ts';
-import { clusterLabs, openLab } from './learner.ts';
+import { clusterLabs } from './all-labs.ts';
+import { openLab } from './learner.ts';
 
 const firstHour = await loadExercise('first-hour');
 const stepOf = (id: string) => firstHour.steps.find((step) => step.id === id);

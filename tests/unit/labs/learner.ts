@@ -5,16 +5,13 @@ import type { Exercise } from '../../../src/course/exercise/exercise.ts';
 import { resetSession } from '../../../src/course/script/reset-session.ts';
 import type { Command } from '../../../src/course/script/script.ts';
 import type { Fault } from '../../../src/simulator/hardware/types.ts';
-import { labIds, loadExercise } from '../../../src/site/exercises/index.ts';
+import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { Guide } from '../../../src/widgets/activities/lab/guide.ts';
 import type { Fields } from '../../../src/widgets/ui/frame/fragment.ts';
 import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
 import { scriptTargetOf } from '../../../src/widgets/workbench/scene/script-target.ts';
 import { TerminalController } from '../../../src/widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../widgets/workbench/scene/open-scene.ts';
-
-export const allLabs = await Promise.all(labIds.map((id) => loadExercise(id)));
-export const clusterLabs = allLabs.filter(({ start }) => start);
 
 export async function openLab(
   source: Exercise | string,

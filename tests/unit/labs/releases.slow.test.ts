@@ -6,7 +6,7 @@ import { specOf } from '../../../src/shell/simulation.ts';
 import { supportsEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
 import { loadSetup } from '../../../src/site/exercises/index.ts';
 import { selectedLabs } from '../support/selected-exercises.ts';
-import { clusterLabs } from './learner.ts';
+import { clusterLabs } from './all-labs.ts';
 
 async function isSolvable({ start, steps }, release) {
   const simulation = await loadSimulation({ ...start, release }, loadSetup).catch(() => undefined);

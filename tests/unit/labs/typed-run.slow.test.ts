@@ -12,7 +12,7 @@ import type { ShellWorld } from '../../../src/shell/types.ts';
 import { Simulation } from '../../../src/simulator/kernel/simulation.ts';
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 import { selectedLabs } from '../support/selected-exercises.ts';
-import { allLabs } from './learner.ts';
+import { allLabs } from './all-labs.ts';
 import { expectValidQuestion } from './valid-question.ts';
 
 /** Serialises values, key order and shared objects without using the code under test. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { BLOCKS, isInBlock } from '../../../../src/course/exam/blueprint.ts';
 import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
-import { allLabs } from '../../labs/learner.ts';
+import { allLabs } from '../../labs/all-labs.ts';
 import { grade, labTask, statuses } from './grading.ts';
 
 const WRONG = { answer: { kind: 'choice', chosen: [99] } };

@@ -1,7 +1,8 @@
 /** Checks for every built-in lab and drill that grading gives the verdict that the learner's page showed. */
 import { describe, expect, it } from 'vitest';
+import { clusterLabs } from '../../labs/all-labs.ts';
 import { openClickLab } from '../../labs/click-learner.ts';
-import { clusterLabs, openLab } from '../../labs/learner.ts';
+import { openLab } from '../../labs/learner.ts';
 import { selectedDrills, selectedLabs } from '../../support/selected-exercises.ts';
 import { grade, labTask, openDrill, play, recorder, statuses, tickets, truncateJournal } from './grading.ts';
 

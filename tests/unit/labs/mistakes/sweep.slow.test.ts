@@ -10,7 +10,7 @@ import { loadSimulation } from '../../../../src/course/start/simulation.ts';
 import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
 import { loadExercise, loadSetup } from '../../../../src/site/exercises/index.ts';
 import { selectedLabs } from '../../support/selected-exercises.ts';
-import { clusterLabs } from '../learner.ts';
+import { clusterLabs } from '../all-labs.ts';
 import { type Slip, slipsOf } from './generate.ts';
 import { passesStep, stageWithWorldCopy, typedMoves } from './play.ts';
 
