@@ -47,6 +47,11 @@ async function openSharedContext(browser: Browser, options: BrowserContextOption
       tab ??= await openSharedTab(context, options);
       return tab.page;
     },
+    async close() {
+      // After a failure, Playwright describes the context's first tab, which should be the test's.
+      await keeper.close();
+      await context.close();
+    },
     async reset() {
       if (!tab?.isReusable()) tab = undefined;
       for (const page of context.pages()) if (page !== keeper && page !== tab?.page) await page.close();
@@ -75,7 +80,7 @@ export const test = base.extend<{ sharesContext: boolean; shared: SharedContext 
     const shared = idleContexts.get(key) ?? (await openSharedContext(browser, options));
     idleContexts.delete(key);
     await use(shared);
-    if (info.status !== 'passed' || !shared.isReusable()) return shared.context.close();
+    if (info.status !== 'passed' || !shared.isReusable()) return shared.close();
     await shared.reset();
     idleContexts.set(key, shared);
     for (const [oldest, { context }] of [...idleContexts].slice(0, -IDLE_CONTEXTS_MAX)) {
