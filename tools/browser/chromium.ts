@@ -32,8 +32,8 @@ const V8_FLAGS = [
   '--initial-old-space-size=256',
   '--no-memory-reducer',
   '--no-flush-bytecode',
-  '--invocation-count-for-maglev=2000',
-  '--invocation-count-for-turbofan=30000',
+  '--invocation-count-for-maglev=20000',
+  '--invocation-count-for-turbofan=100000',
 ];
 
 /** Chromium reads only the last list of features, so ours has to repeat Playwright's. */
