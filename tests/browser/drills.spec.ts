@@ -5,6 +5,7 @@ import { ticketSummaries } from '../../src/site/exercises/tickets.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
+import { probe } from './support/widgets.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
 const TICKETS = await ticketSummaries('en');
@@ -15,14 +16,15 @@ test.use({ viewport: { width: 320, height: 700 } });
 
 /** Reaches the element with Tab alone, then presses Enter. */
 async function press(page: Page, element: Locator, text = ''): Promise<void> {
+  const findWay = await probe(element, (node) => {
+    const here = document.activeElement;
+    if (here === node) return 'there';
+    return (here?.compareDocumentPosition(node) ?? 0) & Node.DOCUMENT_POSITION_FOLLOWING
+      ? 'Tab'
+      : 'Shift+Tab';
+  });
   for (let presses = 0; presses < 80; presses++) {
-    const way = await element.evaluate((node) => {
-      const here = document.activeElement;
-      if (here === node) return 'there';
-      return (here?.compareDocumentPosition(node) ?? 0) & Node.DOCUMENT_POSITION_FOLLOWING
-        ? 'Tab'
-        : 'Shift+Tab';
-    });
+    const way = await findWay();
     if (way !== 'there') await page.keyboard.press(way);
     else {
       await page.keyboard.insertText(text);

@@ -26,13 +26,14 @@ export async function waitForWidget(page: Page, id: string): Promise<Locator> {
  * replaced it, because a lookup by role takes longer than a key press.
  */
 export async function probe<T>(element: Locator, read: (node: Element) => T): Promise<() => Promise<T>> {
+  // One function, so that each call takes one round trip.
+  const readIfConnected = new Function('node', `return node.isConnected && [(${read})(node)];`) as (
+    node: Element,
+  ) => [T] | false;
   let handle = await element.elementHandle();
   return async () => {
-    const [isConnected, value] = await Promise.all([
-      handle.evaluate((node) => node.isConnected),
-      handle.evaluate(read),
-    ]);
-    if (isConnected) return value;
+    const result = await handle.evaluate(readIfConnected);
+    if (result) return result[0];
     handle = await element.elementHandle();
     return handle.evaluate(read);
   };
