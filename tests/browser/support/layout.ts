@@ -33,8 +33,16 @@ function layoutFlaws(workbench: Element, selectors: typeof SELECTORS): string[] 
   });
   const hasArea = ({ left, top, right, bottom }: Box) => Math.min(right - left, bottom - top) > TOLERANCE_PX;
 
-  /** The part of the viewport in which an element can show its content. */
+  const windows = new Map<Element | null, Box>();
+
+  /** The part of the viewport in which an element can show its content. Each ancestor is measured once. */
   function windowOf(element: Element | null): Box {
+    const box = windows.get(element) ?? measureWindow(element);
+    windows.set(element, box);
+    return box;
+  }
+
+  function measureWindow(element: Element | null): Box {
     if (!element || element === document.body)
       return { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
     const { overflowX, overflowY, position } = getComputedStyle(element);
