@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, type LearnerRecord, readEntry, withEntry } from '../../src/course/record/record.ts';
 import { CORE_LESSONS, LESSONS } from '../../src/site/course/course-map.ts';
+import { TEST_SEED } from '../seed.ts';
 import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 
@@ -118,9 +119,8 @@ test('no count, percentage or tick on any page falls, in whatever order the lear
       before = after;
     }
   });
-  const seed = Number(process.env.TEST_SEED ?? 1);
   await fc.assert(property, {
-    seed,
+    seed: TEST_SEED,
     numRuns: Number(process.env.TEST_RUNS ?? 8),
     endOnFailure: true,
     includeErrorInReport: true,

@@ -13,7 +13,7 @@ import { linksOf } from './support/links.ts';
 import { fileOf, readArchive, test } from './support/servers.ts';
 
 const COPY = 'build/rebuild';
-const NOT_COPIED = ['.git', 'build', 'dist', 'docs', 'handout', 'node_modules', 'test-results', 'tests'];
+const NOT_COPIED = /^(\.git|build|dist|docs|handout|node_modules|test-results|tests)$/;
 const env = { ...process.env, LEGAL_NOTICE_URL: 'https://example.org/legal', PRIVACY_URL: '/privacy.html' };
 
 /** `rmSync` takes several times as long for the files of `node_modules`. */
@@ -24,7 +24,7 @@ function removeCopy(): void {
 function copyCheckout(site: SiteFiles): void {
   removeCopy();
   mkdirSync(COPY);
-  for (const name of readdirSync('.').filter((one) => !NOT_COPIED.includes(one)))
+  for (const name of readdirSync('.').filter((one) => !NOT_COPIED.test(one)))
     cpSync(name, join(COPY, name), { recursive: true });
   execFileSync('cp', ['-al', 'node_modules', COPY]);
   // A build writes to its caches, so they must not be hard links.
