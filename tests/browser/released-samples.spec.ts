@@ -122,11 +122,10 @@ async function expectBet(page: Page, { id = '', expected }: Sample) {
     await expect(bet).toContainText(`Ihre Wette: ${duration}`);
 }
 
-async function openSafeguards(page: Page, { id }: Sample) {
+async function waitForGame(page: Page, { id }: Sample) {
   const game = page.locator(`#${id}`);
   await game.scrollIntoViewIfNeeded();
   await expect(game.locator('astro-island:not([ssr])')).toHaveCount(1);
-  await game.getByRole('button', { name: 'Safeguards' }).click();
 }
 
 const BY_KIND = {
@@ -146,7 +145,7 @@ for (const { version, samples } of RELEASES)
       const { says = [], matches = [], settings, pictures = [], chosen } = sample.expected.kept;
       await openSample(page, { ...sample, clock: madeAt(sample) });
       if (sample.kind in BY_KIND) await BY_KIND[sample.kind](page, sample);
-      else if (linkKind(sample) === 'game') await openSafeguards(page, sample);
+      else if (linkKind(sample) === 'game') await waitForGame(page, sample);
       else if (sample.id) await waitForWidget(page, sample.id);
       if (chosen && sample.kind !== 'run') await expectChosen(page, chosen);
       await expectGuideProgress(page, sample);
