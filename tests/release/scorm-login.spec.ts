@@ -17,6 +17,18 @@ async function setHidden(page: Page, isHidden: boolean): Promise<void> {
     }, isHidden);
 }
 
+/** The texts in the learner's IndexedDB copy. A tab that closes right after a click may not have written them yet. */
+const copiedTexts = (page: Page): Promise<string> =>
+  page.evaluate(async () => {
+    const resultOf = (request: IDBRequest) =>
+      new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
+    const { name } = (await indexedDB.databases()).find((one) => one.name.startsWith('quorate.lms'));
+    const database = await resultOf(indexedDB.open(name));
+    const texts = await resultOf(database.transaction('items').objectStore('items').getAll());
+    database.close();
+    return texts.join();
+  });
+
 test('a lab and an exam survive a login during the course and another one after it', async ({
   context,
   serve,
@@ -99,7 +111,9 @@ test('work from two tabs survives a login, and deleted progress does not return'
     .locator('astro-island:not([ssr]) .backup')
     .getByRole('button', { name: 'Delete all' })
     .click();
+  expect(await copiedTexts(second.page)).toContain('"L5.5"');
   await second.course.getByRole('button', { name: 'Delete permanently' }).click();
+  await expect.poll(() => copiedTexts(second.page)).not.toContain('"L5.5"');
   await second.close();
   expect(await lessonsOf(await launch())).toEqual([]);
 });
