@@ -5,7 +5,7 @@ import { type Exercise, filesNaming } from './exercises.ts';
 import { filesOf, PAGE, type Reach, slidesFile, slidesIn, spread, type UsersOf } from './graph.ts';
 import type { Project } from './project.ts';
 import { keepsCode } from './same-code.ts';
-import { EVERY_PAGE } from './visits.ts';
+import { EVERY_PAGE, VISITS_FILE } from './visits.ts';
 import type { Change } from './work.ts';
 
 /** Besides files, the reach in the site contains pages, such as `/how-to/unlock-guest/` or `/drills/*`. */
@@ -16,6 +16,12 @@ const ROUTES: Readonly<Record<string, string>> = {
   'lab.astro': '/labs/*',
   'first-hour.astro': '/first-hour/',
   'offline.astro': '/offline/',
+};
+
+/** The layout imports these components, but shows them only on a page whose front matter has the key. */
+const SHOWN_BY_KEY: Readonly<Record<string, string>> = {
+  'src/site/landing/Hero.astro': 'hero',
+  'src/site/components/Overview.astro': 'guide',
 };
 
 /** Files that the build or the browser tests take as they are, without an import. */
@@ -60,6 +66,9 @@ function nextNodes(file: string, { files, usersOf, exerciseOf }: Project): strin
   if (PAGE.test(file)) return [addressOf(file)];
   const exercise = exerciseOf(file);
   if (exercise) return usersOfExercise(exercise, files);
+  const key = SHOWN_BY_KEY[file];
+  if (key)
+    return [...files].flatMap(([path, text]) => (PAGE.test(path) && text.includes(`\n${key}:`) ? path : []));
   if (file.startsWith('src/site/routes/')) return [ROUTES[posix.basename(file)] ?? EVERY_PAGE];
   const isEverywhere = /^(astro|content)\.config\./.test(file) || isEntryOfBuild(file, usersOf);
   // A widget starts a worker, and a tool another tool. The site's own code names files only to find or bundle them.
@@ -89,8 +98,9 @@ function firstSteps({ path, before, after }: Change, { usersOf, exerciseOf }: Pr
 
 /** The pages that the changes reach, along with the files on the way and the browser tests that import one. */
 export function reachInSite(changes: readonly Change[], project: Project): Reach {
+  // The tests write the list of visits, and none depends on it.
   const chains = changes
-    .filter((change) => !keepsCode(change))
+    .filter((change) => !keepsCode(change) && change.path !== VISITS_FILE)
     .flatMap((change) => [[change.path], ...firstSteps(change, project).map((node) => [change.path, node])]);
   return spread(chains, (file) => nextNodes(file, project));
 }

@@ -6,7 +6,7 @@ import { starlightOptions } from '../../../../src/site/build/starlight-options.t
 import { isPage, reachInSite } from '../../../../tools/test/changed/pages.ts';
 import { readProject } from '../../../../tools/test/changed/project.ts';
 import { select } from '../../../../tools/test/changed/select.ts';
-import { EVERY_PAGE } from '../../../../tools/test/changed/visits.ts';
+import { EVERY_PAGE, VISITS_FILE } from '../../../../tools/test/changed/visits.ts';
 
 const paths = globSync(['{src,labs,content,tools}/**', 'tests/{unit,browser,release}/**', '*.{ts,mjs}'])
   .filter((path) => statSync(path).isFile())
@@ -21,10 +21,22 @@ function changeOf(path: string) {
 
 const pagesOf = (path: string) => [...reachInSite([changeOf(path)], project).keys()].filter(isPage);
 
-it("the layout's components and style sheets reach every page", () => {
-  const { components = {}, customCss = [], routeMiddleware } = starlightOptions();
+it("the layout's components and style sheets reach every page, and the hero the landing page", () => {
+  const { components: { Hero, ...components } = {}, customCss = [], routeMiddleware } = starlightOptions();
   const layout = [...Object.values(components), ...customCss, routeMiddleware].map(posix.normalize);
   expect(layout.filter((path) => !pagesOf(path).includes(EVERY_PAGE))).toEqual([]);
+  expect(pagesOf(posix.normalize(Hero))).toEqual(['/']);
+});
+
+it("the guides' page script reaches every guide, but not every page", () => {
+  const guides = globSync('how-to/*', { cwd: 'labs' }).filter((folder) => !folder.includes('.'));
+  const pages = pagesOf('src/site/how-to/page/index.ts');
+  expect(pages).toEqual(expect.arrayContaining(guides.map((folder) => `/${folder.replace('\\', '/')}/`)));
+  expect(pages).not.toContain(EVERY_PAGE);
+});
+
+it('the list of visits, which test runs write, reaches no browser test', () => {
+  expect(select([changeOf(VISITS_FILE)], project).browserTests.size).toBe(0);
 });
 
 it('every data file, component and figure reaches a page', () => {
