@@ -16,8 +16,8 @@ export default defineConfig({
   // Node loads the product's TypeScript itself, which is faster than transforming it.
   build: { external: ['**/src/**/*.ts'] },
   fullyParallel: true,
-  // With two, a tenth of two cores is idle while tests wait for the page.
-  workers: 3,
+  // With three, a tenth of two cores is idle while tests wait for the page.
+  workers: 4,
   // On a busy machine pages are late, not wrong.
   timeout: 135_000,
   expect: { timeout: 15_000 },
