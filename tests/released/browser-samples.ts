@@ -11,9 +11,12 @@ function versionOf(text: string): string {
 const keyPattern = (key: string): string =>
   key
     .replace(/^(quorate\.quiz|quorate-talk)\b.*/, '$1')
-    .replace(/^(quorate\.presenter\.\S+|quorate-plan|quorate-guide-plan) .*/, '$1 <id>')
+    .replace(/^(quorate\.presenter\.\S+|quorate-plan) .*/, '$1 <id>')
     .replace(/ (\/en)?\/(?!how-to\/ )\S+ /, ' $1/<path> ')
     .replace(/ lab-\d+$/, ' <lab>');
+
+/** The keys of a guide's entries. Unit tests open them with the class that the page uses, so they need no browser. */
+const GUIDE_ENTRIES = /^quorate-(incident$|guide-plan |kept \S+ entries$)/;
 
 function linkFormats(sample: Sample): string[] {
   const { link = sample.page ?? '' } = sample;
@@ -25,11 +28,13 @@ function linkFormats(sample: Sample): string[] {
   return [linkKind(sample), ...version].map((name) => `link ${name}`);
 }
 
-/** Each way in which the sample hands data to a page: its link, its storage keys and its files, with their versions. */
+/** The formats that a browser must open for the sample: its link, its storage keys and its files, with their versions. */
 export function formatsOf(sample: Sample): readonly string[] {
   const { kind, local, session, file, drops = [], suspendData } = sample;
   const stored = [
-    ...Object.entries({ ...local, ...session }).map(([key, text]) => `${keyPattern(key)} ${versionOf(text)}`),
+    ...Object.entries({ ...local, ...session })
+      .filter(([key]) => !GUIDE_ENTRIES.test(key))
+      .map(([key, text]) => `${keyPattern(key)} ${versionOf(text)}`),
     ...(file ? [`file ${versionOf(file.text)}`] : []),
     ...drops.map(({ text }) => `dropped ${versionOf(text)}`),
     ...(suspendData ? [suspendData.startsWith('{"packed"') ? 'packed summary' : 'summary'] : []),

@@ -25,7 +25,7 @@ export function readText(): string {
     ...all<HTMLInputElement>('input:checked, [type=checkbox]').map(
       (one) => `${one.type} "${nameOf(one)}"${one.checked ? ' [checked]' : ''}`,
     ),
-    ...all('[aria-pressed=true]').map((one) => `chosen: ${one.textContent}`),
+    ...all('[aria-pressed=true], [aria-current=true]').map((one) => `chosen: ${one.textContent}`),
   ]
     .join('\n')
     .replace(/[^\S\n]+/g, ' ');

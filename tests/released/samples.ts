@@ -49,6 +49,8 @@ export interface Sample {
     readonly learner: string;
     readonly packageId: string;
   };
+  /** The `cmi.core.lesson_location` of each of that learner's attempts, oldest first. */
+  readonly locations?: Texts;
   readonly clock?: string;
   /** Buttons to press before the page is read. */
   readonly presses?: Texts;
@@ -58,6 +60,10 @@ export interface Sample {
     readonly kept: {
       readonly read?: Texts;
       readonly unread?: Texts;
+      /** The lesson that was read in each attempt. */
+      readonly readInAttempt?: Texts;
+      /** The finished stops of the learning path. */
+      readonly stops?: Texts;
       readonly goesOnAt?: Texts;
       /** `value|label` of form fields. */
       readonly chosen?: Texts;
@@ -113,6 +119,7 @@ export const RELEASES = [
   readRelease('0.5.0', 'c0900f1a'),
   readRelease('0.6.0', '74f48532'),
   readRelease('1.0.0', '2d456361'),
+  readRelease('1.1.0', 'a7c87a51'),
 ];
 
 export const [

@@ -1,4 +1,4 @@
-/** Guides' pages as they were written for 1.0.0, and for 0.6.0: with menus at the top, "Otherwise, stop" and numbered steps. */
+/** Guides' pages as they were written for 1.1.0 and 1.0.0, and for 0.6.0: with menus at the top, "Otherwise, stop" and numbered steps. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { withGuideParts } from '../../../src/site/build/guide-source.ts';
@@ -32,8 +32,11 @@ it.each([PAGE, PAGE.replaceAll('\n', '\r\n')])('asks in place, and its steps kee
   expect(shown.match(/(?<=<Stop part="part:\d+" check=")[^"]+/g)).toEqual(['check:1', 'check:2', 'check:3']);
 });
 
-describe('the page of 1.0.0', () => {
-  const page = readFileSync('tests/released/guide-page-2d456361.txt', 'utf8');
+describe.each([
+  ['1.0.0', '2d456361'],
+  ['1.1.0', 'a7c87a51'],
+])('the page of %s', (_, commit) => {
+  const page = readFileSync(`tests/released/guide-page-${commit}.txt`, 'utf8');
 
   it.each([
     ['pair-qdevice', undefined],
@@ -42,16 +45,17 @@ describe('the page of 1.0.0', () => {
     const guide = { ...loadGuide('add-corosync-link'), ...readPage(withVerifyText(page, 'en')) };
     expect(playVariant(guide, variant)).toMatchObject({ stoppedBy, problems: [] });
   });
+});
 
-  it('keeps its steps, and its checks before the final ones', () => {
-    const released = Object.fromEntries(releasedEntries('guide-positions'))['add-corosync-link'];
-    const former = formerKeysOf('own-guide', readPage(withVerifyText(page, 'en')));
-    for (const position of released.step.keys()) expect(former[`step:${position}`]).toBe(`step:${position}`);
-    expect([0, 2, 3, 4].map((position) => former[`check:${position}`])).toEqual([
-      'check:0',
-      'check:2',
-      'release',
-      'check:verify-votes',
-    ]);
-  });
+it('the page of 1.0.0 keeps its steps, and its checks before the final ones', () => {
+  const page = readFileSync('tests/released/guide-page-2d456361.txt', 'utf8');
+  const released = Object.fromEntries(releasedEntries('guide-positions'))['add-corosync-link'];
+  const former = formerKeysOf('own-guide', readPage(withVerifyText(page, 'en')));
+  for (const position of released.step.keys()) expect(former[`step:${position}`]).toBe(`step:${position}`);
+  expect([0, 2, 3, 4].map((position) => former[`check:${position}`])).toEqual([
+    'check:0',
+    'check:2',
+    'release',
+    'check:verify-votes',
+  ]);
 });

@@ -12,12 +12,11 @@ const withoutBrowser = (fits: (sample: Sample) => unknown) =>
 const hasRecord = ({ local, file, suspendData, database }: Sample) =>
   local?.['quorate.record /'] || file?.of === 'record' || suspendData || database;
 
-const RECORD_PAGE = /^\/(progress|exam\/final|placement|course\/quiz|drills)\/$/;
+const RECORD_PAGE = /^\/(progress|exam\/final|placement|(course\/)?quiz|drills)\/$/;
 const TOOL_PAGE = /^\/(tools\/availability-calculator|embed\/calculator)\/$/;
 const WORKBENCH_PAGE = /^\/(labs\/.+|first-hour|sandbox|terminal)\/$/;
 
-/** The tool does not show the architecture that this link names. `explorables` checks that the link keeps it. */
-const LINK_WITH_ARCHITECTURE = 'calculator: the chosen architecture';
+const asksPoolTool = ({ link }: Sample) => link?.includes(',ask:');
 
 export const OPENED = {
   firstProgress: samplesOf('progress'),
@@ -25,9 +24,12 @@ export const OPENED = {
   firstCards: samplesOf('cards'),
   firstBets: samplesOf('durations'),
   progress: where((sample) => sample.kind === 'progress' && hasRecord(sample)),
+  stops: where(({ expected }) => expected.kept.stops),
+  attempts: where(({ locations }) => locations),
   pages: withoutBrowser(
     (sample) =>
-      (TOOL_PAGE.test(pathOf(sample)) && sample.name !== LINK_WITH_ARCHITECTURE) ||
+      TOOL_PAGE.test(pathOf(sample)) ||
+      asksPoolTool(sample) ||
       (RECORD_PAGE.test(pathOf(sample)) && hasRecord(sample) && !sample.asks),
   ),
   guides: where(({ page }) => page?.includes('/how-to/')),

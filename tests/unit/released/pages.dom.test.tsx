@@ -1,5 +1,5 @@
 /** Samples in the widget of their page, with the texts and settings that a browser test would look for. */
-import { render } from '@testing-library/preact/pure';
+import { fireEvent, render } from '@testing-library/preact/pure';
 import { afterEach, expect, test, vi } from 'vitest';
 import { CORE_QUIZ_SIZE } from '../../../src/course/quiz/draw.ts';
 import { CORE_QUIZ } from '../../../src/course/record/core-progress.ts';
@@ -12,9 +12,13 @@ import { placementModules } from '../../../src/site/quizzes/placement.ts';
 import DrillList from '../../../src/widgets/activities/drill/DrillList.tsx';
 import Exam from '../../../src/widgets/activities/exam/Exam.tsx';
 import Calculator from '../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
+import ExpansionGame from '../../../src/widgets/explorables/zfs/pool-tool/ExpansionGame.tsx';
+import FromAToB from '../../../src/widgets/explorables/zfs/pool-tool/FromAToB.tsx';
+import RemoveCheck from '../../../src/widgets/explorables/zfs/pool-tool/RemoveCheck.tsx';
 import Placement from '../../../src/widgets/study/placement/Placement.tsx';
 import Progress from '../../../src/widgets/study/progress/Progress.tsx';
 import Quiz from '../../../src/widgets/study/quiz/Quiz.tsx';
+import ReviewQuiz from '../../../src/widgets/study/quiz/ReviewQuiz.tsx';
 import { adoptParts, writeAnchor } from '../../../src/widgets/ui/frame/address.ts';
 import { parseFragment } from '../../../src/widgets/ui/frame/fragment.ts';
 import { localBackend } from '../../../src/widgets/ui/record/backend.ts';
@@ -35,12 +39,22 @@ const coreQuiz = {
   lessons: idsOf(CORE_LESSONS),
   size: CORE_QUIZ_SIZE,
 };
+const reviewQuizzes = (lang) =>
+  [
+    { quiz: 'mixed', title: '', modules: idsOf(COURSE) },
+    ...PARTS.map((part) => ({
+      quiz: part.quiz,
+      title: `${part.number}. ${part.title[lang]}`,
+      modules: idsOf(part.modules),
+    })),
+  ].map((quiz) => ({ ...quiz, lang, size: CORE_QUIZ_SIZE, pool: CORE_QUIZ_SIZE }));
 
 const WIDGETS = {
   '/progress/': (lang) => <Progress lang={lang} course={course} />,
   '/exam/final/': (lang) => <Exam lang={lang} course={exam} />,
   '/drills/': (lang) => <DrillList lang={lang} tickets={tickets} />,
   '/course/quiz/': (lang) => <Quiz lang={lang} {...coreQuiz} pool={CORE_QUIZ_SIZE} />,
+  '/quiz/': (lang) => <ReviewQuiz lang={lang} quizzes={reviewQuizzes(lang)} />,
   '/placement/': (lang) => (
     <Placement
       lang={lang}
@@ -50,7 +64,21 @@ const WIDGETS = {
   ),
   '/tools/availability-calculator/': (lang) => <Calculator lang={lang} isTool />,
   '/embed/calculator/': (lang) => <Calculator lang={lang} isTool />,
+  '/tools/vdev-expansion/': (lang) => <ExpansionGame lang={lang} level="free" />,
+  '/tools/pool-planner/': (lang) => <FromAToB lang={lang} puzzle="grow" />,
+  '/tools/vdev-removal/': (lang) => <RemoveCheck lang={lang} />,
 };
+
+/** The DOM of these tests cannot cancel an animation, so they ask for reduced motion. */
+const matchMedia = (query: string) => Object.assign(new EventTarget(), { matches: query.includes('reduce') });
+
+/** A browser turns a number that is assigned to a list into text. The DOM of these tests would select nothing. */
+function allowNumbersInLists(): void {
+  const { set } = Object.getOwnPropertyDescriptor(HTMLSelectElement.prototype, 'value');
+  vi.spyOn(HTMLSelectElement.prototype, 'value', 'set').mockImplementation(function (value) {
+    set.call(this, String(value));
+  });
+}
 
 async function serveQuestions(url: string) {
   const [, folder, file] = /^(\/en)?\/questions\/(\w+)\.json$/.exec(url);
@@ -73,10 +101,14 @@ test.each(OPENED.pages)('$name', async (sample) => {
   const { pathname, hash } = new URL(sample.link ?? sample.page, 'http://localhost');
   vi.setSystemTime(madeAt(sample));
   vi.stubGlobal('fetch', serveQuestions);
+  vi.stubGlobal('matchMedia', matchMedia);
+  allowNumbersInLists();
   localStorage.setItem('quorate.record /', formatRecord(recordOf(sample)));
   recordStore.setBackend(localBackend());
   setAddress(hash);
-  render(WIDGETS[pathOf(sample)](pathname.startsWith('/en/') ? 'en' : 'de'));
+  const { getByRole } = render(WIDGETS[pathOf(sample)](pathname.startsWith('/en/') ? 'en' : 'de'));
+  for (const name of sample.presses ?? [])
+    fireEvent.click(getByRole('button', { name: new RegExp(name, 'i') }));
   await vi.waitFor(() => {
     if (sample.unfolds) for (const fold of document.querySelectorAll('details:not([open])')) fold.open = true;
     expectTexts(readText(), sample);

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import { unpackFile } from '../../../src/course/files/packed.ts';
 import { parseRecord } from '../../../src/course/record/format.ts';
+import { finishedStops } from '../../../src/course/record/learning-path.ts';
 import { migrate } from '../../../src/course/record/migrate.ts';
 import { EMPTY_RECORD, readEntry, readSection } from '../../../src/course/record/record.ts';
 import { summarize, withSummary } from '../../../src/course/record/summary.ts';
 import { CORE_LESSONS, findLesson, LESSONS } from '../../../src/site/course/course-map.ts';
+import { coursePath } from '../../../src/site/course/course-path.ts';
 import { improvedResultValues } from '../../../src/site/lms/result.ts';
 import { readBet, writeBet } from '../../../src/widgets/study/bet/model.ts';
 import { FIFTH_RELEASE, FOURTH_RELEASE, SEVENTH_RELEASE } from '../../released/samples.ts';
@@ -53,6 +55,12 @@ test.each(OPENED.progress)('$name has read the same lessons', (sample) => {
   expect([...read, ...unread].filter((path) => isRead(lessonAt(path)))).toEqual(read);
   // The sample of a passed package names only some of its lessons.
   if (!sample.completion) expect(LESSONS.filter(({ id }) => isRead(id))).toHaveLength(read.length);
+});
+
+test.each(OPENED.stops)('$name has finished the same stops', (sample) => {
+  const path = coursePath('en', () => true);
+  const finished = Object.entries(finishedStops(recordOf(sample), path)).filter(([, isDone]) => isDone);
+  expect(finished.map(([stop]) => stop)).toEqual(sample.expected.kept.stops);
 });
 
 test('the SCORM summary of 1.0.0 still passes the short course', () => {

@@ -34,7 +34,7 @@ import { GAME_ANCHOR, GAME_CODEC } from '../../../src/widgets/figures/shop-game/
 import { gameTexts } from '../../../src/widgets/figures/shop-game/texts.ts';
 import { type Fields, trimPunctuation } from '../../../src/widgets/ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../src/widgets/ui/frame/useLinkedSettings.ts';
-import { ANCHORS, fieldsOf, linkedWidget, samplesOf } from '../../released/samples.ts';
+import { ANCHORS, fieldsOf, linkedWidget, SEVENTH_RELEASE, samplesOf } from '../../released/samples.ts';
 import { gameCodec } from '../widgets/explorables/zfs/pool-tool/opened-tool.ts';
 import { OPENED } from './opened.ts';
 
@@ -152,6 +152,7 @@ test.each(OPENED.passedPools)(
 const BROKEN_IN_GAME = {
   'game: the copied link, with moves and safeguards': ['link1', 'pmx2'],
   'tour: the address of its game': ['lan2b', 'qcable', 'replication'],
+  'game: without the majority rule': ['link0', 'link1'],
 };
 
 test.each(OPENED.games)('$name keeps its moves and safeguards', (sample) => {
@@ -160,9 +161,10 @@ test.each(OPENED.games)('$name keeps its moves and safeguards', (sample) => {
   expect([sample.id, GAME_CODEC.encode(game)]).toEqual([GAME_ANCHOR, fields]);
   expect(brokenParts(game).toSorted()).toEqual(BROKEN_IN_GAME[sample.name]);
   const labelsOf = (safeguards) => safeguards.map((one) => gameTexts('en')(`safeguard.${one}`));
+  // The links of 1.0.0 have no switch for the majority rule, which stays on.
+  const unlisted = SEVENTH_RELEASE.includes(sample) ? ['majority'] : [];
   expect(labelsOf(SAFEGUARDS.filter((one) => !game.without.includes(one)))).toEqual(
-    // These links are older than the switch for the majority rule, which stays on.
-    sample.expected.kept.settings?.concat(labelsOf(['majority'])) ?? labelsOf(SAFEGUARDS),
+    sample.expected.kept.settings?.concat(labelsOf(unlisted)) ?? labelsOf(SAFEGUARDS),
   );
 });
 

@@ -49,17 +49,18 @@ test.each([MANUAL, ...releasedFiles('widget-example')])(
   },
 );
 
-test.each([FIGURE_MANUAL, 'tests/released/figure-example-2d456361.txt'])(
-  'the figure in %s has a slider, and loses as many hours as it is set to',
-  async (page) => {
-    const { default: Player, FIGURES } = await loadExample(page, FIGURE_FILE);
-    const html = render(<Player view="loss" lang="de" />);
-    expect(html).toMatch(/<input type="range"[^>]*aria-label="Alter des Backups"/);
-    expect(html).toMatch(/<ellipse.*<button[^>]*aria-label="sda zerstören"/);
-    const { result, handles } = frameOf(FIGURES.loss, withAction(FIGURES.loss.stills[0], 'break'));
-    expect([result, handles]).toEqual(['6 hours are lost.', []]);
-  },
-);
+test.each([
+  FIGURE_MANUAL,
+  'tests/released/figure-example-2d456361.txt',
+  'tests/released/figure-example-a7c87a51.txt',
+])('the figure in %s has a slider, and loses as many hours as it is set to', async (page) => {
+  const { default: Player, FIGURES } = await loadExample(page, FIGURE_FILE);
+  const html = render(<Player view="loss" lang="de" />);
+  expect(html).toMatch(/<input type="range"[^>]*aria-label="Alter des Backups"/);
+  expect(html).toMatch(/<ellipse.*<button[^>]*aria-label="sda zerstören"/);
+  const { result, handles } = frameOf(FIGURES.loss, withAction(FIGURES.loss.stills[0], 'break'));
+  expect([result, handles]).toEqual(['6 hours are lost.', []]);
+});
 
 test('the figure in the manual passes the formatter', () => {
   const input = docExample(FIGURE_MANUAL, FIGURE_FILE);
