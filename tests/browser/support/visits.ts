@@ -4,10 +4,13 @@ import { EVERY_PAGE, pageAt, VISITS } from '../../../tools/test/changed/visits.t
 
 const visited = new Set<string>();
 
-/** For a test whose result depends on pages that it does not open, as with the search. */
-export function dependsOnEveryPage(): void {
-  visited.add(EVERY_PAGE);
+/** For a test whose result depends on a page that it does not always open, such as `/labs/lab-01/`. */
+export function dependsOnPage(page: string): void {
+  visited.add(page);
 }
+
+/** For a test of the search, for example. */
+export const dependsOnEveryPage = (): void => dependsOnPage(EVERY_PAGE);
 
 export const test = base.extend<{ visits: undefined }>({
   browser: [
