@@ -56,8 +56,9 @@ test('flash cards are flipped and graded by keyboard, and a reload continues wit
   await page.reload();
   await expect(cards).toContainText(WORDS.left(9));
   expect(await term(page).innerText()).toBe(third);
+  // The keys follow each other without a pause, so each card must have the focus at once.
+  await front(page).focus();
   for (let left = 9; left > 0; left--) {
-    await front(page).focus();
     await page.keyboard.press('Enter');
     await page.keyboard.press('4');
   }

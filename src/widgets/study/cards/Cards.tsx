@@ -1,7 +1,7 @@
 /**
  * Flash cards with spaced repetition: shows a deck's cards for today one by one, and reschedules each by its rating.
  */
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { parseCardHistory } from '../../../course/cards/saved-cards.ts';
 import type { Grade } from '../../../course/cards/schedule.ts';
 import { countNewCardsToday, dailyCards, NEW_CARDS_PER_DAY } from '../../../course/cards/today.ts';
@@ -63,7 +63,8 @@ function Cards({ lang, cards, parts }: Props) {
   const cardHistory = parseCardHistory(memory[id]);
   const cardKey = `${id} ${cardHistory?.reps}`;
   // Focus the next card, or the closing message after the last one. Changing the deck does not move the focus.
-  useEffect(() => {
+  // A deferred effect would come too late for a fast typist's next key.
+  useLayoutEffect(() => {
     if (shouldMoveFocus.current) {
       frame.current?.querySelector<HTMLElement>('button.card-front, .question legend, .quiz-score')?.focus();
       scrollCardIntoView(frame.current?.querySelector('.card'));
