@@ -86,6 +86,9 @@ async function serveQuestions(url: string) {
   return { ok: true, json: async () => (file === 'retired' ? retiredBank(lang) : localBank(lang, file)) };
 }
 
+/** Computing the questions can take longer than the one second that `waitFor` allows by default. */
+const LOADING = { timeout: 15_000 };
+
 function setAddress(hash: string): void {
   writeAnchor(parseFragment(hash).anchor);
   adoptParts(hash);
@@ -115,6 +118,6 @@ test.each(OPENED.pages)('$name', async (sample) => {
     expect(readSettings()).toEqual(expect.arrayContaining(settings.map(squeeze)));
     for (const count of counts) expect(readText()).toMatch(new RegExp(count.replace('/', ' (of|von) ')));
     if (verdict) expect(document.querySelector('[data-verdict]').dataset.verdict).toBe(verdict);
-  });
+  }, LOADING);
   for (const text of saved) expect(formatRecord(recordStore.export())).toContain(text);
 });
