@@ -11,7 +11,7 @@ const WATCHED = [
   { data: 'content/cards.yaml', readers: 'src/site/quizzes/fact-cards.ts' },
   // Glossary terms are marked, and old anchors inserted, when a lesson is compiled.
   { data: 'content/{course,glossary,old-anchors}.yaml', readers: 'content/docs/**/*.mdx' },
-  { data: 'labs/**/*.yaml', readers: 'src/site/exercises/index.ts' },
+  { data: 'labs/**/*.yaml', readers: 'src/site/exercises/catalog.ts' },
   { data: 'content/how-to/*', readers: 'content/docs/**/how-to/*.mdx' },
   { data: '{labs,content,content/docs,content/docs/*}/how-to/**', readers: 'src/site/how-to/files.ts' },
 ];

@@ -8,7 +8,7 @@ const LESSON = 'content/docs/en/clustering/quorum.mdx';
 const LOADED = [
   BANK,
   LESSON,
-  'src/site/exercises/index.ts',
+  'src/site/exercises/catalog.ts',
   'src/site/course/course-map.ts',
   'src/site/quizzes/fact-cards.ts',
 ];
@@ -25,7 +25,7 @@ it.each([
   ['content/cards.yaml', ['src/site/quizzes/fact-cards.ts']],
   ['content/glossary.yaml', [LESSON]],
   ['content/course.yaml', [LESSON, 'src/site/course/course-map.ts']],
-  ['labs/drills/new-ticket/en.yaml', ['src/site/exercises/index.ts']],
+  ['labs/drills/new-ticket/en.yaml', ['src/site/exercises/catalog.ts']],
   ['README.md', undefined],
 ])('an edit of %s updates the modules that read it', (file, readers) => {
   expect(updatedBy(file)).toEqual(readers);
