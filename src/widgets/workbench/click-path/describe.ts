@@ -20,6 +20,7 @@ import type { ClickPathMove } from '../../../course/web-interface/path.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
+import { guestOption } from '../../../simulator/settings/guest-options.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
 import { clusterViewTexts } from '../web-interface/texts.ts';
 import { ARROW, type Crumb, type FieldGroup, type PathStep } from './step.ts';
@@ -53,9 +54,11 @@ export function resourceLabel({ selected, text }: Context, resource: string): st
 
 /**
  * The label of the clicked table row. A replication job's id is split into guest and job, as in the grid's two
- * columns.
+ * columns, and a guest's option is named by its label.
  */
 export function rowLabel(text: LabelText, { page, row = '' }: Click): string {
+  const label = page === 'options' ? guestOption(row)?.label : undefined;
+  if (label) return text(label);
   const [guest, job] = row.split('-');
   return page === 'replication' ? `${text('guest')} ${guest}, ${text('job')} ${job}` : row;
 }

@@ -42,6 +42,10 @@ describe('a written click path', () => {
     ]);
   });
 
+  it("names a guest's option as its table does", () => {
+    expect(written('PMX1# qm set 100 --onboot 1')[0]).toContain('Options → Start at boot → Edit');
+  });
+
   it('names the tabs of a wizard, and a storage that does not exist yet', () => {
     const [path] = written('PMX1# qm create 100 --cores 2 --scsi0 vmdata:32');
     expect(path).toMatch(/^On PMX1: Create VM General VM ID: 100 /);
