@@ -34,9 +34,11 @@ describe.each(['de', 'en'])('a guide that says it was tried on the real programs
 
 it('counts the same followed guides in both languages and in the README', () => {
   expect(followedIn('de')).toEqual(followedIn('en'));
-  expect(readFileSync('README.md', 'utf8')).toContain(
+  const counts = readFileSync('README.md', 'utf8').match(/\d+ of the \d+ guides|\d+ how-to guides/g);
+  expect(counts, 'Update the numbers of guides in README.md').toEqual([
     `${followedIn('en').length} of the ${slugs.length} guides`,
-  );
+    `${slugs.length} how-to guides`,
+  ]);
 });
 
 it('has a real line for everything that a check looks for, or a reason', () => {
