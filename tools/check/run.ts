@@ -67,7 +67,7 @@ const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckRes
     name: 'layers and circles',
     run: npxCheck('depcruise', '--config', 'tools/check/layers.mjs', 'src', 'labs'),
   },
-  { name: 'unused code', run: npxCheck('knip', '--no-progress') },
+  { name: 'unused code', run: npxCheck('knip', '--no-progress', '--no-config-hints') },
   { name: 'files that only tests use', run: npxCheck('knip', '--no-progress', '--production', '--files') },
   { name: 'file sizes', run: checkSizes },
   { name: 'shared styles', run: checkStyles },

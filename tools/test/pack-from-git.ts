@@ -44,6 +44,9 @@ function git(...args: string[]): void {
   run('.', 'git', '--git-dir', repository, '--work-tree', '.', ...config, ...args);
 }
 
+// Ctrl+C also ends the command that is running. Outliving it lets the folder be removed below.
+process.on('SIGINT', () => undefined);
+
 try {
   // Commit to a temporary repository, so that this also works with uncommitted changes and in a source archive
   // without git history.

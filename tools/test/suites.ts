@@ -6,9 +6,11 @@ import type { Selection } from './changed/select.ts';
 import { NODE_FLAGS } from './node-flags.ts';
 import type { Stage, Step } from './steps.ts';
 
-export function vitest(name: string, mode: string, filters: readonly string[] = []): Step {
+const quoted = (words: readonly string[]): string => words.map((word) => JSON.stringify(word)).join(' ');
+
+function vitest(name: string, mode: string, filters: readonly string[] = []): Step {
   const reporters = '--reporter minimal --reporter ./tools/test/vitest-times.ts';
-  const files = filters.map((filter) => JSON.stringify(filter)).join(' ');
+  const files = quoted(filters);
   return { name, command: `npx vitest run --configLoader native --mode ${mode} ${reporters} ${files}` };
 }
 
@@ -97,6 +99,19 @@ export function chosenStages(selection: Selection, skipFile: string): readonly S
   if (releaseTests.size === 0) return needsBrowser ? [[logic, BUILD], [browser]] : [[logic]];
   const release = playwright('chosen release tests', [RELEASE_CONFIG, ...releaseTests.keys()].join(' '));
   return [[logic, [ARCHIVE, ...PACKAGES, EXPORTED_SITE]], ...(needsBrowser ? [[browser]] : []), [release]];
+}
+
+/** Runs the given test files, each kind after the build that it needs. `options` go to Vitest and Playwright. */
+export function stagesForFiles(files: readonly string[], options: readonly string[]): readonly Stage[] {
+  const kindOf = (file: string): string => /^tests\/(browser|release)\/.*\.spec\./.exec(file)?.[1] ?? 'unit';
+  const { unit, browser, release } = Object.groupBy(files, kindOf);
+  const stages: Stage[] = unit ? [[vitest('chosen tests', 'all', [...unit, ...options])]] : [];
+  if (browser) stages.push([BUILD], [browserTests('chosen browser tests', quoted([...browser, ...options]))]);
+  if (release) {
+    const tests = playwright('chosen release tests', `${RELEASE_CONFIG} ${quoted([...release, ...options])}`);
+    stages.push([ARCHIVE], PACKAGES, [tests]);
+  }
+  return stages;
 }
 
 export const SUITES: Readonly<Record<string, (args: readonly string[]) => readonly Stage[]>> = {

@@ -43,7 +43,8 @@ export function changedStages(args: readonly string[]): readonly Stage[] {
     return onlyLists ? [] : WHOLE_RUN;
   }
   const selection = select(changes, project);
-  console.log(explainSelection(selection, onlyLists));
+  if (onlyLists) console.log(`${explainSelection(selection, true)}\n\nIn short:`);
+  console.log(explainSelection(selection, false));
   if (onlyLists) return [];
   console.log('\nTo see each test and what leads to it, add --list.');
 

@@ -38,11 +38,15 @@ function reasons(chosen: Chosen): string[] {
     .map(([changed, chains]) => `  ${chains.length} for ${changed}${pagesOf(chains)}`);
 }
 
+/** Each chain of files that leads from a change to tests, with those tests below it. */
+function testsByChain(chosen: Chosen): string[] {
+  const groups = Map.groupBy(chosen, ([, chain]) => chain.map(nameOf).join(' → '));
+  return [...groups].flatMap(([chain, tests]) => [`  ${chain}`, ...tests.map(([test]) => `      ${test}`)]);
+}
+
 function section(title: string, noun: string, chosen: Chosen, showsAll: boolean): string[] {
-  if (chosen.size === 0) return [`${title}: none is reached.`];
-  const details = showsAll
-    ? [...chosen].map(([test, chain]) => `  ${test}\n      ${chain.map(nameOf).join(' → ')}`)
-    : listed(reasons(chosen), false, 'changed files');
+  if (chosen.size === 0) return [`${title}: none.`];
+  const details = showsAll ? testsByChain(chosen) : listed(reasons(chosen), false, 'changed files');
   return [`${title}: ${count(chosen.size, noun)}`, ...details];
 }
 
@@ -57,10 +61,11 @@ export function explainSelection(selection: Selection, showsAll: boolean): strin
   const { skippedChecks, unitTests, exercises, browserTests, releaseTests } = selection;
   const skipped = skippedChecks.map((name) => `"${name}"`).join(', ');
   return [
-    skipped ? `Checks: all but ${skipped}, whose inputs are the same.` : 'Checks: all.',
+    skipped ? `Checks: all but ${skipped}, whose inputs have not changed.` : 'Checks: all.',
     ...section('Unit tests and sweeps', 'file', unitTests, showsAll),
     ...(exercises ? [`  Sweeps over all exercises play only what depends on ${exercises.join(', ')}.`] : []),
     ...section('Browser tests', 'test', browserTests, showsAll),
     ...section('Release tests', 'file', releaseTests, showsAll),
+    ...(releaseTests.size > 0 ? ['  These build the npm archive, and need nginx, Firefox and WebKit.'] : []),
   ].join('\n');
 }

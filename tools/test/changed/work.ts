@@ -40,12 +40,15 @@ function listFiles(root: string, command: string, ...args: string[]): string[] {
 
 function findBase(root: string, wanted: string | undefined): string {
   if (git(root, 'rev-parse', '--show-prefix')?.trim() !== '' || !git(root, 'rev-parse', 'HEAD'))
-    throw new UsageError('This is no git checkout, so the changes are unknown. Use: npm test -- all');
+    throw new UsageError('This is not a git checkout, so the changes are unknown. Use: npm test -- all');
   for (const name of wanted === undefined ? DEFAULT_BRANCHES : [wanted]) {
     const commit = git(root, 'merge-base', 'HEAD', name);
     if (commit) return commit.trim();
   }
-  throw new UsageError(`'${wanted}' is no commit or branch that shares its history with this checkout.`);
+  if (git(root, 'rev-parse', '--verify', '--quiet', `${wanted}^{commit}`))
+    throw new UsageError(`'${wanted}' has no history in common with this checkout.`);
+  const hint = existsSync(join(root, `${wanted}`)) ? ' The changed files are found without being named.' : '';
+  throw new UsageError(`There is no commit or branch '${wanted}'.${hint}`);
 }
 
 /** @throws UsageError if `root` is no checkout, or `wanted` no commit. */

@@ -43,8 +43,8 @@ it("takes a branch's commits, edits, renames and new files, but not what main ha
 });
 
 it('names the cause if there is no such base, no checkout or no such option', () => {
-  expect(() => readWork(checkout().root, 'mian')).toThrow("'mian' is no commit or branch");
-  expect(() => readWork(tempProject({}).root)).toThrow('This is no git checkout');
+  expect(() => readWork(checkout().root, 'mian')).toThrow("no commit or branch 'mian'");
+  expect(() => readWork(tempProject({}).root)).toThrow('This is not a git checkout');
   expect(() => changedStages(['--lsit'])).toThrow("Unknown argument '--lsit'");
   expect(() => changedStages(['main', 'HEAD'])).toThrow("Unknown argument 'HEAD'");
 });
