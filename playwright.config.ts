@@ -43,7 +43,8 @@ export default defineConfig({
         // The server deletes its temporary copy of the site when it is asked to stop.
         gracefulShutdown: { signal: 'SIGTERM', timeout: 10_000 },
         url: `http://localhost:${port}/`,
-        reuseExistingServer: !process.env.CI,
+        // A server that a killed run has left behind would serve its copy of an older site.
+        reuseExistingServer: false,
         stdout: 'ignore',
       },
 });
