@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { ALL_RULES } from './support/accessibility.ts';
+import { ALL_RULES, expectNoViolations } from './support/accessibility.ts';
 import { injectAxe } from './support/axe-scan.ts';
 import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
@@ -42,4 +42,16 @@ test('the shortened scan judges every element as a plain one does', async ({ pag
     expect(plain.join()).toContain('violations');
     expect(shortened).toEqual(plain);
   }
+});
+
+test('text that is fading is judged as it will look afterwards', async ({ page }) => {
+  await page.setContent('<p style="color: #000; opacity: 0.3; transition: opacity 1000s">Contents</p>');
+  const fadeTo = (opacity) =>
+    page.locator('p').evaluate(({ style }, to) => style.setProperty('opacity', to), opacity);
+  const scan = () => expectNoViolations(page, { within: 'p', bothThemes: false });
+  await expect(page.locator('p')).toHaveCSS('opacity', '0.3');
+  await fadeTo('1');
+  await scan();
+  await fadeTo('0.3');
+  await expect(scan()).rejects.toThrow('color-contrast');
 });

@@ -64,15 +64,12 @@ export async function expectNoSidewaysScroll(page: Page): Promise<void> {
   expect(excess).toBeLessThanOrEqual(0);
 }
 
-/** Switches the open page's theme and finishes all CSS transitions. */
+/** Switches the open page's theme and lets its scripts react. */
 async function switchTheme(page: Page, theme: Theme): Promise<void> {
   await page.evaluate(async (value) => {
     document.documentElement.setAttribute('data-theme', value);
     await new Promise(requestAnimationFrame);
     await new Promise(requestAnimationFrame);
-    for (const fading of document.getAnimations()) {
-      if (fading instanceof CSSTransition) fading.finish();
-    }
   }, theme);
 }
 

@@ -14,7 +14,7 @@ declare global {
 /** The minified build, which a page receives and compiles in half the time. */
 const AXE_SOURCE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8');
 
-// The next four functions run in the page.
+// The next five functions run in the page.
 
 /** The elements that are rendered, and the topmost of those that nobody can see, hear or focus. */
 function sortElements() {
@@ -60,11 +60,23 @@ function elementsNear(within: string): Set<Element> {
   return near;
 }
 
+/** Ends each transition as soon as it starts, until `signal` aborts. Text that is half faded would lack contrast. */
+function skipTransitions(signal: AbortSignal): void {
+  const finishAll = () => {
+    for (const animation of document.getAnimations())
+      if (animation instanceof CSSTransition) animation.finish();
+  };
+  finishAll();
+  addEventListener('transitionrun', finishAll, { signal });
+}
+
 /**
  * Most of a plain scan goes into copying hidden slides and folds, and into measuring every element of the page to find
  * what lies behind a text or beside a control. This one keeps the needless elements out of both steps.
  */
 function scanDrawn(within: string | undefined, options: RunOptions): Promise<AxeResults> {
+  const scanning = new AbortController();
+  skipTransitions(scanning.signal);
   document.createTreeWalker = (root, kinds, filter) => {
     const near = root === document.body && elementsNear(within ?? 'body');
     const skipOthers = (element) => (near.has(element) ? NodeFilter.FILTER_ACCEPT : NodeFilter.FILTER_REJECT);
@@ -75,7 +87,10 @@ function scanDrawn(within: string | undefined, options: RunOptions): Promise<Axe
   // The copy is complete when this call returns, so the page's own scripts never see an emptied part.
   const scan = window.axe.run(within ?? document, options);
   for (const part of unread) Reflect.deleteProperty(part, 'childNodes');
-  return scan.finally(() => Reflect.deleteProperty(document, 'createTreeWalker'));
+  return scan.finally(() => {
+    Reflect.deleteProperty(document, 'createTreeWalker');
+    scanning.abort();
+  });
 }
 
 const SOURCE = [
@@ -84,6 +99,7 @@ const SOURCE = [
   sortElements,
   unreadParts,
   elementsNear,
+  skipTransitions,
   scanDrawn,
 ].join('\n');
 
