@@ -14,10 +14,15 @@ export default class VisitsReporter implements Reporter {
   private readonly seen = new Map<string, readonly string[]>();
   /** All tests that exist. Only a run of the whole suite knows them. */
   private existing: ReadonlySet<string> | undefined;
+  private readonly file: string;
 
-  onBegin({ shard }: FullConfig, suite: Suite): void {
-    const isWhole = (shard?.total ?? 1) === 1 && !process.argv.includes('--test-list-invert');
-    if (isWhole && suite.allTests().length > 0) this.existing = new Set(suite.allTests().map(nameOf));
+  constructor({ file = VISITS_FILE } = {}) {
+    this.file = file;
+  }
+
+  onBegin(_config: FullConfig, suite: Suite): void {
+    const tests = suite.allTests();
+    if (process.env.TEST_WHOLE_SUITE && tests.length > 0) this.existing = new Set(tests.map(nameOf));
   }
 
   onTestEnd(test: TestCase, { status, annotations }: TestResult): void {
@@ -26,12 +31,12 @@ export default class VisitsReporter implements Reporter {
   }
 
   onEnd(): void {
-    const before = existsSync(VISITS_FILE) ? readFileSync(VISITS_FILE, 'utf8') : '';
+    const before = existsSync(this.file) ? readFileSync(this.file, 'utf8') : '';
     const known = [...parseVisits(before)].filter(([test]) => this.existing?.has(test) ?? true);
     const after = formatVisits(withSeen(new Map(known), this.seen));
     if (after === before) return;
-    writeFileSync(VISITS_FILE, after);
-    console.log(`Updated ${VISITS_FILE}. Commit it with your tests.`);
+    writeFileSync(this.file, after);
+    console.log(`Updated ${this.file}. Commit it with your tests.`);
   }
 
   printsToStdio(): boolean {

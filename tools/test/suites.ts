@@ -41,7 +41,8 @@ const CHECKS: Step = { name: 'checks', command: 'node tools/check/run.ts' };
 export const UNIT_TESTS = vitest('unit tests', 'main');
 export const SWEEPS = vitest('sweeps and fuzzing', 'slow');
 const BUILD: Step = { name: 'site', command: 'node tools/start/run.ts' };
-const BROWSER_TESTS = browserTests('browser tests');
+/** Only this step runs every browser test, so only it may drop the entries of deleted tests from the list of visits. */
+const BROWSER_TESTS: Step = { ...browserTests('browser tests'), env: { TEST_WHOLE_SUITE: '1' } };
 
 /** The build from which a whole run takes its sites and packages. */
 const ARCHIVE: Step = {
