@@ -52,8 +52,7 @@ async function finishOrCancel(page: Page, cancelAfterMs: number): Promise<boolea
 }
 
 async function measureLink(browser: Browser, base: string, { path, stored = {}, isAwaited }: LinkCase) {
-  await using context = await browser.newContext(LAPTOP);
-  const page = await context.newPage();
+  const page = await browser.newPage(LAPTOP);
   page.setDefaultTimeout(120_000);
   await page.addInitScript((items) => {
     for (const [key, value] of Object.entries(items)) sessionStorage.setItem(key, value);
@@ -67,6 +66,7 @@ async function measureLink(browser: Browser, base: string, { path, stored = {}, 
     .trim()
     .slice(0, 200);
   const trace: { traceEvents: TraceEvent[] } = JSON.parse((await browser.stopTracing()).toString());
+  await page.close();
   return { ...longestTask(trace.traceEvents), isCancelled, notice };
 }
 

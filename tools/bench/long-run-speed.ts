@@ -44,8 +44,7 @@ function recordAfter(inputs: number): string {
 }
 
 async function measureAfter(browser: Browser, origin: string, inputs: number) {
-  await using context = await browser.newContext(LAPTOP);
-  const page = await context.newPage();
+  const page = await browser.newPage(LAPTOP);
   page.setDefaultTimeout(180_000);
   await page.addInitScript(
     (items) => {
@@ -55,7 +54,7 @@ async function measureAfter(browser: Browser, origin: string, inputs: number) {
   );
   await page.goto(`${origin}/en/sandbox/`);
   await page.locator('.term-log', { hasText: 'qm list' }).waitFor();
-  const cdp = await context.newCDPSession(page);
+  const cdp = await page.context().newCDPSession(page);
   await cdp.send('Performance.enable', { timeDomain: 'threadTicks' });
   const cpuMs = async () => {
     const { metrics } = await cdp.send('Performance.getMetrics');
@@ -76,7 +75,9 @@ async function measureAfter(browser: Browser, origin: string, inputs: number) {
   };
   const runningMs = await medianCost();
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  return { runningMs, pausedMs: await medianCost() };
+  const pausedMs = await medianCost();
+  await page.close();
+  return { runningMs, pausedMs };
 }
 
 export function measureLongRun(origin: string) {

@@ -97,17 +97,24 @@ async function stop(child: ChildProcess): Promise<void> {
   await once(child, 'exit');
 }
 
-export const test = base.extend<{ webkit: WebKit }>({
-  webkit: async ({ browserName: _ }, use, info) => {
+type Cleanup = () => unknown;
+
+export const test = base.extend<{ webkit: WebKit; defer: (cleanup: Cleanup) => void }>({
+  /** Registers work for the end of the test. It runs in reverse order, even if WebKit has failed to start. */
+  defer: async ({ browserName: _ }, use) => {
+    const cleanups: Cleanup[] = [];
+    await use((cleanup) => cleanups.unshift(cleanup));
+    for (const cleanup of cleanups) await cleanup();
+  },
+  webkit: async ({ defer }, use, info) => {
     const programs = findWebKit();
-    await using cleanup = new AsyncDisposableStack();
     const home = mkdtempSync(join(tmpdir(), 'quorate-webkit-'));
-    cleanup.defer(() => rmSync(home, { recursive: true, force: true, maxRetries: 5 }));
+    defer(() => rmSync(home, { recursive: true, force: true, maxRetries: 5 }));
 
     // Xvfb chooses a free display and prints its number.
     const screen = ['-displayfd', '1', '-screen', '0', '2000x1200x24', '-nolisten', 'tcp'];
     const xvfb = spawn(programs.xvfb, screen, { detached: true, stdio: ['ignore', 'pipe', 'ignore'] });
-    cleanup.defer(() => stop(xvfb));
+    defer(() => stop(xvfb));
     const [display] = await Promise.race([once(xvfb.stdout, 'data'), once(xvfb, 'exit')]);
     if (!Buffer.isBuffer(display)) throw new Error(`Xvfb ended with exit code ${display}.`);
 
@@ -125,7 +132,7 @@ export const test = base.extend<{ webkit: WebKit }>({
       stdio: 'ignore',
       env,
     });
-    cleanup.defer(() => stop(driver));
+    defer(() => stop(driver));
     const origin = `http://127.0.0.1:${port}`;
     await waitForServer(`${origin}/status`);
     const capabilities = { alwaysMatch: { timeouts: { script: 120_000 } } };

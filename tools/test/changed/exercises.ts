@@ -1,5 +1,6 @@
 /** Tells which lab, drill or guide a file belongs to. */
 import { labName } from '../../../src/course/exercise/lab-name.ts';
+import { escapeRegExp } from '../../../src/site/glossary/first-uses.ts';
 
 export interface Exercise {
   readonly id: string;
@@ -30,7 +31,7 @@ export function exerciseFinder(files: ReadonlyMap<string, string>): ExerciseOf {
 
 /** The scripts, pages and data files in which the exercise's id or folder stands in quotes, or as a YAML value. */
 export function filesNaming({ id, folder }: Exercise, files: ReadonlyMap<string, string>): string[] {
-  const names = [id, `labs/${folder}`].map(RegExp.escape).join('|');
+  const names = [id, `labs/${folder}`].map(escapeRegExp).join('|');
   // The id of a drill is that of its ticket and a number.
   const named = new RegExp(`(['"\`]|: )(${names})(-\\d+)?['"\`/,}\\s]`);
   return [...files].flatMap(([path, text]) => (!path.endsWith('.md') && named.test(text) ? path : []));

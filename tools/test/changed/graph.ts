@@ -1,5 +1,6 @@
 /** Which file uses which, across scripts, style sheets, pages and the modules that the build generates. */
 import { posix } from 'node:path';
+import { escapeRegExp } from '../../../src/site/glossary/first-uses.ts';
 import { type Reference, resolveImport, SCRIPT, scriptReferences, styleReferences } from './references.ts';
 
 export const PAGE = /^content\/docs\/.*\.mdx$/;
@@ -43,7 +44,7 @@ function mdxReferences(path: string, mdx: string): Reference[] {
   const imports = [...mdx.matchAll(/^import .* from ['"](.+)['"]/gm)].flatMap(([, specifier = '']) => {
     const target = resolveImport(path, specifier);
     // The build leads a released path, such as `widgets/Wager.astro`, to the file of that name in today's folder.
-    return target ? [new RegExp(`/${RegExp.escape(posix.basename(target))}$`)] : [];
+    return target ? [new RegExp(`/${escapeRegExp(posix.basename(target))}$`)] : [];
   });
   return [...[...components, ...imports].map(importOf), ...(/^guide:/m.test(mdx) ? GUIDE_PARTS : [])];
 }

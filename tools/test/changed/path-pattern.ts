@@ -1,4 +1,5 @@
 /** Turns a path, glob or template from the source into a pattern for the files that it may name. */
+import { escapeRegExp } from '../../../src/site/glossary/first-uses.ts';
 
 /** Stands for a `${…}` of a template. No path contains this character. */
 export const ANY_TEXT = '\0';
@@ -15,7 +16,7 @@ const SPECIAL = new RegExp(`(${ANY_TEXT}|\\*\\*/|\\*\\*|\\*|\\{[^{}]*\\})`);
 
 function translate(path: string): string {
   const parts = path.split(SPECIAL).map((part, index) => {
-    if (index % 2 === 0) return RegExp.escape(part);
+    if (index % 2 === 0) return escapeRegExp(part);
     return WILDCARDS[part] ?? `(${part.slice(1, -1).split(',').map(translate).join('|')})`;
   });
   return parts.join('');
