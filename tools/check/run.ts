@@ -64,7 +64,7 @@ const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckRes
   },
   { name: 'format and lint', run: npxCheck('biome', 'check', '--error-on-warnings', ...LINTED_FILES) },
   {
-    name: 'layers and circles',
+    name: 'layers and import cycles',
     run: npxCheck('depcruise', '--config', 'tools/check/layers.mjs', 'src', 'labs'),
   },
   { name: 'unused code', run: npxCheck('knip', '--no-progress', '--no-config-hints') },

@@ -183,10 +183,11 @@ function printRun(guide: Guide, variant: string, mistake: string | undefined): r
 
 /** Plays each `GUIDE` and records its outcomes, or prints the transcript of a `GUIDE/VARIANT[/QUESTION=OPTION|/after:STEP]`. */
 export function runMatrixCommand(names: readonly string[]): void {
+  const unknown = names.map((name) => name.split('/')[0] ?? '').find((id) => !guideIds().includes(id));
+  if (unknown !== undefined) throw new Error(`There is no guide '${unknown}'.`);
   const startMs = performance.now();
   const problems = (names.length > 0 ? names : guideIds()).flatMap((name) => {
     const [id = '', variant, mistake] = name.split('/');
-    if (!guideIds().includes(id)) return `There is no guide '${id}'.`;
     const found = variant ? printRun(loadGuide(id), variant, mistake) : recordGuide(id);
     return found.map((problem) => `${name}: ${problem}`);
   });

@@ -49,5 +49,7 @@ export async function stagesOf(args: readonly string[], typedIn = '.'): Promise<
   const optionsAt = args.findIndex((arg) => arg.startsWith('-'));
   const paths = optionsAt < 0 ? args : args.slice(0, optionsAt);
   const files = paths.flatMap((path) => testFilesIn(path, typedIn));
-  return stagesForFiles([...new Set(files)], args.slice(paths.length));
+  if (!args.includes('--list')) return stagesForFiles([...new Set(files)], args.slice(paths.length));
+  console.log([...new Set(files)].join('\n'));
+  return [];
 }

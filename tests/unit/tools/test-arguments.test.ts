@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { stagesOf, withNpmOptions } from '../../../tools/test/arguments.ts';
 
 const stepsOf = async (args, typedIn) => (await stagesOf(args, typedIn)).flat(2);
@@ -18,6 +18,13 @@ it('runs each kind of test after the build that it needs', async () => {
 it('finds a path from the folder in which it was typed, and passes options on', async () => {
   const [{ command }] = await stepsOf(['tools/seeds.test.ts', '-t', 'a name'], 'tests/unit');
   expect(command).toContain('"tests/unit/tools/seeds.test.ts" "-t" "a name"');
+});
+
+it('with --list, names the test files of a path and builds nothing', async () => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+  expect(await stagesOf(['tests/browser/cards.spec.ts', '--list'])).toEqual([]);
+  expect(log).toHaveBeenCalledWith('tests/browser/cards.spec.ts');
+  log.mockRestore();
 });
 
 it.each([

@@ -57,7 +57,7 @@ export function skippedChecks(changes: readonly Change[], project: Project): str
   const isNeeded: Readonly<Record<string, boolean>> = {
     types: changes.some(hasTypes),
     'types of components': reachesComponent(changes, project),
-    'layers and circles': changes.some(changesImports),
+    'layers and import cycles': changes.some(changesImports),
     'unused code': changes.some(changesUse),
     'files that only tests use': changes.some(changesUse),
     lessons: reach.has('tools/check/lesson-words.ts'),

@@ -14,6 +14,9 @@ Runs the checks and tests that the changes since BASE can reach, whether or not 
   BASE     a commit or branch, such as HEAD~3. Default: where this branch left its upstream, or else main.
   --list   names every chosen test with the files that lead to it, and runs nothing.`;
 
+const READING_HELP = `A test that several files reach is counted for the first. To see what leads to each test, add --list.
+The unit tests and sweeps can take minutes, and print only failures and a summary.`;
+
 const SKIPPED_BROWSER_TESTS = 'build/skipped-browser-tests.txt';
 
 /** @throws UsageError for an unknown option or base. */
@@ -46,7 +49,7 @@ export function changedStages(args: readonly string[]): readonly Stage[] {
   if (onlyLists) console.log(`${explainSelection(selection, true)}\n\nIn short:`);
   console.log(explainSelection(selection, false));
   if (onlyLists) return [];
-  console.log('\nTo see each test and what leads to it, add --list.');
+  console.log(`\n${READING_HELP}`);
 
   mkdirSync(dirname(SKIPPED_BROWSER_TESTS), { recursive: true });
   writeFileSync(SKIPPED_BROWSER_TESTS, selection.skippedBrowserTests.join('\n'));

@@ -40,7 +40,9 @@ function reasons(chosen: Chosen): string[] {
 
 /** Each chain of files that leads from a change to tests, with those tests below it. */
 function testsByChain(chosen: Chosen): string[] {
-  const groups = Map.groupBy(chosen, ([, chain]) => chain.map(nameOf).join(' → '));
+  const leadingTo = ([test, chain]: readonly [string, readonly string[]]): readonly string[] =>
+    chain.length > 1 && chain.at(-1) === test ? chain.slice(0, -1) : chain;
+  const groups = Map.groupBy(chosen, (entry) => leadingTo(entry).map(nameOf).join(' → '));
   return [...groups].flatMap(([chain, tests]) => [`  ${chain}`, ...tests.map(([test]) => `      ${test}`)]);
 }
 
@@ -59,9 +61,9 @@ export function explainChanges(base: string, paths: readonly string[], showsAll:
 
 export function explainSelection(selection: Selection, showsAll: boolean): string {
   const { skippedChecks, unitTests, exercises, browserTests, releaseTests } = selection;
-  const skipped = skippedChecks.map((name) => `"${name}"`).join(', ');
+  const skipped = skippedChecks.join('; ');
   return [
-    skipped ? `Checks: all but ${skipped}, whose inputs have not changed.` : 'Checks: all.',
+    skipped ? `Checks: all whose inputs have changed.\n  Left out: ${skipped}.` : 'Checks: all.',
     ...section('Unit tests and sweeps', 'file', unitTests, showsAll),
     ...(exercises ? [`  Sweeps over all exercises play only what depends on ${exercises.join(', ')}.`] : []),
     ...section('Browser tests', 'test', browserTests, showsAll),

@@ -179,7 +179,7 @@ describe('tests', () => {
 it('checks the layers only if an import has changed', () => {
   const skipsLayers = (added) =>
     chosenFor(changeOf('src/course/sum.ts', (text) => text + added)).skippedChecks.includes(
-      'layers and circles',
+      'layers and import cycles',
     );
   const added = [
     'run();',
@@ -210,6 +210,13 @@ it('says why it has chosen a test', () => {
     'Browser tests: 2 tests\n  2 for src/widgets/dial/needle.css, which shows on the page /zfs/dial/\n',
   );
   expect(explainSelection(chosen, true)).toContain('needle.css → src/widgets/dial/dial.css → ');
+});
+
+it('lists each chosen test once', () => {
+  const chosen = chosenFor('src/course/sum.ts');
+  const list = explainSelection(chosen, true);
+  const mentions = [...chosen.unitTests.keys()].map((test) => list.split(test).length - 1);
+  expect(new Set(mentions)).toEqual(new Set([1]));
 });
 
 it.each([
