@@ -817,12 +817,14 @@ how-to/replace-qdevice:
 
 how-to/shut-down-cluster:
   de:
+    risiken-beim-herunterfahren-per-usv: [den-cluster-von-einer-usv-herunterfahren-lassen]
     gäste-herunterfahren: [1-gäste-herunterfahren]
     local-resource-manager-stoppen: [2-ha-dienste-stoppen]
     nodes-herunterfahren: [3-nodes-herunterfahren]
     alles-wieder-einschalten: [4-alles-wieder-einschalten]
     gäste-starten: [5-gäste-starten]
   en:
+    risks-of-a-shutdown-by-ups: [let-a-ups-shut-the-cluster-down]
     shut-down-the-guests: [1-shut-down-the-guests]
     stop-the-local-resource-managers: [2-stop-the-ha-services]
     shut-down-the-nodes: [3-shut-down-the-nodes]
