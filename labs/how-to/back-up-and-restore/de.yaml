@@ -55,6 +55,7 @@ variants:
   power-unknown: { label: 'Node, der vielleicht noch läuft' }
   deleted: { label: gelöschter Gast (Stand des Backups) }
   keep-last: { label: Storage mit nur einem aufbewahrten Backup }
+  failed-backup: { label: fehlgeschlagenes Backup bei intaktem Replikat }
   lost-node: { label: verlorener Node }
   lost-node-ha: { label: verlorener Node mit HA }
   other-node: { label: Gast auf anderem Node }

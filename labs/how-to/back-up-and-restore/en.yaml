@@ -55,6 +55,7 @@ variants:
   power-unknown: { label: node that may still be running }
   deleted: { label: deleted guest (as of its backup) }
   keep-last: { label: storage that keeps one backup }
+  failed-backup: { label: failed backup with an intact replica }
   lost-node: { label: lost node }
   lost-node-ha: { label: lost node with HA }
   other-node: { label: guest on another node }

@@ -196,6 +196,22 @@ variants:
     goals:
       - id: both
         has-backups: { guest: '{guest}', node: '{node}', count: 2 }
+  # The replication still works. The snapshot marks the replica, which its next run would delete as a stale volume.
+  - id: failed-backup
+    cluster: container
+    unavoidable: [unreplicated]
+    values: { node: PMX1, lost: PMX2, backups: dumps }
+    setup: |
+      {node}# zfs create tank/dumps; pvesm add dir dumps --path /tank/dumps --content backup --nodes {node}
+      {node}# vzdump {guest} --storage dumps
+      {node}# zfs set readonly=on tank/dumps
+      {node}# zfs snapshot tank/{prefix}-100-disk-0@replicated
+      @ advance 20m
+    later:
+      script: '@ advance 20m'
+      goals:
+        - id: replicating
+          snapshot-exists: { node: PMX2, dataset: 'tank/{prefix}-100-disk-0', name: replicated }
   - id: lost-node
     # The guest never had a job, which shows only once it is on a running node.
     unavoidable: [unreplicated]
