@@ -3,9 +3,9 @@
 import { toLang } from '../../i18n/language.ts';
 import { fillPlaceholders } from '../../i18n/placeholders.ts';
 import { plural } from '../../i18n/plural.ts';
-import { type Chapter, handOnLinks } from '../how-to/hand-on.ts';
+import { handOnLinks } from '../how-to/hand-on.ts';
 import { createSearch, type Hit } from '../search/engine.ts';
-import { chapterFor, forumWords } from '../search/external-search.ts';
+import { chapterFor, createForumWords } from '../search/external-search.ts';
 import type { SearchIndex } from '../search/index-file.ts';
 
 /** The maximum number of results shown. Refining the query works better than scrolling. */
@@ -19,7 +19,10 @@ const ECHO_LENGTH_MAX = 80;
 
 type Labels = Readonly<Partial<Record<string, string>>>;
 
-type Search = SearchIndex & { readonly hitsFor: (query: string) => readonly Hit[] };
+interface Search extends SearchIndex {
+  readonly hitsFor: (query: string) => readonly Hit[];
+  readonly forumWords: (query: string) => string;
+}
 
 function element<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, ...children: (Node | string)[]) {
   const created = document.createElement(tag);
@@ -38,7 +41,8 @@ function hitElement(hit: Hit, indexUrl: URL, labels: Labels): HTMLLIElement {
   return element('li', link, ' ', element('small', label), element('p', ...excerpt));
 }
 
-function handOnElements(chapter: Chapter | undefined, query: string, labels: Labels): HTMLElement[] {
+function handOnElements({ chapters = [], forumWords }: Search, query: string, labels: Labels): HTMLElement[] {
+  const chapter = chapterFor(query, chapters);
   return handOnLinks((key) => labels[key] ?? '', chapter, forumWords(query)).map(({ href, label }) =>
     element('p', Object.assign(element('a', label), { href, rel: 'noreferrer' })),
   );
@@ -48,7 +52,7 @@ async function fetchSearch(indexUrl: URL): Promise<Search> {
   const response = await fetch(indexUrl);
   if (!response.ok) throw new Error(`${indexUrl} answered ${response.status}.`);
   const index: SearchIndex = await response.json();
-  return { ...index, hitsFor: createSearch(index) };
+  return { ...index, hitsFor: createSearch(index), forumWords: createForumWords(index) };
 }
 
 function statusSentence(
@@ -90,11 +94,7 @@ export function handleSearchInput(host: HTMLElement, field: HTMLInputElement): v
     const words = field.value.trim();
     if (words === '') return show([], '');
     const hits = search.hitsFor(words);
-    show(
-      hits,
-      statusSentence(host.dataset, hits, words),
-      handOnElements(chapterFor(words, search.chapters ?? []), words, labels),
-    );
+    show(hits, statusSentence(host.dataset, hits, words), handOnElements(search, words, labels));
   }
 
   field.addEventListener('input', () => {

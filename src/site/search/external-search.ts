@@ -1,5 +1,6 @@
 /** Chooses where a query can go beyond the course: a chapter of the admin guide, and the words for the forum. */
 import type { Chapter } from '../how-to/hand-on.ts';
+import type { SearchIndex } from './index-file.ts';
 import { withoutLogPrefixes } from './query.ts';
 
 /** A word of this length also counts as the start of another, as in "backups" or "Netzwerkfehler". */
@@ -17,19 +18,66 @@ const PRIVATE_VALUES = [
 const HOST_NAME = /(?<=\b(?:host|node|on):? )[a-z]+[\d-]\S*/gi;
 const OUTER_PUNCTUATION = /^[^\p{L}\p{N}]+|[^\p{L}\p{N}]+$/gu;
 
-/** Returns the query's words without private values. Of a path, only the file's name stays. */
-function publicWords(query: string): readonly string[] {
-  return withoutLogPrefixes(query)
-    .replaceAll(HOST_NAME, '')
-    .split(/\s+/)
-    .map((piece) => piece.replace(/\S*\/\S*\//, '')) // /etc/pve/storage.cfg becomes storage.cfg
-    .filter((piece) => !PRIVATE_VALUES.some((pattern) => pattern.test(piece)))
+/**
+ * Each announces a credential. Its value may be ordinary words, so a match includes all that follows. A plain "token"
+ * or "key" is Corosync's or SSH's.
+ */
+const CREDENTIALS = [
+  /(?<=(?:passw|passphrase|kennwort|secret|sshpass)\p{L}*)\P{L}.*/isu, // PBS_PASSWORD=…, the password is …
+  /(?<=\b(?:pass|pwd?|pin|psk|bearer|api.?key|api.?token))\b.*/is, // pass=…, API key …
+  /(?<!\S)(?:-[puw]|--?(?:user|token|key)).*/is, // mysql -p…, curl --token …
+  /(?<!\S)\S*(?:user|username|login|token|key)["']?\s*[:=].*/is, // {"token": …}
+];
+/** A setting such as `user=anna`, with a value in quotation marks or up to the next space. */
+const SETTING = /\S*=\s*(?:"[^"]*"?|'[^']*'?|\S*)/g;
+/** An error code or a version, such as `13` or `8.4`. */
+const SHORT_NUMBER = /^\d\d?(?:\.\d\d?)?$/;
+
+const wordsOf = (pieces: readonly string[]): readonly string[] =>
+  pieces
     .flatMap((piece) => piece.split(/[()[\]]/))
     .map((piece) => piece.replaceAll(OUTER_PUNCTUATION, ''))
     .filter((piece) => piece !== '');
+
+/** Of a path, only the file's name stays: /etc/pve/storage.cfg becomes storage.cfg. */
+const piecesOf = (text: string): readonly string[] =>
+  text.split(/\s+/).map((piece) => piece.replace(/^.*\/.*\//, ''));
+
+/** Returns the query's words without the values that look private. */
+function publicWords(query: string): readonly string[] {
+  const text = withoutLogPrefixes(query).replaceAll(HOST_NAME, '');
+  return wordsOf(piecesOf(text).filter((piece) => !PRIVATE_VALUES.some((pattern) => pattern.test(piece))));
 }
 
-export const forumWords = (query: string): string => publicWords(query).slice(0, FORUM_WORDS_MAX).join(' ');
+const spellingOf = (word: string): string => word.toLowerCase().replaceAll('’', "'");
+
+/**
+ * Returns a function that picks a query's words for the forum. No pattern can recognise every secret, so it keeps only
+ * words that the course itself has published, and none that follow a word such as "password".
+ */
+export function createForumWords({
+  pages,
+  synonyms,
+  stopWords,
+  incidentals,
+  messageSigns,
+  chapters = [],
+}: SearchIndex): (query: string) => string {
+  const texts = [
+    ...pages.flatMap(({ title, terms, sections }) => [title, ...terms, ...sections.map(({ text }) => text)]),
+    ...[...synonyms, stopWords, incidentals?.names ?? [], ...Object.values(messageSigns ?? {})].flat(),
+    ...chapters.map(({ words }) => words),
+  ];
+  const distinct = [...new Set(texts.join(' ').split(/\s+/))].join(' ');
+  const published = new Set(wordsOf(piecesOf(distinct)).map(spellingOf));
+  return (query) =>
+    publicWords(
+      [...CREDENTIALS, SETTING].reduce((rest, part) => rest.replace(part, ''), withoutLogPrefixes(query)),
+    )
+      .filter((word) => SHORT_NUMBER.test(word) || published.has(spellingOf(word)))
+      .slice(0, FORUM_WORDS_MAX)
+      .join(' ');
+}
 
 /** Returns the first chapter that has one of the query's words. */
 export function chapterFor(query: string, chapters: readonly Chapter[]): Chapter | undefined {

@@ -3,7 +3,7 @@ import chapters from '../../../../content/admin-guide.json' with { type: 'json' 
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
 import { handOnLinks } from '../../../../src/site/how-to/hand-on.ts';
 import { siteTexts } from '../../../../src/site/lang.ts';
-import { chapterFor, forumWords } from '../../../../src/site/search/external-search.ts';
+import { chapterFor, createForumWords } from '../../../../src/site/search/external-search.ts';
 
 describe('the chapter for a query', () => {
   it.each([
@@ -24,6 +24,38 @@ describe('the chapter for a query', () => {
 });
 
 describe('the words for the forum', () => {
+  const text = `A storage is not online, or “/etc/pve/local/pve-ssl.pem” does not exist. The NFS server is not responding.
+    Can’t connect to the host: no answer (code 1). e1000e hangs after the upgrade from 8 to 9. SMART error detected on
+    one more line. mount.cifs -o, sshpass, ssh, curl, mysql. Export the password, or Passwort ist falsch. Token has not
+    been received. Host key verification failed. Backup cluster node, root, admin, payroll, API key.`;
+  const forumWords = createForumWords({
+    pages: [{ title: '', terms: [], sections: [{ text }] }],
+    synonyms: [],
+    stopWords: [],
+  });
+
+  it.each([
+    ['mount.cifs //nas.firma.example/daten -o username=berta,password=Winter77 error', 'mount.cifs o'],
+    ['mount.cifs -o user=admin,pass=backup', 'mount.cifs o'],
+    ['export PBS_PASSWORD="backup cluster node"', 'export'],
+    ['export PHRASE="backup cluster node" failed', 'export failed'],
+    ['the password is backup', 'the password'],
+    ['Passwort: Cluster ist falsch', 'Passwort'],
+    ['sshpass -p backup ssh', 'sshpass'],
+    ['mysql -pbackup', 'mysql'],
+    ['curl -u admin:backup', 'curl'],
+    ['curl --token backup', 'curl'],
+    ['error {"token": "backup"}', 'error'],
+    ['API key backup', 'API key'],
+    ['ssh Sonnenblume failed', 'ssh failed'],
+    ['error backup-cluster-node Backup7 AQDx9kZl+ab/Qw==', 'error'],
+    ['error 4711 1-2-3', 'error'],
+    ['Token has not been received', 'Token has not been received'],
+    ['Host key verification failed', 'Host key verification failed'],
+  ])('leave out what may be a secret in %s', (query, words) => {
+    expect(forumWords(query)).toBe(words);
+  });
+
   it.each([
     ["TASK ERROR: storage 'payroll' is not online (500)", 'storage is not online'],
     ["'/etc/pve/nodes/north/pve-ssl.pem' does not exist!", 'pve-ssl.pem does not exist'],
