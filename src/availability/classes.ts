@@ -28,11 +28,17 @@ function row(
   return { id, availability, slideHoursPerYear, computedHoursPerYear, verdict };
 }
 
+/**
+ * The highest class that a cluster which restarts its guests can promise. Two failovers in one year exceed the budget
+ * of the next, however good the long-term average is.
+ */
+export const CLUSTER_CLASS: SlideClass = row('cluster', 0.9999, 0.53, 'differs');
+
 /** The four rows of slide 6, lowest first. The labels are the slide's, not a standard's. */
 export const slideClasses: readonly SlideClass[] = [
   row('simple', 0.995, 43.8, 'exact'),
   row('raised', 0.999, 8.8, 'rounded'),
-  row('cluster', 0.9999, 0.53, 'differs'),
+  CLUSTER_CLASS,
   row('high', 0.99999, 0.08, 'truncated'),
 ];
 

@@ -1,5 +1,5 @@
 /** Computes the MTBF and MTTR needed for a target availability, rounded so that entering them does reach it. */
-import { type SlideClass, slideClasses } from '../../availability/classes.ts';
+import { CLUSTER_CLASS, type SlideClass, slideClasses } from '../../availability/classes.ts';
 import { rangeIssue } from '../../availability/issue.ts';
 import { type Duration, hoursOf, roundedDuration } from '../../availability/notation/time-unit.ts';
 import { requiredMtbf, requiredMttr } from '../../availability/required.ts';
@@ -17,8 +17,8 @@ export function neededTime(
 
 export interface Advice {
   /**
-   * The next availability class, or the highest if that is already reached. In that case `mttr` and `mtbf` are the
-   * limits for staying in it.
+   * The next availability class, or the highest that a cluster can promise if that is already reached. In that case
+   * `mttr` and `mtbf` are the limits for staying in it.
    */
   readonly target: SlideClass;
   readonly isReached: boolean;
@@ -29,7 +29,8 @@ export interface Advice {
 
 export function advise(settings: CalculatorSettings, { slideClass }: CalculatorResult): Advice {
   const reached = slideClass?.availability ?? 0;
-  const target = slideClasses.reduce((lower, higher) => (lower.availability > reached ? lower : higher));
+  const next = slideClasses.find(({ availability }) => availability > reached);
+  const target = next && slideClass !== CLUSTER_CLASS ? next : CLUSTER_CLASS;
   const wanted = { ...settings, goal: target.availability };
   const mtbf = neededTime('mtbf', wanted);
   return {

@@ -1,5 +1,5 @@
 /** The model of the availability calculator. */
-import { type SlideClass, slideClassOf } from '../../availability/classes.ts';
+import { CLUSTER_CLASS, type SlideClass, slideClassOf } from '../../availability/classes.ts';
 import { type Period, periodHours, type ServiceHours, type YearLength } from '../../availability/downtime.ts';
 import type { FieldIssue, Range } from '../../availability/issue.ts';
 import { type Duration, hoursOf } from '../../availability/notation/time-unit.ts';
@@ -38,6 +38,7 @@ export type CalculatorView =
 export interface CalculatorResult {
   readonly kind: 'result';
   readonly value: AvailabilityValue;
+  /** The class of an entered goal, or the one that MTBF and MTTR reach. The latter is at most `CLUSTER_CLASS`. */
   readonly slideClass: SlideClass | undefined;
   /** The downtime per year. */
   readonly annualHours: number;
@@ -76,10 +77,11 @@ function result(
   settings: CalculatorSettings,
   { availability, unavailability }: AvailabilityValue,
 ): CalculatorResult {
+  const isAboveCluster = settings.sought === 'availability' && availability > CLUSTER_CLASS.availability;
   return {
     kind: 'result',
     value: { availability, unavailability },
-    slideClass: slideClassOf(unavailability),
+    slideClass: isAboveCluster ? CLUSTER_CLASS : slideClassOf(unavailability),
     annualHours: unavailability * countedHours('year', settings),
     otherConvention: undefined,
   };

@@ -53,9 +53,10 @@ export function Card({ lang, needs, assessment, isRecommended, showsCapacity }: 
   const { architecture, obstacles } = assessment;
   const missing = missingText(lang, assessment);
   const fit = isRecommended ? 'recommended' : 'oversized';
-  const verdict = obstacles.length > 0 ? 'unsuitable' : fit;
-  const tones = { recommended: 'healthy', oversized: 'unknown', unsuitable: 'failed' };
   const targets = obstacles.filter((one) => one === 'rto' || one === 'rpo');
+  const obstructed = targets.length > 0 ? 'unsuitable' : 'lacking';
+  const verdict = obstacles.length > 0 ? obstructed : fit;
+  const tones = { recommended: 'healthy', oversized: 'unknown', lacking: 'degraded', unsuitable: 'failed' };
   return (
     <div class="ac-card" data-verdict={verdict}>
       <p class="ac-head" data-tone={tones[verdict]}>
@@ -74,8 +75,9 @@ export function Card({ lang, needs, assessment, isRecommended, showsCapacity }: 
       <p class="ac-reason">
         {targets.length > 0 &&
           `${text(targets.length > 1 ? 'why.both' : 'why.one', { target: targets.join().toUpperCase() })} `}
-        {missing && text('why.missing', { missing })}
-        {verdict !== 'unsuitable' && text(`why.${verdict}`)}
+        {verdict === 'unsuitable'
+          ? missing && text('why.missing', { missing })
+          : text(`why.${verdict}`, { missing })}
       </p>
     </div>
   );

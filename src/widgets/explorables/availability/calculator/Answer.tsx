@@ -131,6 +131,7 @@ function Scale({ lang, linked, compared, view }: ResultProps): JSX.Element {
         unavailability={view.value.unavailability}
         comparison={{
           before: summarizeBefore(lang, compared)?.unavailability,
+          reached: view.slideClass,
           yearHours: countedHours('year', settings),
         }}
         valueText={calculatorTexts(lang)('scaleValue', { ...summarize(lang, settings, view) })}

@@ -1,8 +1,9 @@
 /** Builds the sentences that describe the availability calculator's task, result and assumptions. */
-import { slideClasses } from '#availability/classes.ts';
+import { CLUSTER_CLASS, slideClasses } from '#availability/classes.ts';
 import { formatDuration, formatHours, spellDuration } from '#availability/notation/duration.ts';
 import { significant } from '#availability/notation/format-number.ts';
 import { formatPercentExactly } from '#availability/notation/percent.ts';
+import { hoursOf } from '#availability/notation/time-unit.ts';
 import { COMMON_SHARE } from '#course/models/architecture/mean-times.ts';
 import {
   type CalculatorResult,
@@ -59,14 +60,19 @@ export function summarizeBefore(lang: Lang, state: CalculatorState): Summary | u
  */
 export function adviceText(lang: Lang, settings: CalculatorSettings, view: CalculatorResult): string {
   const text = calculatorTexts(lang);
-  if (settings.sought !== 'availability')
-    return text(`advice.${settings.sought}`, {
+  if (settings.sought !== 'availability') {
+    const needed = text(`advice.${settings.sought}`, {
       ...summarize(lang, settings, view),
       found: spellDuration(shownTime(settings.sought, settings), lang),
     });
+    return view.slideClass?.id === 'high' ? `${needed} ${text('advice.noPromise')}` : needed;
+  }
   const { target, isReached, mtbf, mttr } = advise(settings, view);
   const next = mtbf ? 'advice.next' : 'advice.nextByMttr';
-  return text(isReached ? 'advice.highest' : next, {
+  const budgetHours = (1 - CLUSTER_CLASS.availability) * countedHours('year', settings);
+  const reached = hoursOf(settings.mttr) > budgetHours ? 'advice.onlyOnAverage' : 'advice.reached';
+  return text(isReached ? reached : next, {
+    budget: formatHours(budgetHours, lang),
     name: text(`target.${target.id}`),
     goal: formatPercentExactly(target.availability, lang),
     mtbf: mtbf ? spellDuration(mtbf, lang) : '',

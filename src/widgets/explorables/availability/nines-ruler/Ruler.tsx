@@ -1,6 +1,6 @@
 /** A scale of nines on which the reader chooses an availability, marked with the course's four classes. */
 import type { JSX } from 'preact';
-import { type SlideClass, slideClasses, slideClassOf } from '#availability/classes.ts';
+import { type SlideClass, slideClasses } from '#availability/classes.ts';
 import { formatHours } from '#availability/notation/duration.ts';
 import { formatPercentExactly } from '#availability/notation/percent.ts';
 import { fromAvailability } from '#availability/step.ts';
@@ -16,10 +16,14 @@ interface Props {
   readonly valueText: string;
   readonly onChange: (availability: number) => void;
   /**
-   * Marks an earlier unavailability, and labels each class with its downtime. Without it, the ruler counts the nines
+   * Marks an earlier unavailability and the class reached, and labels each class with its downtime. Without it, the ruler counts the nines
    * and leaves the downtime for the reader to discover.
    */
-  readonly comparison?: { readonly before: number | undefined; readonly yearHours: number };
+  readonly comparison?: {
+    readonly before: number | undefined;
+    readonly reached: SlideClass | undefined;
+    readonly yearHours: number;
+  };
 }
 
 const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
@@ -98,7 +102,7 @@ function ClassLabel({
     <Button
       class="ruler-class"
       aria-pressed={comparison ? undefined : limit === unavailability}
-      aria-current={comparison && row === slideClassOf(unavailability)}
+      aria-current={comparison && row === comparison.reached}
       onClick={() => onChange(row.availability)}
     >
       <strong>{rulerTexts(lang)(`class.${row.id}`)}</strong>{' '}

@@ -112,7 +112,7 @@ describe('the advice', () => {
             hoursOf(shownTime('mttr', drawn)) < 9e8,
         );
         const next = slideClasses.find((row) => row.availability > (view.slideClass?.availability ?? 0));
-        const goal = drawn.sought === 'availability' ? (next?.availability ?? 0.99999) : drawn.goal;
+        const goal = drawn.sought === 'availability' ? Math.min(next.availability, 0.9999) : drawn.goal;
         const fields = drawn.sought === 'availability' ? ['mttr', 'mtbf'] : [drawn.sought];
         const times = [...adviceText(lang, drawn, view).matchAll(/\*\*(.+?)\*\*/g)];
         expect(times).not.toEqual([]);
@@ -133,7 +133,10 @@ describe('the advice', () => {
 
   it.each<[CalculatorSettings, RegExp]>([
     [close, /below the lowest class\. For basic availability \(99\.5 %\), cut the MTTR to 30\.1 minutes/],
-    [{ ...server, mttr: { value: 1, unit: 's' } }, /the highest class.*up to 15\.7 minutes\.$/],
+    [{ ...server, mttr: { value: 1, unit: 's' } }, /Class: cluster.*up to 2\.62 hours\. Promise no more/i],
+    [{ ...server, mttr: { value: 4, unit: 'min' } }, /99\.9997.*Class: cluster.*Promise no more/i],
+    [{ ...server, mttr: { value: 2, unit: 'h' } }, /one such outage exceeds the year’s 52\.6 min/],
+    [{ ...server, sought: 'mttr', goal: 0.99999 }, /No cluster can promise this goal/],
     [{ ...server, mttr: { value: 1e8, unit: 'h' } }, /cut the MTTR to 5\.5 days\.$/],
     [{ ...close, convention: 'cycle' }, /to 30 minutes or/],
   ])('covers the ends of the scale and exact limits (%#)', (given, says) => {
