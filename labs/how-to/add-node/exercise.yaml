@@ -58,7 +58,7 @@ guide:
   names:
     node: { kind: node, example: PMX2 }
     address: { kind: address, example: 192.0.2.12 }
-    new: { kind: node, example: PMX1, differsFrom: [node, nodes, allowed], role: false }
+    new: { kind: node, format: new-node, example: PMX1, differsFrom: [node, nodes, allowed], role: false }
     link0: { kind: address, example: 10.10.10.11, differsFrom: [address] }
     link1: { kind: address, example: 10.10.20.11, differsFrom: [address, link0] }
     port0: { kind: interface, example: eno2 }

@@ -39,6 +39,7 @@ names:
     hint: Ohne Domain
   firstLan:
     label: LAN-Adresse des ersten Nodes
+    hint: Mit Präfixlänge, falls sie nicht /24 (bei IPv6 /64) ist
   secondLan:
     label: LAN-Adresse des zweiten Nodes
   witnessLan:

@@ -39,6 +39,7 @@ names:
     hint: Without the domain; `zeuge` is German for “witness”
   firstLan:
     label: LAN address of the first node
+    hint: Add the prefix length unless it is /24 (with IPv6, /64)
   secondLan:
     label: LAN address of the second node
   witnessLan:

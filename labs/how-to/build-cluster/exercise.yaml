@@ -57,25 +57,25 @@ steps:
     timeout: 40m
 guide:
   names:
-    first: { kind: node, example: PMX1, role: node, taken: [localhost] }
-    second: { kind: node, example: PMX2, differsFrom: [first], role: false, taken: [localhost] }
-    witness: { kind: node, example: zeuge, differsFrom: [first, second], role: false, taken: [localhost] }
+    first: { kind: node, format: new-node, example: PMX1, role: node, taken: [localhost] }
+    second: { kind: node, format: new-node, example: PMX2, differsFrom: [first], role: false, taken: [localhost] }
+    witness: { kind: node, format: new-node, example: zeuge, differsFrom: [first, second], role: false, taken: [localhost] }
     firstLan: { kind: address, example: 192.0.2.11 }
-    secondLan: { kind: address, example: 192.0.2.12, differsFrom: [firstLan], versionOf: firstLan }
+    secondLan: { kind: address, example: 192.0.2.12, differsFrom: [firstLan], subnetOf: firstLan }
     witnessLan: { kind: address, example: 192.0.2.20, differsFrom: [firstLan, secondLan], versionOf: firstLan }
     domain: { kind: word, format: domain, example: example.net }
-    gateway: { kind: address, format: gateway, example: 192.0.2.1, differsFrom: [firstLan, secondLan], versionOf: firstLan }
+    gateway: { kind: address, format: gateway, example: 192.0.2.1, differsFrom: [firstLan, secondLan, witnessLan], subnetOf: firstLan }
     dns: { kind: address, example: 192.0.2.1, differsFrom: [firstLan, secondLan] }
     first0: { kind: address, example: 10.10.10.11, cable: link0 }
     second0: { kind: address, example: 10.10.10.12, cable: link0, differsFrom: [first0] }
-    first1: { kind: address, example: 10.10.20.11, cable: link1 }
-    second1: { kind: address, example: 10.10.20.12, cable: link1, differsFrom: [first1] }
-    firstCopy: { kind: address, example: 10.10.30.11, cable: copy }
-    secondCopy: { kind: address, example: 10.10.30.12, cable: copy, differsFrom: [firstCopy] }
+    first1: { kind: address, example: 10.10.20.11, cable: link1, if: '!two-ports' }
+    second1: { kind: address, example: 10.10.20.12, cable: link1, differsFrom: [first1], if: '!two-ports' }
+    firstCopy: { kind: address, example: 10.10.30.11, cable: copy, if: copy-port }
+    secondCopy: { kind: address, example: 10.10.30.12, cable: copy, differsFrom: [firstCopy], if: copy-port }
     port0: { kind: interface, example: eno2 }
-    port1: { kind: interface, example: eno3, differsFrom: [port0] }
-    copyPort: { kind: interface, example: eno4, differsFrom: [port0, port1] }
-    copyNetwork: { kind: network, example: 10.10.30.0/24, cable: copy }
+    port1: { kind: interface, example: eno3, differsFrom: [port0], if: '!two-ports' }
+    copyPort: { kind: interface, example: eno4, differsFrom: [port0, port1], if: copy-port }
+    copyNetwork: { kind: network, example: 10.10.30.0/24, cable: copy, if: copy-port }
     cluster: { kind: cluster, example: pve-cluster }
     pool: { kind: pool, format: new-pool, example: tank, role: false, taken: [rpool] }
     disk1: { kind: disk, example: nvme-A }

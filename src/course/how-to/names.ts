@@ -10,7 +10,7 @@ export type NameKind = (typeof NAME_KINDS)[number];
 
 const DISK_FORMATS = ['drive', 'spare-drive', 'cd-drive', 'guest-disk'] as const;
 /** Other rules than those of a name's kind. They are not kinds, because the kind of a released name must not change. */
-export const WORD_FORMATS = [...DISK_FORMATS, 'host', 'gateway', 'domain', 'new-pool'] as const;
+export const WORD_FORMATS = [...DISK_FORMATS, 'host', 'gateway', 'domain', 'new-pool', 'new-node'] as const;
 
 export type WordFormat = (typeof WORD_FORMATS)[number];
 
@@ -54,6 +54,10 @@ export interface NameRule {
   readonly cable?: string | undefined;
   /** The name of an address whose IP version this one must have. */
   readonly versionOf?: string | undefined;
+  /** The name of an address whose subnet this one must be in. That has the typed prefix length, or else is a /24 or /64. */
+  readonly subnetOf?: string | undefined;
+  /** The condition under which the page uses the name. If the answers rule it out, it conflicts with no name in use. */
+  readonly if?: string | undefined;
   /** The names that exist already. */
   readonly taken?: readonly string[] | undefined;
   /** What the name means across guides, if not its id. With `false`, it stays in its guide. */

@@ -1,12 +1,14 @@
 /** Tidies and validates the names that a reader types or pastes. */
-import type { GuestType, NameKind, NameRules, WordFormat } from './names.ts';
-import { bitsOf, isIpv4, isIpv6, prefixOf, within } from './subnets.ts';
+import type { GuestType, NameKind, NameRule, NameRules, WordFormat } from './names.ts';
+import { type Facts, isRuledOut } from './questions.ts';
+import { bitsOf, isEdgeOf, isIpv4, isIpv6, prefixOf, within } from './subnets.ts';
 
 /** A kind or format as the problem means that the text breaks its rule. */
 type Problem =
   | NameKind
   | WordFormat
   | ('essentialDrive' | 'vmDrive' | 'ctDrive' | 'kernelName' | 'partition' | 'range' | 'reserved')
+  | ('otherLan' | 'lanEdge')
   | ('hyphen' | 'dots' | 'same' | 'taken' | 'otherGuest')
   | ('noHost' | 'linkLocal' | 'otherVersion' | 'otherSubnet' | 'sameSubnet' | 'outside' | 'overlap');
 
@@ -52,8 +54,7 @@ const DRIVE: Format = {
 
 /** Unspecified, loopback, multicast and reserved addresses. `0::/8` also has the IPv4 addresses written as IPv6. */
 const NO_HOST = [within('0.0.0.0/8', '127.0.0.0/8', '224.0.0.0/3', '0::/8', 'ff00::/8'), 'noHost'] as const;
-/** The first address of a /24 or /64, and the last of a /24. */
-const SUBNET_EDGE = /^4.{24}(0+|1+)$|^6.{64}0+$/;
+const IPV6_LINK_LOCAL = within('fe80::/10');
 const POOL = /^[a-z][\w.: -]*$/i;
 
 const ADDRESS: Format = {
@@ -66,8 +67,15 @@ const ADDRESS: Format = {
 const isDnsName = (text: string): boolean =>
   /(^|\.)[a-z][^.]*$/i.test(text) && text.split('.').every((label) => NODE.test(label));
 
+const NODE_NAME: Format = {
+  tidy: (text) => text.replace(/^root@|^local\/|\s*\(local\)$|:~#$/g, ''),
+  valid: NODE,
+};
+
 const FORMATS: Readonly<Record<NameKind | WordFormat, Format>> = {
-  node: { tidy: (text) => text.replace(/^root@|^local\/|\s*\(local\)$|:~#$/g, ''), valid: NODE },
+  node: NODE_NAME,
+  // The installer refuses a name that is only a number, which programs would take for an address.
+  'new-node': { ...NODE_NAME, valid: { test: (text) => NODE.test(text) && /\D/.test(text) } },
   nodes: {
     tidy: (text) => [...new Set(text.replace(/^nodes\s+/, '').match(/[^\s,;]+/g))].join(','),
     valid: { test: (text) => text.split(',').every((node) => NODE.test(node.replace(PRIORITY, ''))) },
@@ -177,40 +185,71 @@ function thingsIn(kind: NameKind, { value }: Reading): readonly string[] {
 interface Field {
   readonly name: string;
   readonly reading: Reading;
+  /** What the bits of each address in the field's subnet begin with. Empty if it has no address. */
   readonly prefix: string;
+  readonly things: readonly string[];
+  readonly isUsed: boolean;
+}
+
+/** Whether other fields must be in this one's subnet. Only such a field keeps a typed prefix length. */
+const definesSubnet = (rules: NameRules, name: string): boolean =>
+  Object.values(rules).some(({ subnetOf }) => subnetOf === name);
+
+function fieldOf(rules: NameRules, [name, rule]: [string, NameRule], typed: string, facts: Facts): Field {
+  const read = readName(rule.format ?? rule.kind, typed);
+  const [length = ''] = (read.value && definesSubnet(rules, name) && /\/\d+$/.exec(unwrap(typed))) || [];
+  const reading: Reading = length && !isNetwork(`${read.value}${length}`) ? { problem: 'network' } : read;
+  return {
+    name,
+    reading,
+    prefix: prefixOf(reading.value && reading.value + length),
+    things: thingsIn(rule.kind, reading),
+    isUsed: rule.if === undefined || !isRuledOut(rule.if, facts),
+  };
+}
+
+/** What is wrong with an address that must be in the subnet with this prefix, if anything. */
+function subnetProblem(address: string, prefix: string): Problem | undefined {
+  const bits = bitsOf(address);
+  if (bits[0] !== prefix[0]) return 'otherVersion';
+  if (IPV6_LINK_LOCAL.test(address)) return undefined;
+  if (!bits.startsWith(prefix)) return 'otherLan';
+  return isEdgeOf(prefix, address) ? 'lanEdge' : undefined;
 }
 
 /** What is wrong with an address or network beside another one, if anything. */
 function conflictOf(rules: NameRules, one: Field, other: Field): Problem | undefined {
   const [rule, otherRule] = [rules[one.name], rules[other.name]];
   const [prefix, otherPrefix] = [one.prefix, other.prefix];
-  if (!prefix || !otherPrefix || one.name === other.name) return undefined;
+  const { value = '' } = one.reading;
+  if (!prefix || !otherPrefix) return undefined;
+  if (one === other) return definesSubnet(rules, one.name) ? subnetProblem(value, prefix) : undefined;
   if (rule?.versionOf === other.name && prefix[0] !== otherPrefix[0]) return 'otherVersion';
+  if (rule?.subnetOf === other.name) return subnetProblem(value, otherPrefix);
   if (!(rule?.cable || otherRule?.cable) || otherRule?.kind === 'network') return undefined;
   const isSameCable = rule?.cable === otherRule?.cable;
   if (rule?.kind === 'network') {
     if (isSameCable === bitsOf(other.reading.value).startsWith(prefix)) return undefined;
     return isSameCable ? 'outside' : 'overlap';
   }
-  if (isSameCable === (prefix === otherPrefix)) return undefined;
+  if (isSameCable === (prefix.startsWith(otherPrefix) || otherPrefix.startsWith(prefix))) return undefined;
   return isSameCable ? 'otherSubnet' : 'sameSubnet';
 }
 
 /**
  * Reads all fields. Of two that must differ and do not, neither has a value, because either could be the wrong one.
- * `typed.type` is the guest's type, if the reader has chosen it.
+ * `typed.type` is the guest's type, if the reader has chosen it. `facts` follow from the reader's answers.
  */
 export function readNames(
   rules: NameRules,
   typed: Readonly<Record<string, string>>,
+  facts: Facts = new Map(),
 ): ReadonlyMap<string, Reading> {
-  const fields = Object.entries(rules).map(([name, { kind, format }]) => {
-    const reading = readName(format ?? kind, typed[name] ?? '');
-    return { name, reading, prefix: prefixOf(reading.value), things: thingsIn(kind, reading) };
-  });
+  const fields = Object.entries(rules).map((entry) => fieldOf(rules, entry, typed[entry[0]] ?? '', facts));
   const guest = fields.find(({ name }) => name === 'guest')?.reading.value;
   return new Map<string, Reading>(
-    fields.map(({ name, reading, prefix, things }) => {
+    fields.map((field) => {
+      const { name, reading, prefix, things } = field;
       const owner = rules[name]?.ofGuest && OWNER.exec(reading.value ?? '')?.[1];
       if (guest && owner && owner !== guest) return [name, { problem: 'otherGuest', other: 'guest' }];
       const key = (rules[name]?.format && reading.value) ?? '';
@@ -218,13 +257,14 @@ export function readNames(
       if (typed.type === 'vm' && CT_DRIVE.test(key)) return [name, { problem: 'ctDrive' }];
       if (rules[name]?.taken?.some((one) => one === reading.value || things.includes(one)))
         return [name, { problem: 'taken' }];
-      const twin = fields.find(
+      const others = fields.filter(({ isUsed }) => isUsed || !field.isUsed);
+      const twin = others.find(
         (other) => mustDiffer(rules, name, other.name) && other.things.some((one) => things.includes(one)),
       );
       if (twin) return [name, { problem: 'same', other: twin.name }];
-      if (rules[name]?.cable && SUBNET_EDGE.test(bitsOf(reading.value))) return [name, { problem: 'noHost' }];
-      for (const other of fields) {
-        const problem = conflictOf(rules, { name, reading, prefix }, other);
+      if (rules[name]?.cable && isEdgeOf(prefix, reading.value)) return [name, { problem: 'noHost' }];
+      for (const other of others) {
+        const problem = conflictOf(rules, field, other);
         if (problem) return [name, { problem, other: other.name }];
       }
       return [name, reading];

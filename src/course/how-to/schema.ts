@@ -76,6 +76,8 @@ export const nameSchema = fields({
   ofGuest: z.optional(z.boolean()),
   cable: z.optional(id),
   versionOf: z.optional(placeholder),
+  subnetOf: z.optional(placeholder),
+  if: z.optional(z.string()),
   taken: z.optional(z.array(z.string())),
   role: z.optional(z.union([id, z.literal(false)])),
 });

@@ -26,6 +26,12 @@ export function prefixOf(network = ''): string {
   return bitsOf(address).slice(0, 1 + Number(length));
 }
 
+/** Whether an address is the first of the subnet with this prefix, or with IPv4 its last. A /31 or /127 reserves neither. */
+export function isEdgeOf(prefix: string, address?: string): boolean {
+  const rest = bitsOf(address).slice(prefix.length);
+  return /^00+$/.test(rest) || (prefix.startsWith('4') && /^11+$/.test(rest));
+}
+
 /** A test for an address or network that begins in one of the networks. */
 export function within(...networks: string[]): Pick<RegExp, 'test'> {
   const prefixes = networks.map((network) => prefixOf(network));

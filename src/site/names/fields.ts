@@ -31,10 +31,12 @@ export function formSetup(fields: readonly NameField[], questions: readonly Ques
     instructions: [],
     formerKeys: {},
     rules: Object.fromEntries(
-      fields.map(({ name, kind, format, differsFrom, ofGuest, cable, versionOf, taken }) => [
-        name,
-        { kind, format, differsFrom, ofGuest, cable, versionOf, taken },
-      ]),
+      fields.map(
+        ({ name, kind, format, differsFrom, ofGuest, cable, versionOf, subnetOf, taken, if: condition }) => [
+          name,
+          { kind, format, differsFrom, ofGuest, cable, versionOf, subnetOf, taken, if: condition },
+        ],
+      ),
     ),
     questions: questions.map(({ id, isShared, options }) => ({
       id,

@@ -14,7 +14,7 @@ import {
   withValues,
 } from '../../course/how-to/incident.ts';
 import { isGuestWord } from '../../course/how-to/names.ts';
-import type { Answers } from '../../course/how-to/questions.ts';
+import { type Answers, factsFrom } from '../../course/how-to/questions.ts';
 import { guestTypeIn, ownerTypeIn, type Reading, readNames } from '../../course/how-to/read-names.ts';
 import { removeEarlier, takeOverEarlier } from './earlier-entries.ts';
 import type { FormSetup } from './fields.ts';
@@ -143,7 +143,7 @@ export class NameForm implements OwnNames {
 
   #read(): View {
     const view = viewOf(this.setup, this.store.entries, this.#seenAt);
-    this.readings = readNames(this.setup.rules, view.values);
+    this.readings = readNames(this.setup.rules, view.values, factsFrom(this.setup.questions, view.values));
     return view;
   }
 }

@@ -100,6 +100,10 @@ describe('the plan of the build guide', () => {
     [{ domain: 'fd00::9' }, 'domain'],
     ...['mirror1', 'raidzpool', 'draid', 'spare-disks', 'log', '1tank'].map((pool) => [{ pool }, 'new-pool']),
     [{ first: 'LocalHost' }, 'taken'],
+    [{ first: '4711', second: '0', witness: 'pve_3' }, 'new-node'],
+    [{ witnessLan: '10.1.0.1', gateway: '10.1.0.1' }, 'same'],
+    [{ firstLan: '10.1.0.0' }, 'lanEdge'],
+    [{ firstLan: '10.1.0.5/42' }, 'network'],
     [{ witness: 'localhost' }, 'taken'],
     [{ pool: 'rpool' }, 'taken'],
     [{ storage: 'local-zfs' }, 'taken'],
@@ -148,13 +152,55 @@ describe('the plan of the build guide', () => {
       copyNetwork,
     })),
     { firstLan: '2001:db8::11', gateway: 'fe80::1' },
-    { firstLan: '10.1.0.255', secondLan: '10.1.1.0', gateway: '10.1.0.1', witnessLan: '10.1.0.1' },
+    { firstLan: '10.1.0.255/16', secondLan: '10.1.1.0', gateway: '10.1.0.1', dns: '10.1.0.1' },
+    { firstLan: '172.20.5.11', gateway: '172.20.5.1', witnessLan: '198.51.100.7', dns: '9.9.9.9' },
+    { firstLan: '2001:db8:0:1::11/56', secondLan: '2001:db8:0:2::12' },
+    { firstLan: '10.1.0.0/31', gateway: '10.1.0.1' },
+    { first: '1a', second: '2-1', witness: 'q3' },
     { pool: 'logs', domain: 'lan' },
     { pool: 'ssd-mirror', domain: '47.example' },
     { first0: 'fd00:0:0:1::1', second0: 'FD00::1:0:0:0:2', first1: 'fd00:0:0:2::1' },
-    { firstLan: '10.1.0.5', secondLan: '10.1.3.5', witnessLan: '10.1.0.9', nas: '10.1.0.9' },
+    { firstLan: '10.1.0.5/22', secondLan: '10.1.3.5', witnessLan: '10.1.0.9', nas: '10.1.0.9' },
     { nas: 'nas01.example.net' },
   ])('accepts %j', (typed) => {
-    for (const [name, value] of Object.entries(typed)) expect(read(typed).get(name)).toEqual({ value });
+    for (const [name, text] of Object.entries(typed))
+      expect(read(typed).get(name)).toEqual({ value: name === 'firstLan' ? text.split('/')[0] : text });
+  });
+
+  it.each([
+    ['172.20.5.11', 'gateway', '192.168.0.1', 'otherLan'],
+    ['172.20.5.11', 'secondLan', '172.20.6.12', 'otherLan'],
+    ['172.20.5.11/22', 'secondLan', '172.20.8.12', 'otherLan'],
+    ['172.20.5.11/28', 'gateway', '172.20.5.254', 'otherLan'],
+    ['2001:db8::11', 'gateway', '2001:db8:1::1', 'otherLan'],
+    ['172.20.5.11', 'gateway', '172.20.5.255', 'lanEdge'],
+    ['172.20.5.11/22', 'secondLan', '172.20.4.0', 'lanEdge'],
+    ['172.20.5.11/16', 'first0', '172.20.99.1', 'sameSubnet'],
+  ])('with the first node at %s, refuses %s %s', (firstLan, name, value, problem) => {
+    expect(read({ firstLan, [name]: value }).get(name)).toEqual({ problem, other: 'firstLan' });
+  });
+
+  it.each([
+    ['2', { first1: '10.0.1.1', first0: '10.0.1.1', second0: '10.0.1.2' }, ['first1']],
+    ['2', { port1: 'eno2', copyPort: 'eno2', port0: 'eno2' }, ['port1', 'copyPort']],
+    ['4', { firstCopy: '10.0.2.1', first1: '10.0.2.1', firstLan: '10.0.3.1' }, ['firstCopy']],
+    ['4', { first1: '10.0.1.1', first0: '10.0.1.2' }, ['first1', 'first0']],
+    ['5', { firstCopy: '10.0.2.1', firstLan: '10.0.2.9' }, ['firstCopy', 'firstLan']],
+  ])('with %s ports and %j, refuses only %j', (ports, typed, refused) => {
+    const facts = new Map([
+      ['two-ports', ports === '2'],
+      ['copy-port', ports === '5'],
+    ]);
+    const readings = readNames(loadGuide('build-cluster').guide.names, typed, facts);
+    expect(Object.keys(typed).filter((name) => readings.get(name).problem)).toEqual(refused);
+  });
+
+  it.each(['', 'en/'])('uses each name under the condition that shows its field (%s)', (folder) => {
+    const page = readFileSync(`content/docs/${folder}how-to/build-cluster.mdx`, 'utf8');
+    const rows = [...page.matchAll(/(?:<If is="([^"]+)">\s*)?<Fields [^>]*names="([^"]+)"/g)];
+    const { names } = loadGuide('build-cluster').guide;
+    expect(rows.length).toBeGreaterThan(4);
+    for (const [, condition, row] of rows)
+      for (const name of row.split(' ')) expect(names[name].if, name).toBe(condition);
   });
 });
