@@ -47,6 +47,11 @@ export function* checkHostKey(
   return true;
 }
 
+/** OpenSSH asks on `/dev/tty`, so that the data in a pipe is left for the remote command. */
+function* askOnTerminal(prompt: string): Generator<Wait, string | null, Resume> {
+  return (yield { for: 'line', prompt, fromKeyboard: true })?.line ?? null;
+}
+
 function* confirmKey(
   process: Process,
   label: string,
@@ -56,9 +61,9 @@ function* confirmKey(
   process.err(
     `The authenticity of host '${label}' can't be established.\n${type} key fingerprint is ${fingerprint}.\nThis key is not known by any other names.\n`,
   );
-  let answer = yield* process.ask('Are you sure you want to continue connecting (yes/no/[fingerprint])? ');
+  let answer = yield* askOnTerminal('Are you sure you want to continue connecting (yes/no/[fingerprint])? ');
   while (answer !== null && answer.trim() !== fingerprint && !/^(yes|no)$/i.test(answer.trim())) {
-    answer = yield* process.ask("Please type 'yes', 'no' or the fingerprint: ");
+    answer = yield* askOnTerminal("Please type 'yes', 'no' or the fingerprint: ");
   }
   return answer !== null && answer.trim().toLowerCase() !== 'no';
 }

@@ -21,6 +21,25 @@ describe('ssh', () => {
     expect(on.run('PMX1', 'ssh 192.0.2.20 false').mode).toBe('secret');
   });
 
+  it.each([
+    ['echo no | ssh PMX2 cat', 'no\n'],
+    ['echo data > /root/in; ssh PMX2 cat < /root/in > /root/out; cat /root/out', 'data\n'],
+    ['echo left | { scp -q /etc/hostname PMX2:/root/name; cat; }', 'left\n'],
+    ['echo left | { ssh-copy-id PMX2 > /dev/null 2>&1; cat; }', 'left\n'],
+  ])('asks about the key on the terminal, and leaves the input of `%s` alone', (line, text) => {
+    const on = new Console('empty-pair');
+    expect(on.run('PMX1', line).prompt).toBe(QUESTION);
+    expect(on.run('PMX1', 'perhaps').prompt).toBe("Please type 'yes', 'no' or the fingerprint: ");
+    expect(on.run('PMX1', 'yes').mode).toBe('secret');
+    expect(on.run('PMX1', 'proxmox')).toMatchObject({ text, exitCode: 0 });
+  });
+
+  it('does not take a piped “yes” as trust in the key', () => {
+    const on = new Console('empty-pair');
+    expect(on.run('PMX1', 'echo yes | ssh PMX2 true').prompt).toBe(QUESTION);
+    expect(on.run('PMX1', 'no')).toMatchObject({ text: 'Host key verification failed.\n', exitCode: 255 });
+  });
+
   it('opens a session on the other host and comes back', () => {
     const on = new Console('empty-pair');
     const inside = on.run('PMX1', ['ssh zeuge', 'yes', 'proxmox']);
