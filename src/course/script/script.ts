@@ -89,7 +89,10 @@ export function parseScriptLine(line: string): ScriptLine | undefined {
     return name === 'node' && host !== undefined ? { kind: 'node', host } : parseDirective(line.slice(1));
   }
   const match = /^(\w[\w.-]*)([#<])\s?(.*)$/s.exec(line);
-  if (!match?.[1]) throw new RangeError(`'${line}' is neither 'NODE# command' nor '@ directive'.`);
+  if (!match?.[1])
+    throw new RangeError(
+      `'${line}' is neither 'NODE# command' nor '@ directive'. A comment begins with '//'.`,
+    );
   const [, host, mark, text = ''] = match;
   return { kind: mark === '#' ? 'command' : 'answer', host, text };
 }

@@ -49,6 +49,21 @@ describe('a script for the shell', () => {
   });
 
   it.each([
+    'root@PMX2:~# ',
+    'root@PMX2:/etc/pve#',
+    'root@pmx2:~/my files# ',
+    'root@PMX2 ~ # ',
+    '[root@PMX2 ~]# ',
+    'root@PMX2.example.net:~#\u00a0',
+  ])('runs the command after the prompt %j on its node, and skips # comments', (prompt) => {
+    const line = `${prompt}hostname # which one?`;
+    const script = `#!/bin/bash\n  # PMX1# poweroff\n${line}\n`;
+    expect(playScript(startSimulation('empty-pair'), script, 'PMX1')).toBe(`${line}\nPMX2\n`);
+  });
+
+  it.each([
+    ['# remark\nhostname', /^Line 2: 'hostname' is neither .* A comment begins with/],
+    ['root@PMX9:~# ls', /no host/],
     ['@ answer "Name" Eva', /must follow a command/],
     ['what is this', /neither/],
     ['@ fault explode PMX1', /no fault/],
