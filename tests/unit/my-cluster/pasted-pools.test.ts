@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isBootPool, withRealNames } from '../../../src/course/models/expansion/real-names.ts';
+import { withRealNames } from '../../../src/course/models/expansion/real-names.ts';
 import { writeRack, writeVdevs } from '../../../src/course/models/pool-design/notation.ts';
 import { readPools } from '../../../src/my-cluster/pasted-pools.ts';
 import { zfsSandboxName } from '../../../src/simulator/scenarios/zfs-sandbox-name.ts';
@@ -129,16 +129,4 @@ it('judges each of several pools on its own', () => {
     { label: 'old', problem: 'unhealthy' },
     { label: 'data', names: { pool: 'data' } },
   ]);
-});
-
-it.each([
-  ['rpool', 'sda', true],
-  ['zroot', 'ata-WD_A1-part3', true],
-  ['zroot', 'nvme0n1p3', true],
-  ['zroot', '/dev/sda3', true],
-  ['data', 'ata-WD_A1-part1', false],
-  ['data', 'nvme0n1', false],
-  ['data', 'wwn-0x5000c500a1b2c3d3', false],
-])('%s on %s is a boot pool: %s', (pool, disk, expected) => {
-  expect(isBootPool({ pool, disks: [disk], vdevs: [] }, [0])).toBe(expected);
 });

@@ -2,6 +2,7 @@
  * The names in a pasted pool. The model always calls the pool `tank`, its disks `sda`, `sdb` and so on, and numbers its
  * vdevs from 0. The real names replace those in whatever the reader sees or copies.
  */
+import { shellQuoted } from '../../../shell/programs/core/shell-quote.ts';
 import { POOL } from './levels.ts';
 import { SLOT_NAMES } from './own-pool.ts';
 
@@ -11,35 +12,57 @@ export interface RealNames {
   readonly disks: readonly string[];
   /** The real number of each vdev, or `NEW` for a single disk, whose number `zpool status` does not show. */
   readonly vdevs: readonly string[];
+  /** Set if something other than these names shows that the host may boot from the pool. */
+  readonly mayBoot?: boolean;
 }
 
 /** Stands for a name that only the reader can know. A command that still has it fails without changing anything. */
 export const NEW = 'NEW';
 
-/** Names end up in commands for copying, so the shell must not find any special character in them. */
-export const isPlainName = (name: string): boolean => /^[\w/][\w.:/@+-]{0,199}$/.test(name);
+/**
+ * Accepts the characters that ZFS allows in a pool's name and udev in a disk's. None of them has a meaning between
+ * single quotes, and no name can pass for an option.
+ */
+export const isPlainName = (name: string): boolean => /^[\w/][\w.:/@+=#,%\\ -]{0,199}$/.test(name);
+
+const POOL_PLACEHOLDER = 'POOL';
+const diskPlaceholder = (slot: number): string => `DISK${slot + 1}`;
+
+/** Replaces the names by placeholders. These no longer show whether the pool may boot, so the caller says it. */
+export const anonymised = ({ disks, vdevs }: RealNames, mayBoot: boolean): RealNames => ({
+  pool: POOL_PLACEHOLDER,
+  disks: disks.map((_, slot) => diskPlaceholder(slot)),
+  vdevs,
+  ...(mayBoot && { mayBoot }),
+});
+
+export const isAnonymised = ({ pool, disks }: RealNames): boolean =>
+  pool === POOL_PLACEHOLDER && disks.every((name, slot) => name === diskPlaceholder(slot));
 
 /** Matches `tank` or `tank2`, a disk such as `sdc`, or a vdev such as `raidz1-0`. */
 const MODEL_NAME = new RegExp(
-  `\\b(?:${POOL}(?=2?\\b)|(sd[a-z]{1,2})\\b|((?:mirror|raidz\\d|draid\\S+)-)(\\d+))`,
+  `\\b(?:${POOL}(2?)\\b|(sd[a-z]{1,2})\\b|((?:mirror|raidz\\d|draid\\S+)-)(\\d+))`,
   'g',
 );
 
-export function withRealNames(text: string, names: RealNames | undefined): string {
-  if (!names) return text;
-  return text.replace(MODEL_NAME, (_, disk?: string, type?: string, id?: string) => {
+/** Matches a command up to its last argument, such as `zpool replace -w tank sda sdc`, also within a sentence. */
+const COMMAND = /(\b(?:zpool|zfs)(?: [\w@=/.:-]+)+)/;
+
+function replaceNames(text: string, names: RealNames, quote: (name: string) => string): string {
+  return text.replace(MODEL_NAME, (_, suffix?: string, disk?: string, type?: string, id?: string) => {
     if (type) return type + (names.vdevs[Number(id)] ?? NEW);
-    if (!disk) return names.pool;
+    if (!disk) return quote(names.pool + suffix);
     const slot = SLOT_NAMES.indexOf(disk);
-    return names.disks[slot] ?? `${NEW}${slot - names.disks.length + 1}`;
+    return quote(names.disks[slot] ?? `${NEW}${slot - names.disks.length + 1}`);
   });
 }
 
-/** Matches the partition at the end of `ata-…-part3`, `sda3`, `nvme0n1p3` or `/dev/sda3`. */
-const PARTITION = /(?:-part|(?:^|\/)(?:[sv]d[a-z]+|nvme\d+n\d+p))(\d+)$/;
-
-/** The installer calls the boot pool `rpool` and puts it on partition 3. ZFS itself uses partition 1 of a whole disk. */
-export function isBootPool({ pool, disks }: RealNames, dataSlots: readonly number[]): boolean {
-  const partitions = dataSlots.map((slot) => PARTITION.exec(disks[slot] ?? '')?.[1] ?? '1');
-  return /^[rb]pool$/.test(pool) || partitions.some((partition) => partition !== '1');
+/** Within a command, a name is quoted if the shell needs that. */
+export function withRealNames(text: string, names: RealNames | undefined): string {
+  if (!names) return text;
+  // `split` returns the commands at the odd positions.
+  return text
+    .split(COMMAND)
+    .map((part, at) => replaceNames(part, names, at % 2 === 1 ? shellQuoted : String))
+    .join('');
 }

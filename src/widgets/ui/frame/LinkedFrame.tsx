@@ -23,6 +23,7 @@ interface Props<Settings>
     | 'details'
     | 'more'
     | 'notice'
+    | 'linkCopied'
     | 'actions'
   > {
   readonly linked: LinkedSettings<Settings>;

@@ -57,6 +57,8 @@ export interface WidgetFrameProps {
   readonly onReset?: () => void;
   /** Returns a URL that restores the current settings. Called on demand. */
   readonly link?: () => string;
+  /** Replaces the usual confirmation after the link was copied. */
+  readonly linkCopied?: string | undefined;
   /** An optional link to a terminal in which the reader can explore the same setup. */
   readonly terminal?: TerminalLink | undefined;
   /** The link's settings could not be read. */

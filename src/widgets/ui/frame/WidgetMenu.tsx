@@ -15,9 +15,10 @@ interface Props {
   readonly title: string;
   readonly onReset?: (() => void) | undefined;
   readonly link?: (() => string) | undefined;
+  readonly linkCopied?: string | undefined;
 }
 
-export function WidgetMenu({ lang, id, title, onReset, link }: Props) {
+export function WidgetMenu({ lang, id, title, onReset, link, linkCopied }: Props) {
   const text = frameTexts(lang);
   const embedText = embedTexts(lang);
   const { copy, clear, message, field } = useCopy();
@@ -47,7 +48,7 @@ export function WidgetMenu({ lang, id, title, onReset, link }: Props) {
             <button
               type="button"
               class="button"
-              onClick={choose(() => copy(link(), text('linkCopied'), text('linkShown')))}
+              onClick={choose(() => copy(link(), linkCopied ?? text('linkCopied'), text('linkShown')))}
             >
               {text('copyLink')}
             </button>

@@ -18,9 +18,18 @@ export type PartReading =
   | { readonly kind: 'damaged' }
   | { readonly kind: 'fields'; readonly fields: Fields };
 
+/**
+ * Undoes the percent-encoding with which some mail programs and redirects cover the whole fragment. Such a fragment
+ * has `%3D` or `%3F` but no `=`, or `%3A` but no `:`.
+ */
+function withPlainSeparators(hash: string): string {
+  const isEncoded = hash.includes('=') ? !hash.includes(':') && /%3A/i.test(hash) : /%3[DF]/i.test(hash);
+  return isEncoded ? hash.replace(/%[2-7][\dA-F]/gi, decodeURIComponent) : hash;
+}
+
 /** Splits `location.hash` (with or without `#`) into anchor and parts. Never fails. */
 export function parseFragment(hash: string): Fragment {
-  const text = hash.startsWith('#') ? hash.slice(1) : hash;
+  const text = withPlainSeparators(hash).replace(/^#+/, '');
   const mark = text.indexOf('?');
   if (mark < 0) return { anchor: text, parts: new Map() };
   const parts = new Map<string, string>();
@@ -38,7 +47,7 @@ const TRAILING_MARKS_MAX = 8;
 
 /** Removes punctuation that was copied along with a link from a mail or chat. Balanced parentheses belong to the link. */
 export function trimPunctuation(hash: string): string {
-  let text = hash;
+  let text = withPlainSeparators(hash);
   for (let count = 0; count < TRAILING_MARKS_MAX && text.includes('='); count++) {
     if (text.endsWith(')') && text.split(')').length <= text.split('(').length) break;
     // A colon is part of the link only after a field name.
@@ -64,7 +73,10 @@ export function encodeFields(fields: Fields): string {
 /** Reads one widget's part: absent, damaged (not in our notation), or its fields. */
 export function readPart(fragment: Fragment, widget: string): PartReading {
   const part = fragment.parts.get(widget);
-  if (part === undefined) return { kind: 'absent' };
+  if (part === undefined) {
+    const isCutInName = [...fragment.parts].some(([id, text]) => text === '' && widget.startsWith(id));
+    return { kind: isCutInName ? 'damaged' : 'absent' };
+  }
   const fields: [name: string, value: string][] = [];
   for (const piece of part.split(',')) {
     const colon = piece.indexOf(':');
@@ -79,7 +91,8 @@ export function readPart(fragment: Fragment, widget: string): PartReading {
 
 /** The same fragment with one widget's part set, or taken out with `null`; everything else is kept. */
 export function withPart(fragment: Fragment, widget: string, fields: Fields | null): Fragment {
-  const parts = new Map(fragment.parts);
+  // What is left of a part that was cut in its name would make the widget's part look damaged again.
+  const parts = new Map([...fragment.parts].filter(([id, text]) => text !== '' || !widget.startsWith(id)));
   if (fields === null || Object.keys(fields).length === 0) parts.delete(widget);
   else parts.set(widget, encodeFields(fields));
   return { anchor: fragment.anchor, parts };

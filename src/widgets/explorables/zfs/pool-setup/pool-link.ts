@@ -5,6 +5,7 @@ import { readRack, readVdevs, writeRack, writeVdevs } from '#course/models/pool-
 import { MAX_USED } from '#course/models/pool-design/rows.ts';
 import { oneOf, whole } from '../../../ui/controls/link-fields.ts';
 import { encodeFields, type Fields } from '../../../ui/frame/fragment.ts';
+import { hasWrongChecksum } from './checksum.ts';
 
 export const POOL_FRAGMENT_KEY = 'pool';
 
@@ -26,7 +27,7 @@ export function decodePool(fields: Fields): SharedPool | undefined {
   const vdevs = rack && readVdevs(fields.vdevs ?? '', rack);
   const ashift = whole(ashiftRange.minimum, ashiftRange.maximum).read(fields.ashift ?? '');
   const used = whole(0, MAX_USED).read(fields.used ?? '');
-  if (!version || !rack || !vdevs || !ashift || used === null) return undefined;
+  if (hasWrongChecksum(fields) || !version || !rack || !vdevs || !ashift || used === null) return undefined;
   return {
     version,
     rack,

@@ -6,8 +6,9 @@ import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { PoolAdapter, SetupProblem, SharedPool } from '#course/models/pool-design/handover.ts';
 import type { Lang } from '#i18n/language.ts';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
-import { formatFragment, parseFragment, withPart } from '../../../ui/frame/fragment.ts';
+import { formatFragment, parseFragment, readPart, withPart } from '../../../ui/frame/fragment.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { withChecksum } from './checksum.ts';
 import { currentPool, decodePool, encodePool, POOL_FRAGMENT_KEY } from './pool-link.ts';
 import { setupTexts } from './texts.ts';
 
@@ -30,7 +31,9 @@ function linkTabs(id: string, pool: SharedPool, isUnchanged: boolean): void {
   const parts = new Map(
     [...parseFragment(location.hash).parts].filter(([name]) => isUnchanged || name === id),
   );
-  const hash = formatFragment(withPart({ anchor: '', parts }, POOL_FRAGMENT_KEY, encodePool(pool)));
+  const hash = formatFragment(
+    withPart({ anchor: '', parts }, POOL_FRAGMENT_KEY, withChecksum(encodePool(pool))),
+  );
   const tools = [...document.querySelectorAll<HTMLAnchorElement>('.page-tabs a')].map((tab) => tab.pathname);
   for (const link of document.querySelectorAll<HTMLAnchorElement>('.page-tabs a, .section-pages a'))
     if (tools.includes(link.pathname)) link.hash = link.hasAttribute('aria-current') ? location.hash : hash;
@@ -53,7 +56,7 @@ export function usePoolHandover<Settings extends object>(
       setReceived({ pool, problem: typeof importResult === 'string' ? importResult : undefined });
       // Do not import if the URL already has this tool's own settings: after a reload or a return, they hold the
       // reader's changes.
-      if (typeof importResult !== 'string' && !parseFragment(location.hash).parts.has(id))
+      if (typeof importResult !== 'string' && readPart(parseFragment(location.hash), id).kind === 'absent')
         linked.change(importResult);
     };
     if (round > 0) {

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { Step } from '#course/models/expansion/plan-script.ts';
 import { vdevOfDisk } from '#course/models/expansion/pool.ts';
-import { NEW } from '#course/models/expansion/real-names.ts';
+import { isAnonymised, NEW } from '#course/models/expansion/real-names.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { toolTexts } from './texts.ts';
 import type { Tool } from './tool.ts';
@@ -19,6 +19,7 @@ export function CommandNotes({
   if (wish && ['parity', 'raidz', 'fewer'].includes(wish.kind) && !scene.isPreview)
     return <a href={pagePath(lang, 'how-to/move-to-new-pool')}>{text('moveGuide')}</a>;
   if (steps.length === 0 || scene.position.goal) return null;
+  const { names } = linked.settings;
   const script = tool.named(steps.map(({ command }) => command).join());
   const replacesOnlyCopy = [...scene.position.history, ...scene.attempts].some(
     ({ before, move }) => move.verb === 'replace' && vdevOfDisk(before, move.target)?.layout.type === 'disk',
@@ -26,7 +27,8 @@ export function CommandNotes({
   return (
     <p class="widget-note">
       {scene.position.history.length > 0 && `${text('allSteps')} `}
-      {linked.settings.names ? script.includes(NEW) && text('newNames') : text('exampleNames')}{' '}
+      {names && isAnonymised(names) && `${text('anonymised')} `}
+      {names ? script.includes(NEW) && text('newNames') : text('exampleNames')}{' '}
       {steps.some(({ kind }) => kind === 'replace') && (
         <>
           {text(replacesOnlyCopy ? 'keepsDisk' : 'needsBays')}{' '}

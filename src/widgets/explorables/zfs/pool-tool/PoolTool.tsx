@@ -65,6 +65,7 @@ function Links({ tool }: { readonly tool: Tool }): JSX.Element {
         value={version === TALK_VERSION}
         onChange={(isOn) => tool.linked.update({ version: isOn ? TALK_VERSION : CURRENT_VERSION })}
       />
+      {tool.sharing && <Checkbox label={text('share.keepNames')} {...tool.sharing} />}
     </div>
   );
 }
@@ -131,6 +132,7 @@ export function PoolTool({ lang, codec, extras: given, hasSteps, guess }: Props)
       {...body}
       isCompact
       notice={tool.notice}
+      linkCopied={tool.sharing && text(tool.sharing.value ? 'share.copiedReal' : 'share.copiedNeutral')}
       presets={!isPuzzle && pool}
       stageClass="pool-next"
       summary={isPasting ? '' : tool.named(summary.join(' '))}

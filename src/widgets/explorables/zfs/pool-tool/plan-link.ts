@@ -22,7 +22,7 @@ export function planCodec(id: string, initial: PlanRequest): SettingsCodec<Setti
     },
     { defaults: { ...initial, places: undefined } },
   );
-  return withEarlierLinks(codec, (request) => ({
+  return withEarlierLinks(codec, { pool: 'start', required: 'wanted' }, (request) => ({
     ...gameOfRequest(request),
     question: 'plan',
     wanted: request.wanted,

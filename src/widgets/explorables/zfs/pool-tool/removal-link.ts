@@ -113,5 +113,5 @@ export function removalCodec(id: string, initial: Removal): SettingsCodec<Settin
         read.rows.some((one) => one.purpose === 'log' && one.kind.startsWith('raidz')) ? null : read,
     },
   );
-  return withEarlierLinks(codec, settingsOf);
+  return withEarlierLinks(codec, { pool: 'rows', required: 'vdev' }, settingsOf);
 }

@@ -1,9 +1,10 @@
 /**
  * The pool tool's state and its link. A puzzle is `level:larger,zfs:2.4,moves:replace.tank.sda.sdc~detach.tank.sdb`.
  * The reader's own pool follows in the capacity calculator's notation, with the question that is open:
- * `level:free,ask:add,disks:4*hdd4,vdevs:mirror.0-1,ashift:12,used:75`.
+ * `level:free,ask:add,disks:4*hdd4,vdevs:mirror.0-1,ashift:12,used:75`. The tool puts a checksum before the fields.
  */
 import { TROUBLES } from '#course/models/expansion/apply.ts';
+import { isBootPool } from '#course/models/expansion/boot-pool.ts';
 import { type Game, replayGame } from '#course/models/expansion/game.ts';
 import { LEVEL_IDS } from '#course/models/expansion/levels.ts';
 import { formatMove, type Move, parseMove } from '#course/models/expansion/move.ts';
@@ -14,6 +15,7 @@ import { WISH_KINDS } from '#course/models/expansion/wishes.ts';
 import { ashiftRange, diskCatalogue, maxRackSlots, versions } from '#course/models/pool-design/design.ts';
 import { sizeProblem } from '#course/models/pool-design/handover.ts';
 import { readRack, readVdevs, writeRack, writeVdevs } from '#course/models/pool-design/notation.ts';
+import { isData } from '#course/models/pool-design/purpose.ts';
 import { MAX_USED, type VdevRow } from '#course/models/pool-design/rows.ts';
 import {
   type Format,
@@ -26,6 +28,7 @@ import {
 } from '../../../ui/controls/link-fields.ts';
 import type { Fields } from '../../../ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { checksummed } from '../pool-setup/checksum.ts';
 import { sizeFormat, vdevsFormat } from './row-formats.ts';
 
 const QUESTIONS = [...WAY_KINDS, ...WISH_KINDS, 'plan'] as const;
@@ -49,6 +52,13 @@ export interface Settings extends Game {
   readonly marks?: readonly Mark[] | undefined;
   /** Set if the pool was pasted. */
   readonly names?: RealNames | undefined;
+  /** Only in the address, where `names` are placeholders: the key under which this tab stores the real ones. */
+  readonly namesKey?: string | undefined;
+}
+
+export function mayBoot({ names, setup }: Settings): boolean {
+  const dataSlots = setup.vdevs.filter(isData).flatMap(({ disks }) => disks);
+  return names !== undefined && isBootPool(names, dataSlots);
 }
 
 export const AT_REST = {
@@ -70,6 +80,19 @@ const move: Format<Move> = {
   write: (one) => formatMove(one).split(' ').slice(1).join('.'),
 };
 const name: Format<string> = { read: (text) => (isPlainName(text) ? text : null), write: String };
+const nameColumns = row<Omit<RealNames, 'mayBoot'>>('!', {
+  pool: name,
+  disks: list(name, '~'),
+  vdevs: list(name, '~'),
+});
+/** The pool, its disks and the numbers of its vdevs, as in `data!sda~sdb!0`. `!boot` can follow. */
+export const namesFormat: Format<RealNames> = {
+  read(text) {
+    const withBoot = text.endsWith('!boot') && nameColumns.read(text.replace(/!boot$/, ''));
+    return withBoot ? { ...withBoot, mayBoot: true } : nameColumns.read(text);
+  },
+  write: (names) => nameColumns.write(names) + (names.mayBoot ? '!boot' : ''),
+};
 const targetFormat: typeof vdevsFormat = {
   read: (text) => vdevsFormat.read(text === 'none' ? '' : text),
   write: (rows) => vdevsFormat.write(rows) || 'none',
@@ -99,6 +122,22 @@ function readSetup(fields: Fields): OwnPool | null {
   return vdevs && { ...setup, vdevs };
 }
 
+/** The fields with which every release began its links. */
+const FIRST_FIELDS = ['level', 'zfs', 'moves'];
+
+/**
+ * Tells a link without a checksum that was cut short, as far as its fields show that. Whenever a release wrote more
+ * than the first fields, it ended with `vdevs`, and these have one disk for each name and one ashift each.
+ */
+function isCutShort(fields: Fields, { setup, names }: Settings): boolean {
+  const keys = Object.keys(fields);
+  const isFromRelease =
+    keys.length > FIRST_FIELDS.length && FIRST_FIELDS.every((key, at) => keys[at] === key);
+  if (fields.vdevs === undefined && (isFromRelease || names)) return true;
+  if (setup.ashifts && setup.ashifts.length !== setup.vdevs.length) return true;
+  return names !== undefined && names.disks.length !== setup.vdevs.flatMap(({ disks }) => disks).length;
+}
+
 /** Returns the settings, or null if their pool cannot exist or a move names a disk that is not there. */
 export const ifValid = (settings: Settings): Settings | null => {
   const { setup, marks = [] } = settings;
@@ -122,7 +161,8 @@ export function toolCodec(id: string, initial: Settings): SettingsCodec<Settings
       wanted: ifSet(targetFormat),
       marks: ifSet(list(row<Mark>('.', { moves: whole(0, 9999), slots: whole(1, maxRackSlots) }), '~')),
       trouble: ifSet(oneOf(TROUBLES)),
-      names: ifSet(row<RealNames>('!', { pool: name, disks: list(name, '~'), vdevs: list(name, '~') })),
+      names: ifSet(namesFormat),
+      namesKey: ['tab', ifSet(name)],
     },
     {
       defaults: {
@@ -133,10 +173,11 @@ export function toolCodec(id: string, initial: Settings): SettingsCodec<Settings
         marks: undefined,
         trouble: undefined,
         names: undefined,
+        namesKey: undefined,
       },
     },
   );
-  return {
+  return checksummed({
     ...codec,
     encode: (settings) => ({
       ...codec.encode(settings),
@@ -148,19 +189,26 @@ export function toolCodec(id: string, initial: Settings): SettingsCodec<Settings
     decode: (fields) => {
       const settings = codec.decode(fields);
       const setup = settings?.level === 'free' ? readSetup(fields) : EXAMPLE;
-      return settings && setup && ifValid({ ...settings, setup });
+      if (!settings || !setup) return null;
+      const read = { ...settings, setup };
+      return read.level === 'free' && !('sum' in fields) && isCutShort(fields, read) ? null : ifValid(read);
     },
-  };
+  });
 }
 
-/** The codec for a component that had a link format of its own. Links in today's format always name a level. */
+/**
+ * The codec for a component that had a link format of its own. Links in today's format begin with a checksum or a level.
+ * In the earlier one, `required` followed `pool`, so a link that has only `pool` was cut short.
+ */
 export function withEarlierLinks<Earlier>(
   earlier: SettingsCodec<Earlier>,
+  { pool, required }: { readonly pool: string; readonly required: string },
   convert: (value: Earlier) => Settings,
 ): SettingsCodec<Settings> {
   const codec = toolCodec(earlier.id, convert(earlier.initial));
   const decode = (fields: Fields): Settings | null => {
-    if ('level' in fields) return codec.decode(fields);
+    if ('sum' in fields || 'level' in fields) return codec.decode(fields);
+    if (pool in fields && !(required in fields)) return null;
     const value = earlier.decode(fields);
     return value && ifValid(convert(value));
   };

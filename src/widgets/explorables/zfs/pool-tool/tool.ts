@@ -7,11 +7,13 @@ import type { Lang } from '#i18n/language.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import type { GameView, Input } from './game-view.ts';
+import type { NameSharing } from './private-names.ts';
 import type { Question, Settings } from './settings.ts';
 
 export interface Tool {
   readonly lang: Lang;
   readonly linked: LinkedSettings<Settings>;
+  readonly sharing: NameSharing | undefined;
   /** A message about the pool that a link has handed over. */
   readonly notice: string | undefined;
   readonly scene: GameView;
@@ -22,7 +24,7 @@ export interface Tool {
   readonly wish: Wish | undefined;
   readonly plan: Change | TargetProblem | undefined;
   readonly isBootPool: boolean;
-  /** Puts the names of a pasted pool into a text. */
+  /** Puts the names of a pasted pool into a text, quoted within commands. */
   named(text: string): string;
   loadExtras(): void;
   setInput(input: Input): void;

@@ -4,20 +4,20 @@ import { gameAdapter } from '#course/models/expansion/adapter.ts';
 import { withDisks } from '#course/models/expansion/change.ts';
 import { positionOf, replayGame } from '#course/models/expansion/game.ts';
 import { SLOT_NAMES } from '#course/models/expansion/own-pool.ts';
-import { isBootPool, withRealNames } from '#course/models/expansion/real-names.ts';
+import { withRealNames } from '#course/models/expansion/real-names.ts';
 import { type Way, wayOf, waysOf } from '#course/models/expansion/ways.ts';
 import { type Wish, wishesOf } from '#course/models/expansion/wishes.ts';
 import type { PoolAdapter } from '#course/models/pool-design/handover.ts';
-import { isData } from '#course/models/pool-design/purpose.ts';
 import type { Lang } from '#i18n/language.ts';
 import { smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
-import { type SettingsCodec, useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { useModule } from '../../../ui/frame/useModule.ts';
 import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { type Draft, EMPTY_DRAFT, incomingDisksOf } from './draft.ts';
 import type { Extras } from './extras.ts';
 import { gameViewOf, type Input, initialInput } from './game-view.ts';
-import { AT_REST, type Settings } from './settings.ts';
+import { usePrivateNames } from './private-names.ts';
+import { AT_REST, mayBoot, type Settings } from './settings.ts';
 import type { Tool } from './tool.ts';
 import { usePlan } from './usePlan.ts';
 
@@ -75,7 +75,7 @@ export function useTool(
   codec: SettingsCodec<Settings>,
   given: Extras | undefined,
 ): ToolWithExtras {
-  const linked = useLinkedSettings(codec);
+  const { linked, sharing } = usePrivateNames(codec);
   const { settings } = linked;
   const { names, setup } = settings;
   const { notice } = usePoolHandover(lang, linked, adapterFor(codec.initial));
@@ -95,15 +95,15 @@ export function useTool(
 
   const beforePuzzles = useRef<Settings | undefined>(undefined);
   const marks = settings.marks?.filter(({ moves }) => moves < position.accepted.length) ?? [];
-  const dataSlots = setup.vdevs.filter(isData).flatMap(({ disks }) => disks);
   return {
     ...answers,
     lang,
     linked,
+    sharing,
     notice,
     scene,
     extras,
-    isBootPool: names !== undefined && isBootPool(names, dataSlots),
+    isBootPool: mayBoot(settings),
     loadExtras: () => setNeedsExtras(true),
     named: (text) => withRealNames(text, names),
     setInput: (next) => setEntered({ settings, input: next }),

@@ -10,6 +10,7 @@ import { pagePath } from '../../../ui/frame/page-path.ts';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import { withChecksum } from '../pool-setup/checksum.ts';
 import { encodePool, POOL_FRAGMENT_KEY } from '../pool-setup/pool-link.ts';
 import { speedText } from './labels.ts';
 import { builderTexts } from './texts.ts';
@@ -52,7 +53,7 @@ export function Comparison({ lang, view: { capacity, speed }, pool }: Props & { 
   const bytes = effectiveBytes(capacity);
   const { usableBytes, sizeBytes } = capacity.space;
   const rawBytes = capacity.vdevs.reduce((sum, { diskBytes }) => sum + diskBytes, 0);
-  const parts = new Map([[POOL_FRAGMENT_KEY, encodeFields(encodePool(pool))]]);
+  const parts = new Map([[POOL_FRAGMENT_KEY, encodeFields(withChecksum(encodePool(pool)))]]);
   const expansion = pagePath(lang, 'tools/vdev-expansion') + formatFragment({ anchor: '', parts });
   return (
     <div>

@@ -20,6 +20,7 @@ import {
   whole,
 } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { checksummed } from '../pool-setup/checksum.ts';
 
 const FIELDS: LinkFields<Design> = {
   pool: { read: (name) => (isPoolName(name) ? name : null), write: String },
@@ -40,7 +41,7 @@ const FIELDS: LinkFields<Design> = {
  */
 export function builderCodec(id: string, initial: Design): SettingsCodec<Design> {
   const others = linkCodec(id, initial, FIELDS);
-  return {
+  return checksummed({
     ...others,
     encode: (design) => ({
       disks: writeRack(design.rack),
@@ -57,5 +58,5 @@ export function builderCodec(id: string, initial: Design): SettingsCodec<Design>
           : readVdevs(fields.vdevs ?? '', rack);
       return vdevs && { ...design, rack, vdevs: normalizeVdevs(vdevs) };
     },
-  };
+  });
 }

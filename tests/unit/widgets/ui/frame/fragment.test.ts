@@ -6,6 +6,7 @@ import {
   keepParts,
   parseFragment,
   readPart,
+  trimPunctuation,
   withPart,
 } from '../../../../../src/widgets/ui/frame/fragment.ts';
 
@@ -13,6 +14,26 @@ const name = fc.stringMatching(/^[a-z][a-z0-9-]{0,12}$/);
 const fields = fc.dictionary(fc.string({ minLength: 1 }), fc.string(), { minKeys: 1, noNullPrototype: true });
 
 describe('the URL fragment', () => {
+  it.each([
+    ['all of it', (text) => encodeURIComponent(text)],
+    ['all of it, before a full stop', (text) => `${encodeURIComponent(text)}.`],
+    ['all but the colons', (text) => encodeURIComponent(text).replaceAll('%3A', ':')],
+    ['all but the ? and the =', (text) => encodeURIComponent(text).replace('%3F', '?').replace('%3D', '=')],
+    [
+      'all of it, in lower case',
+      (text) => encodeURIComponent(text).replace(/%../g, (code) => code.toLowerCase()),
+    ],
+  ])('is read if a mail program has percent-encoded %s', (_, encode) => {
+    const text = 'gr%C3%B6%C3%9Fe?tool=name:my%20pool%2C1,disks:2*hdd4&other=a:1';
+    expect(parseFragment(trimPunctuation(`#${encode(text)}`))).toEqual(parseFragment(`#${text}`));
+  });
+
+  it('is damaged for a widget in whose name it was cut, until that widget writes to it', () => {
+    const cut = parseFragment('#?calcul');
+    expect(['calculator', 'other'].map((id) => readPart(cut, id).kind)).toEqual(['damaged', 'absent']);
+    expect(formatFragment(withPart(cut, 'calculator', null))).toBe('');
+  });
+
   it('keeps a heading’s anchor and a widget’s settings apart', () => {
     const fragment = parseFragment('#die-formel?calculator=mttf:26280,unit:h');
     expect(fragment.anchor).toBe('die-formel');
