@@ -56,6 +56,8 @@ const WITHOUT_UNIT_TEST = [
   'deck file with the new slides: all are printed',
   'presenter: company and logo on the slides',
   'demo: embedded at a step',
+  'record: the tour’s tick, shown and exported',
+  'learner: reviewed cards and missed questions, ten days later',
 ];
 
 /** Expects the samples in the order of their releases, so that a later one never displaces an earlier one. */

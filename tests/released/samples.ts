@@ -120,6 +120,7 @@ export const RELEASES = [
   readRelease('0.6.0', '74f48532'),
   readRelease('1.0.0', '2d456361'),
   readRelease('1.1.0', 'a7c87a51'),
+  readRelease('1.1.0', '5fcf19aa'),
 ];
 
 export const [
@@ -184,7 +185,9 @@ export const samplesOf = (kind: Sample['kind']) => FIRST_RELEASE.filter((sample)
 export const linkedWidget = ({ link = '' }: Sample) => /#[^?]*\?([\w-]+)=/.exec(link)?.[1];
 
 /** Samples that are nothing but a widget's link. */
-export const LINKS = ALL_SAMPLES.filter((sample) => linkedWidget(sample) && !sample.local && !sample.session);
+export const LINKS = ALL_SAMPLES.filter(
+  (sample) => linkedWidget(sample) && !sample.local && !sample.session && !sample.file,
+);
 
 /** Links of one kind are opened by the same code. */
 export function linkKind(sample: Sample): string {

@@ -54,14 +54,19 @@ function open({ page, local = {}, session = {}, presses }: Sample, clock: string
     ...chosen.map(({ label }) => withoutMarkup(label[lang])),
     form.type === 'ct' ? 'Container' : 'VM',
   ];
-  return { form, commands, settings, answers, ticked, currentId };
+  const folded = guide.questions.flatMap(({ id, label, options }) =>
+    options.flatMap((one) =>
+      one.id === values[id] ? `${(one.says ?? one.label)[lang]} Change: ${label[lang]}` : [],
+    ),
+  );
+  return { form, folded, commands, settings, answers, ticked, currentId };
 }
 
 test.each(OPENED.guides)('$name', (sample) => {
   const { answers = [], ticked, settings } = sample.expected.kept;
   const page = open(sample, madeAt(sample));
   expect(page.answers).toEqual(expect.arrayContaining([...answers]));
-  expectTexts([...page.answers, ...page.commands].join('\n'), sample);
+  expectTexts([...page.answers, ...page.folded, ...page.commands].join('\n'), sample);
   if (ticked) expect(page.ticked.toSorted()).toEqual(ticked.map(page.currentId).toSorted());
   expect(page.settings.map(squeeze)).toEqual(expect.arrayContaining(wantedSettings(settings)));
 });

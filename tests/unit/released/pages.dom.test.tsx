@@ -45,7 +45,8 @@ const reviewQuizzes = (lang) =>
     ...PARTS.map((part) => ({
       quiz: part.quiz,
       title: `${part.number}. ${part.title[lang]}`,
-      modules: idsOf(part.modules),
+      modules: idsOf(COURSE),
+      lessons: idsOf(part.lessons),
     })),
   ].map((quiz) => ({ ...quiz, lang, size: CORE_QUIZ_SIZE, pool: CORE_QUIZ_SIZE }));
 
