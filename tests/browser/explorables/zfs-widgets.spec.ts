@@ -115,7 +115,7 @@ const WIDGETS: readonly WidgetCase[] = [
       {
         name: 'forced',
         link: 'start:mirror.2.hdd4,free:3.hdd4,wanted:mirror.2.hdd4~raidz2.3.hdd4,zfs:2.4',
-        says: /zpool add -f tank raidz2/,
+        says: /zpool add --allow-replication-mismatch tank raidz2/,
       },
       {
         name: 'same',

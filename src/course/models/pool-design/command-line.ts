@@ -15,6 +15,9 @@ import { purposeOf } from './purpose.ts';
 /** The default `recordsize`. */
 const defaultRecordBytes = 128 * 1024;
 
+/** Matches the output of `zpool status` or `zpool list`, by its first label or its column headings. */
+const POOL_OUTPUT = /(?:^|\s)pool:\s|\bNAME\s+(?:STATE|SIZE)\s/;
+
 /** Returns the command that creates this pool. */
 export function writeCommand({ pool, isForced, ashift, owner, recordBytes, vdevs }: Design): string {
   const hasRecord = owner === 'file' && recordBytes !== defaultRecordBytes;
@@ -47,6 +50,7 @@ function parseCommand(
   line: string,
   design: Design,
 ): Checked<{ design: Design; notes: readonly LineNote[] }, LineIssue> {
+  if (POOL_OUTPUT.test(line) && !line.includes('zpool create')) return refused({ code: 'pool-output' });
   const split = splitCommand(line);
   if (!split.ok) return split;
   const words = split.value;

@@ -4,7 +4,7 @@ import type { SpecRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts
 /** The reason why the widget cannot build a pool from the line. */
 export type LineIssue =
   | { readonly code: 'empty' }
-  | { readonly code: 'other-command' | 'unfinished' | 'too-long' }
+  | { readonly code: 'other-command' | 'pool-output' | 'unfinished' | 'too-long' }
   | { readonly code: 'option'; readonly word: string }
   | { readonly code: 'option-value' | 'option-argument' | 'shell'; readonly word: string }
   | { readonly code: 'property'; readonly word: string }

@@ -5,6 +5,7 @@
 import { accepted, type Checked, refused } from '#availability/issue.ts';
 import { chooseReading, quantityReadings } from '#availability/notation/quantity.ts';
 import { convert } from '#availability/notation/units.ts';
+import { COMMON_SIZES } from '#course/models/expansion/disk-sizes.ts';
 import { diskCatalogue, diskSizeRange } from '#course/models/pool-design/design.ts';
 import { type DiskRow, equalRuns, sizesOf } from '#course/models/pool-design/rows.ts';
 import type { Lang } from '#i18n/language.ts';
@@ -40,6 +41,22 @@ export function sizesText(lang: Lang, row: DiskRow): string {
   return new Set(sizesOf(row)).size > 1 ? disksText(lang, row) : sizeText(lang, row.sizes[0] ?? 0);
 }
 
+/** Matches a size with only the letter of its unit, such as `2.73T` or `894G`. */
+const SHORT_SIZE = /^\s*(\d+(?:[.,]\d+)?)\s*([gt])\s*$/i;
+
+/**
+ * Spells out the unit of a size as `zpool list` and `lsblk` print it, which is binary. A size as on a disk's label
+ * (`4T`, `1.92T`, `960G`) stays decimal. No label ends in a zero after the point, so `20.0T` is a disk of 22 TB.
+ */
+function withBinaryUnit(text: string): string {
+  const [, number, letter = ''] = SHORT_SIZE.exec(text) ?? [];
+  if (number === undefined) return text;
+  const bytes = Number(number.replace(',', '.')) * (/t/i.test(letter) ? 1e12 : 1e9);
+  const isSold = COMMON_SIZES.some((size) => Number(size.toPrecision(3)) === Number(bytes.toPrecision(3)));
+  const isLabel = /^\d\d?$/.test(number) || (isSold && !/[.,]\d*0$/.test(number));
+  return isLabel ? text : `${number} ${letter.toUpperCase()}iB`;
+}
+
 /** Parses one size into bytes. Without a unit, a number means terabytes if it is below 100 or a large SSD's size. */
 function readSize(text: string, lang: Lang, known: readonly number[]): Checked<number> {
   const inTerabytes = quantityReadings(text, lang, 'TB');
@@ -71,7 +88,7 @@ export function readSizes(
   const sizes: number[] = [];
   const terms = text.split(COMMA_LIST.test(text) ? ',' : SEPARATOR);
   for (const term of terms.filter((part) => part.trim() !== '')) {
-    const size = readSize(term.replace(COUNT, ''), lang, known);
+    const size = readSize(withBinaryUnit(term.replace(COUNT, '')), lang, known);
     if (!size.ok) return size;
     const count = Number(COUNT.exec(term)?.[1]?.replace(/\D/g, '') ?? 1);
     if (sizes.length + count > maxCount)

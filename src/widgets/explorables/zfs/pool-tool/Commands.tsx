@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import type { Lang } from '#i18n/language.ts';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
+import { ForceNote } from '../pool-setup/ForceNote.tsx';
 import { toolTexts } from './texts.ts';
 
 interface Props {
@@ -16,18 +17,21 @@ export function Commands({ lang, lines, copied, refusal }: Props): JSX.Element |
   const text = toolTexts(lang);
   if (lines.length === 0 && !refusal) return null;
   return (
-    <div class="pool-commands copy-row">
-      <p lang="en">
-        {lines.length > 0 && <code>{lines.join('\n')}</code>} {refusal && <samp>{refusal}</samp>}
-      </p>
-      {copied && (
-        <CopyButton
-          label={text('copy')}
-          copied={text('copied')}
-          refused={text('copyRefused')}
-          content={() => copied.join('\n')}
-        />
-      )}
-    </div>
+    <>
+      <ForceNote lang={lang} commands={lines} />
+      <div class="pool-commands copy-row">
+        <p lang="en">
+          {lines.length > 0 && <code>{lines.join('\n')}</code>} {refusal && <samp>{refusal}</samp>}
+        </p>
+        {copied && (
+          <CopyButton
+            label={text('copy')}
+            copied={text('copied')}
+            refused={text('copyRefused')}
+            content={() => copied.join('\n')}
+          />
+        )}
+      </div>
+    </>
   );
 }

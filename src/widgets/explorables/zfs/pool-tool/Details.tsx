@@ -20,7 +20,6 @@ import { poolSetupCommands } from '../../../workbench/terminal/pool-commands.ts'
 import type { DrawnDisk } from '../pool-drawing/parts.ts';
 import { diskSizeText, drawingTexts, unusedText } from '../pool-drawing/texts.ts';
 import { extraTexts } from './extra-texts.ts';
-import type { GameView } from './game-view.ts';
 import { groupsOf } from './groups.ts';
 import { toolTexts } from './texts.ts';
 import type { Tool } from './tool.ts';
@@ -47,7 +46,9 @@ function diskText(lang: Lang, disk: DrawnDisk): string {
 const EXPLAINED_RULES = ['raidz-present', 'not-mirrored', 'too-small', 'no-space'] as const;
 
 /** Explains the result's usable space, which disks may fail, and whether the change can be undone. */
-function resultNotes(lang: Lang, { pool: { vdevs }, attempts, before, position }: GameView): string[] {
+function resultNotes({ lang, scene, isBootPool }: Tool): string[] {
+  const { attempts, before, position } = scene;
+  const { vdevs } = scene.pool;
   const text = extraTexts(lang);
   const size = (bytes: number): string => diskSizeText(lang, bytes);
   const [usable, rewritten] = [usableBytes(vdevs), rewrittenBytes(vdevs)];
@@ -69,7 +70,7 @@ function resultNotes(lang: Lang, { pool: { vdevs }, attempts, before, position }
     best > guaranteed && text('note.best', { count: best }),
     blockingRule && text(`no.${blockingRule}`),
     reversal?.ok && hasAddedVdev && text('yes.remapped'),
-    hasExpandedRaidz && text('note.feature', { command: enableExpansion(POOL) }),
+    hasExpandedRaidz && !isBootPool && text('note.feature', { command: enableExpansion(POOL) }),
   ];
   return notes.filter((note) => typeof note === 'string');
 }
@@ -98,7 +99,7 @@ export function Details({ tool }: { readonly tool: Tool }): JSX.Element {
   const groups = groupsOf(lang, scene).filter(({ disks }) => disks.length > 0);
   return (
     <>
-      {resultNotes(lang, scene).map((note) => (
+      {resultNotes(tool).map((note) => (
         <p key={note}>{tool.named(note)}</p>
       ))}
       <p>{extraTexts(lang)('asTextHelp')}</p>

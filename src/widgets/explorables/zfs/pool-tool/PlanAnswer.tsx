@@ -1,10 +1,11 @@
 /** What "Plan any layout" adds to the result: a plan's warnings and steps, or the way to a new pool instead. */
 import type { JSX } from 'preact';
 import type { Plan } from '#course/models/expansion/change.ts';
-import { chained } from '#course/models/pool-design/chain.ts';
+import { rebuildScript } from '#course/models/expansion/plan-script.ts';
+import { withLeastForce } from '#course/models/pool-design/force.ts';
 import type { Lang } from '#i18n/language.ts';
 import { listedBytes } from '#simulator/zfs/planner/space.ts';
-import type { PlanStep, Rebuild } from '#simulator/zfs/planner/task.ts';
+import type { PlanStep, PlanTask, Rebuild } from '#simulator/zfs/planner/task.ts';
 import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
@@ -23,11 +24,17 @@ function warningsOf(lang: Lang, { forced, isUnprotected }: PlanStep): string[] {
   return isUnprotected && !isSaid ? [...warnings, text('unprotected')] : warnings;
 }
 
-function NewPool({ tool, rebuild }: { readonly tool: Tool; readonly rebuild: Rebuild }): JSX.Element {
+interface NewPoolProps {
+  readonly tool: Tool;
+  readonly task: PlanTask;
+  readonly rebuild: Rebuild;
+}
+
+function NewPool({ tool, task, rebuild }: NewPoolProps): JSX.Element {
   const { lang } = tool;
   const text = extraTexts(lang);
-  const { missingDisks, commands } = rebuild;
-  const lines = chained(commands).map(tool.named);
+  const { missingDisks } = rebuild;
+  const lines = rebuildScript(task, rebuild).map(tool.named);
   return (
     <Disclosure title={text('rebuild')}>
       <p>
@@ -36,11 +43,14 @@ function NewPool({ tool, rebuild }: { readonly tool: Tool; readonly rebuild: Reb
       <p>
         {missingDisks > 0 && text.plural('rebuildMissing', missingDisks)} {text('move.space')}
       </p>
-      <p>
-        {text('move.create')} <Status tone="degraded">{text('move.erases')}</Status>{' '}
-        {commands.some((command) => command.includes(' -f ')) && text('move.forced')}
-      </p>
-      <Commands lang={lang} lines={lines} copied={lines} />
+      {!tool.isBootPool && (
+        <>
+          <p>
+            {text('move.create')} <Status tone="degraded">{text('move.erases')}</Status>
+          </p>
+          <Commands lang={lang} lines={lines} copied={lines} />
+        </>
+      )}
       <BootWarning lang={lang} />
     </Disclosure>
   );
@@ -63,7 +73,7 @@ export function PlanAnswer({
           {text('afterNew', { size: diskSizeText(lang, bytes) })}{' '}
           {bytes < task.usedBytes && text('rebuildTooSmall')}
         </p>
-        {bytes >= task.usedBytes && <NewPool tool={tool} rebuild={answer.rebuild} />}
+        {bytes >= task.usedBytes && <NewPool tool={tool} task={task} rebuild={answer.rebuild} />}
       </>
     );
   }
@@ -83,7 +93,7 @@ export function PlanAnswer({
           <ol>
             {steps.map((step, at) => (
               <li key={at}>
-                <code>{tool.named(step.command)}</code>
+                <code>{tool.named(withLeastForce(step.command, task.version))}</code>
                 <p>{[stepText(lang, step), ...warningsOf(lang, step)].join(' ')}</p>
               </li>
             ))}

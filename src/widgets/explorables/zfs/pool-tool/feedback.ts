@@ -36,11 +36,12 @@ function ruleOf(lang: Lang, { vdevs }: Pool, vdev: HasPurpose): string {
 }
 
 /** Explains why the pool is lost and what would have saved it. */
-function lossText(lang: Lang, { pool, conditions }: Position, vdev: PoolVdev): string {
+function lossText(lang: Lang, { pool, conditions }: Position, vdev: PoolVdev, isBootPool: boolean): string {
   const text = toolTexts(lang);
   if (!isData(vdev)) return text('lost.special');
   if (vdev.layout.type !== 'disk') return text('lost.vdev', { name: vdevName(vdev) });
   if (pool.vdevs.filter(isData).length === 1) return text('lost.only');
+  if (isBootPool) return text('lost.stripe');
   const remove: Move = { verb: 'remove', target: vdevName(vdev) };
   const removal = applyMove(pool, remove, conditions);
   const remedy = removal?.ok
@@ -67,7 +68,7 @@ function survivalText(lang: Lang, pool: Pool, failed: readonly string[]): string
 }
 
 function testFeedback(
-  lang: Lang,
+  { lang, isBootPool }: ToolWithExtras,
   position: Position,
   disks: readonly string[],
   lost: PoolVdev | undefined,
@@ -84,7 +85,11 @@ function testFeedback(
       body: survivalText(lang, position.pool, disks),
     };
   const deadEnd = position.status === 'dead-end' ? ` ${text('deadEnd')}` : '';
-  return { tone: 'failed', title: text('lost', { failed }), body: lossText(lang, position, lost) + deadEnd };
+  return {
+    tone: 'failed',
+    title: text('lost', { failed }),
+    body: lossText(lang, position, lost, isBootPool) + deadEnd,
+  };
 }
 
 function selectionFeedback(
@@ -184,7 +189,7 @@ export function feedbackOf(tool: ToolWithExtras): Feedback {
   const { lang, scene, way, wish, extras } = tool;
   const { position, failed, hasHint, draft, attempt } = scene;
   const text = toolTexts(lang);
-  if (failed) return testFeedback(lang, { ...position, pool: scene.pool }, failed, scene.lost);
+  if (failed) return testFeedback(tool, { ...position, pool: scene.pool }, failed, scene.lost);
   if (hasHint && position.hint)
     return { title: `${text('hint')}:`, body: text(`hint.${position.hint.verb}`) };
   if (way) return wayFeedback(lang, way, position.pool);

@@ -5,6 +5,8 @@ import type { LineIssue } from '#course/models/pool-design/line-issue.ts';
 import { announced } from '../../../ui/announce/announced.ts';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
+import { pagePath } from '../../../ui/frame/page-path.ts';
+import { ForceNote } from '../pool-setup/ForceNote.tsx';
 import type { EditorProps } from './props.ts';
 import { issueSentence } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
@@ -46,13 +48,20 @@ export function CommandField({ lang, linked }: EditorProps) {
         {draft.issue ? (
           <p class="field-issue">
             <span aria-hidden="true">✕ </span>
-            {issueSentence(lang, draft.issue)} {isEdited ? text('lineKept') : null}
+            {issueSentence(lang, draft.issue)}{' '}
+            {draft.issue.code === 'pool-output' && (
+              <>
+                <a href={pagePath(lang, 'tools/vdev-expansion')}>{text('poolTool')}</a>.{' '}
+              </>
+            )}
+            {isEdited ? text('lineKept') : null}
           </p>
         ) : (
           <p class="field-hint">{text('lineHint')}</p>
         )}
         <div {...announced}>{draft.note && <p class="field-hint field-note">{draft.note}</p>}</div>
       </div>
+      <ForceNote lang={lang} commands={[command]} />
       <div class="copy-row">
         <CopyButton
           key={command}

@@ -55,7 +55,7 @@ describe('the expansion game', () => {
       used: '5',
       vdevs: 'mirror.1-2',
     };
-    expect(tool.encode(tool.decode(fields))).toEqual(fields);
+    expect(tool.encode(tool.decode(fields))).toEqual({ sum: expect.any(String), ...fields });
     expect(tool.decode({ moves: 'add.tank.sdb' }).level).toBe('protect');
     for (const bad of [
       { vdevs: '' },

@@ -87,9 +87,15 @@ describe('the commands for the new pool', () => {
   it('take no disk from the old one', () => {
     expect(lines).toEqual([
       'zpool create -o ashift=12 tank2 raidz2 sdf sdg sdh sdi sdj sdk &&',
-      'zpool add -f tank2 special sdl &&',
+      'zpool add --allow-replication-mismatch tank2 special sdl &&',
       'zpool add tank2 cache DISK1',
     ]);
+  });
+
+  it('overwrite no exported pool, although they mix redundancy', () => {
+    const cluster = new WorkingCluster(plannerSandboxStart(WITH_HELPERS), true);
+    expect(cluster.paste(['zpool create archive sdl && zpool export archive'])).toBe('');
+    expect(cluster.paste(lines)).toMatch(/part of exported pool 'archive'/);
   });
 
   it('stop if one names a disk of the old pool', () => {
@@ -99,9 +105,9 @@ describe('the commands for the new pool', () => {
     cluster.expectWorking();
   });
 
-  it('come with a warning, which mentions -f only if they use it', () => {
-    expect(pageOf(MORE_PARITY)).toMatch(/These disks are erased(?!.*needs -f).*zpool create/s);
-    expect(pageOf(WITH_HELPERS)).toMatch(/These disks are erased.*needs -f.*zpool create/s);
+  it('come with a warning, which names the checks that they turn off', () => {
+    expect(pageOf(MORE_PARITY)).toMatch(/These disks are erased(?!.*turns off).*zpool create/s);
+    expect(pageOf(WITH_HELPERS)).toMatch(/These disks are erased.*turns off only.*zpool create/s);
   });
 
   it('are withheld if the target is smaller than the space in use', () => {

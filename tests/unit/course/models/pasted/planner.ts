@@ -1,7 +1,6 @@
 /** The pool planner's answers, as a user copies them. */
 import { expect } from 'vitest';
-import { planScript } from '../../../../../src/course/models/expansion/plan-script.ts';
-import { chained } from '../../../../../src/course/models/pool-design/chain.ts';
+import { planScript, rebuildScript } from '../../../../../src/course/models/expansion/plan-script.ts';
 import {
   gameOfRequest,
   type PlanRequest,
@@ -17,7 +16,7 @@ import { LESS_REDUNDANCY, WorkingCluster } from './cluster.ts';
 export const plannerSandboxStart = (request: PlanRequest) => sandboxStart(gameOfRequest(request));
 
 export function copiedLines({ task, answer }: Planned): string[] {
-  return answer.ok ? planScript(task, answer.steps) : chained(answer.rebuild.commands);
+  return answer.ok ? planScript(task, answer.steps) : rebuildScript(task, answer.rebuild);
 }
 
 /** The request after buying the disks that a new pool needs. */

@@ -63,6 +63,8 @@ describe('the zpool create command', () => {
     ['zpool create tank mirror /dev/disk/by-id/ata-*', 'no-such-disk'],
     ['zpool destroy tank', 'other-command'],
     ['zpool add tank sda', 'other-command'],
+    ['  pool: vm\n state: ONLINE\n  scan: resilvered (twice)', 'pool-output'],
+    ['root@pve:~# zpool list -v\nNAME   SIZE  ALLOC   FREE\nvm    2.72T  1.10T  1.62T', 'pool-output'],
     ['zpool create', 'no-name'],
     ['zpool create -x tank sda', 'option'],
     ['zpool create -o', 'option-value'],

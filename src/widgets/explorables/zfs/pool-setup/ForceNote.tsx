@@ -1,0 +1,30 @@
+/** Names every check that the options of these commands turn off. It belongs beside any command for copying. */
+import type { JSX } from 'preact';
+import { overridesIn } from '#course/models/pool-design/force.ts';
+import type { Lang } from '#i18n/language.ts';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { setupTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly commands: readonly string[];
+}
+
+export function ForceNote({ lang, commands }: Props): JSX.Element {
+  const text = setupTexts(lang);
+  // The sentence on adding a vdev also names all that is turned off when a pool is created.
+  const kinds = overridesIn(commands).filter((kind, _, all) => kind !== 'create' || !all.includes('add'));
+  return (
+    <>
+      {kinds.map((kind) => (
+        <p key={kind} class="widget-note">
+          {kind === 'mismatch' ? (
+            text('force.mismatch')
+          ) : (
+            <Status tone="degraded">{text(`force.${kind}`)}</Status>
+          )}
+        </p>
+      ))}
+    </>
+  );
+}
