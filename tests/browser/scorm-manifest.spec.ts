@@ -33,7 +33,7 @@ const DAMAGE: readonly (readonly [string | RegExp, string, string])[] = [
 ];
 
 test('the check of the manifest notices damage', async ({ page }) => {
-  const files = scormPackage(SITE, { ...scormOptions({}), lang: 'en' });
+  const files = scormPackage(SITE, { ...scormOptions({ id: 'quorate' }), lang: 'en' });
   for (const [from, to, problem] of DAMAGE) {
     const damaged = Buffer.from(String(files.get('imsmanifest.xml')).replace(from, to));
     expect(await manifestProblems(page, new Map(files).set('imsmanifest.xml', damaged))).toContain(problem);

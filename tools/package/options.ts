@@ -14,11 +14,12 @@ export const OPTIONS = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-export const HELP = `Usage: npm run package -- [options]
+export const HELP = `Usage: npm run package -- --id NAME [options]
 
 Writes a zip of the site and one SCORM 1.2 package per language to build/.
 
-  --id NAME          Package ID (default: quorate). Give each course in an LMS its own.
+  --id NAME          Required. Give each course in an LMS its own, and keep it for updates.
+                     A package that was built without --id has the ID quorate.
   --completion RULE  What a learner has to do:
                        exam          pass the exam (default)
                        reading       read every lesson; the exam still gives a pass
@@ -50,7 +51,7 @@ export interface PackageOptions {
 }
 
 function readValues(args: string[], env: NodeJS.ProcessEnv) {
-  // Without `--`, npm takes the options for its own, and the script would build the default package.
+  // Without `--`, npm takes the options for its own, and the script would never see them.
   const taken = ['id', 'completion', 'modules', 'module'].find(
     (name) => env[`npm_config_${name}`] !== undefined,
   );
@@ -70,12 +71,12 @@ function readValues(args: string[], env: NodeJS.ProcessEnv) {
 export function parseOptions(args: string[], env = process.env): PackageOptions | 'help' {
   const values = readValues(args, env);
   if (values.help) return 'help';
-  const scorm = scormOptions(values);
   const named = namedModules(values.module ?? []);
   const modules = values.modules ? COURSE : named;
-  if (scorm.completion === 'short-course' && modules.length > 0)
+  if (values.completion === 'short-course' && modules.length > 0)
     throw new Error(
       `The short course runs through several modules, so --completion short-course cannot be combined with --${values.modules ? 'modules' : 'module'}. Leave out one of them.`,
     );
-  return { scorm, modules, settings: buildSettings(env, args), shouldBuild: !values['no-build'] };
+  const settings = buildSettings(env, args);
+  return { scorm: scormOptions(values), modules, settings, shouldBuild: !values['no-build'] };
 }

@@ -40,14 +40,20 @@ export interface ScormOptions {
 
 /** Checks the values of `--id` and `--completion`. */
 export function scormOptions(given: { readonly id?: string; readonly completion?: string }): ScormOptions {
-  const { id = 'quorate', completion: rule = 'exam' } = given;
+  const { id, completion: rule = 'exam' } = given;
+  const completion = COMPLETION_RULES.find((known) => known === rule);
+  if (!completion)
+    throw new Error(`--completion must be one of ${COMPLETION_RULES.join(', ')}, not '${rule}'.`);
+  if (id === undefined)
+    throw new Error(
+      '--id is required, because it keeps the results of different courses apart.\n' +
+        'For a new course, choose a name of its own, as in: npm run package -- --id admins-2027\n' +
+        "To replace a package that was built without --id, pass --id quorate, which keeps the learners' work.",
+    );
   if (!/^[a-z][\w.-]{0,63}$/i.test(id))
     throw new Error(
       `--id must be a letter followed by up to 63 letters, digits, '.', '-' or '_', not '${id}'.`,
     );
-  const completion = COMPLETION_RULES.find((known) => known === rule);
-  if (!completion)
-    throw new Error(`--completion must be one of ${COMPLETION_RULES.join(', ')}, not '${rule}'.`);
   return { id, completion };
 }
 

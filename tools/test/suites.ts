@@ -57,7 +57,7 @@ const ARCHIVE: Step = {
   },
 };
 const PACKAGES: readonly Step[] = [
-  { name: 'zip archives', command: 'npm run package -- --no-build --module M11' },
+  { name: 'zip archives', command: 'npm run package -- --id quorate --no-build --module M11' },
   { name: 'site under /kurs/', command: `${EXPORT} build/release/kurs --base /kurs/ ${OPERATOR_LINKS}` },
 ];
 const EXPORTED_SITE: Step = { name: 'site from the archive', command: `rm -rf dist && ${EXPORT} dist` };

@@ -22,6 +22,7 @@ it.each([
   ['--complete exam', /Unknown option '--complete'.*npm run package -- --help/s],
   ['--completion', /argument missing.*npm run package -- --help/s],
   ['reading', /Unexpected argument 'reading'.*npm run package -- --help/s],
+  ['--no-build', /--id is required.*-- --id admins-2027.*--id quorate/s],
   ['--completion short', /one of exam, reading, short-course, not 'short'/],
   ['--modules --module M12', /--module must be M0 to M11/],
   ['--base a?b', /--base must be a path/],
@@ -31,7 +32,7 @@ it.each([
   expect(() => parseOptions(line.split(' '), {})).toThrow(message);
 });
 
-it('refuses to build the default package when npm has kept an option for itself', () => {
+it('refuses to build when npm has kept an option for itself', () => {
   expect(() => parseOptions([], { npm_config_completion: 'reading' })).toThrow(
     'npm run package -- --completion',
   );

@@ -16,7 +16,8 @@ it('finds the API above the opener, past a window of another origin', () => {
 });
 
 it('checks the packaging options', () => {
-  expect(scormOptions({})).toEqual({ id: 'quorate', completion: 'exam' });
+  expect(() => scormOptions({})).toThrow('--id is required');
+  expect(scormOptions({ id: 'quorate' })).toEqual({ id: 'quorate', completion: 'exam' });
   expect(scormOptions({ id: 'ops-2027', completion: 'reading' })).toEqual({
     id: 'ops-2027',
     completion: 'reading',
