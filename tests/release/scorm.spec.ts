@@ -130,9 +130,11 @@ test('the browser keeps its data from an earlier package and across uploads, and
   await next.course.goto(preparation);
   const opened = context.waitForEvent('page');
   await next.course.locator(link).click();
-  await expect((await opened).locator('.slide[data-place="current"]')).toContainText(
-    'Our maintenance window',
-  );
+  const deck = await opened;
+  await expect(deck.locator('.slide[data-place="current"]')).toContainText('Our maintenance window');
+  const bookmark = await context.newPage();
+  await bookmark.goto(deck.url());
+  expect(await bookmark.evaluate(() => localStorage.getItem('quorate.presenter.decks'))).toBeNull();
   await next.close();
   expect(lms.missing).toEqual([]);
 });

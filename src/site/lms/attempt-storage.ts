@@ -7,7 +7,14 @@ import {
   mergeRecords,
   recordOf,
 } from '../../course/record/record.ts';
-import { type Attempt, attemptFor, type Launch, parseAttempts } from './attempts.ts';
+import {
+  type Attempt,
+  type AttemptState,
+  attemptFor,
+  isOtherCoursesRecord,
+  type Launch,
+  parseAttempts,
+} from './attempts.ts';
 import type { DurableStorage } from './durable-storage.ts';
 import { type KeyScope, keysOf, scopedKey } from './learner-storage.ts';
 
@@ -33,21 +40,25 @@ export function openAttempt(storage: DurableStorage, scope: KeyScope, launch: La
   const mayLackNotes = storage.isFailing && readNotes().length === 0;
   const attempt = attemptFor(launch, readNotes(), readRecords());
   const start = mayLackNotes ? launch.id : attempt.start;
-  const otherRecords = () => [...readRecords()].filter(([other]) => other !== start);
+  const otherRecords = () =>
+    [...readRecords()].filter(
+      ([other]) => other !== start && !isOtherCoursesRecord(other, readNotes(), launch),
+    );
   const isOther = ({ id, module }: Attempt) => id !== attempt.id || module !== attempt.module;
-  let noted: boolean | undefined;
+  let noted: AttemptState | undefined;
   return {
     start,
     /** The work that this attempt has left behind. */
     earlierWork: () =>
       start === 0 ? EMPTY_RECORD : recordOf(otherRecords().flatMap(([, record]) => listEntries(record))),
-    note(isUnconfirmed: boolean): void {
-      if (mayLackNotes || noted === isUnconfirmed) return;
-      noted = isUnconfirmed;
-      const note = { ...attempt, at: Math.max(attempt.at, Date.now()), isUnconfirmed };
+    note(state: AttemptState): void {
+      const isNoted = noted?.isUnconfirmed === state.isUnconfirmed && noted.isFailed === state.isFailed;
+      if (mayLackNotes || isNoted) return;
+      noted = state;
+      const note = { ...attempt, at: Math.max(attempt.at, Date.now()), ...state };
       write(keyOf('attempts'), JSON.stringify([...readNotes().filter(isOther), note]));
     },
-    /** Extends "Delete all" to the other attempts. */
+    /** Extends "Delete all" to the course's other attempts. */
     clearOthers(clearedAt: number): void {
       for (const [other, record] of otherRecords())
         write(keyOf('record', other), formatRecord(mergeRecords(record, { clearedAt, sections: {} })));

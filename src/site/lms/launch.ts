@@ -1,6 +1,11 @@
 /** The page that the LMS launches. It holds the SCORM session while the learner moves through the course in its frame. */
 import { parseRecord } from '../../course/record/format.ts';
-import { EMPTY_RECORD, sectionsWithNewWork } from '../../course/record/record.ts';
+import {
+  EMPTY_RECORD,
+  type LearnerRecord,
+  readSection,
+  sectionsWithNewWork,
+} from '../../course/record/record.ts';
 import { isInSummary, summarize, withSummary } from '../../course/record/summary.ts';
 import { SAVE_EVENT } from '../../widgets/ui/frame/unsaved.ts';
 import { localBackend } from '../../widgets/ui/record/backend.ts';
@@ -11,7 +16,8 @@ import { openDatabase } from './database.ts';
 import { DurableStorage } from './durable-storage.ts';
 import { browserStorage, installStorage, learnerScope, scopedStorage } from './learner-storage.ts';
 import { migrateOldKeys } from './old-keys.ts';
-import { sharePresenterKeys } from './presenter-keys.ts';
+import { placementOf } from './placement.ts';
+import { noteLaunch } from './presenter-keys.ts';
 import { type Course, shortCourseState } from './result.ts';
 import { findApiWindow, ScormSession } from './scorm.ts';
 import { createServerCheck } from './server-check.ts';
@@ -39,7 +45,10 @@ let page = session && isPage(session.lastPage) ? session.lastPage : home;
 // Without a student id, learners cannot be distinguished, so keep all data in memory only.
 const learner = session?.get('cmi.core.student_id') ?? '';
 const scope = learnerScope(learner, packageId, root);
-const local = learner ? browserStorage('localStorage') : undefined;
+const sharedStorage = browserStorage('localStorage');
+if (session && sharedStorage) noteLaunch(sharedStorage, scope.prefix);
+window.quorateKeyPrefix = learner ? scope.prefix : undefined;
+const local = learner ? sharedStorage : undefined;
 const tab = learner ? browserStorage('sessionStorage') : undefined;
 const durable = local && new DurableStorage(local, openDatabase(scope.prefix.trim()), scope.prefix);
 addEventListener('storage', (event) => event.storageArea === local && durable?.onStorageEvent(event));
@@ -93,13 +102,16 @@ async function report(): Promise<void> {
   pendingReports++;
   const reported = record;
   const saving = session.report(reported, page);
-  attempt?.note(session.isStatusUnconfirmed);
+  attempt?.note(session.state);
   hasSaveFailed = !(await saving);
-  attempt?.note(session.isStatusUnconfirmed);
+  attempt?.note(session.state);
   if (!hasSaveFailed) confirmedRecord = reported;
   pendingReports--;
   drawNotices();
 }
+
+/** The summary holds only the best exam, but a worse one can also make the attempt `failed`. */
+const resultsOf = (one: LearnerRecord) => `${summarize(one)} ${readSection(one, 'grades').size}`;
 
 let recordText = '';
 
@@ -114,9 +126,9 @@ function readRecord(): void {
     attempt?.clearOthers(record.clearedAt);
   }
   if (isKept('quorate.record ') && durable?.isCopied) savedRecord = record;
-  // Report only if the summary changed: an LMS commit blocks the page, so a refused one is not retried on every
+  // Report only if the results changed: an LMS commit blocks the page, so a refused one is not retried on every
   // write.
-  if (record === before || summarize(record) === summarize(before)) drawNotices();
+  if (record === before || resultsOf(record) === resultsOf(before)) drawNotices();
   else void report();
 }
 
@@ -126,17 +138,18 @@ frame.allow = 'fullscreen; clipboard-write';
 frame.addEventListener('load', () => {
   const path = frame.contentDocument?.location.pathname.slice(root.length) ?? '';
   if (isPage(path)) page = path;
-  sharePresenterKeys(local, scope);
   void report();
 });
 
 function openCourse(): void {
+  const id = session?.attemptId ?? 0;
   try {
-    if (durable) migrateOldKeys(durable, tab, scope, suspendData);
+    // An attempt with an id began after the packages that wrote the old keys.
+    if (durable) migrateOldKeys(durable, tab, scope, id === 0 ? suspendData : '');
   } catch {
     // Storage is full. The old keys stay for the next launch.
   }
-  const launch = { id: session?.attemptId ?? 0, module: scored.module, held: record, nowMs: Date.now() };
+  const launch = { id, ...placementOf(root, apiWindow), course: scored, held: record, nowMs: Date.now() };
   attempt = durable && openAttempt(durable, scope, launch);
   const start = attempt?.start ?? 0;
   scope.start = start;
@@ -192,7 +205,6 @@ setInterval(report, RETRY_MS);
 addEventListener('online', report);
 document.addEventListener('visibilitychange', () => {
   if (document.hidden) return;
-  sharePresenterKeys(local, scope);
   // Moodle's own listener, which ends its use of beacons, has to run first.
   setTimeout(report);
 });

@@ -13,6 +13,8 @@ declare global {
   interface Window {
     /** The learner's storage, which the launch page provides to the course pages in its frame. */
     quorateLearnerStorage?: LearnerStorage;
+    /** The key prefix of the learner that the page belongs to, if it is known. */
+    quorateKeyPrefix?: string | undefined;
     /** Path of the package on the LMS, without the last slash. */
     quorateRoot?: string;
     /** Whether the SCORM package covers one module rather than the whole course. */

@@ -4,14 +4,9 @@ import { withImported } from '../../course/record/import.ts';
 import { EMPTY_RECORD } from '../../course/record/record.ts';
 import { summarize } from '../../course/record/summary.ts';
 import { type KeyScope, keysOf, type ListableStorage, scopedKey } from './learner-storage.ts';
+import { moodleActivity } from './placement.ts';
 
 const RECORD = 'quorate.record ';
-
-/**
- * Extracts the part of a Moodle package path that identifies the activity. In that path, the first number names the
- * activity and the second counts its uploads.
- */
-const moodleActivity = (root: string) => /^(.*\/\d+)\/mod_scorm\/content\/\d+\/$/.exec(root)?.[1];
 
 interface OldRecord {
   readonly root: string;
@@ -55,8 +50,8 @@ function mergeRecords(own: string | null, old: string): string | undefined {
 
 /**
  * Migrates the learner's old records to this package's key. Records of this package are moved. If there are none,
- * records of unknown origin are copied, each by one package only. Throws when storage is full, and leaves the
- * remaining keys for the next launch.
+ * records of unknown origin are copied, each by one package only, and only if `suspendData` shows that the learner
+ * used an old package here. Throws when storage is full, and leaves the remaining keys for the next launch.
  */
 export function migrateOldKeys(
   local: ListableStorage,
@@ -68,7 +63,7 @@ export function migrateOldKeys(
   // After the first launch, the suspend data no longer comes from an old record.
   const isFirstLaunch = local.getItem(key) === null;
   const all = oldRecords(local, scope, isFirstLaunch ? suspendData : '');
-  const takesUnknown = isFirstLaunch && all.every(({ owner }) => owner !== 'this');
+  const takesUnknown = isFirstLaunch && suspendData !== '' && all.every(({ owner }) => owner !== 'this');
   for (const { root, text, owner } of all) {
     const oldKey = scope.prefix + RECORD + root;
     const copiedKey = `${scope.prefix}quorate.copied ${JSON.stringify(root)}`;

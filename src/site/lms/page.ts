@@ -4,13 +4,15 @@ import { toLang } from '../../i18n/language.ts';
 import { BASE_PLACEHOLDER } from '../build/placeholder.ts';
 import { hostingTexts } from '../hosting-texts.ts';
 import { browserStorage, installStorage, type LearnerStorage, scopedStorage } from './learner-storage.ts';
-import { withPresenterKeys } from './presenter-keys.ts';
+import { claimDeck, isDeckPath, noteOpening, withPresenterKeys } from './presenter-keys.ts';
 
 const root = new URL(
   '..',
   document.currentScript instanceof HTMLScriptElement ? document.currentScript.src : '',
 );
 window.quorateRoot = root.pathname.slice(0, -1);
+
+const sharedStorage = browserStorage('localStorage');
 
 function launchPageStorage(): LearnerStorage | undefined {
   try {
@@ -34,13 +36,18 @@ function tabStorage(): LearnerStorage {
   const scope = { root: root.pathname, packageId: root.pathname.slice(0, -1) };
   const inTab = (prefix: string) => scopedStorage(browserStorage('sessionStorage'), { ...scope, prefix });
   const local = inTab('quorate.tab ');
-  const isDeck = /\/presenter\/(deck|modules|webinar)\/index\.html$/.test(location.pathname);
-  return { localStorage: isDeck ? withPresenterKeys(local) : local, sessionStorage: inTab('') };
+  const owner = sharedStorage && isDeckPath(location.pathname) ? claimDeck(sharedStorage, local) : undefined;
+  window.quorateKeyPrefix = owner;
+  return {
+    localStorage: sharedStorage && owner ? withPresenterKeys(local, sharedStorage, owner) : local,
+    sessionStorage: inTab(''),
+  };
 }
 
 const launchStorage = launchPageStorage();
 installStorage(launchStorage ?? tabStorage());
 if (launchStorage) window.quorateIsModulePackage = parent.quorateIsModulePackage === true;
+if (launchStorage) window.quorateKeyPrefix = parent.quorateKeyPrefix;
 if (launchStorage) window.quorateRestartedAt = parent.quorateRestartedAt ?? 0;
 
 /**
@@ -55,15 +62,31 @@ function withFileName(href: string): string {
   return url.href;
 }
 
-function completeLink({ target }: Event): void {
-  const link = target instanceof Element ? target.closest('a') : null;
-  if (link?.origin === root.origin && link.pathname.endsWith('/')) link.href = withFileName(link.href);
+function prepareDeck(href: string | URL): void {
+  const url = new URL(href, location.href);
+  if (sharedStorage && window.quorateKeyPrefix && url.origin === root.origin && isDeckPath(url.pathname))
+    noteOpening(sharedStorage, window.quorateKeyPrefix);
 }
+
+function prepareLink(event: MouseEvent): void {
+  const link = event.target instanceof Element ? event.target.closest('a') : null;
+  if (link?.origin !== root.origin) return;
+  if (link.pathname.endsWith('/')) link.href = withFileName(link.href);
+  const hasNewTabKey = event.ctrlKey || event.metaKey || event.shiftKey;
+  const isNewTab = event.type === 'click' ? link.target === '_blank' || hasNewTabKey : event.button === 1;
+  if (isNewTab || event.type === 'contextmenu') prepareDeck(link.href);
+}
+
+const openWindow = window.open.bind(window);
+window.open = (href = '', ...options) => {
+  prepareDeck(href);
+  return openWindow(href, ...options);
+};
 
 window.quorateOpen = (href) => location.assign(withFileName(href));
 
-for (const type of ['click', 'auxclick', 'contextmenu'])
-  addEventListener(type, completeLink, { capture: true });
+for (const type of ['click', 'auxclick', 'contextmenu'] as const)
+  addEventListener(type, prepareLink, { capture: true });
 
 // Open external links in a new tab, because other sites usually refuse to load in a frame.
 addEventListener('click', ({ target }) => {

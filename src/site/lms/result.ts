@@ -7,7 +7,7 @@ import {
   type ModuleOutline,
   PASS_PERCENT,
 } from '../../course/record/progress.ts';
-import { type LearnerRecord, readEntry } from '../../course/record/record.ts';
+import { type LearnerRecord, readEntry, readSection, writtenAt } from '../../course/record/record.ts';
 import { bestExam, hasReadAll } from '../../course/record/standing.ts';
 import { isInterimScore } from './resend.ts';
 
@@ -43,10 +43,17 @@ interface Result {
   readonly score?: number;
 }
 
-function examResult(record: LearnerRecord): Result {
+/**
+ * An exam that was failed before `since` belongs to an earlier attempt. Reporting it would end the current one at
+ * once.
+ */
+function examResult(record: LearnerRecord, since: number): Result {
   const exam = bestExam(record);
   if (exam?.isPassed) return { status: 'passed', score: exam.percent };
-  return { status: exam ? 'failed' : 'incomplete' };
+  const isFailed = [...readSection(record, 'grades').keys()].some(
+    (id) => writtenAt(record, 'grades', id) >= since,
+  );
+  return { status: isFailed ? 'failed' : 'incomplete' };
 }
 
 /**
@@ -79,24 +86,31 @@ function shortCourseResult(record: LearnerRecord, course: Course): Result {
   return unread.length === 0 && score !== undefined ? { status: 'passed', score } : { status: 'incomplete' };
 }
 
-function resultOf(record: LearnerRecord, course: Course): Result {
+function resultOf(record: LearnerRecord, course: Course, since: number): Result {
   if (course.module) return moduleResult(record, course.module);
-  return course.completion === 'short-course' ? shortCourseResult(record, course) : examResult(record);
+  return course.completion === 'short-course' ? shortCourseResult(record, course) : examResult(record, since);
 }
+
+const isCompleted = (record: LearnerRecord, course: Course) =>
+  course.completion === 'reading' && hasReadAll(record, course.lessons);
+
+/** Whether a record earns `passed` or `completed`. */
+export const earnsCredit = (record: LearnerRecord, course: Course) =>
+  resultOf(record, course, 0).status === 'passed' || isCompleted(record, course);
 
 /**
  * Returns the status and score elements to send: only those that improve on the LMS's current values, which
- * `readLmsValue` provides, or that replace an interim score.
+ * `readLmsValue` provides, or that replace an interim score. `since` is when the attempt began.
  */
 export function improvedResultValues(
   record: LearnerRecord,
   course: Course,
   readLmsValue: (element: string) => string,
+  since = 0,
 ): CmiValues {
-  const result = resultOf(record, course);
+  const result = resultOf(record, course, since);
   const isPassed = result.status === 'passed';
-  const isRead = course.completion === 'reading' && hasReadAll(record, course.lessons);
-  const status = isRead && !isPassed ? 'completed' : result.status;
+  const status = isCompleted(record, course) && !isPassed ? 'completed' : result.status;
   const gain = STATUSES.indexOf(status) - STATUSES.indexOf(readLmsValue('cmi.core.lesson_status'));
   const score = result.score === undefined ? undefined : Math.round(result.score * 100) / 100;
   const held = Number(readLmsValue('cmi.core.score.raw'));

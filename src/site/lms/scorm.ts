@@ -8,6 +8,7 @@
 import { isObject, parseJson } from '../../course/base/json.ts';
 import { EMPTY_RECORD, type LearnerRecord } from '../../course/record/record.ts';
 import { summarize } from '../../course/record/summary.ts';
+import type { AttemptState } from './attempts.ts';
 import { interimValue, respell } from './resend.ts';
 import { type CmiValues, type Course, improvedResultValues } from './result.ts';
 import type { ServerCheck, ServerState } from './server-check.ts';
@@ -124,12 +125,15 @@ export class ScormSession {
     return this.get('cmi.core.lesson_location').replace(/^\.\/|\?attempt=\d+$/g, '');
   }
 
-  /** Whether the LMS has yet to confirm a pass, a completion, or that the attempt has begun. */
-  get isStatusUnconfirmed(): boolean {
+  get state(): AttemptState {
     try {
-      return (this.#result()['cmi.core.lesson_status'] ?? 'failed') !== 'failed';
+      const unconfirmed = this.#result()['cmi.core.lesson_status'];
+      return {
+        isUnconfirmed: (unconfirmed ?? 'failed') !== 'failed',
+        isFailed: (unconfirmed ?? this.get('cmi.core.lesson_status')) === 'failed',
+      };
     } catch {
-      return true;
+      return { isUnconfirmed: true, isFailed: false };
     }
   }
 
@@ -179,7 +183,7 @@ export class ScormSession {
     const read = (element: string) => this.#unconfirmed.get(element) ?? this.get(element);
     return {
       ...Object.fromEntries(unconfirmed),
-      ...improvedResultValues(this.#latest.record, this.#options.course, read),
+      ...improvedResultValues(this.#latest.record, this.#options.course, read, this.attemptId),
     };
   }
 

@@ -1,67 +1,36 @@
 /** Resets and new attempts, over several launches. After either, the LMS is empty. */
-import { IDBFactory } from 'fake-indexeddb';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { formatRecord, parseRecord } from '../../../../src/course/record/format.ts';
-import { clearRecord, EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
+import { formatRecord } from '../../../../src/course/record/format.ts';
+import { clearRecord, EMPTY_RECORD } from '../../../../src/course/record/record.ts';
 import { summarize } from '../../../../src/course/record/summary.ts';
 import { CORE_LESSONS, COURSE } from '../../../../src/site/course/course-map.ts';
-import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
 import { RESEND_LIMIT_MS } from '../../../../src/site/lms/attempts.ts';
-import { openDatabase } from '../../../../src/site/lms/database.ts';
 import { stubProperty } from '../../support/dom.ts';
-import { exported, launch, notices, prepareWindow, RECORD_KEY, save, wait } from './launch-page.ts';
-import { graded, SCORE, STATUS } from './test-lms.ts';
-
-const EMPTY_LMS = {};
-const AFRESH = ['incomplete', undefined, ['afresh']];
-const UNTOUCHED = ['incomplete', undefined, []];
-
-const lessons = (list) => list.map(({ id }) => ['lessons', id, true]);
-const quiz = (name, percent) => ['scores', name, { right: percent / 10, total: 10 }];
-const exam = (percent, isPassed = true) => [['grades', `${percent}`, { finishedAt: 1, percent, isPassed }]];
-function moduleWork(name, percent) {
-  const outline = moduleOutline(COURSE.find(({ id }) => id === name));
-  const labs = outline.lessons.flatMap(({ labs }) => labs);
-  const done = { finishedAt: 1, hints: 0, solutions: 0 };
-  return [quiz(outline.slug, percent), ...labs.map(({ id }) => ['labs', id, done])];
-}
-const withWork = (record, work) => work.reduce((all, entry) => withEntry(all, ...entry, Date.now()), record);
-const stored = () => parseRecord(localStorage.getItem(RECORD_KEY) ?? '').record ?? EMPTY_RECORD;
-const work = (entries) => save(withWork(stored(), entries));
-const stateOf = ({ values }) => [values[STATUS], values[SCORE], notices()];
-
-const newBrowser = () => ({
-  localStorage: new Storage(),
-  sessionStorage: new Storage(),
-  indexedDB: new IDBFactory(),
-});
-let browser = newBrowser();
-
-/** Closes the course, logs in again, which clears `localStorage`, and launches a package. */
-async function open(values, options = {}) {
-  dispatchEvent(new Event('pagehide'));
-  await wait();
-  for (const target of [window, document])
-    for (const call of target.addEventListener.mock.calls) target.removeEventListener(...call);
-  // Clearing the timers also sets the clock back.
-  const now = Date.now();
-  vi.clearAllTimers();
-  vi.setSystemTime(now + 1000);
-  const used = options.browser ?? browser;
-  used.localStorage.clear();
-  for (const [name, value] of Object.entries(used)) vi.stubGlobal(name, value);
-  return launch(values, options);
-}
-
-async function pass(options = {}, entries = exam(90)) {
-  const server = await open(EMPTY_LMS, options);
-  await work(entries);
-  return server;
-}
+import { exported, notices, prepareWindow, save, wait } from './launch-page.ts';
+import {
+  AFRESH,
+  browser,
+  changeBrowser,
+  EMPTY_LMS,
+  exam,
+  lessons,
+  moduleWork,
+  newBrowser,
+  open,
+  pass,
+  quiz,
+  seedDatabase,
+  stateOf,
+  stored,
+  UNTOUCHED,
+  withWork,
+  work,
+} from './launches.ts';
+import { graded, STATUS } from './test-lms.ts';
 
 beforeEach(() => {
   prepareWindow();
-  browser = newBrowser();
+  changeBrowser();
 });
 
 const ALL_LESSONS = lessons(COURSE.flatMap((module) => module.lessons));
@@ -121,12 +90,14 @@ describe('after the login has expired', () => {
     expect(stateOf(await open(EMPTY_LMS))).toEqual(AFRESH);
   });
 
-  it.each([
-    ['a better score', exam(95), exam(80)],
-    ['a failed exam', exam(50, false), []],
-  ])('%s does not outlast a reset', async (_, entries, before) => {
-    await unconfirmed(entries, before);
+  it('a better score does not outlast a reset', async () => {
+    await unconfirmed(exam(95), exam(80));
     expect(stateOf(await open(EMPTY_LMS))).toEqual(AFRESH);
+  });
+
+  it('a failed exam is not reported to a reset course', async () => {
+    await unconfirmed(exam(50, false));
+    expect(stateOf(await open(EMPTY_LMS))).toEqual(UNTOUCHED);
   });
 
   it('a launch of which the LMS saved nothing continues', async () => {
@@ -136,6 +107,54 @@ describe('after the login has expired', () => {
       UNTOUCHED,
       '{"lessons":{"L1.1":true}}',
     ]);
+  });
+});
+
+describe('after a failed exam', () => {
+  const FAILED = ['failed', undefined, []];
+  const fail = (options = {}) => pass(options, [...lessons([{ id: 'L1.1' }]), ...exam(50, false)]);
+
+  it('a new attempt keeps the progress, and stays incomplete until the next exam', async () => {
+    expect(stateOf(await fail())).toEqual(FAILED);
+    const second = await open(EMPTY_LMS);
+    expect(stateOf(second)).toEqual(UNTOUCHED);
+    expect(second.values['cmi.suspend_data']).toContain('L1.1');
+    expect(stateOf(await open(second.values, { browser: newBrowser() }))).toEqual(UNTOUCHED);
+    const resumed = await open(second.values);
+    expect(stateOf(resumed)).toEqual(UNTOUCHED);
+    await work(exam(40, false));
+    expect(stateOf(resumed)).toEqual(FAILED);
+
+    const third = await open(EMPTY_LMS);
+    expect(stored().sections.lessons).toHaveProperty(['L1.1']);
+    await work(exam(80));
+    expect(stateOf(third)).toEqual(['passed', '80', []]);
+    expect(stateOf(await open(EMPTY_LMS))).toEqual(AFRESH);
+  });
+
+  it('the progress is kept however long the learner waits, and after a review', async () => {
+    const { values } = await fail();
+    await open({ ...values, 'cmi.core.lesson_mode': 'review' });
+    vi.setSystemTime(Date.now() + 2 * RESEND_LIMIT_MS);
+    expect(stateOf(await open(EMPTY_LMS))).toEqual(UNTOUCHED);
+    expect(stored().sections.lessons).toHaveProperty(['L1.1']);
+  });
+
+  it.each([
+    ['pass', {}, exam(90)],
+    ['completion', { completion: 'reading' }, ALL_LESSONS],
+  ])('a later %s that the LMS never got does not reach a reset course', async (_, options, entries) => {
+    const server = await fail(options);
+    server.login++;
+    await work(entries);
+    vi.setSystemTime(Date.now() + RESEND_LIMIT_MS);
+    expect(stateOf(await open(EMPTY_LMS, options))).toEqual(AFRESH);
+  });
+
+  it('a reset during the next attempt starts afresh', async () => {
+    await fail();
+    await open(EMPTY_LMS);
+    expect(stateOf(await open(EMPTY_LMS))).toEqual(AFRESH);
   });
 });
 
@@ -197,18 +216,14 @@ describe('the packages of two modules', () => {
   it('continue in a second browser', async () => {
     const first = await pass(M5, both(90));
     const second = await open(EMPTY_LMS, M7);
-    browser = newBrowser();
+    changeBrowser();
     await open(first.values, M5);
     expect(stateOf(await open(second.values, M7))).toEqual(['passed', '95', []]);
   });
 });
 
 describe('data of a package that took no notes', () => {
-  const key = 'quorate.lms "learner-1" quorate.record quorate-en/';
-  async function inBrowser(record) {
-    vi.stubGlobal('indexedDB', browser.indexedDB);
-    await openDatabase('quorate.lms "learner-1"').write(new Map([[key, formatRecord(record)]]));
-  }
+  const inBrowser = (record) => seedDatabase({ 'quorate.record quorate-en/': formatRecord(record) });
 
   it('is sent to the attempt that the LMS still holds, but not again after a reset', async () => {
     await inBrowser(graded(90, true));

@@ -8,6 +8,7 @@ import { lms } from './test-lms.ts';
 
 export const LESSON = 'en/zfs/pools/index.html';
 export const RECORD_KEY = 'quorate.record /';
+export const recordKey = () => `quorate.record ${window.quorateRoot}/`;
 const SITE = new Map(['en/index.html', LESSON].map((path) => [path, Buffer.from('')]));
 
 export const notices = () => [...document.querySelectorAll('.notice:not([hidden])')].map(({ id }) => id);
@@ -24,10 +25,21 @@ export async function wait(ms = 0) {
   }
 }
 
-/** Opens a package while the LMS holds the `stored` values. Returns the LMS's server. */
+/**
+ * Opens a package at the path `root` while the LMS holds the `stored` values. `course` is the id of a Moodle course.
+ * Returns the LMS's server.
+ */
 export async function launch(
   stored = {},
-  { hasApi = true, isRefusing = false, completion = 'exam', id = 'quorate', module = '' } = {},
+  {
+    hasApi = true,
+    isRefusing = false,
+    completion = 'exam',
+    id = 'quorate',
+    module = '',
+    root = '/',
+    course = '',
+  } = {},
 ) {
   const scorm = { ...scormOptions({ id, completion }), module: namedModules(module ? [module] : [])[0] };
   const html = String(scormPackage(SITE, { ...scorm, lang: 'en' }).get('launch.html'));
@@ -35,8 +47,10 @@ export async function launch(
   vi.stubGlobal('API', hasApi ? runtime() : undefined);
   if (isRefusing) server.login++;
   vi.stubGlobal('fetch', async () => (server.isDown ? refuse() : { ok: true, text: async () => html }));
-  history.replaceState(null, '', '/launch.html');
+  history.replaceState(null, '', `${root}launch.html`);
   document.body.replaceWith(new DOMParser().parseFromString(html.replace(/<script.*/, ''), 'text/html').body);
+  if (course) document.body.className = `format-topics path-mod-scorm course-${course} context-9`;
+  vi.stubEnv('BASE_URL', root);
   vi.resetModules();
   await import('../../../../src/site/lms/launch.ts');
   await wait(10_000);
@@ -45,7 +59,7 @@ export async function launch(
 
 /** Saves a record as a page of the course does. */
 export function save(record) {
-  window.quorateLearnerStorage.localStorage.setItem(RECORD_KEY, formatRecord(record));
+  window.quorateLearnerStorage.localStorage.setItem(recordKey(), formatRecord(record));
   return wait();
 }
 
@@ -58,6 +72,12 @@ export async function exported(button = 'export') {
 
 export function prepareWindow() {
   vi.stubGlobal('indexedDB', new IDBFactory());
-  for (const name of ['quorateRoot', 'quorateIsModulePackage', 'quorateLearnerStorage', 'quorateRestartedAt'])
+  for (const name of [
+    'quorateRoot',
+    'quorateIsModulePackage',
+    'quorateLearnerStorage',
+    'quorateRestartedAt',
+    'quorateKeyPrefix',
+  ])
     vi.stubGlobal(name, undefined);
 }

@@ -64,13 +64,14 @@ describe('keys that contain the path', () => {
     const suspendData = summarize(recordWith('y'));
     expect(launch(local, '/p/3/', { suspendData })).toEqual(['y']);
     expect(launch(local, '/p/3/', { suspendData })).toEqual(['y']);
-    expect(launch(local, '/p/4/', { id: 'quorate-en' })).toEqual(['x']);
+    expect(launch(local, '/p/4/', { id: 'quorate-en', suspendData: '{}' })).toEqual(['x']);
   });
 
-  it('of unknown origin go to one package, and remain for the one that wrote them', () => {
+  it('of unknown origin go to one package that the learner has begun, and remain for the one that wrote them', () => {
     const local = fakeStorage(oldRecord('/p/1/', 'x'));
-    expect(launch(local, '/p/2/')).toEqual(['x']);
-    expect(launch(local, '/p/3/', { id: 'other-de' })).toEqual([]);
+    expect(launch(local, '/p/9/', { id: 'new-de' })).toEqual([]);
+    expect(launch(local, '/p/2/', { suspendData: '{}' })).toEqual(['x']);
+    expect(launch(local, '/p/3/', { id: 'other-de', suspendData: '{}' })).toEqual([]);
     expect(launch(local, '/p/1/', { id: 'quorate-en' })).toEqual(['x']);
   });
 
