@@ -69,21 +69,31 @@ test('with the server stopped, the copy runs a lesson, search, a lab and a quiz'
   expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
 });
 
-test('an update is announced, survives a broken download and leaves an open lab alone', async ({
+test('an update is announced, replaces the guides at once, survives a broken download and leaves an open lab alone', async ({
   page,
   context,
   serve,
 }) => {
   let site: SiteFiles = readArchive('site');
   let isBroken = true;
+  let isDown = false;
   const first = site;
-  const { origin } = await serve((path) =>
-    site !== first && isBroken && path.endsWith('.bin')
-      ? fileOf(site, path)?.subarray(0, 1e6)
-      : fileOf(site, path),
+  const { origin } = await serve(
+    (path) =>
+      site !== first && isBroken && path.endsWith('.bin')
+        ? fileOf(site, path)?.subarray(0, 1e6)
+        : fileOf(site, path),
+    (_request, response) => isDown && Boolean(response.destroy()),
   );
   await save(page, `${origin}/`, 'en');
   site = nextVersion(site);
+
+  await page.goto(`${origin}/en/how-to/node-down/`);
+  await expect(page.locator('main[data-next]')).toBeVisible();
+  isDown = true;
+  await page.reload();
+  await expect(page.locator('main:not([data-next]) [data-outdated-guide]')).toBeVisible();
+  isDown = false;
 
   const lab = await context.newPage();
   await lab.goto(`${origin}/en/${LAB}`);

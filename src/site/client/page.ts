@@ -42,6 +42,6 @@ for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-keep-fra
 }
 if (location.hash.includes('section=')) void loadSections().then((module) => module.showLinkedSection());
 
-// Check for an update of the offline copy. The check fails without a network, which is ignored.
+// Check for an update of the offline copy. A failed download of the script is ignored.
 if (navigator.serviceWorker?.controller)
-  import('../offline/update-notice.ts').then(({ announceUpdate }) => announceUpdate()).catch(() => {});
+  import('../offline/update-notice.ts').then(({ watchForUpdate }) => watchForUpdate()).catch(() => {});

@@ -1,6 +1,10 @@
-/** Serves the saved offline copies. It has no list of files and never updates a copy: the learner decides when. */
-import { LANGUAGES, languageFolder } from '../../i18n/language.ts';
+/**
+ * Serves the saved offline copies. It has no list of files and never updates a copy: the learner decides when. Until
+ * then, the guides come from the server.
+ */
+import { LANGUAGES, type Lang, languageFolder } from '../../i18n/language.ts';
 import { OfflineCopies } from '../../widgets/study/offline/copies.ts';
+import { currentData, currentGuide, isGuide } from './guides.ts';
 
 interface WorkerEvent {
   readonly request: Request;
@@ -31,16 +35,21 @@ async function install(): Promise<void> {
   for (const lang of LANGUAGES) await copies.save(lang, catalog[lang]);
 }
 
-async function savedFile(url: URL): Promise<Response | undefined> {
-  const path = url.pathname.slice(new URL(root).pathname.length);
+async function savedFile(url: URL, path: string): Promise<Response | undefined> {
   if (url.pathname.endsWith('/')) return copies.match(`${path}index.html`);
   const file = await copies.match(path);
   if (file || !(await copies.match(`${path}/index.html`))) return file;
   return Response.redirect(`${root}${path}/${url.search}`);
 }
 
-async function respond(request: Request): Promise<Response> {
-  const saved = await savedFile(new URL(request.url));
+/** `check` is the check for updates that each page's request starts. */
+async function respond(request: Request, check: Promise<Lang[]> | undefined): Promise<Response> {
+  const url = new URL(request.url);
+  const path = url.pathname.slice(new URL(root).pathname.length);
+  const saved = await savedFile(url, path);
+  if (saved?.ok && check && isGuide(path)) return currentGuide(copies, path, saved, check);
+  const page = request.referrer.startsWith(root) ? request.referrer.slice(root.length) : '';
+  if (saved && path.endsWith('.json') && isGuide(page)) return currentData(copies, page, path, saved);
   if (saved) return saved;
   try {
     return await fetch(request);
@@ -55,10 +64,16 @@ async function respond(request: Request): Promise<Response> {
 
 self.addEventListener('install', (event) => event.waitUntil(install()));
 self.addEventListener('message', (event) => event.waitUntil(self.skipWaiting()));
-self.addEventListener('activate', (event) =>
-  event.waitUntil(Promise.all([caches.delete(LEGACY_CACHE), self.clients.claim()])),
-);
+self.addEventListener('activate', (event) => {
+  // Requests wait for the activation, so it must not wait for the server.
+  copies.checkForUpdates().catch(() => {});
+  event.waitUntil(Promise.all([caches.delete(LEGACY_CACHE), self.clients.claim()]));
+});
 self.addEventListener('fetch', (event) => {
-  const { method, url } = event.request;
-  if (method === 'GET' && url.startsWith(root)) event.respondWith(respond(event.request));
+  const { method, mode, url } = event.request;
+  if (method !== 'GET' || !url.startsWith(root)) return;
+  const check = mode === 'navigate' ? copies.checkForUpdates() : undefined;
+  // The check fails without a network.
+  if (check) event.waitUntil(check.catch(() => {}));
+  event.respondWith(respond(event.request, check));
 });

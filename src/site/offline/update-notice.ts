@@ -1,6 +1,8 @@
-import { outdatedLanguages, siteCopies } from '../../widgets/study/offline/manage.ts';
+import { outdatedLanguages } from '../../widgets/study/offline/copies.ts';
+import { siteCopies } from '../../widgets/study/offline/manage.ts';
 import { readSessionStorage, writeSessionStorage } from '../../widgets/ui/browser/web-storage.ts';
 
+/** Holds the versions whose notice was dismissed in this tab. */
 const DISMISSED = 'quorate-update-dismissed';
 
 /**
@@ -10,17 +12,35 @@ const DISMISSED = 'quorate-update-dismissed';
 const QUIET_PAGE =
   /\/(labs\/[^/]+|drills(\/.+)?|exam\/final|presenter\/\w+|assignment(\/task)?|exercise|trainer\/results|offline)\/$/;
 
-/** Shows a notice if a newer version of a saved offline copy is available. */
-export async function announceUpdate(): Promise<void> {
+/** The versions that would replace the outdated copies; empty if there are none or the server cannot be reached. */
+async function offeredVersions(): Promise<string> {
+  const copies = siteCopies();
+  try {
+    const catalog = await copies.fetchCatalog();
+    return outdatedLanguages(await copies.savedVersions(), catalog)
+      .map((lang) => catalog[lang].version)
+      .join();
+  } catch {
+    return '';
+  }
+}
+
+/** Shows a notice once a newer version of a saved offline copy is available, also on a page that stays open. */
+export function watchForUpdate(): void {
   const notice = document.querySelector<HTMLElement>('[data-update-notice]');
-  if (!notice || QUIET_PAGE.test(location.pathname) || readSessionStorage(DISMISSED)) return;
+  if (!notice || QUIET_PAGE.test(location.pathname)) return;
   // In a SCORM package, the service worker belongs to the LMS.
   if ('quorateRoot' in window) return;
-  const copies = siteCopies();
-  if (outdatedLanguages(await copies.savedVersions(), await copies.fetchCatalog()).length === 0) return;
-  notice.hidden = false;
+  let offered = '';
+  const check = async () => {
+    offered = (await offeredVersions()) || offered;
+    notice.hidden = offered === '' || offered === readSessionStorage(DISMISSED);
+  };
   notice.querySelector('button')?.addEventListener('click', () => {
     notice.hidden = true;
-    writeSessionStorage(DISMISSED, 'yes');
+    writeSessionStorage(DISMISSED, offered);
   });
+  addEventListener('online', check);
+  document.addEventListener('visibilitychange', () => document.hidden || check());
+  void check();
 }

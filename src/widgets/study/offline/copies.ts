@@ -2,7 +2,7 @@
  * Stores offline copies of the site in the Cache API, with one cache per language and version. Both the pages and the
  * service worker use this class.
  */
-import type { Lang } from '../../../i18n/language.ts';
+import { LANGUAGES, type Lang } from '../../../i18n/language.ts';
 import { CATALOG_PATH, type Catalog, type Offer, unpack } from './pack.ts';
 
 /**
@@ -11,7 +11,14 @@ import { CATALOG_PATH, type Catalog, type Offer, unpack } from './pack.ts';
  */
 const MARKER = 'offline/in-use';
 
+/** The cache entry that marks a copy for which the server has offered another version. */
+const OUTDATED_MARKER = 'offline/outdated';
+
 export type Versions = Readonly<Partial<Record<Lang, string>>>;
+
+export function outdatedLanguages(saved: Versions, catalog: Catalog): Lang[] {
+  return LANGUAGES.filter((lang) => saved[lang] !== undefined && saved[lang] !== catalog[lang].version);
+}
 
 export class OfflineCopies {
   /** The absolute URL of the site's root. */
@@ -28,6 +35,30 @@ export class OfflineCopies {
   async savedVersions(): Promise<Versions> {
     const names = await this.#namesInUse();
     return Object.fromEntries(names.reverse().map((name) => name.split(' ').slice(-2)));
+  }
+
+  /** Asks the server which copies are outdated, and marks them for the time when it cannot be reached. */
+  async checkForUpdates(): Promise<Lang[]> {
+    const catalog = await this.fetchCatalog();
+    // A download or removal holds the lock. It makes the marks unnecessary, and a page must not wait for it.
+    return navigator.locks.request(this.#prefix(), { ifAvailable: true }, async (lock) => {
+      const saved = await this.savedVersions();
+      const outdated = outdatedLanguages(saved, catalog);
+      for (const lang of LANGUAGES.filter((one) => lock && saved[one])) {
+        const cache = await caches.open(`${this.#prefix(lang)}${saved[lang]}`);
+        const marker = this.root + OUTDATED_MARKER;
+        // If storage is full, the answer still holds for this page.
+        if (outdated.includes(lang)) await cache.put(marker, new Response()).catch(() => {});
+        else await cache.delete(marker);
+      }
+      return outdated;
+    });
+  }
+
+  /** Whether the last check that reached the server found a language's copy outdated. */
+  async isKnownOutdated(lang: Lang): Promise<boolean> {
+    const cacheName = `${this.#prefix(lang)}${(await this.savedVersions())[lang]}`;
+    return (await caches.match(this.root + OUTDATED_MARKER, { cacheName })) !== undefined;
   }
 
   /**

@@ -1,15 +1,11 @@
 /** Saves, updates and removes the site's offline copies. This code runs in the page, not in the service worker. */
 
-import { LANGUAGES, type Lang } from '../../../i18n/language.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { requestPersistence } from '../../ui/browser/persist.ts';
-import { OfflineCopies, type Versions } from './copies.ts';
+import { OfflineCopies, outdatedLanguages, type Versions } from './copies.ts';
 import type { Catalog } from './pack.ts';
 
 export const siteCopies = () => new OfflineCopies(new URL(import.meta.env.BASE_URL, location.href).href);
-
-export function outdatedLanguages(saved: Versions, catalog: Catalog): Lang[] {
-  return LANGUAGES.filter((lang) => saved[lang] !== undefined && saved[lang] !== catalog[lang].version);
-}
 
 /**
  * Returns the languages to download: `lang` and every language whose copy is outdated. They must be updated together,

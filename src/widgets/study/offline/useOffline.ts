@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
-import type { Versions } from './copies.ts';
-import { languagesToLoad, outdatedLanguages, removeCopy, saveCopy, siteCopies } from './manage.ts';
+import { outdatedLanguages, type Versions } from './copies.ts';
+import { languagesToLoad, removeCopy, saveCopy, siteCopies } from './manage.ts';
 import type { Catalog } from './pack.ts';
 
 export interface CopyState {
