@@ -60,17 +60,30 @@ export function drillResult(record: LearnerRecord, drillId: string): DrillResult
   return { ...result, isUnaided: hasOnlyOwnDebrief && Boolean(help.undos || help.resets) };
 }
 
+/** The kinds of solved drills. Each solved drill is of exactly one. */
+export const SOLVED_KINDS = ['unaided', 'helped', 'harm', 'unrecorded'] as const;
+
+/** Only stored results have the last two kinds: up to 1.1.0, harm did not prevent solving, and 0.2 recorded no help. */
+function solvedKind({ isHarmless, isUnaided }: DrillResult): (typeof SOLVED_KINDS)[number] {
+  if (!isHarmless) return 'harm';
+  if (isUnaided === undefined) return 'unrecorded';
+  return isUnaided ? 'unaided' : 'helped';
+}
+
 /**
- * Counts the solved drills, and among them those solved unaided, with help, and with the cause correctly `named`. Old
- * results that did not record help count as neither unaided nor helped. `unaided` and `named` leave out results with
- * harm, which any harmless repeat replaces.
+ * Counts the solved drills, each of the `SOLVED_KINDS` among them, and those with the cause correctly `named`. `named`
+ * leaves out results with harm, which any harmless repeat replaces.
  */
 export function drillTally(record: LearnerRecord, drillIds: readonly string[]) {
-  const solved = drillIds.map((id) => drillResult(record, id)).filter((result) => result?.isSolved);
+  const solved = drillIds.flatMap((id) => drillResult(record, id) ?? []).filter(({ isSolved }) => isSolved);
+  const count = (kind: (typeof SOLVED_KINDS)[number]) =>
+    solved.filter((result) => solvedKind(result) === kind).length;
   return {
     solved: solved.length,
-    unaided: solved.filter((result) => result?.isHarmless && result.isUnaided).length,
-    helped: solved.filter((result) => result?.isUnaided === false).length,
-    named: solved.filter((result) => result?.isHarmless && result.isCauseRight).length,
+    unaided: count('unaided'),
+    helped: count('helped'),
+    harm: count('harm'),
+    unrecorded: count('unrecorded'),
+    named: solved.filter(({ isHarmless, isCauseRight }) => isHarmless && isCauseRight).length,
   };
 }

@@ -6,7 +6,7 @@ import { Circle, CircleCheck, Shuffle } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { parseCase } from '../../../course/drill/case-number.ts';
 import type { TicketSummary } from '../../../course/drill/tickets.ts';
-import { drillTally } from '../../../course/record/drills.ts';
+import { drillTally, SOLVED_KINDS } from '../../../course/record/drills.ts';
 import type { LearnerRecord } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -33,7 +33,7 @@ function TicketCard({ lang, ticket, record, isLoaded }: CardProps) {
   const { id, title, teaser, drills } = ticket;
   const tally = drillTally(record, drills);
   const { solved } = tally;
-  const details = (['unaided', 'helped', 'named'] as const)
+  const details = ([...SOLVED_KINDS, 'named'] as const)
     .filter((kind) => tally[kind] > 0)
     .map((kind) => text(`tally.${kind}`, { count: tally[kind] }));
   const unfinished = unfinishedCase(record, ticket);

@@ -43,7 +43,9 @@ interface Props extends CaseProps {
   readonly next: () => { readonly href: string; readonly label: string } | 'path';
 }
 
-function gradeOf({ isPassed, result }: Debrief, lang: Lang): { isPassed: boolean; text: string } {
+/** The message about what the attempt counts as. In the course, only harm needs one. */
+function gradeOf({ isPassed, result }: Debrief, lang: Lang, isGraded = false) {
+  if (!isGraded) return result === 'harmed' ? { isPassed, text: drillTexts(lang)('notCounted') } : undefined;
   const failure = result === 'harmed' ? 'failed.harm' : 'failed.open';
   return { isPassed, text: drillTexts(lang)(isPassed ? 'passed' : failure) };
 }
@@ -106,7 +108,7 @@ export function TicketWorkbench({
       closing={closing}
       lessons={lessons}
       earlier={work.earlier}
-      grade={isGraded ? gradeOf(closing.debrief, lang) : undefined}
+      grade={gradeOf(closing.debrief, lang, isGraded)}
       exit={(isPrimary) =>
         exit === 'path' ? (
           <NextStepButton lang={lang} isPrimary={isPrimary} />

@@ -4,7 +4,7 @@
  * drill.
  */
 import { batch, signal } from '@preact/signals';
-import { type Debrief, debriefOf, isFixed } from '../../../course/drill/debrief.ts';
+import { type Debrief, debriefOf } from '../../../course/drill/debrief.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
 import { drillHelp, withDrillHelp, withDrillResult } from '../../../course/record/drills.ts';
 import { type Help, type HelpKind, readHelp, writeHelp } from '../../../course/record/help.ts';
@@ -216,7 +216,7 @@ export class TicketWork implements AttemptStore {
     const { debrief, help } = closing;
     this.closing.value = { ...closing, isAsking: false, answer };
     const result = {
-      isSolved: isFixed(debrief),
+      isSolved: debrief.isPassed,
       isHarmless: debrief.harms.length === 0,
       ...(answer === undefined ? {} : { isCauseRight: answer === this.#incident.cause.id }),
     };

@@ -6,7 +6,7 @@ import { INCIDENTS_TO_PASS, scoreWritten } from '../../../course/exam/blueprint.
 import { passedIncidents } from '../../../course/exam/incidents.ts';
 import { labStatus } from '../../../course/exercise/credit.ts';
 import { waivedLessons } from '../../../course/record/added-lessons.ts';
-import { drillTally } from '../../../course/record/drills.ts';
+import { drillTally, SOLVED_KINDS } from '../../../course/record/drills.ts';
 import { mergedLessonsRead } from '../../../course/record/merged-lessons.ts';
 import { countIn } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry, readSection } from '../../../course/record/record.ts';
@@ -47,11 +47,10 @@ function examTile({ lang, record }: Props) {
 function drillTile({ lang, course, record }: Props) {
   const text = progressTexts(lang);
   const ids = course.drills;
-  const harm = ids.filter((id) => readEntry(record, 'drills', id)?.isHarmless === false).length;
-  const tally = { ...drillTally(record, ids), harm };
-  const notes = (['unaided', 'helped', 'harm'] as const)
-    .filter((kind) => tally[kind] > 0)
-    .map((kind) => text(`drills.${kind}`, { count: tally[kind] }));
+  const tally = drillTally(record, ids);
+  const notes = SOLVED_KINDS.filter((kind) => tally[kind] > 0).map((kind) =>
+    text(`drills.${kind}`, { count: tally[kind] }),
+  );
   return { value: tally.solved, notes: [text('of', { total: ids.length }), ...notes] };
 }
 

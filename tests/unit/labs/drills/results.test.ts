@@ -23,8 +23,9 @@ const CLEAN = { isSolved: true, isHarmless: true, isCauseRight: true };
 const closed = (record: LearnerRecord, atMs: number, result = CLEAN) =>
   withDrillResult(record, ID, result, drillHelp(record, ID), atMs);
 const tally = (record: LearnerRecord) => drillTally(record, [ID]);
-const UNAIDED = { solved: 1, unaided: 1, helped: 0, named: 1 };
-const HELPED = { solved: 1, unaided: 0, helped: 1, named: 1 };
+const NONE = { solved: 0, unaided: 0, helped: 0, harm: 0, unrecorded: 0, named: 0 };
+const UNAIDED = { ...NONE, solved: 1, unaided: 1, named: 1 };
+const HELPED = { ...NONE, solved: 1, helped: 1, named: 1 };
 
 const unaided = closed(EMPTY_RECORD, 2000);
 const hinted = withDrillHelp(EMPTY_RECORD, ID, 'hints', 1000);
@@ -67,7 +68,17 @@ it.each([
     mergeRecords(unaided, withDrillHelp(EMPTY_RECORD, ID, 'hints', 3000)),
     UNAIDED,
   ],
-  ['a released result', released, { solved: 1, unaided: 0, helped: 0, named: 0 }],
+  ['a released result', released, { ...NONE, solved: 1, unrecorded: 1 }],
+  [
+    'a released result with harm and a hint',
+    closed(hinted, 2000, { ...CLEAN, isHarmless: false }),
+    { ...NONE, solved: 1, harm: 1 },
+  ],
+  [
+    'an attempt with harm',
+    closed(EMPTY_RECORD, 2000, { ...CLEAN, isSolved: false, isHarmless: false }),
+    NONE,
+  ],
 ])('counts %s, also in an export and in a summary', (_, record, expected) => {
   for (const copy of [record, exported(record), summarized(record), withSummary(record, summarize(record))])
     expect(tally(copy)).toEqual(expected);
@@ -80,8 +91,8 @@ it.each([hinted, gaveUp])('remembers earlier help on a computer that has only th
 it('takes nothing from the tally when a harmless repeat replaces a result with harm', () => {
   const harmed = closed(EMPTY_RECORD, 1000, { ...CLEAN, isHarmless: false });
   const repeated = closed(harmed, 2000, { ...CLEAN, isCauseRight: false });
-  expect(tally(harmed)).toEqual({ solved: 1, unaided: 0, helped: 0, named: 0 });
-  expect(tally(repeated)).toEqual({ solved: 1, unaided: 0, helped: 1, named: 0 });
+  expect(tally(harmed)).toEqual({ ...NONE, solved: 1, harm: 1 });
+  expect(tally(repeated)).toEqual({ ...NONE, solved: 1, helped: 1 });
 });
 
 it('does not count an attempt as the first if a released version has stored a result', () => {

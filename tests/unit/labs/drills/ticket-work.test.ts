@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseCase } from '../../../../src/course/drill/case-number.ts';
 import { helpVerdict } from '../../../../src/course/record/help.ts';
+import { solvedDrills } from '../../../../src/course/record/learning-path.ts';
 import { drawCase, unfinishedCase } from '../../../../src/widgets/activities/drill/cases.ts';
 import { courseTicketStore, TicketWork } from '../../../../src/widgets/activities/drill/ticket-work.ts';
 import { RecordStore } from '../../../../src/widgets/ui/record/store.ts';
@@ -97,6 +98,24 @@ describe('the work on a ticket', { timeout: 60_000 }, () => {
     fourth.close('');
     expect(fourth.work.closing.value?.debrief.isRestored).toBe(false);
     expect(fourth.store.get('drills', ID)?.isSolved).toBe(true);
+  });
+
+  it('is stored as not solved after harm, and as solved after a harmless repeat', async () => {
+    const { store, work, type, solve } = await browser()();
+    type(`zfs destroy -r ${incidentFor(ID).names.pool}/archive`);
+    expect(solve()).toMatchObject({ isSolved: false, isHarmless: false });
+    expect(work.closing.value?.debrief.result).toBe('harmed');
+    expect(solvedDrills(store.record)).toBe(0);
+    await work.restart();
+    expect(solve()).toMatchObject({ isSolved: true, isHarmless: true });
+    expect(solvedDrills(store.record)).toBe(1);
+  });
+
+  it('leaves a stored result that is solved with harm as it is', async () => {
+    const { store, type, solve } = await browser()();
+    store.set('drills', ID, { isSolved: true, isHarmless: false });
+    type(`zfs destroy -r ${incidentFor(ID).names.pool}/archive`);
+    expect(solve()).toEqual({ isSolved: true, isHarmless: false });
   });
 
   it('counts as unaided after a reload and after only viewing another case', async () => {
