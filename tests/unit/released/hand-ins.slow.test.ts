@@ -127,19 +127,31 @@ it('grades by the assigned revision after a fault was changed and two options we
   expect(await statusesBy(([edited]) => edited)).not.toContain('passed');
 });
 
-it.each([2, 3])('cannot grade task %i with another outcome or revision', async (index) => {
+const endingDifferently = (work) => ({ ...work, journal: { ...work.journal, outcome: 'other' } });
+
+it.each([0, 1, 2, 3])(
+  'passes task %i if its replay ends differently, but solved and without harm',
+  async (index) => {
+    const { id, ...task } = tasks[index];
+    const works = [right, handIns[0], handIns[2]].map(({ work }) => endingDifferently(work[id]));
+    expect(await grade(task, ...works)).toMatchObject(
+      ['passed', 'cannot-tell', 'cannot-tell'].map((status) => ({
+        status,
+        note: { reason: 'other-outcome' },
+      })),
+    );
+  },
+);
+
+it.each([2, 3])('cannot grade task %i in another revision', async (index) => {
   const { id, ...task } = tasks[index];
   const work = right.work[id];
   const graded = [
-    ...(await grade(
-      task,
-      { ...work, journal: { ...work.journal, outcome: 'other' } },
-      { ...work, revision: 99 },
-    )),
+    ...(await grade(task, { ...work, revision: 99 })),
     ...(await grade({ ...task, revision: 99 }, work)),
   ];
   expect(graded).toMatchObject(
-    ['other-outcome', 'other-revision', 'unknown-task'].map((reason) => ({
+    ['other-revision', 'unknown-task'].map((reason) => ({
       status: 'cannot-tell',
       note: { reason },
     })),

@@ -47,6 +47,10 @@ function stepMismatch(
   return isRecorded ? { reason: 'other-steps', step: reached + 1 } : undefined;
 }
 
+/** A replay that ends differently can still prove a pass, but not a failure, which may be the simulator's. */
+const isUnproven = ({ isPassed }: Judgement, change: GradingNote | undefined): boolean =>
+  change !== undefined && !isPassed;
+
 function verdictOf(
   { isPassed, result, harms }: Judgement,
   note: GradingNote | undefined,
@@ -75,7 +79,7 @@ function hasStream({ entries }: Journal): boolean {
 
 /**
  * Grades an exercise with steps. The learner's page calls this too. Streams took no time up to version 0.4.0, so work
- * that ends differently today gets a second replay by that rule.
+ * that ends differently today gets a second replay by that rule. A replay that ends as recorded decides.
  */
 export function* gradeSteps(
   exercise: Exercise,
@@ -87,7 +91,7 @@ export function* gradeSteps(
   if (!isDifferent(verdict) || !hasStream(work.journal)) return verdict;
   const world = { ...baseline.start, shell: { ...baseline.start.shell, hasInstantStreams: true as const } };
   const earlier = yield* replaySteps(exercise, start, baseline, work, world);
-  return isDifferent(earlier) ? verdict : earlier;
+  return !isDifferent(earlier) || earlier.status === 'passed' ? earlier : verdict;
 }
 
 /** Replays the work and judges its steps. A finished step stays finished. */
@@ -131,7 +135,7 @@ function* replaySteps(
     later: [...later.values()],
     areGoalsMet: steps.isFinished,
   });
-  const isInDoubt = change !== undefined || (stop?.reason === 'too-long' && !finished);
+  const isInDoubt = isUnproven(judgement, change) || (stop?.reason === 'too-long' && !finished);
   const actions = actionPositions(run).filter((position) => !steps.isSetup(position));
   return {
     ...verdictOf(judgement, change ?? (judgement.isPassed ? undefined : stop), isInDoubt),
@@ -178,7 +182,7 @@ export function* gradeTicket(
   const { elapsedMs, downtimeMs, lost } = debrief;
   return {
     // Inputs that were not replayed may have broken the cluster again.
-    ...verdictOf(debrief, change ?? stop, change !== undefined || stop?.reason === 'too-long'),
+    ...verdictOf(debrief, change ?? stop, isUnproven(debrief, change) || stop?.reason === 'too-long'),
     items: goals.map(({ id, text, isMet }) => ({
       id: `${incident.step.id}/${id}`,
       text,
