@@ -35,9 +35,6 @@ export function runStatusOf({ step, result }: Fields): 'started' | 'done' {
   return step === '_end' || result === 'closed' ? 'done' : 'started';
 }
 
-/** Record key under which the page stores the `marks` of finished work that did not pass. */
-export const failureKey = (key: string): string => `${key}/failed`;
-
 /**
  * Converts the saved fields to a hand-in's work on the task. The journal is omitted if the lab has no cluster or the
  * saved run cannot be read.

@@ -3,7 +3,7 @@
 import { readQuestionWork } from '../quiz/question-work.ts';
 import { type LearnerRecord, readEntry } from '../record/record.ts';
 import type { AssignedTask } from './assignment.ts';
-import { failureKey, runStatusOf } from './run-work.ts';
+import { runStatusOf } from './run-work.ts';
 import { workKey } from './saved.ts';
 
 export type TaskProgress = 'new' | 'started' | 'done';
@@ -14,14 +14,4 @@ export function progressOf(record: LearnerRecord, id: string, task: AssignedTask
   if (!fields) return 'new';
   if (task.kind !== 'quiz' && task.kind !== 'exam') return runStatusOf(fields);
   return readQuestionWork(fields).isFinished ? 'done' : 'started';
-}
-
-/** Whether the lab or drill is finished and its page has graded it as not passed. */
-export function hasFailed(record: LearnerRecord, id: string, task: AssignedTask): boolean {
-  const key = workKey(id, task.id);
-  const fields = readEntry(record, 'runs', key) ?? {};
-  return (
-    runStatusOf(fields) === 'done' &&
-    readEntry(record, 'runs', failureKey(key))?.marks === (fields.marks ?? '')
-  );
 }

@@ -3,10 +3,11 @@ import { expect, test } from 'vitest';
 import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../src/course/assignment/assignment.ts';
 import { collectHandIn } from '../../../src/course/assignment/collect.ts';
 import { readHandIn, writeHandIn } from '../../../src/course/assignment/hand-in.ts';
-import { hasFailed, progressOf } from '../../../src/course/assignment/task-progress.ts';
+import { progressOf } from '../../../src/course/assignment/task-progress.ts';
 import { runSync } from '../../../src/course/base/task.ts';
 import { unpackFile } from '../../../src/course/files/packed.ts';
 import { readEntry } from '../../../src/course/record/record.ts';
+import { ownVerdictOf } from '../../../src/widgets/activities/assignment/learner/OwnGrader.tsx';
 import { loadExercise } from '../../../src/widgets/workbench/exercises.ts';
 import { FOURTH_RELEASE, fieldsOf } from '../../released/samples.ts';
 import { gradeClass } from '../course/assignment/grading.ts';
@@ -18,27 +19,24 @@ const [assignmentFile, handInFile] = FOURTH_RELEASE.find(({ drops }) => drops).d
 const assignment = readAssignment(assignmentFile.text);
 const handIn = readHandIn(handInFile.text);
 
-test('the stored work keeps its failed task and gives the same hand-in', () => {
+test('the stored work stays finished and gives the same hand-in', () => {
   const sample = FOURTH_RELEASE.find(({ saves }) => saves);
   const record = recordOf(sample);
   const { id } = handIn.assignment;
-  expect(assignment.tasks.map((task) => [progressOf(record, id, task), hasFailed(record, id, task)])).toEqual(
-    [
-      ['done', false],
-      ['done', true],
-    ],
-  );
+  expect(assignment.tasks.map((task) => progressOf(record, id, task))).toEqual(['done', 'done']);
   const collected = runSync(collectHandIn(record, assignment, handIn.name, handIn.handedInAt));
   expect(collected).toMatchObject({ handIn, damaged: [] });
 });
 
-test.each(OPENED.assignments)('$name', (sample) => {
+test.each(OPENED.assignments)('$name', { timeout: 60_000 }, async (sample) => {
   const linked = readAssignment(unpackFile(fieldsOf(sample).file, ASSIGNMENT_FILE.bytesMax).text);
   const [record, id] = [recordOf(sample), assignmentId(linked)];
-  const verdicts = linked.tasks.map((task) => (hasFailed(record, id, task) ? 'Not passed' : ''));
-  expectTexts(JSON.stringify([linked, verdicts]), sample);
   const name = readEntry(record, 'runs', `assignment:${id}/hand-in`).name;
-  const file = writeHandIn(runSync(collectHandIn(record, linked, name, 0)).handIn);
+  const collected = runSync(collectHandIn(record, linked, name, 0)).handIn;
+  const parts = await gradeClass(linked.tasks, [collected.work]);
+  const verdicts = parts.map(({ result }, at) => ownVerdictOf('en', linked.tasks[at], result).label);
+  expectTexts(JSON.stringify([linked, verdicts]), sample);
+  const file = writeHandIn(collected);
   for (const text of sample.expected.kept.saved) expect(file).toContain(text);
 });
 

@@ -7,7 +7,6 @@ import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
 import { specOf } from '../../../shell/on-demand.ts';
 import type { WorkbenchProps } from '../../workbench/props.ts';
-import { asOwner } from '../../workbench/scene/owner.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { ServerRoom } from '../drill/ServerRoom.tsx';
 import type { Guide } from '../lab/guide.ts';
@@ -40,9 +39,6 @@ function createLabHost({ setting, lab, start }: Props) {
   const isDrill = lab.kind !== 'lab';
   const LabGuide: LoadedLab['LabGuide'] = (props) => {
     const verdict = useOwnVerdict(lab, start, store.finished);
-    useEffect(() => {
-      if (verdict) asOwner(scene, () => attempt.noteVerdict(verdict.status === 'not-passed'));
-    }, [verdict]);
     const ending = {
       title: verdict?.result === 'harmed' ? sharedTexts(lang)('verdict.harmed') : undefined,
       content: (

@@ -5,7 +5,7 @@
 
 import { type Signal, signal } from '@preact/signals';
 import type { Moment } from '../../../course/assignment/hand-in.ts';
-import { answersOf, failureKey, helpOf, runStatusOf } from '../../../course/assignment/run-work.ts';
+import { answersOf, helpOf, runStatusOf } from '../../../course/assignment/run-work.ts';
 import type { LabEvent } from '../../../course/exercise/credit.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { readProgress, type StepOrder } from '../../../course/exercise/progress.ts';
@@ -49,16 +49,6 @@ export class SavedAttempt {
     this.#write(this.saved(), withHelp(this.help(), kind));
   }
 
-  /**
-   * Records whether the attempt failed, for display in the task list. This is not included in the file submitted to
-   * the trainer.
-   */
-  noteVerdict(isFailed: boolean): void {
-    const key = failureKey(this.key);
-    if (isFailed) this.#store.set('runs', key, { marks: this.#entry.marks ?? '' });
-    else if (this.#store.get('runs', key)) this.#store.set('runs', key, undefined);
-  }
-
   get earlier(): ReturnType<typeof earlierAttemptStore> {
     return earlierAttemptStore(this.#store, this.key);
   }
@@ -87,7 +77,6 @@ export function ticketStore(attempt: SavedAttempt): TicketStore {
       attempt.save(fields);
     },
     ...attempt.earlier,
-    finish: ({ isSolved, isHarmless }) => attempt.noteVerdict(!isSolved || !isHarmless),
     help: () => attempt.help(),
     count: (kind) => attempt.count(kind),
   };

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readHandIn, writeHandIn } from '../../../../src/course/assignment/hand-in.ts';
-import { hasFailed } from '../../../../src/course/assignment/task-progress.ts';
 import { runAsync } from '../../../../src/course/base/task.ts';
 import { bindStandalone, readStandaloneExercise } from '../../../../src/course/maker/standalone-exercise.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
@@ -69,7 +68,7 @@ it('page and grader agree on tickets', { timeout: 300_000 }, async () => {
   const drill = fc.constantFrom(...tickets.flatMap(({ drills }) => drills));
   const property = fc.asyncProperty(drill, moves, async (id, played) => {
     const { task, incident } = await openDrill(id);
-    const { store, attempt, work } = fakeBrowser();
+    const { attempt, work } = fakeBrowser();
     const scene = openScene('drill', { scenario: incident.start, lang: 'en' });
     const ticket = new TicketWork(task.case, incident, scene, ticketStore(attempt));
     await scene.wake();
@@ -80,7 +79,6 @@ it('page and grader agree on tickets', { timeout: 300_000 }, async () => {
     const { isPassed, result, harms, downtimeMs, lost } = ticket.closing.value.debrief;
     seen.add(result);
     ticket.answer('');
-    expect(hasFailed(store.record, 'a', { id: 't1' })).toBe(!isPassed);
     const status = isPassed ? 'passed' : 'not-passed';
     expect(await handIn(task, work())).toMatchObject({
       status,

@@ -3,6 +3,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { savedAssignment, withoutAssignment } from '#course/assignment/saved.ts';
 import { savedAssignmentIds } from '#course/assignment/saved-ids.ts';
 import type { Syllabus } from '#course/assignment/syllabus.ts';
+import type { TicketEntry } from '#course/drill/tickets.ts';
 import type { Lang } from '#i18n/language.ts';
 import { FileDrop } from '../../../ui/files/FileDrop.tsx';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
@@ -23,6 +24,7 @@ import { taskRows } from './task-rows.ts';
 interface Props {
   readonly lang: Lang;
   readonly syllabus: Syllabus;
+  readonly tickets: readonly TicketEntry[];
 }
 
 interface View {
@@ -42,7 +44,7 @@ function viewFromUrl(lang: Lang): View {
   return opened;
 }
 
-function Assignments({ lang, syllabus }: Props) {
+function Assignments({ lang, syllabus, tickets }: Props) {
   const text = assignmentTexts(lang);
   const { record, isLoaded } = useRecord();
   const [view, setView] = useState<View>({ notices: [] });
@@ -100,7 +102,13 @@ function Assignments({ lang, syllabus }: Props) {
       ) : row && 'questions' in row.task ? (
         <QuestionTask key={`${id}/${view.task}`} context={context} title={row.title} task={row.task} />
       ) : (
-        <Overview key={id} context={context} onList={() => show(undefined)} onRemove={remove} />
+        <Overview
+          key={id}
+          context={context}
+          tickets={tickets}
+          onList={() => show(undefined)}
+          onRemove={remove}
+        />
       )}
     </div>
   );

@@ -14,14 +14,21 @@ import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
 import { recordStore } from '../../../ui/record/store.ts';
 import { type Notice, Notices } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
-import { type AssignmentContext, isTaskPending, type TaskRow } from './task-rows.ts';
+import {
+  type AssignmentContext,
+  hasFailed,
+  isTaskPending,
+  type OwnVerdicts,
+  type TaskRow,
+} from './task-rows.ts';
 
 interface Props {
   readonly context: AssignmentContext;
   readonly rows: readonly TaskRow[];
+  readonly verdicts: OwnVerdicts;
 }
 
-export function HandInForm({ context, rows }: Props) {
+export function HandInForm({ context, rows, verdicts }: Props) {
   const { lang, record, id } = context;
   const text = assignmentTexts(lang);
   // The trainer's results table matches later hand-ins by name, so the name is saved with the work.
@@ -30,7 +37,9 @@ export function HandInForm({ context, rows }: Props) {
   const [notices, setNotices] = useState<readonly Notice[]>([]);
   const field = useRef<HTMLInputElement>(null);
   const unfinished = rows.filter(({ status }) => status !== 'done');
-  const failed = rows.filter(({ status, isFailed }) => status === 'done' && isFailed);
+  const failed = rows.filter(
+    ({ task, status }) => status === 'done' && hasFailed(verdicts.byTask.get(task.id)),
+  );
   const sentence = (key: 'unfinished' | 'failed', some: readonly TaskRow[]): string =>
     text.plural(key, some.length, {
       numbers: new Intl.ListFormat(LOCALES[lang]).format(some.map((row) => String(rows.indexOf(row) + 1))),

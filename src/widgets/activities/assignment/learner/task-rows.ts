@@ -1,7 +1,8 @@
 /** The tasks of an assignment as the learner sees them. */
 import type { AssignedTask, Assignment } from '#course/assignment/assignment.ts';
+import type { TaskStatus } from '#course/assignment/result.ts';
 import { type Syllabus, taskTitleInCourse, withCurrentLesson } from '#course/assignment/syllabus.ts';
-import { hasFailed, progressOf, type TaskProgress } from '#course/assignment/task-progress.ts';
+import { progressOf, type TaskProgress } from '#course/assignment/task-progress.ts';
 import type { LearnerRecord } from '#course/record/record.ts';
 import type { Lang } from '#i18n/language.ts';
 import { savedAssignmentFragment, taskPath } from '../links.ts';
@@ -12,10 +13,21 @@ export interface TaskRow {
   readonly title: string;
   /** The learner's progress, or `unknown` if this version of the course does not have the task. */
   readonly status: TaskProgress | 'unknown';
-  readonly isFailed?: boolean;
   readonly href: string | undefined;
   /** For a lesson, the added lessons that reading it makes required. */
   readonly required?: readonly string[] | undefined;
+}
+
+/** What the trainer's results page will say about a finished task. `reason` is empty for a pass. */
+export interface OwnVerdict {
+  readonly status: TaskStatus;
+  readonly label: string;
+  readonly reason: string;
+}
+
+export interface OwnVerdicts {
+  readonly byTask: ReadonlyMap<string, OwnVerdict>;
+  readonly isGrading: boolean;
 }
 
 /** A saved assignment with the data needed to display it. */
@@ -44,13 +56,16 @@ export function taskRows(context: AssignmentContext): readonly TaskRow[] {
           task,
           title,
           status: progressOf(record, id, task),
-          isFailed: hasFailed(record, id, task),
           href: hrefOf(task, context),
           required: syllabus.lessons.find((one) => task.kind === 'lesson' && one.id === task.lesson)
             ?.required,
         };
   });
 }
+
+/** An exam that was submitted without any answer is `not-begun`. */
+export const hasFailed = (verdict: OwnVerdict | undefined) =>
+  verdict?.status === 'not-passed' || verdict?.status === 'not-begun';
 
 export const isTaskPending = ({ status }: TaskRow) => status === 'new' || status === 'started';
 

@@ -2,11 +2,11 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { scoreWritten } from '#course/exam/blueprint.ts';
 import { isRightAnswer } from '#course/quiz/grade.ts';
-import { PASS_PERCENT } from '#course/record/progress.ts';
+import { isQuizPassed, PASS_PERCENT } from '#course/record/progress.ts';
 import { LinkButton } from '#widgets/ui/controls/Button.tsx';
 import '../../../exam/exam.css';
 import { AnswerReview } from '#widgets/study/quiz/AnswerReview.tsx';
-import { WrittenResult } from '../../../exam/WrittenResult.tsx';
+import { PassBadge, WrittenResult } from '../../../exam/WrittenResult.tsx';
 import { assignmentTexts } from '../../texts.ts';
 import type { QuestionSheet } from './sheet.ts';
 
@@ -17,6 +17,7 @@ export function Outcome(sheet: QuestionSheet & { readonly isExam: boolean }) {
     const question = questions.get(key);
     return !question || !isRightAnswer(question, work.answers[key]);
   });
+  const right = keys.length - missed.length;
   const score = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => score.current?.focus(), []);
   return (
@@ -25,7 +26,10 @@ export function Outcome(sheet: QuestionSheet & { readonly isExam: boolean }) {
         {isExam ? (
           <WrittenResult lang={lang} score={scoreWritten(keys, missed)} />
         ) : (
-          <p class="exam-size">{text('score', { right: keys.length - missed.length, count: keys.length })}</p>
+          <p class="exam-size">
+            {text('score', { right, count: keys.length })}{' '}
+            <PassBadge lang={lang} isPassed={isQuizPassed({ right, total: keys.length })} />
+          </p>
         )}
       </div>
       {isExam ? null : <p>{text('passMark', { pass: PASS_PERCENT })}</p>}
