@@ -1,8 +1,9 @@
 /** Grades a typed number. Accepts either decimal separator and an optional unit of the same dimension. */
 
 import { quantityReadings } from '../../availability/notation/quantity.ts';
-import { convert, decimalCounterpart } from '../../availability/notation/units.ts';
+import { convert, decimalCounterpart, isSizeUnit } from '../../availability/notation/units.ts';
 import type { Lang } from '../../i18n/language.ts';
+import { nicenum } from '../../simulator/zfs/texts/nicenum.ts';
 import type { AnswerUnit } from './unit.ts';
 
 export interface ExpectedNumber {
@@ -18,9 +19,17 @@ export type NumberVerdict = 'right' | 'wrong' | 'not-a-number' | 'other-unit' | 
 /** Relative allowance for floating-point error, so that an answer exactly at the tolerance limit counts. */
 const SLACK = 1e-9;
 
+/** Whether the text is the count or size as ZFS prints it, in three digits and powers of 1024: `2.45K` for 2509. */
+function isAsZfsPrints(typed: string, { value, unit }: ExpectedNumber): boolean {
+  const exact = isSizeUnit(unit) ? Math.round(convert({ value, unit }, 'B')) : value;
+  if ((unit !== '' && !isSizeUnit(unit)) || !Number.isSafeInteger(exact) || exact < 1024) return false;
+  return typed.replace(/\s/g, '').replace(',', '.').toUpperCase() === nicenum(exact);
+}
+
 /** Grades the typed text. An ambiguous number (`26.280`) is right if either interpretation is. */
 export function gradeNumber(typed: string, expected: ExpectedNumber, lang: Lang): NumberVerdict {
   const { value, tolerance, unit } = expected;
+  if (isAsZfsPrints(typed, expected)) return 'right';
   const readings = quantityReadings(typed, lang, unit);
   if (!readings.ok) {
     const { code } = readings.issue;

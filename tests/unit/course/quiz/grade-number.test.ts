@@ -5,6 +5,26 @@ import { type ExpectedNumber, gradeNumber, isTooHigh } from '../../../../src/cou
 const hours: ExpectedNumber = { value: 0.876, tolerance: 0.005, unit: 'h' };
 const percent: ExpectedNumber = { value: 99.9696, tolerance: 0.0001, unit: '%' };
 
+describe('a number as ZFS prints it', () => {
+  it.each([
+    ['2.45K', 2509, '', 'right'],
+    ['2,45 k', 2509, '', 'right'],
+    ['2509', 2509, '', 'right'],
+    ['2K', 2048, '', 'right'],
+    ['12.1K', 12_345, '', 'right'],
+    ['1.18M', 1_234_567, '', 'right'],
+    ['1.21G', 1234.5, 'MiB', 'right'],
+    ['2.44K', 2509, '', 'wrong'],
+    ['2.5K', 2509, '', 'wrong'],
+    ['2508', 2509, '', 'wrong'],
+    ['1.20G', 1234.5, 'MiB', 'wrong'],
+    ['2.45K', 2509, 's', 'wrong'],
+  ])('%s for %d %s is %s', (typed, value, unit, verdict) => {
+    for (const lang of ['de', 'en'])
+      expect(gradeNumber(typed, { value, unit, tolerance: 0 }, lang)).toBe(verdict);
+  });
+});
+
 describe('a typed answer', () => {
   it.each(['0,876', '0.876', '0,88', ' 0,876 h', '52,56 min', '3153.6 s'])(
     '%s is right for 0.876 h',
