@@ -34,6 +34,15 @@ export const DEFAULT_TIMEZONE = 'Europe/Berlin';
  */
 const EU_RULE_YEAR = 1996;
 
+/** Spans below this length are shown with tenths of a second. */
+const EXACT_SPAN_MS = 10_000;
+
+/** The time between two instants as the difference of their clock times, which show whole seconds. */
+export function clockSpanMs(fromMs: number, untilMs: number): number {
+  if (untilMs - fromMs < EXACT_SPAN_MS) return untilMs - fromMs;
+  return (Math.floor(untilMs / 1000) - Math.floor(fromMs / 1000)) * 1000;
+}
+
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 function formatOf(timezone: string): Intl.DateTimeFormat {

@@ -2,7 +2,7 @@
 import type { ShellWorld } from '../../../shell/types.ts';
 import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
 import { downtimes } from '../../../simulator/guests/heartbeat.ts';
-import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
+import { clockSpanMs, epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
 import { DEFAULT_SCHEDULE, storedJobsOf } from '../../../simulator/replication/jobs.ts';
 import { longestIntervalMs } from './replication-interval.ts';
 
@@ -46,8 +46,8 @@ export function measurePowerCut(world: Readonly<ShellWorld>): PowerCut | undefin
     ({ foundAtMs }) => foundAtMs > sinceMs && foundAtMs <= untilAtMs,
   );
   return {
-    downtimeMs: untilAtMs - sinceMs,
-    lostMs: lost ? lost.untilMs - lost.fromMs : 0,
+    downtimeMs: clockSpanMs(sinceMs, untilAtMs),
+    lostMs: lost ? clockSpanMs(lost.fromMs, lost.untilMs) : 0,
     worstLossMs: worstLossMs(world),
   };
 }

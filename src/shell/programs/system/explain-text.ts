@@ -4,7 +4,7 @@
  */
 
 import { spanText } from '../../../i18n/duration.ts';
-import { clockText, dateText, twoDigits, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { clockSpanMs, clockText, dateText, twoDigits, wallTime } from '../../../simulator/os/wall-clock.ts';
 import {
   obstacleText,
   type StoryFormatOptions,
@@ -118,14 +118,20 @@ export class StoryFormatter {
   #outage({ vmid, name, sinceMs, untilAtMs, obstacle, lost }: Outage): string {
     const { lang, clock, guest } = this.#reader;
     const text = explainTexts[lang];
-    const span = spanText((untilAtMs ?? this.#process.ctx.nowMs) - sinceMs, lang);
+    const span = spanText(clockSpanMs(sinceMs, untilAtMs ?? this.#process.ctx.nowMs), lang);
     const when =
       untilAtMs === undefined
         ? text.lasting(span, clock(sinceMs))
         : text.ended(span, clock(sinceMs), clock(untilAtMs));
     const why = obstacle === undefined ? [] : [obstacleText(obstacle, this.#reader)];
     const missing = lost
-      ? [text.lost(spanText(lost.untilMs - lost.fromMs, lang), clock(lost.fromMs), clock(lost.untilMs))]
+      ? [
+          text.lost(
+            spanText(clockSpanMs(lost.fromMs, lost.untilMs), lang),
+            clock(lost.fromMs),
+            clock(lost.untilMs),
+          ),
+        ]
       : [];
     return this.#entry(guest(vmid), `${name === undefined ? '' : `${name}: `}${when}`, ...why, ...missing);
   }

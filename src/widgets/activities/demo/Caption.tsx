@@ -1,5 +1,6 @@
 /** The demo's caption: describes the current step and, once it has run, its result. */
 import type { ComponentChildren, RenderableProps } from 'preact';
+import { lossKind } from '../../../course/demo/loss-kind.ts';
 import type { DemoLayout } from '../../../course/demo/plan.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import { announced } from '../../ui/announce/announced.ts';
@@ -31,6 +32,7 @@ function CaptionText({ lang, play, playback, steps, layout }: Props) {
         lost: spanText(powerCut.lostMs, lang),
       })
     : done;
+  const lead = powerCut && step?.id === 'measure' ? text(`loss.${lossKind(powerCut)}`) : done;
   const notice = noticeOf(text, lang, play);
   const shellNote = play.shellReason && playback?.screen.clicks.value?.shellNote(play.shellReason, lang);
   const chapter = play.state.kind === 'finished' ? text('finished') : shown?.chapter;
@@ -41,7 +43,7 @@ function CaptionText({ lang, play, playback, steps, layout }: Props) {
         <span class="demo-progress">{layout ? progress : chapter}</span>
         <span class="sr-only">:</span> <span class="demo-title">{title}</span>
       </p>
-      {powerCut ? <p class="demo-lead">{done}</p> : null}
+      {powerCut ? <p class="demo-lead">{lead}</p> : null}
       {notice ? (
         <p class="demo-notice">
           <InlineMarkdown text={notice} />

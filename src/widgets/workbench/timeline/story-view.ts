@@ -8,6 +8,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { typedLine } from '../../../shell/typed-line.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { lostRecords } from '../../../simulator/guests/heartbeat.ts';
+import { clockSpanMs } from '../../../simulator/os/wall-clock.ts';
 import type { StoryFormatOptions } from '../../../simulator/story/format.ts';
 import { linkNetwork } from '../../../simulator/story/link-network.ts';
 import { type NodeSpan, nodeSpans } from '../../../simulator/story/node-spans.ts';
@@ -63,9 +64,9 @@ function describeOutage(world: ShellWorld, outage: Outage, lang: Lang): ShownOut
     label: guestLabel(world, vmid),
     sinceMs,
     ...(untilAtMs === undefined ? {} : { untilAtMs }),
-    span: spanText((untilAtMs ?? nowMs) - sinceMs, lang),
+    span: spanText(clockSpanMs(sinceMs, untilAtMs ?? nowMs), lang),
     records: lostRecords({ sinceMs, ...(untilAtMs === undefined ? {} : { untilAtMs }) }, nowMs),
-    ...(lost ? { lost: spanText(lost.untilMs - lost.fromMs, lang) } : {}),
+    ...(lost ? { lost: spanText(clockSpanMs(lost.fromMs, lost.untilMs), lang) } : {}),
     ...(isPlanned(world, outage) ? { isPlanned: true } : {}),
   };
 }

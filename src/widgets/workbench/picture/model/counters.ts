@@ -7,6 +7,7 @@ import type { World } from '#simulator/cluster.ts';
 import { answeredSpans } from '#simulator/guests/client-reach.ts';
 import { downtimes } from '#simulator/guests/heartbeat.ts';
 import { missingWrites } from '#simulator/guests/written-data.ts';
+import { clockSpanMs } from '#simulator/os/wall-clock.ts';
 import { isWritable } from '#simulator/pmxcfs/cluster-status.ts';
 import { lastOutage, type Outage } from '#simulator/story/outages.ts';
 import { isPlanned } from '#simulator/story/planned-outage.ts';
@@ -71,7 +72,7 @@ function unreplicatedMs(
   const known = times.filter((time) => time !== undefined);
   if (known.length === 0) return undefined;
   const missing = missingWrites(world, vmid, Math.max(...known));
-  return missing ? missing.untilMs - missing.fromMs : 0;
+  return missing ? clockSpanMs(missing.fromMs, missing.untilMs) : 0;
 }
 
 function dataCounter(
@@ -87,7 +88,7 @@ function dataCounter(
     { id, label: text(`counter.${id}`, { guest: guest.label }), ms, ...extra },
   ];
   if (lost && (replicas.length === 0 || world.kernel.nowMs - untilAtMs < LOSS_SHOWN_MS))
-    return counter('lost', lost.untilMs - lost.fromMs, { tone: 'failed' });
+    return counter('lost', clockSpanMs(lost.fromMs, lost.untilMs), { tone: 'failed' });
   const ages = replicas.flatMap(({ state, ageMs = 0 }) =>
     isBroken(state) || state === 'disabled' ? [] : ageMs,
   );
@@ -107,8 +108,10 @@ function dataCounter(
  */
 function downtimeMs(world: World, { vmid, sinceMs, untilAtMs, obstacle }: Outage): number {
   const { nowMs } = world.kernel;
-  if (untilAtMs === undefined && obstacle?.kind !== 'paused') return nowMs - sinceMs;
-  const lengths = downtimes(answeredSpans(world, vmid)).map((gap) => (gap.untilAtMs ?? nowMs) - gap.sinceMs);
+  if (untilAtMs === undefined && obstacle?.kind !== 'paused') return clockSpanMs(sinceMs, nowMs);
+  const lengths = downtimes(answeredSpans(world, vmid)).map((gap) =>
+    clockSpanMs(gap.sinceMs, gap.untilAtMs ?? nowMs),
+  );
   return lengths.findLast((ms) => ms >= OUTAGE_MIN_MS) ?? 0;
 }
 

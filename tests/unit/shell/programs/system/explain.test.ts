@@ -72,6 +72,24 @@ describe('explain', () => {
     );
   });
 
+  it.each([100, 400, 600, 900])('prints spans that match their two times (%i ms into a second)', (ms) => {
+    const lab = new Console('pair-qdevice');
+    for (const host of ['PMX1', 'PMX2']) lab.run(host, 'zpool create tank /dev/disk/by-id/nvme-A');
+    lab.run('PMX1', [
+      'pvesm add zfspool tank --pool tank; qm create 100 --scsi0 tank:4 --start; ha-manager add vm:100',
+      "pvesr create-local-job 100-0 PMX2 --schedule '*/5'",
+    ]);
+    lab.advance(400_000 + ms);
+    lab.fault({ kind: 'power-off', host: 'PMX1' });
+    lab.advance(300_000);
+    const text = lab.run('PMX2', 'explain 100').text.replace(/\s+/g, ' ');
+    const secondsOf = (clock) => Date.parse(`1970-01-01T${clock}Z`) / 1000;
+    const [, from, to, lost] = /written from (\S+) to (\S+) is lost: (\d+) s/.exec(text);
+    expect(Number(lost)).toBe(secondsOf(to) - secondsOf(from));
+    const [, minutes, seconds = 0, down, up] = /(\d) min(?: (\d+) s)?, from (\S+) to (\S+)/.exec(text);
+    expect(minutes * 60 + Number(seconds)).toBe(secondsOf(up) - secondsOf(down));
+  });
+
   it.each([
     ['en', 'HA could not stop the guest on PMX1', 'and is still running', 'It has ended since'],
     ['de', 'auf PMX1 nicht stoppen', 'und läuft noch', 'Er ist inzwischen beendet'],
