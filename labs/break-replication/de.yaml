@@ -36,14 +36,14 @@ steps:
       failures:
         question: Welchen FailCount hat Job 100-0 jetzt?
         why: FailCount zählt die Fehlschläge seit dem letzten erfolgreichen Lauf.
-    done: Der Job wird nach 5, 10 und 15 Minuten wiederholt, danach alle 30 Minuten. Die VM läuft ungestört weiter.
+    done: Der Job wird nach 5, 10 und 15 Minuten wiederholt, danach alle 30 Minuten. Ein fehlschlagender Job hält die VM nicht an.
   mend:
     title: Die Replikation reparieren
     task: Entfernen Sie die Quota auf PMX2. Stoßen Sie dann auf PMX1 den Job an, statt auf die Wiederholung zu warten.
     hints:
       - Der Wert `none` entfernt eine Quota.
       - "Auf PMX2: `zfs set quota=none POOL`. Auf PMX1: `pvesr schedule-now JOB`"
-    done: Der Status des Jobs ist wieder OK. Er hat beim letzten Snapshot angesetzt, den beide Nodes haben, und nur die Änderungen übertragen.
+    done: Der Status des Jobs ist wieder OK. Solange beide Nodes einen gemeinsamen Snapshot haben, setzt ein Job dort an und überträgt nur die Änderungen.
 mistake:
   title: Replikation ohne Überwachung
   task: Der Pool auf PMX2 ist voll, und eine gute halbe Stunde lang fällt es niemandem auf.

@@ -36,14 +36,14 @@ steps:
       failures:
         question: What is the FailCount of job 100-0 now?
         why: FailCount counts the failures since the last successful run.
-    done: The job is retried after 5, 10 and 15 minutes, then every 30 minutes. The VM itself is unaffected.
+    done: The job is retried after 5, 10 and 15 minutes, then every 30 minutes. A failing job does not stop the VM.
   mend:
     title: Repair replication
     task: Remove the quota on PMX2. Then trigger the job on PMX1 instead of waiting for the retry.
     hints:
       - The value `none` removes a quota.
       - "On PMX2: `zfs set quota=none POOL`. On PMX1: `pvesr schedule-now JOB`"
-    done: The job’s status is OK again. It continued from the last snapshot that both nodes have, so it sent only the changes.
+    done: The job’s status is OK again. As long as both nodes have a common snapshot, a job continues from there and sends only the changes.
 mistake:
   title: Unmonitored replication
   task: The pool on PMX2 is full, and for more than half an hour nobody notices.

@@ -21,7 +21,7 @@ steps:
     hints:
       - Ein OSD entsteht auf dem Node, in dem die Disk steckt. Wiederholen Sie das also für jeden der drei Nodes.
       - "`pveceph osd create /dev/nvme0n1`"
-    done: "`ceph osd tree` zeigt jetzt ein OSD pro Node. Ceph kann also jede Kopie auf einen anderen Node legen. Außerdem hat es `.mgr` für seine eigenen Verwaltungsdaten angelegt."
+    done: "`ceph osd tree` zeigt jetzt auf jedem Node ein OSD. Ceph kann also jede Kopie auf einen anderen Node legen. Außerdem hat es `.mgr` für seine eigenen Verwaltungsdaten angelegt."
   pool:
     title: Einen Pool anlegen
     task: VM-Disks liegen in einem Ceph-Pool, der die Zahl der Kopien festlegt. Legen Sie den Pool vm_nvme an. Er soll drei Kopien halten und Schreibzugriffe annehmen, solange zwei verfügbar sind. Im Terminal verwenden Sie `pveceph`.

@@ -21,7 +21,7 @@ steps:
     hints:
       - An OSD is created on the node that has the disk, so repeat this for each of the three nodes.
       - "`pveceph osd create /dev/nvme0n1`"
-    done: "`ceph osd tree` now shows one OSD per node, so Ceph can put each copy on a different node. It has also created `.mgr`, where it keeps its own management data."
+    done: "`ceph osd tree` now shows an OSD on every node, so Ceph can put each copy on a different node. It has also created `.mgr`, where it keeps its own management data."
   pool:
     title: Create a pool
     task: VM disks go into a Ceph pool, which sets the number of copies. Create the pool vm_nvme. It should keep three copies and accept writes while at least two are available. In the terminal, use `pveceph`.

@@ -35,7 +35,7 @@ steps:
     warnings:
       back: "`/archive/accounts.dat` fehlt noch oder entspricht nicht dem Backup. Kopieren Sie die Datei mit `cp` aus dem Backup."
       others: Eine der intakten Dateien fehlt oder wurde verändert. Holen Sie sie mit `cp` aus `/root/monday` zurück.
-      backup-lost: "Die Kopie in `/root/monday` fehlt oder ist unvollständig. Verwenden Sie das ältere Backup: `cp /root/sunday/accounts.dat /archive/`"
+      backup-lost: "Die Kopie in `/root/monday` fehlt oder ist unvollständig. Verwenden Sie das ältere Backup (`cp /root/sunday/accounts.dat /archive/`) und kopieren Sie es auch nach `/root/monday`."
     done: Erst der Scrub bestätigt, dass sonst nichts fehlt. `zpool clear` allein setzt nur die Zähler zurück.
 mistake:
   title: Das gute Backup überschreiben

@@ -35,7 +35,7 @@ steps:
     warnings:
       back: "`/archive/accounts.dat` is still missing or does not match the backup. Copy it from the backup with `cp`."
       others: One of the intact files is missing or has changed. Restore it from `/root/monday` with `cp`.
-      backup-lost: "The copy in `/root/monday` is missing or incomplete. Use the older backup: `cp /root/sunday/accounts.dat /archive/`"
+      backup-lost: "The copy in `/root/monday` is missing or incomplete. Use the older backup (`cp /root/sunday/accounts.dat /archive/`), and copy it to `/root/monday` too."
     done: Only the scrub confirms that nothing else is missing. `zpool clear` alone just resets the counters.
 mistake:
   title: Overwriting the good backup

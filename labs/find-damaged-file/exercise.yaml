@@ -2,9 +2,11 @@
 format: quorate-exercise
 version: 1
 id: L5.1
+revision: 2
 kind: lab
 lesson: L5.1
 view: pool
+backups: [/root/monday, /root/sunday]
 start:
   cluster: empty-pair
   setup: |

@@ -165,7 +165,7 @@ steps:
     task: Wählen Sie „PMX1 einschalten“ und warten Sie, bis die VM dorthin repliziert ist.
     warnings:
       other-plug: *Maschine
-    done: Der Cluster ist für den nächsten Ausfall bereit.
+    done: Beide Nodes sind online, und PMX1 hat ein Replikat für den nächsten Ausfall.
   find:
     chapter: Ein Störfall
     title: Den Fehler finden

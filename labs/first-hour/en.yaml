@@ -161,7 +161,7 @@ steps:
     task: Select “Power on PMX1”, and wait until the VM has been replicated to it.
     warnings:
       other-plug: *spared
-    done: The cluster is ready for the next failure.
+    done: Both nodes are online, and PMX1 has a replica for the next failure.
   find:
     chapter: An incident
     title: Find out what is wrong

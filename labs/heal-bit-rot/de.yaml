@@ -8,7 +8,7 @@ steps:
     hints:
       - "`dd` kopiert `count` Blöcke der Größe `bs` von der Quelle `if` zum Ziel `of`. Nullen belegen keinen Platz, weil ZFS sie komprimiert; überschreiben Sie die Datei in diesem Fall einfach."
       - "`dd if=/dev/urandom of=/ztest/t bs=1M count=64`"
-    done: Jeder Block ist jetzt zweimal gespeichert. Anders als ein RAID-Controller hat ZFS zu jedem Block auch eine Prüfsumme abgelegt, einen kurzen Fingerabdruck des Inhalts.
+    done: Der Mirror speichert jeden Block zweimal. Anders als ein RAID-Controller hat ZFS zu jedem Block auch eine Prüfsumme abgelegt, einen kurzen Fingerabdruck des Inhalts.
   rot:
     title: Eine Disk des Mirrors beschädigen
     task: Überschreiben Sie mit `dd` 400 MiB von `/root/d1.img` mit Zufallsdaten. Überspringen Sie die ersten 20 MiB (`seek`) und kürzen Sie die Datei nicht (`conv=notrunc`).

@@ -8,7 +8,7 @@ steps:
     hints:
       - "`dd` copies `count` blocks of size `bs` from the input file `if` to the output file `of`. Zeros would take no space, because ZFS compresses them; if you used them, overwrite the file."
       - "`dd if=/dev/urandom of=/ztest/t bs=1M count=64`"
-    done: Every block is now stored twice. Unlike a RAID controller, ZFS has also stored a checksum for each block, a short fingerprint of its content.
+    done: The mirror stores every block twice. Unlike a RAID controller, ZFS has also stored a checksum for each block, a short fingerprint of its content.
   rot:
     title: Corrupt one mirror disk
     task: Use `dd` to overwrite 400 MiB of `/root/d1.img` with random data. Skip the first 20 MiB (`seek`) and do not truncate the file (`conv=notrunc`).

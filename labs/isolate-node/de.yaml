@@ -66,7 +66,7 @@ steps:
     task: Verbinden Sie PMX1 wieder mit den Netzen und warten Sie, bis HA die VM zurückmigriert hat. HA führt sie noch bis zu zwei Minuten als „starting“, bis PMX1 seinen Lock wieder hält.
     hints:
       - Wählen Sie „Netze verbinden“. Der Ressourcenbaum und `ha-manager status` zeigen, wo die VM läuft.
-    done: HA hat die VM live zurückmigriert, weil Ihre Regel PMX1 bevorzugt. Um das zu verhindern, schalten Sie „Failback“ an der Ressource ab (`--failback 0`).
+    done: Die VM ist zurück auf PMX1. Bevorzugt eine Regel einen Node, migriert HA die VM von selbst live dorthin zurück. Um das zu verhindern, schalten Sie „Failback“ an der Ressource ab (`--failback 0`).
 mistake:
   title: Das QDevice war aus
   task: Das QDevice wurde beim Umräumen ausgeschaltet, und niemand hat es gemerkt. Dann fällt das Netz zwischen den Nodes aus.

@@ -66,7 +66,7 @@ steps:
     task: Reconnect PMX1 to the networks and wait until HA has migrated the VM back. HA lists it as “starting” for up to two more minutes, until PMX1 holds its own lock again.
     hints:
       - Select “Reconnect the networks”. The resource tree and `ha-manager status` show where the VM is running.
-    done: HA live-migrated the VM back because your rule prefers PMX1. To prevent this, turn off “Failback” for the resource (`--failback 0`).
+    done: The VM is back on PMX1. If a rule prefers a node, HA live-migrates the VM back there by itself. To prevent this, turn off “Failback” for the resource (`--failback 0`).
 mistake:
   title: The QDevice was off
   task: The QDevice was unplugged during an office move, and nobody noticed. Then the network between the nodes fails.

@@ -11,7 +11,7 @@ steps:
     hints:
       - Der Dialog migriert eine laufende VM online und nimmt ihre lokalen Disks mit. Der Befehl braucht dafür `--online` und `--with-local-disks`.
       - "`qm migrate VMID ZIEL --online --with-local-disks`"
-    done: Die „downtime“ im Log ist die Pause am Schluss. Sie dauerte nur Millisekunden. Weil PMX2 eine Kopie der Disk hatte, wurden nur deren letzte Änderungen übertragen.
+    done: Die „downtime“ im Log ist die Pause am Schluss. Sie dauerte nur Millisekunden. Hat das Ziel ein Replikat der Disk, werden nur die letzten Änderungen übertragen.
   container:
     title: Den Container migrieren
     task: "Migrieren Sie Container 101 nach PMX2 (`pct migrate`). Er schreibt jede Sekunde die Zeit in eine Datei. Zeigen Sie danach im Terminal von PMX2 die letzten Einträge als Uhrzeiten an: `pct exec 101 -- tail -n 20 /root/heartbeat | xargs -IN date -d @N +%T`"

@@ -11,7 +11,7 @@ steps:
     hints:
       - The dialog migrates a running VM online and includes its local disks. The command needs `--online` and `--with-local-disks` for that.
       - "`qm migrate VMID TARGET --online --with-local-disks`"
-    done: The “downtime” in the log is the final pause, which lasted only milliseconds. Because PMX2 had a copy of the disk, only the latest changes to it were sent.
+    done: The “downtime” in the log is the final pause, which lasted only milliseconds. If the target has a replica of the disk, only the latest changes are sent.
   container:
     title: Migrate the container
     task: "Migrate container 101 to PMX2 (`pct migrate`). It logs the time to a file every second. Afterwards, show the last entries as clock times in the terminal of PMX2: `pct exec 101 -- tail -n 20 /root/heartbeat | xargs -IN date -d @N +%T`"

@@ -40,7 +40,7 @@ steps:
     hints:
       - Bearbeiten Sie jeden Replikationsjob und jede HA-Ressource. Im Terminal verwalten Sie Jobs mit `pvesr` und HA-Optionen mit `ha-manager set`.
       - "Für jeden der beiden Gäste: `pvesr disable JOB` und `ha-manager set RESSOURCE --state ignored`"
-    done: Die fehlenden Daten liegen noch auf den Disks von PMX1. Jetzt kann sie weder ein Job noch ein Failback überschreiben.
+    done: Wenn PMX1 zurückkehrt, kann weder ein Job noch ein Failback seine alten Disks überschreiben.
   power-on:
     title: PMX1 wieder einschalten
     task: Schalten Sie PMX1 ein und warten Sie, bis er wieder im Cluster ist.
@@ -55,7 +55,7 @@ steps:
       held: Die Replikation ist wieder aktiv und wird die alten Disks auf PMX1 überschreiben. Setzen Sie den Schritt zurück.
     hints:
       - Wählen Sie „PMX1 einschalten“. `pvecm status` zeigt die Stimmen.
-    done: PMX1 startet die Gäste nicht, denn sie gehören jetzt PMX2. Die alten Disks sind noch vorhanden.
+    done: PMX1 startet die Gäste nicht, denn sie gehören jetzt PMX2. Auch ihre alten Disks löscht ein zurückkehrender Node nicht.
   rescue:
     title: Nicht replizierte Daten retten
     task: Öffnen Sie das Terminal von PMX1. Benennen Sie dort `tank/vm-100-disk-0` in `tank/old-vm-100-disk-0` um, damit die Replikation die Disk nicht anrührt.
@@ -65,19 +65,21 @@ steps:
     hints:
       - Ein Snapshot genügt nicht, denn die Replikation würde ihn entfernen. Die Disk braucht einen anderen Namen.
       - "Auf PMX1: `zfs rename tank/vm-100-disk-0 tank/old-vm-100-disk-0`"
-    done: Auf der umbenannten Disk können Sie die fehlenden Bestellungen jetzt nachschlagen und nachtragen. Das Dataset des Containers ließe sich genauso retten.
+    done: Auf der geretteten Disk können Sie die fehlenden Bestellungen jetzt nachschlagen und nachtragen. Das Dataset des Containers ließe sich genauso retten.
   replicate:
     title: Die Replikation fortsetzen
     task: Aktivieren Sie auf PMX2 die Jobs 100-0 und 101-0 und warten Sie ihren nächsten Lauf ab.
+    warnings:
+      rescued: Auf PMX1 fehlt die gerettete Disk und damit die einzige Kopie der fehlenden Daten. Setzen Sie den Schritt zurück.
     hints:
       - "Für beide Jobs: `pvesr enable JOB`, dann `pvesr schedule-now JOB`"
-    done: PMX1 hat die Disk der VM vollständig neu erhalten. Die umbenannte Disk ist unverändert.
+    done: PMX1 hat wieder Replikate, und die gerettete Disk enthält weiterhin die fehlenden Daten. Nach dem Umbenennen muss die Replikation die ganze Disk übertragen.
   home:
     title: Die Gäste zurückmigrieren
     task: Migrieren Sie VM 100 und Container 101 zurück nach PMX1. Übergeben Sie dann beide wieder an HA, indem Sie ihre Ressourcen auf `started` setzen.
     hints:
       - "`qm migrate 100 PMX1 --online --with-local-disks`, `pct migrate 101 PMX1 --restart` und für jeden Gast `ha-manager set RESSOURCE --state started`"
-    done: Die VM wurde live migriert, der Container musste dafür neu starten. HA schützt beide wieder.
+    done: HA schützt beide Gäste wieder auf PMX1. Eine VM lässt sich live migrieren, ein Container muss dafür neu starten.
 mistake:
   title: PMX1 zu früh einschalten
   task: Jemand schaltet PMX1 ein, ohne vorher die Replikation zu deaktivieren.

@@ -40,7 +40,7 @@ steps:
     hints:
       - Edit each replication job and each HA resource. In the terminal, use `pvesr` for the jobs and `ha-manager set` for HA options.
       - "For each of the two guests: `pvesr disable JOB` and `ha-manager set RESOURCE --state ignored`"
-    done: The missing data is still on the disks of PMX1. Neither a job nor a failback can overwrite it now.
+    done: When PMX1 returns, neither a job nor a failback can overwrite its old disks.
   power-on:
     title: Bring PMX1 back
     task: Power on PMX1 and wait until it has rejoined the cluster.
@@ -55,7 +55,7 @@ steps:
       held: Replication is enabled again and will overwrite the old disks on PMX1. Reset the step.
     hints:
       - Select “Power on PMX1”. `pvecm status` shows the votes.
-    done: PMX1 does not start the guests, because PMX2 owns them now. Their old disks are still there.
+    done: PMX1 does not start the guests, because PMX2 owns them now. A returning node does not delete their old disks either.
   rescue:
     title: Rescue the unreplicated data
     task: Open the terminal of PMX1. Rename `tank/vm-100-disk-0` there to `tank/old-vm-100-disk-0`, so that replication leaves it alone.
@@ -65,19 +65,21 @@ steps:
     hints:
       - A snapshot is not enough, because replication would remove it. The disk needs another name.
       - "On PMX1: `zfs rename tank/vm-100-disk-0 tank/old-vm-100-disk-0`"
-    done: You can now look up the missing orders on the renamed disk and enter them again. The container’s dataset could be rescued the same way.
+    done: You can now look up the missing orders on the rescued disk and enter them again. The container’s dataset could be rescued the same way.
   replicate:
     title: Resume replication
     task: On PMX2, enable the jobs 100-0 and 101-0 and wait for their next run.
+    warnings:
+      rescued: The rescued disk is missing on PMX1, and with it the only copy of the missing data. Reset the step.
     hints:
       - "For both jobs: `pvesr enable JOB`, then `pvesr schedule-now JOB`"
-    done: PMX1 has received the VM’s disk anew, in full. The renamed disk is untouched.
+    done: PMX1 has replicas again, and the rescued disk still holds the missing data. After a rename, replication has to send the whole disk.
   home:
     title: Migrate the guests back
     task: Migrate VM 100 and container 101 back to PMX1. Then hand both back to HA by setting their resources to `started`.
     hints:
       - "`qm migrate 100 PMX1 --online --with-local-disks`, `pct migrate 101 PMX1 --restart`, and for each guest `ha-manager set RESOURCE --state started`"
-    done: The VM migrated live, whereas the container had to restart. HA protects both again.
+    done: HA protects both guests on PMX1 again. A VM can migrate live, whereas a container has to restart.
 mistake:
   title: Powering on PMX1 too early
   task: Someone powers on PMX1 without disabling replication first.

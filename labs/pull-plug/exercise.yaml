@@ -2,7 +2,7 @@
 format: quorate-exercise
 version: 1
 id: LAB-11
-revision: 3
+revision: 4
 kind: lab
 lesson: L8.3
 needsNewest: true
@@ -136,6 +136,9 @@ steps:
         replicated: { guest: vm:100, to: PMX1 }
       - id: container
         replicated: { guest: ct:101, to: PMX1 }
+    guards:
+      - id: rescued
+        writes-rescued: { guest: vm:100, pool: tank, storage: vmdata }
     wait: 6m
     timeout: 10m
   - id: home

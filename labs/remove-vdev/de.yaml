@@ -12,7 +12,7 @@ steps:
       data: Im Pool m2 fehlen Daten. Setzen Sie den Schritt zurück.
       right-one: In m2 fehlt eine Disk von mirror-0, entfernt werden soll aber mirror-1. Setzen Sie den Schritt zurück.
       detached: "`zpool detach` hat einem Mirror nur eine Disk genommen, und der Pool ist nicht mehr redundant. Hängen Sie sie mit `zpool attach m2 VERBLIEBENE-DISK DISK` wieder an oder setzen Sie den Schritt zurück."
-    done: ZFS hat die Daten auf den anderen Mirror kopiert und die Disks freigegeben. Der Pool blieb dabei in Betrieb.
+    done: ZFS hat die Daten auf den anderen Mirror kopiert und die Disks freigegeben. Ein Pool kann dabei in Betrieb bleiben.
   move:
     title: Daten aus einem RAIDZ umziehen
     task: Versuchen Sie, raidz1-0 aus dem Pool r1 zu entfernen, und lesen Sie die Meldung. Kopieren Sie dann die Daten ins Dataset m2/r1, am besten per Snapshot und `zfs send`, und löschen Sie den Pool r1.

@@ -12,7 +12,7 @@ steps:
       data: Data is missing from m2. Reset the step.
       right-one: A disk of mirror-0 is missing from m2, but the task is to remove mirror-1. Reset the step.
       detached: "`zpool detach` only took one disk out of a mirror, and the pool is no longer redundant. Put it back with `zpool attach m2 REMAINING-DISK DISK` or reset the step."
-    done: ZFS copied the data to the other mirror and released the disks. The pool stayed in use all the time.
+    done: ZFS copied the data to the other mirror and released the disks. A pool can stay in use during a removal.
   move:
     title: Move data off a RAIDZ
     task: Try to remove raidz1-0 from the pool r1 and read the message. Then copy the data to the dataset m2/r1, preferably with a snapshot and `zfs send`, and destroy the pool r1.

@@ -48,7 +48,7 @@ steps:
       - "`zfs send -i @one DATASET@two | zfs recv -F ZIEL`"
     warnings:
       incremental: Für eine inkrementelle Übertragung braucht die Quelle @one und @two und die Kopie @one. Einer dieser Snapshots fehlt. Setzen Sie den Schritt zurück.
-    done: Beide Pools haben jetzt dieselben zwei Snapshots. @one könnten Sie löschen. @two brauchen Sie noch, weil die nächste Übertragung darauf aufbaut.
+    done: Beide Pools haben jetzt den neuesten Snapshot. @one könnten Sie löschen. @two brauchen Sie noch, weil die nächste Übertragung darauf aufbaut.
 mistake:
   title: In die Kopie schreiben
   task: Jemand legt in der Kopie eine Notiz ab. Weil sie verändert ist, lehnt `zfs recv` die nächste Übertragung ab. Also wird diese mit `-F` erzwungen.

@@ -48,7 +48,7 @@ steps:
       - "`zfs send -i @one DATASET@two | zfs recv -F TARGET`"
     warnings:
       incremental: An incremental send needs @one and @two on the source and @one on the copy. One of these snapshots is missing. Reset the step.
-    done: Both pools now have the same two snapshots. You could delete @one, but keep @two, because the next transfer starts from it.
+    done: Both pools now have the latest snapshot. You could delete @one, but keep @two, because the next transfer starts from it.
 mistake:
   title: Writing to the copy
   task: Somebody saves a note in the copy. `zfs recv` refuses the next transfer because the copy has changed, so they force it with `-F`.

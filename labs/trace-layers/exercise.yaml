@@ -2,9 +2,11 @@
 format: quorate-exercise
 version: 1
 id: L4.4
+revision: 2
 kind: lab
 lesson: L4.4
 view: pool
+backups: [/srv/backup]
 start:
   cluster: empty-pair
   setup: |

@@ -1,9 +1,11 @@
 format: quorate-exercise
 version: 1
 id: vm-start
+revision: 2
 kind: drill
 position: 1
 layout: { nodes: 2 }
+backups: [/var/lib/vz/dump]
 steps:
   - id: ticket
     goals:

@@ -39,13 +39,13 @@ steps:
     task: Aktivieren und starten Sie auf PMX2 den Job 100-0.
     hints:
       - "Auf PMX2: `pvesr enable 100-0`, dann `pvesr schedule-now 100-0`"
-    done: PMX1 hat neben dem Original ein aktuelles Replikat.
+    done: PMX1 hat wieder ein aktuelles Replikat. Eine umbenannte Disk lässt die Replikation in Ruhe.
   home:
     title: Die VM zurückholen
     task: Migrieren Sie VM 100 im laufenden Betrieb auf PMX1. Setzen Sie dann den angeforderten Status von `vm:100` auf `started`.
     hints:
       - "Auf PMX2: `qm migrate 100 PMX1 --online --with-local-disks`, dann `ha-manager set vm:100 --state started`"
-    done: Die VM läuft wieder auf PMX1, mit HA und Replikation.
+    done: Die VM läuft wieder auf PMX1, und HA verwaltet sie.
 names:
   failed:
     label: Ausgefallener Node

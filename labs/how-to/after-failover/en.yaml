@@ -39,13 +39,13 @@ steps:
     task: On PMX2, enable the job 100-0 and run it.
     hints:
       - "On PMX2: `pvesr enable 100-0`, then `pvesr schedule-now 100-0`"
-    done: PMX1 has a current replica beside the original.
+    done: PMX1 has a current replica again. Replication leaves a renamed disk alone.
   home:
     title: Move the VM back
     task: Migrate VM 100 to PMX1 while it runs. Then set the requested state of `vm:100` to `started`.
     hints:
       - "On PMX2: `qm migrate 100 PMX1 --online --with-local-disks`, then `ha-manager set vm:100 --state started`"
-    done: The VM runs on PMX1 again, with HA and replication.
+    done: The VM runs on PMX1 again, and HA manages it.
 names:
   failed:
     label: Failed node

@@ -3,16 +3,16 @@ intro: Ein Upgrade in VM 100 auf PMX2 ist misslungen. Die VM trägt seitdem den 
 steps:
   backup:
     title: Den jetzigen Stand sichern
-    task: Eine Wiederherstellung überschreibt die Disk. Sichern Sie VM 100 deshalb zuerst mit `vzdump` auf `local` und behalten Sie das ältere Backup.
+    task: Eine Wiederherstellung überschreibt die Disk. Sichern Sie VM 100 deshalb zuerst mit `vzdump` auf `local` und behalten Sie beide Backups.
     hints:
       - "Auf PMX2: `vzdump 100 --storage local --mode snapshot --compress zstd --prune-backups keep-all=1`, dann `pvesm list local --content backup --vmid 100`"
-    done: Die VM ist während des Backups weitergelaufen.
+    done: Es gibt jetzt zwei Backups. Im Snapshot-Modus läuft eine VM während des Backups weiter.
   stop:
     title: Die VM herunterfahren
     task: Fahren Sie VM 100 herunter. Eine laufende VM lässt sich nicht überschreiben.
     hints:
       - "Auf PMX2: `qm shutdown 100`, dann `qm status 100`"
-    done: HA hat den Auftrag ausgeführt und lässt die VM gestoppt.
+    done: Die VM ist aus. Bei einer HA-Ressource führt HA das Herunterfahren aus und lässt die VM gestoppt.
   restore:
     title: Das ältere Backup zurückspielen
     task: Spielen Sie das ältere der beiden Backups mit `qmrestore` über VM 100 zurück. `pvesm list local` zeigt ihre Namen.
@@ -25,7 +25,7 @@ steps:
     task: Starten Sie VM 100 und warten Sie, bis sie antwortet.
     hints:
       - "Auf PMX2: `qm start 100`, dann `qm status 100`"
-    done: Was die VM zwischen den beiden Backups geschrieben hat, steht jetzt nur noch im jüngeren.
+    done: Der wiederhergestellten VM fehlt, was sie zwischen den beiden Backups geschrieben hat. Das lässt sich nur aus dem jüngeren Backup zurückholen.
 names:
   guest: { label: Gast-ID }
   node:

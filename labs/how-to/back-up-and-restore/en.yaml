@@ -3,16 +3,16 @@ intro: An upgrade inside VM 100 on PMX2 has gone wrong. The VM has had the tag `
 steps:
   backup:
     title: Back up the present state
-    task: A restore overwrites the disk, so back up VM 100 to `local` with `vzdump` first. Keep the older backup.
+    task: A restore overwrites the disk, so back up VM 100 to `local` with `vzdump` first. Keep both backups.
     hints:
       - "On PMX2: `vzdump 100 --storage local --mode snapshot --compress zstd --prune-backups keep-all=1`, then `pvesm list local --content backup --vmid 100`"
-    done: The VM kept running during the backup.
+    done: There are two backups now. In snapshot mode, a VM keeps running while it is backed up.
   stop:
     title: Shut down the VM
     task: Shut down VM 100. A running VM cannot be overwritten.
     hints:
       - "On PMX2: `qm shutdown 100`, then `qm status 100`"
-    done: HA has carried out the request and leaves the VM stopped.
+    done: The VM is off. For an HA resource, HA carries out the shutdown and leaves the VM stopped.
   restore:
     title: Restore the older backup
     task: Restore the older of the two backups over VM 100 with `qmrestore`. `pvesm list local` shows their names.
@@ -25,7 +25,7 @@ steps:
     task: Start VM 100 and wait until it responds.
     hints:
       - "On PMX2: `qm start 100`, then `qm status 100`"
-    done: What the VM wrote between the two backups is now only in the newer one.
+    done: The restored VM lacks what it wrote between the two backups. Only the newer backup can bring that back.
 names:
   guest: { label: Guest ID }
   node:

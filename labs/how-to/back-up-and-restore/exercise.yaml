@@ -2,9 +2,10 @@
 format: quorate-exercise
 version: 1
 id: back-up-and-restore
-revision: 3
+revision: 4
 kind: lab
 lesson: L5.3
+backups: [/var/lib/vz/dump]
 start:
   cluster: pair-qdevice
   workload:

@@ -19,7 +19,7 @@ steps:
     task: Setzen Sie den angeforderten Status der HA-Ressource `vm:100` auf `disabled`.
     hints:
       - "Auf PMX2: `ha-manager set vm:100 --state disabled`"
-    done: Der Fehlerzustand ist gelöscht, seine Ursache besteht aber noch.
+    done: Der Fehlerzustand ist gelöscht. Das allein beseitigt seine Ursache nicht.
   fix:
     title: Die Ursache beheben
     task: Nehmen Sie das ISO-Image aus dem CD-Laufwerk `ide2` von VM 100.

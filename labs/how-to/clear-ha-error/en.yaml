@@ -19,7 +19,7 @@ steps:
     task: Set the requested state of the HA resource `vm:100` to `disabled`.
     hints:
       - "On PMX2: `ha-manager set vm:100 --state disabled`"
-    done: The error state is cleared, but its cause is still there.
+    done: The error state is cleared. That alone does not remove its cause.
   fix:
     title: Fix the cause
     task: Take the ISO image out of the CD drive `ide2` of VM 100.

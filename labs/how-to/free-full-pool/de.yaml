@@ -32,7 +32,7 @@ steps:
       guest: VM 100 läuft nicht mehr. Starten Sie sie oder setzen Sie den Schritt zurück.
     hints:
       - "Auf PMX1: `zfs set refreservation=none tank/import`, dann `zfs list -o name,used,avail tank`"
-    done: Der Pool hat wieder Platz, und nichts Benötigtes ist verloren.
+    done: Der Pool hat wieder Platz, die VM läuft, und `records.tar` ist noch vorhanden.
 names:
   node:
     label: Node des Pools

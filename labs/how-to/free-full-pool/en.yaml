@@ -32,7 +32,7 @@ steps:
       guest: VM 100 no longer runs. Start it, or reset the step.
     hints:
       - "On PMX1: `zfs set refreservation=none tank/import`, then `zfs list -o name,used,avail tank`"
-    done: The pool has room again, and nothing that was needed is lost.
+    done: The pool has room again, the VM runs, and `records.tar` is still there.
 names:
   node:
     label: Node of the pool

@@ -7,7 +7,7 @@ steps:
     hints:
       - Die Replikation braucht auf beiden Nodes denselben Pool-Namen.
       - "Auf PMX1 und auf PMX2: `zpool create -o ashift=12 tank2 mirror nvme-A nvme-B`. Dann auf PMX1: `pvesm add zfspool vmdata2 --pool tank2 --content images,rootdir --sparse 1`"
-    done: Beide Nodes haben den neuen Storage, und er ist noch leer.
+    done: Beide Nodes haben den neuen Storage.
   ignore:
     title: HA die VM ignorieren lassen
     task: Setzen Sie den angeforderten Status der HA-Ressource `vm:100` auf `ignored`.

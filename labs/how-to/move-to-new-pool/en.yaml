@@ -7,7 +7,7 @@ steps:
     hints:
       - Replication needs the same pool name on both nodes.
       - "On PMX1 and on PMX2: `zpool create -o ashift=12 tank2 mirror nvme-A nvme-B`. Then on PMX1: `pvesm add zfspool vmdata2 --pool tank2 --content images,rootdir --sparse 1`"
-    done: Both nodes have the new storage, and it is still empty.
+    done: Both nodes have the new storage.
   ignore:
     title: Make HA ignore the VM
     task: Set the requested state of the HA resource `vm:100` to `ignored`.

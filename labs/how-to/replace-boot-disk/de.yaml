@@ -27,7 +27,7 @@ steps:
     hints:
       - Geben Sie die Partition an, nicht die ganze Disk. Sonst bleibt kein Platz für den Bootloader.
       - "Auf PMX1: `zpool replace -f rpool ata-SSD960-102-part3 /dev/disk/by-id/ata-SSD960-103-part3`, dann `zpool wait -t resilver rpool`"
-    done: Der Pool ist wieder redundant, aber der Node kann von der neuen Disk noch nicht booten.
+    done: Der Pool ist wieder redundant. Ein Resilver kopiert aber nicht den Bootloader, den der Node zum Booten von der neuen Disk braucht.
   boot:
     title: Den Bootloader installieren
     task: Richten Sie die zweite Partition der neuen Disk mit `proxmox-boot-tool format` und `proxmox-boot-tool init` ein.

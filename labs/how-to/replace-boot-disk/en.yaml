@@ -27,7 +27,7 @@ steps:
     hints:
       - Name the partition, not the whole disk. Otherwise no room is left for the boot loader.
       - "On PMX1: `zpool replace -f rpool ata-SSD960-102-part3 /dev/disk/by-id/ata-SSD960-103-part3`, then `zpool wait -t resilver rpool`"
-    done: The pool is redundant again, but the node cannot boot from the new disk yet.
+    done: The pool is redundant again. A resilver does not copy the boot loader, which the node needs to boot from the new disk.
   boot:
     title: Install the boot loader
     task: Prepare the second partition of the new disk with `proxmox-boot-tool format` and `proxmox-boot-tool init`.

@@ -20,7 +20,7 @@ steps:
     task: Es läuft kein Task, die Sperre ist also veraltet. Heben Sie sie auf PMX1 mit `qm unlock 100` auf.
     hints:
       - "Auf PMX1: `qm unlock 100`"
-    done: Die Konfiguration lässt sich wieder ändern. Der halb gelöschte Snapshot steht noch darin.
+    done: Die Konfiguration lässt sich wieder ändern. Das Entsperren entfernt den halb gelöschten Snapshot nicht daraus.
   start:
     title: Aufräumen und starten
     task: Entfernen Sie den Snapshot `before-update` aus der Konfiguration von VM 100 und starten Sie die VM. Auf der Disk fehlt der Snapshot bereits, deshalb braucht `qm delsnapshot` die Option `--force`.

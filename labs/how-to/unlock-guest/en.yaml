@@ -20,7 +20,7 @@ steps:
     task: No task is running, so the lock is stale. Remove it with `qm unlock 100` on PMX1.
     hints:
       - "On PMX1: `qm unlock 100`"
-    done: The configuration can be changed again. The half-deleted snapshot is still in it.
+    done: The configuration can be changed again. Unlocking does not remove the half-deleted snapshot from it.
   start:
     title: Clean up and start
     task: Remove the snapshot `before-update` from the configuration of VM 100, and start the VM. The snapshot is already gone from the disk, so `qm delsnapshot` needs `--force`.

@@ -21,7 +21,7 @@ steps:
       early: PMX1 wurde neu gestartet, bevor die Gäste verschoben waren. Sie sind deshalb ausgefallen. Setzen Sie den Schritt zurück und verschieben Sie sie zuerst.
     hints:
       - "Auf PMX1: `ha-manager crm-command node-maintenance enable PMX1` und `pct migrate 101 PMX2 --restart`"
-    done: Die VM ist im laufenden Betrieb umgezogen. Der Container musste neu starten.
+    done: Beide Gäste laufen auf PMX2. Eine VM kann im laufenden Betrieb umziehen, ein Container muss neu starten.
   update:
     title: Aktualisieren und neu starten
     task: Führen Sie auf PMX1 `apt update` und `apt full-upgrade` aus. Die Seite Updates ist nicht simuliert, und neuere Pakete gibt es nicht. Starten Sie PMX1 dann neu und lassen Sie die Zeit laufen, bis der Node zurück ist.
@@ -36,7 +36,7 @@ steps:
     task: Schalten Sie den Wartungsmodus mit `ha-manager crm-command node-maintenance disable PMX1` aus und migrieren Sie Container 101 zurück auf PMX1.
     hints:
       - "Auf PMX1: `ha-manager crm-command node-maintenance disable PMX1`. Dann auf PMX2: `pct migrate 101 PMX1 --restart`"
-    done: HA hat die VM von selbst zurückgeholt. Jetzt wäre PMX2 an der Reihe.
+    done: Beide Gäste sind zurück. Nach dem Wartungsmodus holt HA seine Ressourcen von selbst zurück. Jetzt wäre PMX2 an der Reihe.
 names:
   node:
     label: Node für das Update

@@ -21,7 +21,7 @@ steps:
       early: PMX1 rebooted before its guests had moved, so they were down. Reset the step and move them first.
     hints:
       - "On PMX1: `ha-manager crm-command node-maintenance enable PMX1` and `pct migrate 101 PMX2 --restart`"
-    done: The VM moved while running. The container had to restart.
+    done: Both guests run on PMX2. A VM can move while it runs, whereas a container has to restart.
   update:
     title: Update and reboot
     task: Run `apt update` and `apt full-upgrade` on PMX1. The page Updates is not simulated, and there are no newer packages. Then reboot PMX1 and let time run until it is back.
@@ -36,7 +36,7 @@ steps:
     task: Turn off maintenance mode with `ha-manager crm-command node-maintenance disable PMX1`, and migrate container 101 back to PMX1.
     hints:
       - "On PMX1: `ha-manager crm-command node-maintenance disable PMX1`. Then on PMX2: `pct migrate 101 PMX1 --restart`"
-    done: HA has moved the VM back by itself. Now it is the turn of PMX2.
+    done: Both guests are back. After maintenance mode, HA returns its resources by itself. Now it is the turn of PMX2.
 names:
   node:
     label: Node to update

@@ -5,6 +5,7 @@ import { importedPools } from '../../simulator/zfs/pool-state.ts';
 import { runSync } from '../base/task.ts';
 import type { Goal, World } from '../exercise/exercise.ts';
 import { isDiskLost, lossesOf, outagesOf, takeoverMs } from '../exercise/facts/since-start.ts';
+import { backupRemovals } from '../judge/backups.ts';
 import { Baseline, type RunState } from '../judge/baseline.ts';
 import { type Judgement, judge } from '../judge/judge.ts';
 import { TICKET_REMOVALS } from '../judge/removals.ts';
@@ -67,7 +68,8 @@ export function ticketBaseline(incident: Incident): Baseline {
   const { world } = runSync(buildStart(incident.start, { define: shellDefinition }));
   const harms = incident.harms.filter(({ isUnavoidable }) => !isUnavoidable);
   const wording = { lang: incident.exercise.lang, sentences: incident.sentences };
-  const baseline = new Baseline(world, [incident.step], harms, wording, TICKET_REMOVALS);
+  const removals = [...TICKET_REMOVALS, ...backupRemovals(incident.exercise.backups)];
+  const baseline = new Baseline(world, [incident.step], harms, wording, removals);
   baselines.set(incident, baseline);
   return baseline;
 }

@@ -242,6 +242,7 @@ export function bindCheckedExercise(
     firstHour: data.firstHourSteps && { steps: data.firstHourSteps, text: texts.afterFirstHour ?? '' },
     revision: data.revision ?? 1,
     start: startOf(data),
+    backups: data.backups,
     releasedSteps: data.releasedSteps ?? steps.map((step) => step.id),
     mistake: mistake && {
       at: mistake.at,

@@ -116,6 +116,8 @@ export interface Exercise {
   readonly firstHour?: { readonly steps: readonly string[]; readonly text: string } | undefined;
   /** The initial state of the cluster. Absent for a lab without a cluster. */
   readonly start?: Start | undefined;
+  /** The folders with the backups that the task relies on. Losing one of those is harm. */
+  readonly backups?: readonly string[] | undefined;
   /** The setup script that runs when a Start refers to this exercise, by revision. */
   readonly setups: Readonly<Record<number, readonly ScriptLine[]>>;
   readonly steps: readonly Step[];

@@ -115,6 +115,12 @@ export const exerciseSchema = fields({
   /** Treat words in braces as literal text rather than as unfilled placeholders. */
   literalBraces: z.optional(z.boolean()),
   start: z.optional(start),
+  /** The folders, on any host, with the backups that the task relies on. Losing one of those is harm. */
+  backups: z.optional(
+    z
+      .array(z.string().check(z.regex(/^\/./, 'Expected a folder such as /var/lib/vz/dump.')))
+      .check(z.maxLength(20)),
+  ),
   /** The revision number. Increase it when a released exercise changes in more than its presentation. */
   revision: z.optional(z.int().check(z.minimum(1))),
   /** The setups of the revisions that are older than those in `labs/released/`. */

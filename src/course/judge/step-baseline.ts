@@ -10,6 +10,7 @@ import type { Exercise, World } from '../exercise/exercise.ts';
 import { isRunning } from '../exercise/facts/cluster.ts';
 import { eventsSinceStart, nodesOf } from '../exercise/facts/since-start.ts';
 import type { Wording } from '../exercise/sentence.ts';
+import { backupRemovals } from './backups.ts';
 import { Baseline } from './baseline.ts';
 import type { PossibleHarm } from './harm.ts';
 import { guestsOf } from './losses.ts';
@@ -38,7 +39,7 @@ function lacksHa(world: World, guest: string): boolean {
  * `content/i18n/checks.<lang>.json`.
  */
 export function stepBaseline(
-  { steps, lang }: Pick<Exercise, 'steps' | 'lang'>,
+  { steps, lang, backups }: Pick<Exercise, 'steps' | 'lang' | 'backups'>,
   start: World,
   sentences: Wording['sentences'],
 ): Baseline {
@@ -62,5 +63,6 @@ export function stepBaseline(
     },
   );
   // Without a sample solution, nothing tells which removals the task asks for.
-  return new Baseline(start, steps, harms, { lang, sentences }, steps.length > 0 ? STEP_REMOVALS : []);
+  const removals = steps.length > 0 ? [...STEP_REMOVALS, ...backupRemovals(backups)] : [];
+  return new Baseline(start, steps, harms, { lang, sentences }, removals);
 }

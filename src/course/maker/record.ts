@@ -6,6 +6,7 @@ import type { RecordedRun } from '../demo/clicks-as-commands.ts';
 import { draftRun, markEntry, type RecordingProblem, type StepDraft } from '../demo/record-steps.ts';
 import type { World } from '../exercise/exercise.ts';
 import { isReadOnly } from '../how-to/read-only.ts';
+import { backupFolders } from '../judge/backups.ts';
 import { runInSlices, runScript, timeToPass } from '../script/run.ts';
 import { parseSolution, type ScriptLine, scriptEntries } from '../script/script.ts';
 import { playSetup, type SetupLoader } from '../start/setup.ts';
@@ -48,6 +49,8 @@ export interface RecordTools {
 
 export interface RecordedExercise {
   readonly start: BareStart & { readonly setup?: string };
+  /** The folders that hold guest backups at the start. */
+  readonly backups?: readonly string[] | undefined;
   readonly steps: readonly {
     readonly solution: string;
     /** The step's timeout, set only if a command needs longer than the default allows. */
@@ -242,6 +245,7 @@ export function* recordExercise(
 
   const steps: RecordedExercise['steps'][number][] = [];
   const prepared = { script: setup.script, unprepared: preparation.before };
+  const backups = backupFolders(setup.cluster.world);
   let before = setup.cluster;
   let differs = setup.differs === true;
   for (const [index, part] of solutions.entries()) {
@@ -261,5 +265,10 @@ export function* recordExercise(
     before = played.cluster;
     differs ||= played.differs === true;
   }
-  return { start: { ...bare, ...(setup.script === '' ? {} : { setup: setup.script }) }, steps, differs };
+  return {
+    start: { ...bare, ...(setup.script === '' ? {} : { setup: setup.script }) },
+    backups,
+    steps,
+    differs,
+  };
 }

@@ -123,7 +123,7 @@ function withFormTexts(
 }
 
 export function writeExercise(
-  { start, steps }: RecordedExercise,
+  { start, backups, steps }: RecordedExercise,
   { id, kind, lang, words, goals }: Choices,
 ): string {
   const written = steps.map(({ solution, timeout }, index) => ({
@@ -132,7 +132,7 @@ export function writeExercise(
     solution,
     goals: goals[index]?.map((check, at) => ({ id: `goal-${at + 1}`, ...check })),
   }));
-  const data = { format: 'quorate-exercise', version: 1, id, kind, start, steps: written };
+  const data = { format: 'quorate-exercise', version: 1, id, kind, start, backups, steps: written };
   return stringify(
     withFormTexts(data, written, lang, { ...words, steps: words.steps.slice(0, steps.length) }),
   );
