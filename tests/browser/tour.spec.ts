@@ -30,7 +30,7 @@ test.describe('at 320 px with reduced motion', () => {
     const hear = (text: RegExp) => expect.poll(() => said.join(), ANSWERING).toMatch(text);
     await press('Cut LAN 1 of PMX1', 'Cut LAN 2 of PMX1');
     await hear(/HA does not watch the LAN/);
-    await hear(/solved: Close the shop with two faults/);
+    await hear(/solved: Keep the shop closed/);
     await expect(game.getByRole('button', { name: 'Repair LAN 2 of PMX1' })).toBeFocused();
     await press('Next challenge');
     await hear(/Challenge 2 of 5/);
@@ -44,7 +44,7 @@ test.describe('at 320 px with reduced motion', () => {
     await press('Cut the power of PMX2');
     await game.getByRole('checkbox', { name: 'QDevice' }).press('Space');
     await hear(/Who else can do it/);
-    await expect(page).toHaveURL(/\?shop=without:qdevice,moves:pmx2$/);
+    await expect(page).toHaveURL(/\?shop=without:qdevice,moves:pmx2,challenge:spareServer$/);
     await expectNoSidewaysScroll(page);
     await expectNoViolations(page, { within: GAME });
   });

@@ -1,20 +1,32 @@
-/** Judges the game's challenges on the parts that are broken, and on what the simulator made of that. */
+/** Judges the game's challenges on what its picture shows at the end of a round. */
 import { brokenParts, type Challenge, type Game, NODES, partOf } from './game.ts';
-import { isOpenTwice, openNodeOf, otherNode, type Snapshot } from './rounds.ts';
+import { isOpenTwice, openNodeOf, type Round } from './rounds.ts';
 
-/** Whether the game's last move, which led from `before` to `end`, wins the challenge. */
-export function isWon(challenge: Challenge, game: Game, before: Snapshot, end: Snapshot): boolean {
+/** Whether the round of the game's last move meets the challenge. */
+export function isWon(
+  challenge: Challenge,
+  game: Game,
+  { end, reason }: Pick<Round, 'end' | 'reason'>,
+): boolean {
   const broken = brokenParts(game).map(partOf);
-  const isWith = (safeguardsOff: number, faults: number): boolean =>
-    game.without.length === safeguardsOff && broken.length === faults;
-  const [wasOpenOn, isClosed] = [openNodeOf(before), openNodeOf(end) === undefined];
+  const isWith = (safeguardsOff: number, brokenMax: number): boolean =>
+    game.without.length === safeguardsOff && broken.length <= brokenMax;
+  const isClosed = openNodeOf(end) === undefined;
   switch (challenge) {
-    case 'loseOrder':
-      return isWith(0, 0) && !game.moves.some((move) => partOf(move).kind === 'disk') && end.lost.length > 0;
+    case 'loseOrder': {
+      // While all disks are whole, only the replication run after a repair can destroy an order.
+      const hasBrokenDisk = game.moves.some((move) => partOf(move).kind === 'disk');
+      return game.without.length === 0 && !hasBrokenDisk && end.lost.length > 0;
+    }
     case 'closeShop':
       return isWith(0, 2) && isClosed && NODES.every((node) => end.nodes[node].state !== 'off');
-    case 'spareServer':
-      return isWith(1, 1) && isClosed && wasOpenOn !== undefined && broken[0]?.node === otherNode(wasOpenOn);
+    case 'spareServer': {
+      // The shop needs nothing of the spare server but its vote. Any other reason is left over from an earlier fault.
+      const lacksVote = reason === 'reset' || reason === 'noQuorum';
+      return (
+        isWith(1, 1) && lacksVote && broken.some(({ kind, node }) => kind === 'node' && node !== end.owner)
+      );
+    }
     case 'missTen':
       return isWith(0, 2) && end.missing.length >= 10;
     case 'sellTwice':

@@ -40,9 +40,10 @@ export function afterMove(session: Session, move: PartId): Session {
     snapshots.push(end);
   }
   const closedMs = downtimeMs(clientView(world, GUEST, { sinceMs, untilMs: world.kernel.nowMs }));
-  const won = CHALLENGES.filter((one) => previous.won.includes(one) || isWon(one, game, previous.end, end));
-  const facts = { snapshots, end, closedS: Math.round(closedMs / 1000), won };
-  const round = { ...facts, ...explain(world, game, move, facts) };
+  const observed = { snapshots, end, closedS: Math.round(closedMs / 1000) };
+  const explained = { ...observed, ...explain(world, game, move, observed) };
+  const won = CHALLENGES.filter((one) => previous.won.includes(one) || isWon(one, game, explained));
+  const round = { ...explained, won };
   return { engine, game, round: { ...round, note: noteOn(world, round, master) } };
 }
 

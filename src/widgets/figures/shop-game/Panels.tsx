@@ -1,10 +1,10 @@
 /** What stands around the game's picture: the challenge, the switches and the counters. */
 import { ChevronDown } from 'lucide-preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import {
   CHALLENGES,
-  type Challenge,
   type Game,
+  NEW_GAME,
   SAFEGUARDS,
   withSafeguard,
 } from '../../../course/models/shop-game/game.ts';
@@ -12,45 +12,37 @@ import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { type Lang, memoized } from '../authoring.ts';
+import type { LinkedGame } from './link.ts';
 import { gameTexts } from './texts.ts';
+import type { ShownChallenge } from './useChallenge.ts';
 
-interface Props {
+interface Props extends ShownChallenge {
   readonly lang: Lang;
   readonly game: Game;
-  /** The challenges that the game has won, once its round is over. */
-  readonly won: readonly Challenge[];
-  readonly onChange: (game: Game) => void;
-  readonly onRestart: () => void;
+  readonly onChange: (game: LinkedGame) => void;
 }
 
-/** One challenge at a time, and the safeguards. A solved challenge stays solved when the reader starts again. */
-export function Header({ lang, game, won, onChange, onRestart }: Props) {
+/** One challenge at a time, and the safeguards. Skipping keeps the moves, and a solved challenge leads to a new game. */
+export function Header({ lang, game, challenge, isSolved, next, isFinished, onChange }: Props) {
   const text = gameTexts(lang);
-  const [challenge, setChallenge] = useState<Challenge>(CHALLENGES[0]);
-  const [solved, setSolved] = useState<readonly Challenge[]>([]);
   const [isUnfolded, setUnfolded] = useState(false);
-  const [isSolved, isWon] = [solved.includes(challenge), won.includes(challenge)];
-  useEffect(() => setSolved(isWon && !isSolved ? [...solved, challenge] : solved), [isWon, challenge]);
   const number = CHALLENGES.indexOf(challenge) + 1;
-  const next = [...CHALLENGES.slice(number), ...CHALLENGES].find((one) => !solved.includes(one));
-  const goOn = ({ detail: clicks }: MouseEvent): void => {
-    if (clicks > 1) return;
-    onRestart();
-    setChallenge(next ?? challenge);
+  const showNext = ({ detail: clicks }: MouseEvent): void => {
+    if (clicks <= 1) onChange({ ...(isSolved ? NEW_GAME : game), challenge: next });
   };
   return (
     <>
       <p class="live-ask" data-solved={isSolved || undefined} {...announced}>
-        {next && text(isSolved ? 'solved' : 'challenge', { number, count: CHALLENGES.length })}{' '}
-        {text(next ? `challenge.${challenge}` : 'wonAll')}
+        {!isFinished && text(isSolved ? 'solved' : 'challenge', { number, count: CHALLENGES.length })}{' '}
+        {text(isFinished ? 'wonAll' : `challenge.${challenge}`)}
       </p>
       <div class="game-options">
         <Button isQuiet class="game-fold" aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
           {text(game.without.length > 0 ? 'safeguardsOff' : 'safeguards', { count: game.without.length })}
           <ChevronDown aria-hidden="true" />
         </Button>
-        {next && next !== challenge && (
-          <Button isPrimary={isSolved} isQuiet={!isSolved} onClick={goOn}>
+        {next !== challenge && (
+          <Button isPrimary={isSolved} isQuiet={!isSolved} onClick={showNext}>
             {text(isSolved ? 'next' : 'skip')}
           </Button>
         )}

@@ -1,6 +1,6 @@
 /** The game "Try to close the shop". The reader breaks parts and switches safeguards, and the simulator answers. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { type Game, MOVES_MAX, partsIn } from '../../../course/models/shop-game/game.ts';
+import { type Game, MOVES_MAX, NEW_GAME, partsIn } from '../../../course/models/shop-game/game.ts';
 import { REASONS, ROUND_S, type Round } from '../../../course/models/shop-game/rounds.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { writeAnchor } from '../../ui/frame/address.ts';
@@ -13,10 +13,11 @@ import { usePlayback } from '../../ui/live-figure/usePlayback.ts';
 import { type Lang, type Layout, type Moment, timeOf, withErrorBoundary } from '../authoring.ts';
 import { gameFrame, moveText } from './frame.tsx';
 import { HEIGHTS } from './layout.ts';
-import { GAME_ANCHOR, GAME_CODEC } from './link.ts';
+import { GAME_ANCHOR, GAME_CODEC, type LinkedGame } from './link.ts';
 import { Counters, Header } from './Panels.tsx';
 import './shop-game.css';
 import { gameTexts } from './texts.ts';
+import { useChallenge } from './useChallenge.ts';
 import { useRounds } from './useRounds.ts';
 
 interface Props {
@@ -40,15 +41,19 @@ function ShopGame({ lang, start, titles }: Props) {
   const frameIn = (layout: Layout, moment: Moment) =>
     gameFrame({ lang, layout, game, round, time: moment.time, startedAt: timeOf(moment, 'round') });
   const playback = usePlayback((moment) => frameIn(shown ?? 'wide', moment), NO_STILLS, root);
-  useLayoutEffect(
-    () => (played.game.moves.length > 0 ? playback.act('round') : playback.restart()),
-    [played],
-  );
+  const [started, setStarted] = useState(played);
+  useLayoutEffect(() => {
+    if (played.game.moves.length > 0) playback.act('round');
+    else playback.restart();
+    setStarted(played);
+  }, [played]);
   const { snapshot, share, result, detail } = frameIn(shown ?? 'wide', playback.moment);
-  const isOver = status === 'ready' && share === 1;
+  const isOver = status === 'ready' && started === played && share === 1;
 
+  const asked = useChallenge(game.challenge, status === 'ready' ? round.won : [], isOver);
   const [replayed, setReplayed] = useState<Game>();
-  const change = (next: Game): void => {
+  const change = (changed: LinkedGame): void => {
+    const next = { challenge: asked.challenge, ...changed };
     if (next.without !== game.without && next.moves.length > 0) setReplayed(next);
     writeAnchor(GAME_ANCHOR);
     linked.change(next);
@@ -66,13 +71,7 @@ function ShopGame({ lang, start, titles }: Props) {
   ];
   return (
     <div class="live-player shop-game" ref={root}>
-      <Header
-        lang={lang}
-        game={game}
-        won={isOver ? round.won : []}
-        onChange={change}
-        onRestart={linked.reset}
-      />
+      <Header lang={lang} game={game} {...asked} onChange={change} />
       <div class="live-stages" ref={stages}>
         {LAYOUTS.map((layout) => (
           <Stage
@@ -103,7 +102,7 @@ function ShopGame({ lang, start, titles }: Props) {
         </p>
         {notices.map((notice) => notice && <p key={notice}>{notice}</p>)}
       </div>
-      <Controls lang={lang} playback={{ ...playback, steps: [], restart: linked.reset }} />
+      <Controls lang={lang} playback={{ ...playback, steps: [], restart: () => change(NEW_GAME) }} />
     </div>
   );
 }

@@ -61,12 +61,13 @@ describe('a frame of the game', () => {
 });
 
 describe('a link to a game', () => {
-  it.each([NEW_GAME, { without: ['qdevice', 'bond', 'majority'], moves: ['pmx2', 'lan1a', 'pmx2'] }])(
-    'keeps %j',
-    (game) => {
-      expect(GAME_CODEC.decode(GAME_CODEC.encode(game))).toEqual(game);
-    },
-  );
+  it.each([
+    NEW_GAME,
+    { ...NEW_GAME, challenge: 'missTen' },
+    { without: ['qdevice', 'bond', 'majority'], moves: ['pmx2', 'lan1a', 'pmx2'] },
+  ])('keeps %j', (game) => {
+    expect(GAME_CODEC.decode(GAME_CODEC.encode(game))).toEqual(game);
+  });
 
   it('may be written by hand', () => {
     expect(GAME_CODEC.decode({ without: 'HA.mirror', moves: 'PMX1.' })).toEqual({
@@ -79,6 +80,7 @@ describe('a link to a game', () => {
     { moves: 'pmx3' },
     { moves: 'constructor' },
     { without: 'ups' },
+    { moves: 'pmx1', challenge: 'miss' },
     { without: 'majority' },
     { without: 'bond', moves: 'lan1b' },
     { moves: 'pmx1.'.repeat(MOVES_MAX + 1) },

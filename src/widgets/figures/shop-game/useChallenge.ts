@@ -1,0 +1,48 @@
+/** Chooses the challenge that is shown, and keeps the solved ones in the learner record. */
+import { useEffect, useState } from 'preact/hooks';
+import { CHALLENGES, type Challenge } from '../../../course/models/shop-game/game.ts';
+import { readEntry } from '../../../course/record/record.ts';
+import { recordStore } from '../../ui/record/store.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
+
+export interface ShownChallenge {
+  readonly challenge: Challenge;
+  readonly isSolved: boolean;
+  /** The one to go on with: the next that is open, or simply the next once all are solved. */
+  readonly next: Challenge;
+  /** All are solved, and the reader is not playing one of them again. */
+  readonly isFinished: boolean;
+}
+
+/** One entry each, so that two tabs or an import add up. Every page with the game shares them. */
+const entryIdOf = (challenge: Challenge): string => `page:tour shop-${challenge}`;
+
+/**
+ * @param linked The challenge that the address names.
+ * @param won The challenges that the game's moves meet. They count once its round `isOver`.
+ */
+export function useChallenge(
+  linked: Challenge | undefined,
+  won: readonly Challenge[],
+  isOver: boolean,
+): ShownChallenge {
+  const { record, isLoaded } = useRecord();
+  const [justSolved, setJustSolved] = useState<Challenge>();
+  const isOpen = (one: Challenge): boolean => !readEntry(record, 'runs', entryIdOf(one));
+  const challenge = linked ?? won[0] ?? CHALLENGES.find(isOpen) ?? CHALLENGES[0];
+  const isWon = isOver && won.includes(challenge);
+  useEffect(() => setJustSolved(undefined), [challenge]);
+  useEffect(() => {
+    if (!isLoaded || !isWon || !isOpen(challenge)) return;
+    setJustSolved(challenge);
+    recordStore.set('runs', entryIdOf(challenge), { solved: '1' });
+  }, [isLoaded, isWon, challenge]);
+  const following = [...CHALLENGES.slice(CHALLENGES.indexOf(challenge) + 1), ...CHALLENGES];
+  const nextOpen = following.find(isOpen);
+  return {
+    challenge,
+    isSolved: isWon || !isOpen(challenge),
+    next: nextOpen ?? following[0] ?? challenge,
+    isFinished: !nextOpen && (justSolved === challenge || (!linked && won.length === 0)),
+  };
+}
