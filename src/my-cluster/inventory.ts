@@ -363,6 +363,8 @@ export const inventorySchema = z.object({
   unsyncedDatasets: z.optional(list(z.object({ name: excerpt, node: z.optional(name) }), 200)),
   /** Storages that guests use or that can hold guest disks, and backup targets. */
   storages: list(storage, LIMITS.guests),
+  /** Set if the text lists all storages, and shows none of them as shared. */
+  localOnly: z.optional(z.enum(['withZfs', 'withoutZfs'])),
   guests: list(guest, LIMITS.guests),
 });
 

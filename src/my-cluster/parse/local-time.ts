@@ -6,13 +6,23 @@ import type { Context } from './context.ts';
 import type { Line } from './line.ts';
 import type { Format } from './paste.ts';
 
-const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
+/** How each month begins in English and German, the latter also as `Mrz`, Austrian `Jän`, or with a garbled umlaut. */
+const MONTHS = 'j[^u]{1,2}n feb m\\S{0,2}r apr ma[iy] jun jul aug sep o[ck]t nov de[cz]'
+  .split(' ')
+  .map((start) => new RegExp(`^${start}`, 'i'));
 const CLOCKS_MAX = 200;
 const ISO = /\b(20\d\d)-([01]\d)-([0-3]\d)[_T ](\d\d):(\d\d):(\d\d)/;
-const MONTH_FIRST =
-  /\b(?<month>[A-Z][a-z]{2}) (?<day>\d\d?) (?<time>\d\d:\d\d:\d\d)(?: (?<half>[AP]M))?(?: \S+)? (?<year>20\d\d)\b/;
-const DAY_FIRST =
-  /\b(?<day>\d\d?) (?<month>[A-Z][a-z]{2}) (?<year>20\d\d) (?<time>\d\d:\d\d:\d\d)(?: (?<half>[AP]M))?/;
+const TIME = String.raw`(?<time>\d\d:\d\d:\d\d)(?: (?<half>[AP]M))?`;
+const TIME_AND_YEAR = String.raw`${TIME}(?: \S+)? (?<year>20\d\d)\b`;
+const DAY_AND_MONTH = String.raw`\b(?<day>\d\d?)\.? (?<month>[A-Z]\S{2,9})`;
+const LAYOUTS = [
+  // Mon Mar 2 09:00:12 CET 2026
+  String.raw`\b(?<month>[A-Z]\S{2,3}) (?<day>\d\d?) ${TIME_AND_YEAR}`,
+  // Mon 02 Mar 2026 09:00:12 AM CET
+  String.raw`${DAY_AND_MONTH} (?<year>20\d\d),? ${TIME}`,
+  // Mo 2. Mär 09:00:12 CET 2026
+  `${DAY_AND_MONTH} ${TIME_AND_YEAR}`,
+].map((layout) => new RegExp(layout));
 
 export function localSeconds(text: string): number | undefined {
   const iso = ISO.exec(text)?.slice(1).map(Number);
@@ -26,8 +36,8 @@ export function localSeconds(text: string): number | undefined {
     day,
     time = '',
     half,
-  } = (MONTH_FIRST.exec(text) ?? DAY_FIRST.exec(text))?.groups ?? {};
-  const monthIndex = MONTHS.indexOf(month.toLowerCase());
+  } = LAYOUTS.map((layout) => layout.exec(text)).find(Boolean)?.groups ?? {};
+  const monthIndex = MONTHS.findIndex((start) => start.test(month));
   if (monthIndex < 0) return undefined;
   const [shownHour = 0, minute, second] = time.split(':').map(Number);
   const hour = half ? (shownHour % 12) + (half === 'PM' ? 12 : 0) : shownHour;

@@ -364,6 +364,8 @@ export interface Paste {
   readonly guestsWithRules: Set<number>;
   readonly backupJobs: PastedBackupJob[];
   readonly storageStates: Map<string, StorageState>;
+  /** `storageStates` has every storage of the cluster, from a `pvesm status` that nothing narrowed. */
+  listsAllStorages?: boolean;
   /** Readings of the current time, in seconds on a node's wall clock. */
   readonly clocks: { readonly line: number; readonly host?: string; readonly seconds: number }[];
   /** The ids of the known commands whose output is complete. */

@@ -1,6 +1,7 @@
 /** Parses the state and fill level of storages, from `pvesm status` and `/cluster/resources`. */
 
 import { LIMITS } from '../limits.ts';
+import { plainCommand } from './commands.ts';
 import { addFlaw, type Context, noteOtherNode, type Reader } from './context.ts';
 import { checkHealth } from './health.ts';
 import type { StorageState } from './storage-facts.ts';
@@ -67,7 +68,11 @@ export function addStorageRow(context: Context, row: StorageRow): void {
 
 export const readStorageStatus: Reader = (context, { text, number: line }) => {
   const read = { format: 'pvesm status', count: 1 } as const;
-  if (text.startsWith('Name Type Status Total')) return read;
+  if (text.startsWith('Name Type Status Total')) {
+    const command = plainCommand(context.command);
+    context.paste.listsAllStorages ||= command === 'pvesm status' || !/\bpvesm\b/.test(command);
+    return read;
+  }
   const [, id, type = '', status = '', rest = ''] = ROW.exec(text) ?? [];
   const figures = rest.split(' ');
   const [total = 0, used = 0, available = 0] = [0, 1, 2].map((at) => Number(figures[at]) * 1024);

@@ -5,7 +5,7 @@ import type { Guest, Node, Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import { type ReportContext, storagesIn } from './context.ts';
 import { lacksMachine } from './releases.ts';
-import { hasData, hasUnknownStorage, isPoolDown } from './running.ts';
+import { areJobsKnown, hasData, hasUnknownStorage, isPoolDown } from './running.ts';
 import {
   deadUplinks,
   hasUnclearNetwork,
@@ -69,8 +69,7 @@ function diskObstacle(
   if (storage.kind === 'local') return missing;
   if (storage.kind === 'zfs') {
     const replica = guest.replicas.find((each) => each.node === node.name);
-    if (!replica && !isRead(context.inventory, 'replication'))
-      return { kind: 'unknown', doubt: 'replication' };
+    if (!replica && !areJobsKnown(context.inventory, guest)) return { kind: 'unknown', doubt: 'replication' };
     if (!replica || !hasData(replica)) return missing;
   }
   if (isUnavailable(context, storage, node))

@@ -6,7 +6,7 @@ import { isRead } from '../topics.ts';
 import { type ReportContext, storagesIn } from './context.ts';
 import { type Obstacle, obstacleOn, worstOf } from './obstacles.ts';
 import { type Placement, placeGuests } from './placement.ts';
-import { hasData } from './running.ts';
+import { areJobsKnown, hasData } from './running.ts';
 import { longestGap } from './schedule-gap.ts';
 import { neededMemoryMib } from './suitability.ts';
 import type { Failure, Impact, Outcome } from './types.ts';
@@ -139,7 +139,7 @@ export function hasOnlyCopy(context: ReportContext, guest: Guest): boolean {
   const lacksReplica =
     guest.replicas.length > 0
       ? !guest.replicas.some(hasData)
-      : isRead(context.inventory, 'replication') || context.inventory.nodes.length === 1;
+      : areJobsKnown(context.inventory, guest) || context.inventory.nodes.length === 1;
   return (
     storagesIn(context, guest.storages).some(
       ({ kind }) => kind === 'local' || (kind === 'zfs' && lacksReplica),

@@ -1,5 +1,6 @@
 /** Determines which guests were running when the cluster's output was collected. */
 import type { Guest, Inventory, Pool, Replica, Storage } from '../inventory.ts';
+import { isRead } from '../topics.ts';
 
 export function storagesById({ storages }: Inventory): ReadonlyMap<string, Storage> {
   return new Map(storages.map((storage) => [storage.id, storage]));
@@ -7,6 +8,12 @@ export function storagesById({ storages }: Inventory): ReadonlyMap<string, Stora
 
 export function hasUnknownStorage({ storages, isConfigRead }: Guest): boolean {
   return storages.length === 0 && !isConfigRead;
+}
+
+/** Whether the text shows all replication jobs of a guest. `pvesr status` lists those of its own node's guests. */
+export function areJobsKnown(inventory: Inventory, { node, isNodeAssumed }: Guest): boolean {
+  const home = isNodeAssumed ? undefined : inventory.nodes.find(({ name }) => name === node);
+  return isRead(inventory, 'replication') || (home !== undefined && isRead(home, 'replicationStatus'));
 }
 
 /** Whether a replica is assumed to hold data: false only if its job has never succeeded. */

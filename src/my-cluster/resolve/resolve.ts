@@ -16,7 +16,7 @@ import { changedNames, clamp, renamer, safeName } from './names.ts';
 import { addNetworks, hasBonds } from './network.ts';
 import { hasQdevice, resolveNodes } from './nodes.ts';
 import { resolvePools, withNeededPools } from './pools.ts';
-import { storageResolver } from './storages.ts';
+import { localOnlyOf, storageResolver } from './storages.ts';
 import { resolveUnhealthyValues } from './unhealthy.ts';
 
 export type ImportResult =
@@ -82,6 +82,7 @@ function inventoryOf(paste: Paste): Inventory {
       node: nodes.find(host),
     })),
     storages,
+    localOnly: localOnlyOf(paste, nodes),
     guests,
   };
   addNetworks(paste, nodes, inventory);

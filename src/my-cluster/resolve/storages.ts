@@ -1,5 +1,5 @@
 /** Resolves the storages that guests depend on and classifies them by how they can fail. */
-import type { Pool, Storage } from '../inventory.ts';
+import type { Inventory, Pool, Storage } from '../inventory.ts';
 import { FULL_PERCENT, LIMITS } from '../limits.ts';
 import type { Paste, PastedStorage } from '../parse/paste.ts';
 import { runsCeph } from './ceph.ts';
@@ -101,6 +101,23 @@ function serverOf(paste: Paste, { type, server, base, monitors }: Known): string
     (type === 'lvm' ? onlyPortal(paste) : undefined);
   const host = text?.replace(/^\[(.*)\].*$|^([^:]*):\d+$/, '$1$2');
   return host !== undefined && /^[\w.:%-]{1,100}$/.test(host) ? host : undefined;
+}
+
+/** Types that hold no guest disks, or are hardly ever shared. Thick LVM is not among them, because a SAN is used with it. */
+const UNSHARED_TYPE = /^(?:dir|lvmthin|btrfs|zfspool|pbs|esxi)$/;
+
+/** Whether the text lists all storages, and none of them can hold a guest's disks for several nodes. */
+export function localOnlyOf(paste: Paste, nodes: Nodes): Inventory['localOnly'] {
+  const isConfigured = paste.topics.some(({ topic }) => topic === 'storages');
+  if (!isConfigured && !paste.listsAllStorages) return undefined;
+  const configured = [...paste.storages.values()].filter(({ holdsGuests }) => holdsGuests);
+  const others = [...paste.storageStates].flatMap(([id, state]) => (paste.storages.has(id) ? [] : state));
+  const types = [...configured, ...others].map(({ type }) => type);
+  const mayBeShared =
+    configured.some((storage) => /^(?:ceph|external)$/.test(kindOf(paste, storage, nodes))) ||
+    others.some(({ type }) => !UNSHARED_TYPE.test(type));
+  if (mayBeShared || types.length === 0) return undefined;
+  return types.includes('zfspool') ? 'withZfs' : 'withoutZfs';
 }
 
 /** Collects the inventory's storages as guests refer to them. */

@@ -72,6 +72,7 @@ export const RISK_KINDS = {
   boundBackup: { severity: 'warning', page: 'how-to/back-up-and-restore' },
   unsavedDisk: { severity: 'warning', page: 'how-to/back-up-and-restore' },
   noReplica: { severity: 'warning', page: 'dual-node/replication' },
+  noJob: { severity: 'warning', page: 'dual-node/replication' },
   partialReplica: { severity: 'warning', page: 'dual-node/replication' },
   unreplicatedDisk: { severity: 'warning', page: 'live-demo/operation' },
   strayDisk: { severity: 'warning', page: 'live-demo/operation' },

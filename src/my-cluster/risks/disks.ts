@@ -1,5 +1,6 @@
 /** Finds the disks that keep a guest from starting on another node. */
 import type { Guest, Storage, UnsharedDisk } from '../inventory.ts';
+import { areJobsKnown, hasUnknownStorage } from '../report/running.ts';
 import { type ClusterIndex, diskStorages, type Finding } from './finding.ts';
 import { failoverNodes, hasReplicaOn } from './targets.ts';
 
@@ -58,4 +59,13 @@ export function missingDiskFindings(lookup: ClusterIndex, guest: Guest, node?: s
   else if (node !== undefined && !hasReplicaOn(guest, node))
     findings.push({ code: 'partialReplica', guest: id, node });
   return findings;
+}
+
+/** An HA guest whose disks the text does not show, although it shows no way for them to reach another node. */
+export function missingJobFindings({ inventory }: ClusterIndex, guest: Guest): Finding[] {
+  const { localOnly, nodes } = inventory;
+  const needsCopy = guest.isHa && !guest.isStopped && nodes.length > 1 && hasUnknownStorage(guest);
+  const lacksJob =
+    guest.replicas.length === 0 && (localOnly === 'withoutZfs' || areJobsKnown(inventory, guest));
+  return localOnly && needsCopy && lacksJob ? [{ code: 'noJob', guest: guest.id }] : [];
 }

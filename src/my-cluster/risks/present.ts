@@ -4,6 +4,7 @@ import { CRASHED_STATES, type Guest, type Replica, type Storage } from '../inven
 import { releaseOf } from '../report/releases.ts';
 import { cephFindings } from './ceph.ts';
 import type { RiskCode } from './codes.ts';
+import { missingJobFindings } from './disks.ts';
 import { fillLevelFindings } from './fill-levels.ts';
 import { type ClusterIndex, diskStorages, distinct, type Finding } from './finding.ts';
 import { networkFindings } from './network.ts';
@@ -192,6 +193,7 @@ export function currentStateFindings(lookup: ClusterIndex): Finding[] {
     ...guests.flatMap((guest) => [
       ...haStateFindings(lookup, guest),
       ...replicaFindings(guest),
+      ...missingJobFindings(lookup, guest),
       ...haltFindings(guest),
       ...guestServerFindings(lookup, guest),
       ...backupFindings(lookup, guest),

@@ -1,6 +1,7 @@
 /** Traces each bad row of the failure table back to its causes. */
 import { LEFTOVER_LOCKS } from '../../simulator/ha/leftover-locks.ts';
 import type { Guest, LocalResource } from '../inventory.ts';
+import { areJobsKnown } from '../report/running.ts';
 import type { DownReason, Outcome, Row, StorageImpact } from '../report/types.ts';
 import { isRead } from '../topics.ts';
 import { cephStopCauses } from './ceph.ts';
@@ -59,7 +60,7 @@ function targetCauses(lookup: ClusterIndex, guest: Guest, names: readonly string
   return inventory.nodes
     .filter(({ name }) => names.includes(name))
     .flatMap((target) => {
-      const disks = isRead(inventory, 'replication') ? diskCauses(lookup, guest, target.name) : [];
+      const disks = areJobsKnown(inventory, guest) ? diskCauses(lookup, guest, target.name) : [];
       return [...missingResourceFindings(lookup, guest, target), ...disks];
     });
 }
@@ -89,7 +90,7 @@ function failoverObstacles(each: Case): Finding[] {
         ({ key, storage }) => key === name && lookup.storages.get(storage)?.kind === 'zfs',
       ));
   const disks = [...diskCauses(lookup, guest, undefined), ...targetCauses(lookup, guest, targets)].filter(
-    (finding) => !guest.isStorageAssumed && (isRead(inventory, 'replication') || !mayBeReplicated(finding)),
+    (finding) => !guest.isStorageAssumed && (areJobsKnown(inventory, guest) || !mayBeReplicated(finding)),
   );
   const isLocked = guest.lock !== undefined && !LEFTOVER_LOCKS.includes(guest.lock);
   return [

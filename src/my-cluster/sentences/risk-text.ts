@@ -1,6 +1,5 @@
 /** A risk in words: what is wrong, why it matters, and how to fix it. */
 
-import { durationText } from '../../i18n/duration.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Guest, Inventory, Pool } from '../inventory.ts';
 import { distinct } from '../risks/finding.ts';
@@ -19,13 +18,6 @@ interface RiskText extends RemedyText {
 
 /** The maximum number of locations to list. It equals the node limit, so that every node can be named. */
 const PLACES_MAX = 32;
-
-function ageText(text: ClusterTexts, seconds: number): string {
-  if (seconds >= 2 * 86_400) return timeText(text, seconds);
-  return seconds >= 2 * 3600
-    ? durationText(seconds, ['h'])
-    : durationText(Math.ceil(seconds / 60) * 60, ['min']);
-}
 
 function poolLabel(text: ClusterTexts, { code }: Risk, pool: Pool): string {
   const lone = pool.vdevs.filter(isLoneDisk).flatMap(({ disks }) => disks.map(({ name }) => name));
@@ -114,7 +106,7 @@ function valuesOf(
     disksDetail: disks && ` ${text('why.disks', { disks })}`,
     placesDetail: detail(places),
     cephDetail: detail(nameList(text, [...(health ? [`HEALTH_${health}`] : []), ...messages])),
-    age: ages.length > 0 ? ` ${text('why.age', { age: ageText(text, Math.max(...ages)) })}` : '',
+    age: ages.length > 0 ? ` ${text('why.age', { age: timeText(text, Math.max(...ages)) })}` : '',
     levels: risk.code === 'fullPool' ? levelsText(text, risk, guests) : '',
     hosts: hostsText(text, inventory, risk),
     affected:

@@ -19,6 +19,7 @@ import '../../ui/drawings/tones.css';
 import '../my-cluster/my-cluster.css';
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { PasteForm } from '../my-cluster/PasteForm.tsx';
+import { useEdits } from '../my-cluster/useEdits.ts';
 import './lab-check.css';
 import { resultText } from './summary.ts';
 import { type ClickPaths, TaskList } from './TaskList.tsx';
@@ -45,6 +46,9 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
   const stored = readEntry(useRecord().record, 'pasted', exercise.id);
   const [part] = job.parts;
   const judged = part?.kind === 'judged' ? part.tasks : undefined;
+  const edits = useEdits(box);
+  /** The verdicts about the text in the box. Once that changes, only the saved result is shown, with its date. */
+  const fresh = edits.isChanged ? undefined : judged;
 
   useEffect(() => {
     if (!judged) return;
@@ -60,6 +64,7 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
   };
   const check = async () => {
     const { importCluster } = await importWithRetry(() => import('../../../my-cluster/resolve/resolve.ts'));
+    edits.settle();
     const result = importCluster(box.current?.value ?? '');
     if (!result.ok) return resetWithMessage(refusalText(formText, result.refusal));
     setRefusal(undefined);
@@ -68,7 +73,12 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
   const clear = () => {
     if (box.current) box.current.value = '';
     box.current?.focus();
+    edits.settle();
     resetWithMessage(undefined);
+  };
+  const edit = () => {
+    setRefusal(undefined);
+    edits.compare();
   };
 
   const problem = () => {
@@ -76,8 +86,8 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
     return job.phase === 'broken' ? text('broken') : refusal;
   };
   const summaryText = () => {
-    if (judged) {
-      const result = storedResult(judged, 0);
+    if (fresh) {
+      const result = storedResult(fresh, 0);
       if (!hasCheckedGoals(result)) return text('summary.nothing');
       return text('summary.fresh', { result: resultText(text, result) });
     }
@@ -87,13 +97,13 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
 
   return (
     <div class="mc lc not-content" id="lab-check">
-      <p ref={summary} class="lc-summary" tabIndex={-1} hidden={!judged && !stored}>
+      <p ref={summary} class="lc-summary" tabIndex={-1} hidden={!fresh && !stored}>
         {summaryText()}
       </p>
       <TaskList
         text={text}
         paths={paths}
-        tasks={judged ?? (stored ? withStoredVerdicts(tasks, stored) : tasks)}
+        tasks={fresh ?? (stored ? withStoredVerdicts(tasks, stored) : tasks)}
       />
       <div data-pagefind-ignore>
         <PasteForm
@@ -103,6 +113,8 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
           placeholder={text('placeholder')}
           submitLabel={text(job.phase === 'running' && !part ? 'checking' : 'check')}
           hasExample={false}
+          isChanged={edits.isChanged && (judged ?? stored) !== undefined}
+          onEdit={edit}
           onProblem={resetWithMessage}
           onAnalyse={check}
           onClear={clear}

@@ -17,6 +17,7 @@ import { saveClusterOnLanguageSwitch, takeSavedCluster } from './language-switch
 import { PasteForm } from './PasteForm.tsx';
 import { Report } from './Report.tsx';
 import { decodeCluster, WIDGET_ID } from './share-link.ts';
+import { useEdits } from './useEdits.ts';
 import '../../ui/drawings/tones.css';
 
 interface Imported {
@@ -38,6 +39,7 @@ function MyCluster({ lang }: { readonly lang: Lang }) {
   const box = useRef<HTMLTextAreaElement>(null);
   const [imported, setImported] = useState<Imported>();
   const [problem, setProblem] = useState<string>();
+  const edits = useEdits(box);
 
   useEffect(() => {
     let lastLinkJson = '';
@@ -50,6 +52,7 @@ function MyCluster({ lang }: { readonly lang: Lang }) {
       const isDecoded = typeof cluster === 'object';
       setProblem(isDecoded ? undefined : text(cluster === 'too-large' ? 'largeLink' : 'badLink'));
       setImported(isDecoded ? { cluster } : undefined);
+      edits.settle();
     };
     loadFromUrl();
     const savedCluster = takeSavedCluster();
@@ -62,6 +65,11 @@ function MyCluster({ lang }: { readonly lang: Lang }) {
     writePart(WIDGET_ID, null);
     setImported(next);
     setProblem(message);
+    edits.settle();
+  };
+  const edit = () => {
+    setProblem(undefined);
+    edits.compare();
   };
   const analyse = () => {
     const result = importCluster(box.current?.value ?? '');
@@ -83,19 +91,23 @@ function MyCluster({ lang }: { readonly lang: Lang }) {
         text={text}
         box={box}
         problem={problem}
+        isChanged={edits.isChanged && imported !== undefined}
+        onEdit={edit}
         onProblem={setProblem}
         onAnalyse={analyse}
         onClear={clear}
       />
       {imported ? (
-        <Report
-          {...imported}
-          lang={lang}
-          onAssume={(assumptions) =>
-            setImported({ ...imported, cluster: { ...imported.cluster, assumptions } })
-          }
-          onShowLines={(range) => box.current && selectLines(box.current, range)}
-        />
+        <div hidden={edits.isChanged}>
+          <Report
+            {...imported}
+            lang={lang}
+            onAssume={(assumptions) =>
+              setImported({ ...imported, cluster: { ...imported.cluster, assumptions } })
+            }
+            onShowLines={(range) => box.current && selectLines(box.current, range)}
+          />
+        </div>
       ) : null}
     </div>
   );

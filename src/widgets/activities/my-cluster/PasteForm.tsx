@@ -18,13 +18,17 @@ interface Props {
   readonly placeholder?: string;
   readonly submitLabel?: string;
   readonly hasExample?: boolean;
+  /** Whether the text differs from the one that the last result is about. */
+  readonly isChanged: boolean;
+  readonly onEdit: () => void;
   readonly onProblem: (problem: string) => void;
   readonly onAnalyse: () => void;
   readonly onClear: () => void;
 }
 
 export function PasteForm(props: Props) {
-  const { text, box, problem, submitLabel, hasExample = true, onProblem, onAnalyse, onClear } = props;
+  const { text, box, problem, hasExample = true, onProblem, onAnalyse, onClear } = props;
+  const { submitLabel = text('input.analyse') } = props;
   const picker = useRef<HTMLInputElement>(null);
   const fill = (content: string) => {
     if (box.current) box.current.value = content;
@@ -69,12 +73,13 @@ export function PasteForm(props: Props) {
           autocomplete="off"
           autocapitalize="off"
           aria-describedby="mc-problem"
+          onInput={props.onEdit}
           onPaste={refuseHugePaste}
           onDrop={drop}
         />
         <div class="mc-actions">
           <Button isPrimary onClick={onAnalyse}>
-            {submitLabel ?? text('input.analyse')}
+            {submitLabel}
           </Button>
           <Button onClick={() => picker.current?.click()}>{text('input.files')}</Button>
           {hasExample ? <Button onClick={() => fill(EXAMPLE)}>{text('input.example')}</Button> : null}
@@ -93,7 +98,10 @@ export function PasteForm(props: Props) {
         <p id="mc-problem" class="mc-problem" role="alert">
           {problem}
         </p>
-        <p class="mc-muted">{text('input.privacy')}</p>
+        <p class="mc-muted">
+          <b role="status">{props.isChanged ? text('input.changed', { button: submitLabel }) : null}</b>{' '}
+          {text('input.privacy')}
+        </p>
       </div>
       <div class="mc-command">
         <p>
