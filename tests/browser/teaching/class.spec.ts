@@ -55,6 +55,7 @@ test('a recorded drill, a lab and a quiz are assigned, handed in and graded', as
   await leaveTask(ada, 'Continue with');
   await startTask(ada, 2);
   await answerQuiz(ada, questions);
+  await expect(tasksOf(ada)).toHaveText([/Passed$/, /Passed$/, /Passed$/], LONG_TIMEOUT);
   const complete = JSON.parse(String((await handIn(ada, 'Ada')).buffer));
   await ada.context().close();
 
@@ -68,6 +69,8 @@ test('a recorded drill, a lab and a quiz are assigned, handed in and graded', as
   await leaveTask(ben, 'Back to');
   await startTask(ben, 2);
   await answerQuiz(ben, questions, questions.length - 1);
+  await expect(tasksOf(ben).last()).toHaveText(/1 of \d+ correct\. To pass.*Not passed$/, LONG_TIMEOUT);
+  await expect(ben.getByText('You have not passed task 3.')).toBeVisible();
   const partial = JSON.parse(String((await handIn(ben, 'Ben')).buffer));
   await ben.context().close();
 

@@ -20,7 +20,7 @@ interface Props extends GuideProps {
   readonly lessons: StepLessons;
   /** A custom screen to show after the last step. */
   readonly ending?: GuideScreen;
-  /** Set if the work is also judged for harm, until it has passed. It is shown with the last step's result. */
+  /** Set if the work is also judged for harm, until it has passed. Once all steps are done, it heads each result. */
   readonly openVerdict?: ComponentChildren;
   /** Extra content shown below the text of each unfinished step. */
   readonly extra?: ComponentChildren;
@@ -63,6 +63,7 @@ export function LabGuide({ lesson, lessons, ending, openVerdict, extra, ...props
       isProvisional: openVerdict !== undefined,
       before: (
         <>
+          {stepIndex === steps.length ? openVerdict : null}
           {isEarly ? <p>{text('alreadyDone')}</p> : null}
           <Goals lang={lang} goals={goals} />
           {isEarly && alreadyDone ? <Paragraph text={alreadyDone} /> : null}
@@ -70,7 +71,6 @@ export function LabGuide({ lesson, lessons, ending, openVerdict, extra, ...props
       ),
       after: (
         <>
-          {index === steps.length - 1 ? openVerdict : null}
           {prediction ? (
             <PredictionResult
               lang={lang}
