@@ -1,20 +1,21 @@
-/** Reads `zpool status` for the pool tool, which gives advice only on a pool that was read whole and is healthy. */
-import { COMMON_SIZES } from '../course/models/expansion/disk-sizes.ts';
-import { ASHIFT } from '../course/models/expansion/levels.ts';
-import { EXAMPLE, MAX_DISKS } from '../course/models/expansion/own-pool.ts';
-import { isPlainName, NEW, type RealNames } from '../course/models/expansion/real-names.ts';
-import { diskSizeRange } from '../course/models/pool-design/design.ts';
-import { sizeProblem } from '../course/models/pool-design/handover.ts';
-import { byPurpose, purposeProperty } from '../course/models/pool-design/purpose.ts';
-import { MAX_USED } from '../course/models/pool-design/rows.ts';
-import type { PoolSetup } from '../course/models/pool-design/setup.ts';
+/** Reads `zpool status` and `zpool list` for the pool tool, which gives advice only on a pool that was read whole and is healthy. */
+import { MAX_DISKS, type OwnPool } from '../course/models/expansion/own-pool.ts';
+import { isPlainName, type RealNames } from '../course/models/expansion/real-names.ts';
+import { isData, isEssential } from '../course/models/pool-design/purpose.ts';
+import { sizeRefusal } from '../simulator/zfs/vdev/parse-vdev-spec.ts';
+import type { Line } from './parse/line.ts';
+import { linesOf, splitRows } from './parse/lines.ts';
 import { parsePaste } from './parse/parse.ts';
 import type { Paste, PastedPool } from './parse/paste.ts';
-import { layoutOf } from './vdev-layout.ts';
+import { ROUNDING } from './pool-text/disk-sizes.ts';
+import { type PoolOutput, poolOutputs } from './pool-text/outputs.ts';
+import { setupOfShown } from './pool-text/setup.ts';
+import { type ShownPool, type ShownVdev, shownPool } from './pool-text/shown-pool.ts';
 
 export interface ReadPool {
-  /** A disk whose size the text does not show has the size 0. */
-  readonly setup: PoolSetup;
+  /** A disk whose size the text does not show has the size 0. `setupOfShown` takes the reader's answers. */
+  readonly setup: OwnPool;
+  readonly shown: ShownPool;
   readonly names: RealNames;
 }
 
@@ -24,6 +25,7 @@ export interface PoolProblem {
     | 'busy'
     | 'checkpoint'
     | 'incomplete'
+    | 'conflict'
     | 'flat'
     | 'damaged'
     | 'too-large'
@@ -34,82 +36,73 @@ export interface PoolProblem {
 
 export type PoolReading = (ReadPool | PoolProblem) & { readonly label: string };
 
-/** The lines of the pool's `zpool status`, from `pool:` to `errors:`. Undefined if one of the two is missing. */
-function statusOf(lines: readonly string[], { name, line }: PastedPool) {
-  const starts = lines.flatMap((text, at) => (text.split('pool:')[1]?.trim() === name ? at : []));
-  // The pool's line is that of its last output, which may be `zpool list`.
-  const start = starts.findLast((at) => at < line) ?? starts[0];
-  if (start === undefined) return undefined;
-  const end = lines.findIndex((text, at) => at > start && /\b(?:pool|errors):/.test(text));
-  if (!lines[end]?.includes('errors:')) return undefined;
-  return { from: start + 1, to: end + 1, text: lines.slice(start, end).join('\n') };
-}
-
 function isUnhealthy({ unhealthy }: Paste, pool: PastedPool): boolean {
   const isReported = [...unhealthy.values()].some(
     ({ subject, host }) => subject === pool.name && host === pool.host,
   );
+  const isReplacing = pool.vdevs.some(({ disks }) => disks.some(({ isResilvering }) => isResilvering));
   const hasTrouble = pool.isResilvering || pool.hasErrors || pool.hasDamagedData;
-  return isReported || pool.state !== 'ONLINE' || Boolean(hasTrouble);
+  return isReported || pool.state !== 'ONLINE' || isReplacing || Boolean(hasTrouble);
 }
 
-/** `zpool list` rounds a size to three digits, so one within 1 % of a size that shops sell is that size. */
-function soldSize(bytes: number | undefined): number {
-  if (bytes === undefined || bytes < diskSizeRange.minimum || bytes > diskSizeRange.maximum) return 0;
-  return COMMON_SIZES.find((size) => Math.abs(size / bytes - 1) < 0.01) ?? Math.round(bytes);
+/** Whether the rows of `zpool list -v` add up. The output has no last line that would show a cut. */
+function isWholeList({ pool, vdevs }: ShownPool): boolean {
+  const isCovered = (bytes: number, parts: readonly (number | undefined)[]): boolean =>
+    parts.reduce<number>((sum, part = 0) => sum + part, 0) >= bytes * (1 - ROUNDING);
+  const hasAllDisks = ({ layout, rawBytes = 0, disks }: ShownVdev): boolean =>
+    !sizeRefusal(layout, disks.length) &&
+    (layout.type !== 'raidz' ||
+      !disks[0]?.sizeBytes ||
+      isCovered(
+        rawBytes,
+        disks.map(({ sizeBytes }) => sizeBytes),
+      ));
+  const sizes = vdevs.filter(isEssential).map(({ rawBytes }) => rawBytes);
+  return !!pool?.sizeBytes && isCovered(pool.sizeBytes, sizes) && vdevs.every(hasAllDisks);
 }
 
-function convert(pool: PastedPool, status: string): ReadPool {
-  const numbers = [...status.matchAll(/\b(?:mirror|raidz\d?|draid\S+)-(\d+)\s+ONLINE/g)].map(([, id]) => id);
-  const vdevs = pool.vdevs
-    .map((vdev) => ({
-      ...purposeProperty({ purpose: vdev.class === 'dedup' ? 'special' : vdev.class }),
-      vdev,
-      id: (vdev.type !== 'disk' && numbers.shift()) || NEW,
-    }))
-    // A dRAID's distributed spares are listed like disks.
-    .filter(({ vdev }) => !/^draid\d-\d+-\d+$/.test(vdev.disks[0]?.name ?? ''))
-    .sort(byPurpose);
-  const disks = vdevs.flatMap(({ vdev }) => vdev.disks);
+/** What stands against the pool in its `zpool status`. */
+function statusProblem({ flaws }: Paste, status: readonly Line[]): PoolProblem | undefined {
+  const [from, to] = [status[0]?.number ?? 0, status.at(-1)?.number ?? 0];
+  const flaw = flaws.find(({ line }) => line >= from && line <= to);
+  if (flaw) return { problem: flaw.kind === 'flat' ? 'flat' : 'damaged', line: flaw.line };
+  if (status.some(({ text }) => /^(?:remove|expand): .*in progress/.test(text))) return { problem: 'busy' };
+  return status.some(({ text }) => text.startsWith('checkpoint: ')) ? { problem: 'checkpoint' } : undefined;
+}
+
+function readPool(paste: Paste, output: PoolOutput): ReadPool | PoolProblem {
+  const { pool, status } = output;
+  if (output.parts.some((part) => isUnhealthy(paste, part))) return { problem: 'unhealthy' };
+  if (output.isCut) return { problem: 'incomplete' };
+  const problem = statusProblem(paste, status);
+  if (problem) return problem;
+  if (pool.vdevs.some((vdev) => vdev.class === 'dedup')) return { problem: 'dedup' };
+  if (pool.vdevs.flatMap(({ disks }) => disks).length > 2 * MAX_DISKS) return { problem: 'too-large' };
+  const shown = shownPool(pool, output);
+  const disks = shown.vdevs.flatMap((vdev) => vdev.disks.map(({ name }) => name));
+  if (disks.length > MAX_DISKS) return { problem: 'too-large' };
+  if (status.length === 0 && !isWholeList(shown)) return { problem: 'incomplete' };
+  if (output.hasConflict) return { problem: 'conflict' };
+  if (shown.pool?.hasCheckpoint) return { problem: 'checkpoint' };
+  const isSound =
+    shown.vdevs.some(isData) &&
+    shown.vdevs.every((vdev) => !sizeRefusal(vdev.layout, vdev.disks.length)) &&
+    [pool.name, ...disks].every(isPlainName) &&
+    new Set(disks).size === disks.length;
+  if (!isSound) return { problem: 'damaged', line: status[0]?.number ?? pool.line };
   return {
-    setup: {
-      rack: disks.map(({ sizeBytes }) => soldSize(sizeBytes)),
-      vdevs: vdevs.map(({ vdev, id: _, ...purpose }) => ({
-        ...purpose,
-        layout: layoutOf(vdev),
-        disks: vdev.disks.map((disk) => disks.indexOf(disk)),
-      })),
-      ashift: ASHIFT,
-      used: Math.min(MAX_USED, pool.usedPercent ?? EXAMPLE.used),
-    },
-    names: { pool: pool.name, disks: disks.map(({ name }) => name), vdevs: vdevs.map(({ id }) => id) },
+    shown,
+    setup: setupOfShown(shown),
+    names: { pool: pool.name, disks, vdevs: shown.vdevs.map(({ id }) => id) },
   };
 }
 
-function readPool(paste: Paste, pool: PastedPool, lines: readonly string[]): ReadPool | PoolProblem {
-  if (isUnhealthy(paste, pool)) return { problem: 'unhealthy' };
-  const status = statusOf(lines, pool);
-  if (!status) return { problem: 'incomplete' };
-  const flaw = paste.flaws.find(({ line }) => line >= status.from && line <= status.to);
-  if (flaw) return { problem: flaw.kind === 'flat' ? 'flat' : 'damaged', line: flaw.line };
-  if (/\b(?:remove|expand): .*in progress/.test(status.text)) return { problem: 'busy' };
-  if (/\bcheckpoint: /.test(status.text)) return { problem: 'checkpoint' };
-  if (pool.vdevs.some((vdev) => vdev.class === 'dedup')) return { problem: 'dedup' };
-  const read = convert(pool, status.text);
-  const problem = sizeProblem(read.setup, MAX_DISKS);
-  if (problem === 'too-large') return { problem };
-  const names = [read.names.pool, ...read.names.disks];
-  const isSound = !problem && names.every(isPlainName) && new Set(read.names.disks).size === names.length - 1;
-  return isSound ? read : { problem: 'damaged', line: status.from };
-}
-
-/** Every pool in the text. `zpool list -v` adds the sizes of the disks and the fill level. */
+/** Every pool in the text. */
 export function readPools(text: string): PoolReading[] | 'too-long' {
   const parsed = parsePaste(text);
   if (!parsed.ok) return parsed.refusal === 'bytes' ? 'too-long' : [];
-  const lines = text.split(/\r*\n|\r/);
-  return [...parsed.paste.pools.values()].map((pool) => ({
-    label: pool.host ? `${pool.name} (${pool.host})` : pool.name,
-    ...readPool(parsed.paste, pool, lines),
-  }));
+  return poolOutputs(parsed.paste, linesOf(splitRows(text))).map((output) => {
+    const { name, host } = output.pool;
+    return { label: host ? `${name} (${host})` : name, ...readPool(parsed.paste, output) };
+  });
 }

@@ -7,16 +7,17 @@ import { reasonText } from '../../../shell/programs/zpool/refusal-text.ts';
 import { attachRefusal, removeRefusal } from '../../../simulator/zfs/next-moves.ts';
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
 import { hasParity } from '../../../simulator/zfs/planner/goal.ts';
-import { acceptsSize, vdevBytes } from '../../../simulator/zfs/planner/space.ts';
+import { acceptsSize, onDisks, vdevBytes } from '../../../simulator/zfs/planner/space.ts';
 import { smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanTask } from '../../../simulator/zfs/planner/task.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
 import { isAuxiliary, isData, isEssential } from '../pool-design/purpose.ts';
 import { applyAdd } from './add.ts';
-import { hasSpaceToRemove } from './capacity.ts';
+import { usageLimit } from './capacity.ts';
 import { spreadBlocks } from './contents.ts';
 import type { Move } from './move.ts';
 import { type Pool, type PoolVdev, vdevOfDisk } from './pool.ts';
+import type { PoolFacts } from './pool-facts.ts';
 import { type Effect, type MoveResult, type Rule, refused } from './result.ts';
 
 /** What can be the matter with a pool. The missing disk and the running removal are those of its first vdev. */
@@ -25,7 +26,13 @@ export const TROUBLES = ['none', 'missing-disk', 'checkpoint', 'removal'] as con
 export interface Conditions extends Pick<PlanTask, 'version' | 'usedBytes'> {
   /** Only `zpool remove` looks at this, because the tool offers no other move on a pool in trouble. */
   readonly trouble?: (typeof TROUBLES)[number] | undefined;
+  /** Set for a pasted pool. They say whether `usedBytes` is only assumed. */
+  readonly facts?: PoolFacts | undefined;
 }
+
+/** The usage that the pool has at least. No move is refused for more than that. */
+export const leastUsedBytes = ({ usedBytes, facts }: Conditions): number =>
+  facts?.usage === 'assumed' ? 0 : usedBytes;
 
 interface Target extends Conditions {
   readonly pool: Pool;
@@ -36,12 +43,17 @@ interface Target extends Conditions {
 }
 
 function withDisks({ pool, vdev }: Target, disks: readonly PlanDisk[], effect: Effect): MoveResult {
-  const type = disks.length === 1 ? 'disk' : 'mirror';
-  const changed: PoolVdev = { ...vdev, disks, layout: 'parity' in vdev.layout ? vdev.layout : { type } };
+  const changed = onDisks(vdev, disks);
   const vdevs = pool.vdevs.map((other) => (other === vdev ? changed : other));
   const free = [...pool.free, ...vdev.disks].filter((disk) => !disks.includes(disk));
   const hasGrown = effect !== 'expand' && vdevBytes(changed) > vdevBytes(vdev);
   return { ok: true, pool: { ...pool, vdevs, free }, effect: hasGrown ? 'grow' : effect };
+}
+
+/** Lets the vdev use the whole of its disks, as `zpool online -e` does. */
+function claim({ pool, vdev }: Target): MoveResult {
+  const vdevs = pool.vdevs.map((other) => (other === vdev ? { ...vdev, claimedBytes: undefined } : other));
+  return { ok: true, pool: { ...pool, vdevs }, effect: 'claim' };
 }
 
 function insert(target: Target, disk: PlanDisk, effect: 'attach' | 'expand' | 'replace'): MoveResult {
@@ -99,7 +111,7 @@ function layoutRule({ pool, vdev }: Target): Rule | undefined {
 
 /** Checks in the order of `spa_vdev_remove_top_check()`, which decides the message. */
 function evacuationRefusal(target: Target): MoveResult | undefined {
-  const { pool, vdev, usedBytes, version, trouble, refuse } = target;
+  const { pool, vdev, version, trouble, refuse } = target;
   const isFirst = vdev === pool.vdevs[0];
   const isLast = isData(vdev) && pool.vdevs.filter(isData).length === 1;
   const rule = layoutRule(target);
@@ -107,7 +119,7 @@ function evacuationRefusal(target: Target): MoveResult | undefined {
     return refuse('no-removal', 'remove.not-removable');
   if (trouble === 'removal' && isFirst) return refuse('busy', 'remove.already-running');
   // ZFS reports the lack of space first, but freeing space would not help against the layout.
-  if (isData(vdev) && !hasSpaceToRemove(pool.vdevs, vdev, usedBytes))
+  if (isData(vdev) && (isLast || leastUsedBytes(target) > usageLimit(pool.vdevs, vdev)))
     return refuse(isLast ? 'last-vdev' : (rule ?? 'no-space'), 'remove.no-space');
   if (trouble === 'removal' || (trouble === 'missing-disk' && isFirst))
     return refuse(rule ?? 'busy', 'remove.pool-busy');
@@ -156,6 +168,7 @@ export function applyMove(pool: Pool, move: Move, conditions: Conditions): MoveR
     refuse: (rule, reason) => refused(rule, `${errorPrefix(move)}: ${reasonText({ rule: reason })}`),
   };
   if (move.verb === 'remove') return remove(target);
+  if (move.verb === 'online') return claim(target);
   const fixed =
     isAuxiliary(vdev) &&
     target.refuse('auxiliary', vdev.purpose === 'cache' ? 'vdev.is-cache' : 'vdev.is-spare');

@@ -2,7 +2,8 @@
 import { planInSteps } from '../../../simulator/zfs/planner/plan.ts';
 import type { PlanAnswer, PlanTask, WantedVdev } from '../../../simulator/zfs/planner/task.ts';
 import type { Task } from '../../base/task.ts';
-import { usableBytes } from './capacity.ts';
+import { leastUsedBytes } from './apply.ts';
+import { offsetOf, usableBytes } from './capacity.ts';
 import { type Attempt, type Game, replayGame } from './game.ts';
 import { POOL } from './levels.ts';
 import { type Move, movesIn } from './move.ts';
@@ -45,7 +46,9 @@ export function gainOf(attempts: readonly Attempt[]): number {
 /** The planner's task of turning the game's current pool into the wanted one. */
 export function taskOf(game: Game, wanted: readonly WantedVdev[]): PlanTask {
   const { pool, conditions } = replayGame(game);
-  const { version, usedBytes } = conditions;
+  const { version } = conditions;
+  // The planner knows only the model's size, so the offset keeps the available space right.
+  const usedBytes = leastUsedBytes(conditions) - offsetOf(pool.vdevs);
   return { pool: POOL, version, usedBytes, start: pool.vdevs, free: pool.free, nextId: pool.nextId, wanted };
 }
 

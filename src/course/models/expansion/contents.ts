@@ -1,6 +1,6 @@
 /** Places a pool's sample blocks at the start, and redistributes them after moves. */
 
-import { vdevBytes } from '../../../simulator/zfs/planner/space.ts';
+import { usedDiskBytes, vdevBytes } from '../../../simulator/zfs/planner/space.ts';
 import { diskSizes, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { type Block, type FilledDisk, fillDisks, type Scale, sampleBlocks } from '../pool-design/blocks.ts';
@@ -13,12 +13,16 @@ function scaleFor(data: readonly PlanVdev[]): Scale {
   return { largestBytes: Math.max(Math.min(...sizes), Math.max(...sizes) / 2), rows: 4 };
 }
 
+const usedPartsOf = (vdev: PlanVdev): PlanDisk[] =>
+  vdev.disks.map((disk) => ({ ...disk, sizeBytes: usedDiskBytes(vdev) }));
+
 /** Creates a pool whose data vdevs, which must come first, are filled to the same share with sample blocks. */
 export function createPool(vdevs: readonly PlanVdev[], free: readonly PlanDisk[], usedBytes: number): Pool {
   const empty = vdevs.map(emptyVdev);
   const share = usedBytes / empty.filter(isData).reduce((sum, vdev) => sum + vdevBytes(vdev), 0);
   const scale = scaleFor(vdevs.filter(isData));
-  const blocks = sampleBlocks(vdevs.filter(isData), share, scale);
+  const used = vdevs.filter(isData).map((vdev) => ({ ...vdev, disks: usedPartsOf(vdev) }));
+  const blocks = sampleBlocks(used, share, scale);
   return {
     vdevs: empty.map((vdev, at) => ({
       ...vdev,
@@ -45,4 +49,6 @@ export function spreadBlocks(vdevs: readonly PoolVdev[], blocks: readonly Block[
 
 /** The disks of each vdev, with their sectors. */
 export const contentsOf = ({ vdevs }: Pool): FilledDisk[][] =>
-  vdevs.map((vdev) => fillDisks(vdev, vdev.blocks));
+  vdevs.map((vdev) =>
+    fillDisks(vdev, vdev.blocks).map((disk) => ({ ...disk, usableBytes: usedDiskBytes(vdev) })),
+  );

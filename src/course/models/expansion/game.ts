@@ -10,7 +10,7 @@ import { poolSurvival } from './failure.ts';
 import type { Goal } from './goal.ts';
 import { initialPool, LEVELS, type LevelId } from './levels.ts';
 import type { Move } from './move.ts';
-import { type OwnPool, startOf } from './own-pool.ts';
+import { editedFacts, type OwnPool, startOf } from './own-pool.ts';
 import type { Pool } from './pool.ts';
 import type { MoveResult } from './result.ts';
 import { solve } from './solver.ts';
@@ -63,7 +63,8 @@ export interface Position extends Replay {
  */
 export function replayGame({ level, setup, version, moves, trouble = 'none' }: Game): Replay {
   const start = level === 'free' ? startOf(setup) : { ...LEVELS[level], pool: initialPool(LEVELS[level]) };
-  const conditions = { version, usedBytes: start.usedBytes, trouble };
+  const facts = level === 'free' ? setup.facts : undefined;
+  const conditions = { version, usedBytes: start.usedBytes, trouble, facts };
   const accepted: Move[] = [];
   const history: Attempt[] = [];
   let { pool } = start;
@@ -84,7 +85,9 @@ export function replayGame({ level, setup, version, moves, trouble = 'none' }: G
  * Changes the free-play setup. If only free disks or the fill level change, the moves that still apply are kept.
  * Changed vdevs start a new game.
  */
-export function withSetup<State extends Game>(game: State, setup: OwnPool): State {
+export function withSetup<State extends Game>(game: State, edited: OwnPool): State {
+  const facts = editedFacts(game.setup, edited);
+  const setup = facts ? { ...edited, facts } : edited;
   const keepsVdevs = poolKey(startOf(setup).pool) === poolKey(startOf(game.setup).pool);
   return { ...game, setup, moves: keepsVdevs ? replayGame({ ...game, setup }).accepted : [] };
 }

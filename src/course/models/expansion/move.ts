@@ -41,9 +41,10 @@ export interface AddMove extends HasPurpose {
 export type Move =
   | AddMove
   | { readonly verb: 'attach' | 'replace'; readonly target: string; readonly disk: string }
-  | { readonly verb: 'detach' | 'remove'; readonly target: string };
+  | { readonly verb: 'detach' | 'remove' | 'online'; readonly target: string };
 
 function argumentsOf(move: Move): readonly string[] {
+  if (move.verb === 'online') return ['-e', POOL, move.target];
   if (move.verb !== 'add') return [POOL, move.target, ...('disk' in move ? [move.disk] : [])];
   return [
     ...(move.isForced ? ['-f'] : []),
@@ -78,17 +79,21 @@ function parseAdd(words: readonly string[], isForced: boolean): AddMove | undefi
 /** Parses the commands of `formatMove`. */
 export function parseMove(command: string): Move | undefined {
   const words = command.split(' ');
-  const [program, verb, pool, ...operands] = words.filter((word) => word !== '-f');
+  const [program, verb, pool, ...operands] = words.filter((word) => word !== '-f' && word !== '-e');
   const [target, disk, ...extra] = operands;
   if (program !== 'zpool' || pool !== POOL || !target) return undefined;
   if (verb === 'add') return parseAdd(operands, words.includes('-f'));
   if (extra.length > 0) return undefined;
   if (disk) return verb === 'attach' || verb === 'replace' ? { verb, target, disk } : undefined;
-  return verb === 'detach' || verb === 'remove' ? { verb, target } : undefined;
+  return verb === 'detach' || verb === 'remove' || verb === 'online' ? { verb, target } : undefined;
 }
 
-/** The moves in one of the planner's commands. One `zpool add` can name several vdevs, each of which is a move. */
+/**
+ * The moves in one of the planner's commands. One `zpool add` can name several vdevs, each of which is a move. Its
+ * `zpool online -e` is part of the move that made the room.
+ */
 export function movesIn(command: string): Move[] {
+  if (command.startsWith('zpool online')) return [];
   const [start = '', ...vdevs] = command.split(/ (?=(?:mirror|raidz\d|draid\S+) )/);
   const isAddition = start.startsWith('zpool add') && vdevs.length > 0;
   return (isAddition ? vdevs.map((vdev) => `${start} ${vdev}`) : [command]).flatMap(

@@ -8,6 +8,8 @@ import type { Block, Scale } from '../pool-design/blocks.ts';
 export interface PoolVdev extends SizedVdev {
   /** The data that it held before the first move. */
   readonly initialBytes: number;
+  /** Its share of the difference between a pasted pool's size and the model's. */
+  readonly offsetBytes?: number;
   readonly blocks: readonly Block[];
 }
 

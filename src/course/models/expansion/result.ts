@@ -13,6 +13,7 @@ export type Effect =
   | 'replace'
   | 'replace-larger'
   | 'grow'
+  | 'claim'
   | 'detach'
   | 'use-spare'
   | 'remove'

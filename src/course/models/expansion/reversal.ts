@@ -34,6 +34,8 @@ function oppositeOf(before: Pool, move: Move, after: Pool): Move[] {
 }
 
 function reversalOf(before: Pool, move: Move, after: Pool, conditions: Conditions): Reversal {
+  // A vdev never shrinks.
+  if (move.verb === 'online') return { ok: false, rule: 'too-small' };
   const moves = oppositeOf(before, move, after);
   let pool = after;
   for (const opposite of moves) {

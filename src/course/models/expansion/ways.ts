@@ -3,6 +3,7 @@
  * ZFS allows, and supplies the commands.
  */
 import { isLarger } from '../../../simulator/zfs/planner/disk-choice.ts';
+import { usedDiskBytes } from '../../../simulator/zfs/planner/space.ts';
 import { diskSizes, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanVdev, WantedVdev } from '../../../simulator/zfs/planner/task.ts';
 import { toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
@@ -10,11 +11,12 @@ import { runSync } from '../../base/task.ts';
 import { maxRackSlots } from '../pool-design/design.ts';
 import { problemsOf } from '../pool-design/problems.ts';
 import { isData, isEssential } from '../pool-design/purpose.ts';
-import { type Change, plannedChange, taskOf, withDisks } from './change.ts';
+import { type Change, changeOf, plannedChange, taskOf, withDisks } from './change.ts';
 import { largerSize } from './disk-sizes.ts';
 import { type Game, replayGame } from './game.ts';
+import type { Move } from './move.ts';
 
-export const WAY_KINDS = ['protect', 'widen', 'add', 'larger', 'all-larger'] as const;
+export const WAY_KINDS = ['claim', 'protect', 'widen', 'add', 'larger', 'all-larger'] as const;
 export type WayKind = (typeof WAY_KINDS)[number];
 
 interface Proposal {
@@ -87,7 +89,7 @@ function largerDisks(
   return vdev && { vdev, wanted, incoming, bays, sizeFloor };
 }
 
-const PROPOSERS: Readonly<Record<WayKind, Proposer>> = {
+const PROPOSERS: Readonly<Record<Exclude<WayKind, 'claim'>, Proposer>> = {
   protect: (vdevs) =>
     oneDiskMore(
       vdevs,
@@ -128,10 +130,29 @@ export function obstructionOf({
   return problemsOf({ ...setup, version }).impossible.length > 0 ? 'version' : undefined;
 }
 
+/** Claims the space that the disks already have. That changes no layout, so it needs no planner. */
+function claimOf(game: Game, vdevs: readonly PlanVdev[]): Way | undefined {
+  const unclaimed = vdevs.filter((vdev) => isLarger(smallestDiskBytes(vdev), usedDiskBytes(vdev)));
+  const moves = unclaimed.map(({ disks }): Move => ({ verb: 'online', target: disks[0]?.name ?? '' }));
+  const [vdev] = unclaimed;
+  return (
+    vdev && {
+      ...changeOf(game, moves),
+      kind: 'claim',
+      vdev,
+      wanted: vdevs.map(asWanted),
+      incoming: [],
+      bays: 0,
+    }
+  );
+}
+
 /** One way for the game's current pool. Undefined if it does not apply, or if ZFS refuses it without `-f`. */
 export function wayOf(game: Game, kind: WayKind, size?: number): Way | undefined {
   const { pool } = replayGame(game);
-  const proposal = obstructionOf(game) ? undefined : PROPOSERS[kind](pool.vdevs, size, diskSizes(pool.free));
+  if (obstructionOf(game)) return undefined;
+  if (kind === 'claim') return claimOf(game, pool.vdevs);
+  const proposal = PROPOSERS[kind](pool.vdevs, size, diskSizes(pool.free));
   if (!proposal?.incoming.length) return undefined;
   const unused = [...pool.free];
   const bought: number[] = [];

@@ -2,11 +2,14 @@
 
 import { featuresOf } from '../../../simulator/zfs/features.ts';
 import { addRefusal, type MoveRefusal } from '../../../simulator/zfs/next-moves.ts';
+import { listedBytes } from '../../../simulator/zfs/planner/space.ts';
 import type { WantedVdev } from '../../../simulator/zfs/planner/task.ts';
 import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import type { Task } from '../../base/task.ts';
 import { type Change, plannedChange, taskOf, withDisks } from '../expansion/change.ts';
 import type { Game } from '../expansion/game.ts';
+import { vdevsOf } from '../expansion/own-pool.ts';
+import { hasUncheckedUsage, type UsageLimit, usageLimitOf } from '../expansion/requirements.ts';
 import { maxRackSlots } from '../pool-design/design.ts';
 import { topLevelsOf } from '../pool-design/problems.ts';
 import { isData, purposeProperty } from '../pool-design/purpose.ts';
@@ -18,7 +21,9 @@ export type TargetProblem =
   | SpecRefusal
   | MoveRefusal
   | { readonly rule: 'request.no-data' }
-  | { readonly rule: 'request.no-special' };
+  | { readonly rule: 'request.no-special' }
+  /** The only plan gives up redundancy before a removal that ZFS may refuse for lack of space. */
+  | { readonly rule: 'request.usage'; readonly limit: UsageLimit };
 
 function wantedVdevs(rows: readonly VdevRow[]): WantedVdev[] {
   const target = fromRows({ vdevs: rows, free: [] });
@@ -38,15 +43,30 @@ function problemOf({ version }: Game, rows: readonly VdevRow[]): TargetProblem |
   return problem ?? (rows.some(isData) ? undefined : { rule: 'request.no-data' });
 }
 
-/** Returns the planned change, or the problem that prevents the search. */
-export function* planLayout(game: Game, rows: readonly VdevRow[]): Task<Change | TargetProblem> {
-  const problem = problemOf(game, rows);
-  if (problem) return problem;
-  const planWith = (bought: readonly number[]): Task<Change> =>
-    plannedChange(game, taskOf(withDisks(game, bought), wantedVdevs(rows)), bought);
+/** Plans for the game's usage, unless another is given. */
+function* planWithDisks(game: Game, rows: readonly VdevRow[], usedBytes?: number): Task<Change> {
+  const planWith = (bought: readonly number[]): Task<Change> => {
+    const task = taskOf(withDisks(game, bought), wantedVdevs(rows));
+    return plannedChange(game, { ...task, usedBytes: usedBytes ?? task.usedBytes }, bought);
+  };
   const change = yield* planWith([]);
   const missing = change.plan ? disksToBuy(change.plan.answer) : [];
   if (missing.length === 0 || game.setup.rack.length + missing.length > maxRackSlots) return change;
   const withMissing = yield* planWith(missing);
   return withMissing.plan?.answer.ok ? withMissing : change;
+}
+
+/** Returns the planned change, or the problem that prevents it. */
+export function* planLayout(game: Game, rows: readonly VdevRow[]): Task<Change | TargetProblem> {
+  const problem = problemOf(game, rows);
+  if (problem) return problem;
+  const change = yield* planWithDisks(game, rows);
+  const limit = hasUncheckedUsage(game.setup) && usageLimitOf(game.setup, change.attempts);
+  if (!limit) return change;
+  // A plan that works for a full pool does not depend on the usage.
+  const forFullPool = yield* planWithDisks(game, rows, listedBytes(vdevsOf(game.setup)));
+  if (forFullPool.plan?.answer.ok && !usageLimitOf(game.setup, forFullPool.attempts)) return forFullPool;
+  const answer = change.plan?.answer;
+  const isRisky = answer?.ok && answer.steps.some(({ isUnprotected }) => isUnprotected);
+  return isRisky ? { rule: 'request.usage', limit } : change;
 }

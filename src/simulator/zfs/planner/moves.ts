@@ -4,7 +4,7 @@ import { addCommand, addObjections } from './add-command.ts';
 import { chooseDisks, isLarger, smallestFirst } from './disk-choice.ts';
 import { vdevName } from './format.ts';
 import { type Goal, hasParity, isAuxiliary } from './goal.ts';
-import { acceptsSize, listedBytes, newVdev, vdevBytes } from './space.ts';
+import { acceptsSize, listedBytes, newVdev, onDisks, vdevBytes } from './space.ts';
 import { diskSizes, isEssential, onePerSize, type PlanState, purposeOf, shapeKey, vdevKey } from './state.ts';
 import type { PlanDisk, PlanStep, PlanVdev, SizedVdev, StepKind, WantedVdev } from './task.ts';
 
@@ -57,12 +57,11 @@ function* diskMoves(goal: Goal, state: SearchState, vdev: SizedVdev): Generator<
   const { pool, version, wanted } = goal.task;
   const bytes = vdevBytes(vdev);
   const change = (kind: StepKind, command: string, disks: readonly PlanDisk[]): PlannedMove => {
-    const type = disks.length === 1 ? 'disk' : 'mirror';
-    const changed: SizedVdev = { ...vdev, disks, layout: hasParity(vdev) ? vdev.layout : { type } };
+    const changed = onDisks(vdev, disks);
     const vdevs = state.vdevs.map((other) => (other === vdev ? changed : other));
     const free = [...state.free, ...vdev.disks].filter((disk) => !disks.includes(disk));
     const step = { kind, command, isReversible: kind !== 'expand' };
-    const makesRoom = kind !== 'expand' && vdevBytes(changed) > bytes;
+    const makesRoom = (kind !== 'expand' || vdev.claimedBytes !== undefined) && vdevBytes(changed) > bytes;
     return { ...move(goal, { ...state, vdevs, free }, changed, step), makesRoom };
   };
   const members = onePerSize(smallestFirst(vdev.disks));

@@ -1,15 +1,28 @@
-/** The size of a pool whose vdevs have been expanded to fill their smallest disks. */
+/** The size of a pool. A vdev fills its smallest disk, unless it has `claimedBytes`. */
 import { deflatedBytes } from '../space/allocation.ts';
 import { type Metaslabs, metaslabBytes, metaslabSpace, topLevelBytes } from '../space/metaslabs.ts';
 import { spaceOfVdevs } from '../space/pool-space.ts';
 import { wholeDiskBytes } from '../vdev/device.ts';
 import type { TopLevelVdev } from '../vdev/layout.ts';
 import { isEssential, purposeOf, smallestDiskBytes } from './state.ts';
-import type { PlanVdev, SizedVdev } from './task.ts';
+import type { PlanDisk, PlanVdev, SizedVdev } from './task.ts';
+
+/** How much of each disk the vdev uses. */
+export const usedDiskBytes = (vdev: PlanVdev): number =>
+  Math.min(smallestDiskBytes(vdev), vdev.claimedBytes ?? Number.POSITIVE_INFINITY);
+
+/** The vdev on other disks. If they make it larger, it claims all of their space. */
+export function onDisks<Vdev extends PlanVdev>(vdev: Vdev, disks: readonly PlanDisk[]): Vdev {
+  const hasParity = 'parity' in vdev.layout;
+  const layout = hasParity ? vdev.layout : { type: disks.length === 1 ? 'disk' : 'mirror' };
+  const isLarger =
+    smallestDiskBytes({ disks }) > smallestDiskBytes(vdev) || (hasParity && disks.length > vdev.disks.length);
+  return { ...vdev, disks, layout, ...(vdev.claimedBytes && isLarger && { claimedBytes: undefined }) };
+}
 
 export function geometryOf(vdev: PlanVdev): TopLevelVdev {
   const { layout, disks, ashift } = vdev;
-  const memberBytes = wholeDiskBytes(smallestDiskBytes(vdev));
+  const memberBytes = wholeDiskBytes(usedDiskBytes(vdev));
   return { layout, disks: disks.length, sectorBytes: 2 ** ashift, memberBytes };
 }
 
@@ -22,9 +35,11 @@ function metaslabsOf(vdev: SizedVdev): Metaslabs {
   return metaslabSpace(vdev.created, Math.floor(topLevelBytes(geometryOf(vdev)) / bytes), bytes);
 }
 
+/** The vdev's SIZE in `zpool list -v`, which includes parity. */
+export const rawBytes = (vdev: SizedVdev): number => metaslabsOf(vdev).totalBytes;
+
 /** The vdev's capacity without parity. */
-export const vdevBytes = (vdev: SizedVdev): number =>
-  deflatedBytes(vdev.created, metaslabsOf(vdev).totalBytes);
+export const vdevBytes = (vdev: SizedVdev): number => deflatedBytes(vdev.created, rawBytes(vdev));
 
 function bytesWith(vdevs: readonly SizedVdev[], shapeOf: (vdev: SizedVdev) => TopLevelVdev): number {
   return spaceOfVdevs(

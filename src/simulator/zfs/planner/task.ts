@@ -23,6 +23,8 @@ export interface PlanVdev {
   readonly layout: Layout;
   readonly ashift: number;
   readonly disks: readonly PlanDisk[];
+  /** Set while the vdev uses only this much of each disk, because `zpool online -e` has not run yet. */
+  readonly claimedBytes?: number | undefined;
 }
 
 export interface SizedVdev extends PlanVdev {

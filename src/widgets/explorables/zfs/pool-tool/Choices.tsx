@@ -29,7 +29,7 @@ function titleOf({ lang, scene }: Tool, { kind, vdev, incoming }: Way): string {
   if (kind === 'protect') return text.plural('way.protect', incoming.length);
   if (kind === 'add')
     return text(`way.add.${type ? 'parity' : 'mirror'}${hasSeveral ? '.more' : ''}`, { type });
-  if (kind === 'all-larger') return text('way.all-larger');
+  if (kind === 'all-larger' || kind === 'claim') return text(`way.${kind}`);
   return text(hasSeveral ? `way.${kind}.in` : `way.${kind}`, { name: vdevName(vdev) });
 }
 
@@ -54,8 +54,9 @@ function WayCard({ tool, way, isOnSlide }: { tool: Tool; way: Way; isOnSlide: bo
   const text = toolTexts(lang);
   const isChosen = way === tool.way;
   const traits = [
-    buyText(lang, way.bought),
-    bays > 0 ? text.plural('bays', bays) : text('noBay'),
+    ...(kind === 'claim'
+      ? [text('costsNothing'), text('claimCommand')]
+      : [buyText(lang, way.bought), bays > 0 ? text.plural('bays', bays) : text('noBay')]),
     text(
       wayBack(way.attempts, tool.scene.position.conditions).ok
         ? kind === 'add'
@@ -92,10 +93,29 @@ export const BackToWays = ({ tool }: { readonly tool: Tool }): JSX.Element => (
   </button>
 );
 
+/** Moving the slider makes the usage of a pasted pool a given value. */
+export function UsageField({ tool: { lang, linked } }: { readonly tool: Tool }): JSX.Element {
+  const { settings } = linked;
+  const { setup } = settings;
+  const text = toolTexts(lang);
+  const source = setup.facts?.usage ?? 'given';
+  return (
+    <>
+      <Slider
+        label={text(settings.moves.length > 0 ? 'usage.before' : 'usage')}
+        range={{ min: 0, max: MAX_USED }}
+        value={setup.used}
+        valueText={text(source === 'given' ? 'percent' : `percent.${source}`, { used: setup.used })}
+        onChange={(used) => linked.change(withSetup(settings, { ...setup, used }))}
+      />
+      {source !== 'given' && <p class="widget-note">{text('usage.help')}</p>}
+    </>
+  );
+}
+
 /** The two things that decide a removal besides the layout: which vdev it is, and how full the pool is. */
 function RemovalFields({ tool }: { readonly tool: Tool }): JSX.Element {
   const { lang, linked, scene } = tool;
-  const { settings } = linked;
   const text = toolTexts(lang);
   const move = scene.attempt?.move;
   const target = move && 'target' in move ? move.target : '';
@@ -108,14 +128,7 @@ function RemovalFields({ tool }: { readonly tool: Tool }): JSX.Element {
         options={[...names].map((value) => ({ value, label: tool.named(value) }))}
         value={target}
       />
-      <Slider
-        label={text(settings.moves.length > 0 ? 'usage.before' : 'usage')}
-        range={{ min: 0, max: MAX_USED }}
-        value={settings.setup.used}
-        valueText={text('percent', { used: settings.setup.used })}
-        onChange={(used) => linked.change(withSetup(settings, { ...settings.setup, used }))}
-      />
-      {settings.names && <p class="widget-note">{text('removal.assumed')}</p>}
+      <UsageField tool={tool} />
       <BackToWays tool={tool} />
     </div>
   );

@@ -4,6 +4,7 @@ import type { Step } from '#course/models/expansion/plan-script.ts';
 import { vdevOfDisk } from '#course/models/expansion/pool.ts';
 import { isAnonymised, NEW } from '#course/models/expansion/real-names.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
+import { requirementNotes } from './pasted-text.ts';
 import { toolTexts } from './texts.ts';
 import type { Tool } from './tool.ts';
 
@@ -21,11 +22,14 @@ export function CommandNotes({
   if (steps.length === 0 || scene.position.goal) return null;
   const { names } = linked.settings;
   const script = tool.named(steps.map(({ command }) => command).join());
-  const replacesOnlyCopy = [...scene.position.history, ...scene.attempts].some(
+  const attempts = [...scene.position.history, ...scene.attempts];
+  const replacesOnlyCopy = attempts.some(
     ({ before, move }) => move.verb === 'replace' && vdevOfDisk(before, move.target)?.layout.type === 'disk',
   );
   return (
     <p class="widget-note">
+      {tool.named(requirementNotes(lang, linked.settings.setup, attempts).join(' '))}{' '}
+      {script.includes('-o ashift') && `${text('keepsAshift')} `}
       {scene.position.history.length > 0 && `${text('allSteps')} `}
       {names && isAnonymised(names) && `${text('anonymised')} `}
       {names ? script.includes(NEW) && text('newNames') : text('exampleNames')}{' '}

@@ -1,15 +1,16 @@
 /** The pool tool's two collapsible sections: precautions for a real pool, and the details of the result. */
 import type { JSX } from 'preact';
-import { usableBytes } from '#course/models/expansion/capacity.ts';
+import { offsetOf, reportedBytes, usableBytes } from '#course/models/expansion/capacity.ts';
 import { poolSurvival } from '#course/models/expansion/failure.ts';
 import type { Game } from '#course/models/expansion/game.ts';
 import { POOL } from '#course/models/expansion/levels.ts';
 import { startOf } from '#course/models/expansion/own-pool.ts';
+import { addsEssentialVdev, featureOf, isEvacuation } from '#course/models/expansion/requirements.ts';
 import { wayBack } from '#course/models/expansion/reversal.ts';
-import { isAuxiliary, isEssential, purposeOf } from '#course/models/pool-design/purpose.ts';
+import { isAuxiliary, purposeOf } from '#course/models/pool-design/purpose.ts';
 import type { Lang } from '#i18n/language.ts';
 import { enableExpansion } from '#simulator/zfs/planner/format.ts';
-import { listedBytes, rewrittenBytes } from '#simulator/zfs/planner/space.ts';
+import { rewrittenBytes } from '#simulator/zfs/planner/space.ts';
 import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { TryInTerminal } from '../../../ui/frame/TryInTerminal.tsx';
@@ -49,28 +50,36 @@ const EXPLAINED_RULES = ['raidz-present', 'not-mirrored', 'too-small', 'no-space
 function resultNotes({ lang, scene, isBootPool }: Tool): string[] {
   const { attempts, before, position } = scene;
   const { vdevs } = scene.pool;
+  const { facts } = position.conditions;
   const text = extraTexts(lang);
   const size = (bytes: number): string => diskSizeText(lang, bytes);
-  const [usable, rewritten] = [usableBytes(vdevs), rewrittenBytes(vdevs)];
+  const [usable, rewritten] = [usableBytes(vdevs), rewrittenBytes(vdevs) + offsetOf(vdevs)];
   const { guaranteed, best } = poolSurvival(vdevs);
   const reversal = before && wayBack(attempts, position.conditions);
   const blockingRule = EXPLAINED_RULES.find((rule) => reversal?.ok === false && rule === reversal.rule);
-  const hasAddedVdev = attempts.some(({ move }) => move.verb === 'add' && isEssential(move));
+  const hasAddedVdev = attempts.some(addsEssentialVdev);
+  const hasAddedSpecial = attempts.some((attempt) => featureOf(attempt) === 'allocation_classes');
+  const needsRemoval = attempts.some(isEvacuation) || (reversal?.ok && hasAddedVdev);
   const hasExpandedRaidz = attempts.some(({ result }) => result.ok && result.effect === 'expand');
   const gainsByRewriting = size(usable) !== size(rewritten);
   const notes = [
     text('note.units', {
       size: size(usable),
       binary: binaryText(usable, lang),
-      listed: zfsSizeText(listedBytes(vdevs)),
-      used: size(position.conditions.usedBytes),
+      listed: zfsSizeText(reportedBytes(vdevs)),
     }),
+    !facts && text('note.usage', { used: size(position.conditions.usedBytes) }),
     gainsByRewriting && text('note.widened', { rewritten: size(rewritten) }),
     vdevs.some(({ purpose }) => purpose === 'special') && text('note.special'),
     best > guaranteed && text('note.best', { count: best }),
     blockingRule && text(`no.${blockingRule}`),
     reversal?.ok && hasAddedVdev && text('yes.remapped'),
-    hasExpandedRaidz && !isBootPool && text('note.feature', { command: enableExpansion(POOL) }),
+    hasAddedSpecial && !facts && text('note.classes'),
+    needsRemoval && !facts?.enabled.includes('device_removal') && text('note.removal'),
+    hasExpandedRaidz &&
+      !isBootPool &&
+      !facts?.enabled.includes('raidz_expansion') &&
+      text('note.feature', { command: enableExpansion(POOL) }),
   ];
   return notes.filter((note) => typeof note === 'string');
 }

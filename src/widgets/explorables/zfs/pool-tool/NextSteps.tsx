@@ -1,9 +1,10 @@
 /** What follows the result: the commands, the buttons that lead on, and the folded details. */
 import type { JSX } from 'preact';
-import { stepOf, stepsOf } from '#course/models/expansion/commands.ts';
+import { stepOf, stepsOf, withFacts } from '#course/models/expansion/commands.ts';
 import { poolSurvival } from '#course/models/expansion/failure.ts';
 import { LEVEL_IDS, POOL } from '#course/models/expansion/levels.ts';
 import { planScript, type Step } from '#course/models/expansion/plan-script.ts';
+import { certainRefusal } from '#course/models/expansion/requirements.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { AddOptions } from './AddOptions.tsx';
@@ -32,7 +33,9 @@ function stepsTo({ position, change, attempts, draft: { move } }: GameView): Ste
   const answer = change?.plan?.answer;
   const own = answer?.ok ? answer.steps : attempts.flatMap(stepsOf);
   const earlier = position.goal ? [] : position.history.flatMap(stepsOf);
-  return [...earlier, ...(move && own.length === 0 ? [stepOf(move)] : own)];
+  const steps = [...earlier, ...(move && own.length === 0 ? [stepOf(move)] : own)];
+  const { facts } = position.conditions;
+  return facts ? withFacts(steps, [...position.history, ...attempts], facts) : steps;
 }
 
 /** The buttons use `aria-disabled`, so that they keep the focus. */
@@ -104,7 +107,12 @@ export function NextSteps({ tool }: Props): JSX.Element {
   const { lang, linked, scene, extras, wish } = tool;
   const { position, draft, attempt, change } = scene;
   const text = toolTexts(lang);
-  const refusal = attempt?.result.ok === false ? attempt.result.message : wish?.warning;
+  const { facts } = position.conditions;
+  const isRefused = attempt?.result.ok === false || wish?.warning !== undefined;
+  const refusal = wish?.warning ?? (attempt && certainRefusal(attempt, facts));
+  // A feature that the pool is known to lack is enabled in plain view.
+  const isShown = ({ kind, command }: Step): boolean =>
+    kind !== 'enable' || Boolean(facts?.disabled.some((feature) => command.includes(feature)));
   const hasCommands = !tool.isBootPool && isAdvisable(tool) && (!change || scene.isPreview);
   const steps = hasCommands ? stepsTo(scene) : [];
   const script = (some: readonly Step[]): string[] =>
@@ -124,17 +132,17 @@ export function NextSteps({ tool }: Props): JSX.Element {
         />
       )}
       {plan && extras && <extras.PlanAnswer tool={tool} plan={plan} />}
-      <CommandNotes tool={tool} steps={refusal ? [] : steps} />
+      <CommandNotes tool={tool} steps={isRefused ? [] : steps} />
       <Commands
         key={script(steps).join()}
         lang={lang}
-        lines={script(steps.filter(({ kind }) => kind !== 'enable'))}
-        copied={position.goal || refusal ? undefined : script(steps)}
+        lines={script(steps.filter(isShown))}
+        copied={position.goal || isRefused ? undefined : script(steps)}
         refusal={refusal && tool.named(refusal)}
       />
       <Buttons tool={tool} />
       <div class="pool-folds">
-        {steps.length > 0 && !refusal && (
+        {steps.length > 0 && !isRefused && (
           <Disclosure title={text('real')} onToggle={tool.loadExtras}>
             {extras && <extras.RealPool tool={tool} />}
           </Disclosure>

@@ -5,15 +5,20 @@ import de from '#content/i18n/pool-paste.de.json' with { type: 'json' };
 import en from '#content/i18n/pool-paste.en.json' with { type: 'json' };
 import { COMMON_SIZES } from '#course/models/expansion/disk-sizes.ts';
 import { MAX_DISKS } from '#course/models/expansion/own-pool.ts';
-import { type Purpose, purposeOf, purposes } from '#course/models/pool-design/purpose.ts';
+import { withRealNames } from '#course/models/expansion/real-names.ts';
+import { purposeOf } from '#course/models/pool-design/purpose.ts';
+import type { Lang } from '#i18n/language.ts';
 import { textsFor } from '#i18n/texts.ts';
 import { type ReadPool, readPools } from '#my-cluster/pasted-pools.ts';
+import { setupOfShown } from '#my-cluster/pool-text/setup.ts';
+import type { ShownPool } from '#my-cluster/pool-text/shown-pool.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import { purposeName } from '../pool-setup/purpose-text.ts';
+import { poolNotes } from './pasted-text.ts';
 import { poolText } from './pool-text.ts';
 import { toolTexts } from './texts.ts';
 import type { Tool } from './tool.ts';
@@ -23,11 +28,28 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** For each disk whose size is unknown, the role of its vdev. */
-const unknownSizes = ({ setup: { rack, vdevs } }: ReadPool): (Purpose | undefined)[] =>
-  rack.map((bytes, slot) =>
-    bytes > 0 ? undefined : purposeOf(vdevs.find(({ disks }) => disks.includes(slot)) ?? {}),
-  );
+type Sizes = Readonly<Record<number, number>>;
+
+/** The positions of the vdevs whose disk size the text does not show. */
+const openVdevs = ({ setup: { rack, vdevs } }: ReadPool): number[] =>
+  vdevs.flatMap(({ disks }, at) => (disks.some((slot) => rack[slot] === 0) ? at : []));
+
+/** Each open vdev has the size that was chosen for it, or else for the first of its role, which most pools share. */
+function answersOf(pool: ReadPool, sizes: Sizes): (number | undefined)[] {
+  const { vdevs } = pool.shown;
+  const open = openVdevs(pool);
+  return vdevs.map((vdev, at) => {
+    const first = open.find((other) => purposeOf(vdevs[other] ?? {}) === purposeOf(vdev));
+    return open.includes(at) ? (sizes[at] ?? sizes[first ?? at]) : undefined;
+  });
+}
+
+/** Names the role, and also the vdev if the role has several. */
+function vdevLabel(lang: Lang, { vdevs }: ShownPool, at: number): string {
+  const purpose = purposeOf(vdevs[at] ?? {});
+  const hasSeveral = vdevs.filter((vdev) => purposeOf(vdev) === purpose).length > 1;
+  return purposeName(lang, purpose) + (hasSeveral ? ` ${vdevs[at]?.name}` : '');
+}
 
 export function PastePanel({ tool: { lang, linked }, onClose }: Props): JSX.Element {
   const text = textsFor(lang, { de, en });
@@ -36,7 +58,7 @@ export function PastePanel({ tool: { lang, linked }, onClose }: Props): JSX.Elem
   useEffect(() => field.current?.focus(), []);
   const [pools, setPools] = useState<ReturnType<typeof readPools>>();
   const [chosen, setChosen] = useState<number>();
-  const [sizes, setSizes] = useState<Partial<Record<Purpose, number>>>({});
+  const [sizes, setSizes] = useState<Sizes>({});
   const [isSubmitted, setSubmitted] = useState(false);
 
   const found = typeof pools === 'object' ? pools : [];
@@ -49,15 +71,15 @@ export function PastePanel({ tool: { lang, linked }, onClose }: Props): JSX.Elem
     );
   const reading = found[at];
   const pool = reading && 'setup' in reading ? reading : undefined;
-  const unknown = pool ? unknownSizes(pool) : [];
-  const asked = purposes.filter((purpose) => unknown.includes(purpose));
-  const isComplete = asked.every((purpose) => sizes[purpose]);
+  const asked = pool ? openVdevs(pool) : [];
+  const answers = pool ? answersOf(pool, sizes) : [];
+  const setup = pool && (asked.length > 0 ? setupOfShown(pool.shown, answers) : pool.setup);
+  const isComplete = asked.every((vdev) => answers[vdev]);
   const submit = (): void => {
     setSubmitted(true);
-    if (!pool || !isComplete) return;
-    const rack = pool.setup.rack.map((bytes, slot) => bytes || (sizes[unknown[slot] ?? 'data'] ?? 0));
+    if (!pool || !setup || !isComplete) return;
     const { version } = linked.settings;
-    linked.change({ level: 'free', version, moves: [], setup: { ...pool.setup, rack }, names: pool.names });
+    linked.change({ level: 'free', version, moves: [], setup, names: pool.names });
     onClose();
   };
   const problem = (): string | false => {
@@ -73,7 +95,7 @@ export function PastePanel({ tool: { lang, linked }, onClose }: Props): JSX.Elem
         {text('label')}
       </label>
       <p class="widget-note" id={`${id}-hint`}>
-        {text('hint')} <code>zpool status; zpool list -v</code>
+        {text('hint')} <code>zpool status; zpool list -v; zfs list -d 0; zpool get ashift</code>
       </p>
       <textarea
         ref={field}
@@ -86,6 +108,7 @@ export function PastePanel({ tool: { lang, linked }, onClose }: Props): JSX.Elem
         onInput={({ currentTarget: { value } }) => {
           setPools(value.trim() ? readPools(value) : undefined);
           setChosen(undefined);
+          setSizes({});
           setSubmitted(false);
         }}
       />
@@ -95,33 +118,40 @@ export function PastePanel({ tool: { lang, linked }, onClose }: Props): JSX.Elem
           label={text('which')}
           options={found.map(({ label }, value) => ({ value, label }))}
           value={at}
-          onChange={setChosen}
+          onChange={(other) => {
+            setChosen(other);
+            setSizes({});
+          }}
         />
       )}
       <div role="status">
-        {pool && (
+        {pool && setup && (
           <p>
-            {toolTexts(lang)('poolIs', { name: pool.names.pool })} <b>{poolText(lang, pool.setup)}</b>
+            {toolTexts(lang)('poolIs', { name: pool.names.pool })} <b>{poolText(lang, setup)}</b>
           </p>
+        )}
+        {pool && setup && (
+          <p class="widget-note">{withRealNames(poolNotes(lang, setup).join(' '), pool.names)}</p>
         )}
         {asked.length > 0 && <p>{text('noSizes')}</p>}
         {problem() && <Status tone="degraded">{problem()}</Status>}{' '}
         {isUnhealthy && <a href={pagePath(lang, 'how-to/replace-data-disk')}>{text('repair')}</a>}
       </div>
       <div class="setup-row">
-        {asked.map((purpose) => (
-          <Select
-            key={purpose}
-            id={`${id}-${purpose}`}
-            label={text('size', { role: purposeName(lang, purpose) })}
-            options={[0, ...COMMON_SIZES].map((value) => ({
-              value,
-              label: value ? diskSizeText(lang, value) : text('choose'),
-            }))}
-            value={sizes[purpose] ?? 0}
-            onChange={(size) => setSizes({ ...sizes, [purpose]: size })}
-          />
-        ))}
+        {pool &&
+          asked.map((vdev) => (
+            <Select
+              key={vdev}
+              id={`${id}-size-${vdev}`}
+              label={text('size', { role: vdevLabel(lang, pool.shown, vdev) })}
+              options={[0, ...COMMON_SIZES].map((value) => ({
+                value,
+                label: value ? diskSizeText(lang, value) : text('choose'),
+              }))}
+              value={answers[vdev] ?? 0}
+              onChange={(size) => setSizes({ ...sizes, [vdev]: size })}
+            />
+          ))}
       </div>
       <div class="button-row">
         {(pool || !pools) && (

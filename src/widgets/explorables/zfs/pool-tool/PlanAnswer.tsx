@@ -1,7 +1,9 @@
 /** What "Plan any layout" adds to the result: a plan's warnings and steps, or the way to a new pool instead. */
 import type { JSX } from 'preact';
+import { leastUsedBytes } from '#course/models/expansion/apply.ts';
 import type { Plan } from '#course/models/expansion/change.ts';
 import { rebuildScript } from '#course/models/expansion/plan-script.ts';
+import { hasUncheckedUsage } from '#course/models/expansion/requirements.ts';
 import { withLeastForce } from '#course/models/pool-design/force.ts';
 import type { Lang } from '#i18n/language.ts';
 import { listedBytes } from '#simulator/zfs/planner/space.ts';
@@ -10,6 +12,7 @@ import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
+import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import { replicationSentence } from '../vdev-builder/refusal-text.ts';
 import { Commands } from './Commands.tsx';
@@ -67,13 +70,15 @@ export function PlanAnswer({
   const text = extraTexts(lang);
   if (!answer.ok) {
     const bytes = listedBytes(answer.rebuild.vdevs);
+    const { conditions } = tool.scene.position;
+    const fits = bytes >= leastUsedBytes(conditions);
     return (
       <>
         <p>
-          {text('afterNew', { size: diskSizeText(lang, bytes) })}{' '}
-          {bytes < task.usedBytes && text('rebuildTooSmall')}
+          {text('afterNew', { size: diskSizeText(lang, bytes) })} {!fits && text('rebuildTooSmall')}
+          {fits && hasUncheckedUsage(conditions) && text('rebuildFits', { bytes: zfsSizeText(bytes) })}
         </p>
-        {bytes >= task.usedBytes && <NewPool tool={tool} task={task} rebuild={answer.rebuild} />}
+        {fits && <NewPool tool={tool} task={task} rebuild={answer.rebuild} />}
       </>
     );
   }

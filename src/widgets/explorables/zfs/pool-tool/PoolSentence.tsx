@@ -13,6 +13,7 @@ import {
 import { SelectInput } from '../../../ui/controls/Select.tsx';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import { setupTexts } from '../pool-setup/texts.ts';
+import { poolNotes } from './pasted-text.ts';
 import { poolText } from './pool-text.ts';
 import { toolTexts } from './texts.ts';
 import type { ToolWithExtras } from './useTool.ts';
@@ -67,7 +68,8 @@ export function PoolSentence({ tool, isFormOpen, onPanel }: Props): JSX.Element 
   const { setup, names } = linked.settings;
   const { pool, conditions, accepted } = scene.position;
   const text = toolTexts(lang);
-  const simple = accepted.length === 0 && !names ? simplePoolOf(setup) : undefined;
+  const simple = accepted.length === 0 && !names && !setup.facts ? simplePoolOf(setup) : undefined;
+  const notes = accepted.length === 0 ? poolNotes(lang, setup) : [];
   const formId = `${linked.id}-form`;
   return (
     <>
@@ -98,6 +100,7 @@ export function PoolSentence({ tool, isFormOpen, onPanel }: Props): JSX.Element 
           </button>
         </div>
       </div>
+      {notes.length > 0 && <p class="widget-note pool-notes">{tool.named(notes.join(' '))}</p>}
       <div id={formId} class="pool-form" hidden={!isFormOpen}>
         {extras && <extras.PoolForm key={linked.round} tool={tool} />}
       </div>

@@ -12,7 +12,7 @@ import type { GuessProps } from '../../../ui/frame/Guess.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { useModule } from '../../../ui/frame/useModule.ts';
-import { BackToWays, Choices } from './Choices.tsx';
+import { BackToWays, Choices, UsageField } from './Choices.tsx';
 import type { Extras } from './extras.ts';
 import { factsOf } from './facts.ts';
 import { feedbackOf } from './feedback.ts';
@@ -105,6 +105,7 @@ export function PoolTool({ lang, codec, extras: given, hasSteps, guess }: Props)
     <div class="pool-choices" ref={start} tabIndex={-1}>
       {isPuzzle && <Puzzle tool={tool} />}
       {isPlanning && extras && <extras.TargetForm tool={tool} target={extras.targetOf(settings)} />}
+      {isPlanning && settings.setup.facts && <UsageField tool={tool} />}
       {isPlanning && <BackToWays tool={tool} />}
       {!isPuzzle && !isPlanning && <Choices tool={tool} order={hasSteps ? STEPS : []} />}
       {hasSteps && (

@@ -7,6 +7,7 @@ import { isVdevLost, poolSurvival } from '#course/models/expansion/failure.ts';
 import type { Attempt, Position } from '#course/models/expansion/game.ts';
 import { formatMove, type Move } from '#course/models/expansion/move.ts';
 import { type Pool, type PoolVdev, vdevOfDisk } from '#course/models/expansion/pool.ts';
+import { hasUncheckedUsage } from '#course/models/expansion/requirements.ts';
 import type { Rule } from '#course/models/expansion/result.ts';
 import { takeoversOf } from '#course/models/expansion/spares.ts';
 import {
@@ -23,7 +24,7 @@ import { deflateRatio } from '#simulator/zfs/space/allocation.ts';
 import { purposeRule } from '../pool-setup/purpose-text.ts';
 import { vdevAt } from './draft.ts';
 import type { GameView } from './game-view.ts';
-import { restFeedback, wayFeedback, wishFeedback } from './question-feedback.ts';
+import { doubtFeedback, restFeedback, wayFeedback, wishFeedback } from './question-feedback.ts';
 import { toolTexts } from './texts.ts';
 import type { Feedback } from './tool.ts';
 import type { ToolWithExtras } from './useTool.ts';
@@ -45,7 +46,9 @@ function lossText(lang: Lang, { pool, conditions }: Position, vdev: PoolVdev, is
   const remove: Move = { verb: 'remove', target: vdevName(vdev) };
   const removal = applyMove(pool, remove, conditions);
   const remedy = removal?.ok
-    ? text('back.remove', { command: formatMove(remove) })
+    ? text(hasUncheckedUsage(conditions) ? 'back.remove.space' : 'back.remove', {
+        command: formatMove(remove),
+      })
     : text(removal?.rule === 'raidz-present' ? 'back.permanent' : 'back.attach');
   return `${text('lost.stripe')} ${remedy}`;
 }
@@ -169,6 +172,8 @@ function moveFeedback(
   const text = toolTexts(lang);
   const result = attempt?.result;
   const rule = move?.verb === 'add' ? ruleOf(lang, position.pool, move) : '';
+  const doubt = attempt && doubtFeedback(lang, attempt, position.conditions.facts);
+  if (doubt) return doubt;
   if (result && !result.ok) {
     // The role's rule already says which redundancy a special vdev needs.
     const reason = !(rule && result.rule === 'redundancy') && text(`rule.${result.rule}`);
@@ -190,10 +195,11 @@ export function feedbackOf(tool: ToolWithExtras): Feedback {
   const { position, failed, hasHint, draft, attempt } = scene;
   const text = toolTexts(lang);
   if (failed) return testFeedback(tool, { ...position, pool: scene.pool }, failed, scene.lost);
-  if (hasHint && position.hint)
+  if (hasHint && position.hint && position.hint.verb !== 'online')
     return { title: `${text('hint')}:`, body: text(`hint.${position.hint.verb}`) };
   if (way) return wayFeedback(lang, way, position.pool);
-  if (wish) return wishFeedback(lang, wish, attempt ? effectText(lang, attempt) : '');
+  if (wish)
+    return wishFeedback(lang, wish, attempt ? effectText(lang, attempt) : '', tool.linked.settings.setup);
   if (!position.goal && tool.linked.settings.question === 'plan')
     return tool.plan && extras
       ? extras.planFeedback(lang, tool.plan)

@@ -11,11 +11,13 @@ import { decimalText } from '../../../ui/text/byte-text.ts';
 import { sizeText } from '../pool-setup/size-notation.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
 import { extraTexts } from './extra-texts.ts';
+import { limitValues } from './pasted-text.ts';
 import { buyText } from './pool-text.ts';
 import { toolTexts } from './texts.ts';
 import type { Feedback } from './tool.ts';
 
 function problemText(lang: Lang, problem: TargetProblem): string {
+  if (problem.rule === 'request.usage') return extraTexts(lang)(problem.rule, limitValues(problem.limit));
   const isOwn = problem.rule === 'request.no-data' || problem.rule === 'request.no-special';
   return isOwn ? extraTexts(lang)(problem.rule) : refusalText(lang, problem);
 }
@@ -96,6 +98,13 @@ export function planFeedback(lang: Lang, change: Change | TargetProblem): Feedba
   const { answer } = plan;
   const title = verdictText(lang, answer);
   if (answer.ok) return { title, body: bought.length > 0 ? `${buyText(lang, bought)}.` : '' };
+  const { facts } = change.next.setup;
+  const isInDoubt = (obstacle: Obstacle): boolean =>
+    obstacle.rule === 'plan.vdev-stays' &&
+    obstacle.refusal.rule === 'remove.ashift-differs' &&
+    facts?.ashift === 'assumed';
+  if (answer.obstacles.some(isInDoubt))
+    return { tone: 'degraded', title: toolTexts(lang)('doubt'), body: toolTexts(lang)('doubt.ashift') };
   const { start } = plan.task;
   const isExposed = start.some(hasParity) && poolSurvival(start).guaranteed === 0;
   const sentences = answer.obstacles

@@ -1,7 +1,17 @@
 /** The sentence below the pool's picture at rest, and for a chosen way or wish. */
 import { gainOf } from '#course/models/expansion/change.ts';
 import { poolSurvival, worstDisks } from '#course/models/expansion/failure.ts';
+import type { Attempt } from '#course/models/expansion/game.ts';
+import type { OwnPool } from '#course/models/expansion/own-pool.ts';
 import type { Pool } from '#course/models/expansion/pool.ts';
+import type { PoolFacts } from '#course/models/expansion/pool-facts.ts';
+import {
+  assumptionOfRefusal,
+  certainRefusal,
+  hasUncheckedUsage,
+  isEvacuation,
+  usageLimitOf,
+} from '#course/models/expansion/requirements.ts';
 import type { Way } from '#course/models/expansion/ways.ts';
 import type { Wish } from '#course/models/expansion/wishes.ts';
 import { isData, isEssential } from '#course/models/pool-design/purpose.ts';
@@ -11,6 +21,7 @@ import { vdevName } from '#simulator/zfs/planner/format.ts';
 import { hasParity } from '#simulator/zfs/planner/goal.ts';
 import { smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
+import { limitValues } from './pasted-text.ts';
 import { toolTexts } from './texts.ts';
 import type { Feedback, Tool } from './tool.ts';
 
@@ -21,6 +32,8 @@ export function restFeedback({ lang, scene, ways, isBootPool }: Tool): Feedback 
   const { vdevs } = scene.pool;
   const title = ways.length > 0 ? text('rest') : '';
   if (isBootPool) return { tone: 'degraded', title: text('rest.boot'), body: '' };
+  if (ways.some(({ kind }) => kind === 'claim'))
+    return { title: text('rest.claim'), body: text('rest.claim.body') };
   if (poolSurvival(vdevs).guaranteed === 0)
     return { title, body: text('rest.unprotected', { name: worstDisks(vdevs, 1).join() }) };
   return { title, body: text(vdevs.some(hasParity) ? 'rest.parity' : 'rest.mirror') };
@@ -48,21 +61,45 @@ export function wayFeedback(
   return { title: text(`result.${key}`, values), body };
 }
 
+/** The verdict on a removal that ZFS accepts as far as the pool is known. It names the first thing that is not. */
+function removableText(lang: Lang, setup: OwnPool, attempt: Attempt): string {
+  const text = toolTexts(lang);
+  const { facts } = setup;
+  if (!facts || !isEvacuation(attempt)) return text('result.removable');
+  const limit = hasUncheckedUsage(setup) && usageLimitOf(setup, [attempt]);
+  if (limit) return text('result.removable.usage', limitValues(limit));
+  if (facts.disabled.includes('device_removal')) return text('result.removable.disabled');
+  if (facts.sizes === 'assumed') return text('result.removable.sizes');
+  if (facts.ashift === 'assumed') return text('result.removable.ashift');
+  return text(facts.enabled.includes('device_removal') ? 'result.removable' : 'result.removable.feature');
+}
+
+/** The answer to a move that only an assumed value stands against. */
+export function doubtFeedback(lang: Lang, attempt: Attempt, facts?: PoolFacts): Feedback | undefined {
+  const text = toolTexts(lang);
+  const assumption = assumptionOfRefusal(attempt, facts);
+  return assumption && { tone: 'degraded', title: text('doubt'), body: text(`doubt.${assumption}`) };
+}
+
 /** `effect` says what the wish's move does if ZFS accepts it. */
 export function wishFeedback(
   lang: Lang,
   { kind, attempts: [attempt], warning }: Wish,
   effect: string,
+  setup: OwnPool,
 ): Feedback {
   const text = toolTexts(lang);
   const impossible = { tone: 'failed', title: text('impossible') } as const;
   if (!attempt) return { ...impossible, body: text(kind === 'parity' ? 'result.parity' : 'result.raidz') };
   const { before, move, result } = attempt;
   const vdev = before.vdevs.find((one) => 'target' in move && vdevName(one) === move.target);
+  const doubt = doubtFeedback(lang, attempt, setup.facts);
+  if (doubt) return doubt;
   if (!result.ok) {
     // ZFS checks the layout last, so its message may name another obstacle.
     const isHidden =
-      ['raidz-present', 'ashift-differs'].includes(result.rule) && !result.message.includes('invalid config');
+      ['raidz-present', 'ashift-differs'].includes(result.rule) &&
+      certainRefusal(attempt, setup.facts)?.includes('invalid config') === false;
     const isUnprotected = kind === 'remove' && vdev && isEssential(vdev) && vdev.layout.type === 'disk';
     const body = joined(
       text(`rule.${result.rule}`),
@@ -91,5 +128,5 @@ export function wishFeedback(
       body: effect,
     };
   }
-  return { title: text(kind === 'copy' ? 'result.copy' : 'result.removable'), body: effect };
+  return { title: kind === 'copy' ? text('result.copy') : removableText(lang, setup, attempt), body: effect };
 }

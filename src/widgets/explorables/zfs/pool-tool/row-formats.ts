@@ -46,3 +46,10 @@ export const vdevsFormat = list<VdevRow>(
   '~',
   maxRackSlots,
 );
+
+/** A field that the link omits while it is undefined. */
+export const ifSet = <Value>(format: Format<Value>): Format<Value | undefined> =>
+  optional<Value | undefined>({
+    read: format.read,
+    write: (value) => (value === undefined ? '' : format.write(value)),
+  });

@@ -17,19 +17,12 @@ import { sizeProblem } from '#course/models/pool-design/handover.ts';
 import { readRack, readVdevs, writeRack, writeVdevs } from '#course/models/pool-design/notation.ts';
 import { isData } from '#course/models/pool-design/purpose.ts';
 import { MAX_USED, type VdevRow } from '#course/models/pool-design/rows.ts';
-import {
-  type Format,
-  linkCodec,
-  list,
-  oneOf,
-  optional,
-  row,
-  whole,
-} from '../../../ui/controls/link-fields.ts';
+import { type Format, linkCodec, list, oneOf, row, whole } from '../../../ui/controls/link-fields.ts';
 import type { Fields } from '../../../ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { checksummed } from '../pool-setup/checksum.ts';
-import { sizeFormat, vdevsFormat } from './row-formats.ts';
+import { withLinkedFacts, writeFacts } from './facts-link.ts';
+import { ifSet, sizeFormat, vdevsFormat } from './row-formats.ts';
 
 const QUESTIONS = [...WAY_KINDS, ...WISH_KINDS, 'plan'] as const;
 export type Question = (typeof QUESTIONS)[number];
@@ -67,13 +60,6 @@ export const AT_REST = {
   removed: undefined,
   wanted: undefined,
 } as const;
-
-/** A field that the link omits while it is undefined. */
-const ifSet = <Value>(format: Format<Value>): Format<Value | undefined> =>
-  optional<Value | undefined>({
-    read: format.read,
-    write: (value) => (value === undefined ? '' : format.write(value)),
-  });
 
 const move: Format<Move> = {
   read: (text) => parseMove(`zpool ${text.replaceAll('.', ' ')}`) ?? null,
@@ -119,7 +105,7 @@ const setupCodec = linkCodec<OwnPool>(
 function readSetup(fields: Fields): OwnPool | null {
   const setup = setupCodec.decode(fields);
   const vdevs = setup && readVdevs(fields.vdevs ?? writeVdevs(setup.vdevs), setup.rack);
-  return vdevs && { ...setup, vdevs };
+  return vdevs && withLinkedFacts({ ...setup, vdevs }, fields);
 }
 
 /** The fields with which every release began its links. */
@@ -183,6 +169,7 @@ export function toolCodec(id: string, initial: Settings): SettingsCodec<Settings
       ...codec.encode(settings),
       ...(settings.level === 'free' && {
         ...setupCodec.encode(settings.setup),
+        ...writeFacts(settings.setup),
         vdevs: writeVdevs(settings.setup.vdevs),
       }),
     }),

@@ -1,0 +1,82 @@
+/** Finds a pool's ashift and feature flags in the output of `zpool status`, `zpool get`, `zpool upgrade` and `zdb`. */
+import { FEATURES, type Feature, type PoolFacts } from '../../course/models/expansion/pool-facts.ts';
+import { ashiftRange } from '../../course/models/pool-design/design.ts';
+import type { Line } from '../parse/line.ts';
+
+const isAshift = (value: number): boolean => value >= ashiftRange.minimum && value <= ashiftRange.maximum;
+
+/** The value in a row of `zpool get`, such as `tank ashift 12 local`. */
+function propertyOf(lines: readonly Line[], pool: string, property: string): string | undefined {
+  const start = `${pool} ${property} `;
+  return lines
+    .findLast(({ text }) => text.startsWith(start))
+    ?.text.slice(start.length)
+    .split(' ')[0];
+}
+
+/** The ashift of each disk that has the note `block size: 512B configured, 4096B native`, by the disk's name. */
+export function notedAshifts(status: readonly Line[]): Map<string, number> {
+  const notes = status.flatMap(({ text }) => {
+    const [, name, bytes] = /^(.+?) ONLINE .* block size: (\d+)B/.exec(text) ?? [];
+    const ashift = Math.log2(Number(bytes));
+    return name && Number.isInteger(ashift) && isAshift(ashift) ? [[name, ashift] as const] : [];
+  });
+  return new Map(notes);
+}
+
+/** The pool's property `ashift`, with which its vdevs were created. Undefined if it is 0, which leaves that to the disks. */
+export function ashiftProperty(lines: readonly Line[], pool: string): number | undefined {
+  const ashift = Number(propertyOf(lines, pool, 'ashift'));
+  return isAshift(ashift) ? ashift : undefined;
+}
+
+/**
+ * The ashift of each top-level vdev, from lines such as `ashift: 12` in the output of `zdb`. They belong to the pool
+ * that the command or the output names. Without a name, they count only if the text has no other pool.
+ */
+export function dumpedAshifts(lines: readonly Line[], pool: string, isOnlyPool: boolean): number[] {
+  let isOwn = isOnlyPool;
+  return lines.flatMap(({ text, command }) => {
+    const named = /^name: '(.+)'$/.exec(text)?.[1];
+    if (command?.includes('zdb')) isOwn = isOnlyPool || command.split(/[\s;|]+/).includes(pool);
+    if (named) isOwn = named === pool;
+    const ashift = Number(/^ashift: (\d+)$/.exec(text)?.[1]);
+    return isOwn && isAshift(ashift) ? ashift : [];
+  });
+}
+
+/** The features that `zpool upgrade` lists as not enabled in the pool. Undefined if the text lacks that output. */
+function upgradableFeatures(lines: readonly Line[], pool: string): string[] | undefined {
+  if (lines.some(({ text }) => text.startsWith('Every feature flags pool has all supported'))) return [];
+  const table = lines.findLastIndex(({ text }) => text === 'POOL FEATURE');
+  const start = lines.findIndex(({ text }, at) => table >= 0 && at > table && text === pool);
+  if (start < 0) return undefined;
+  const below = lines.slice(start + 1);
+  const end = below.findIndex(({ indent }) => indent <= (lines[start]?.indent ?? 0));
+  // Without indentation, the features cannot be told from the next pool.
+  return end === 0 ? undefined : below.slice(0, end < 0 ? undefined : end).map(({ text }) => text);
+}
+
+/** `status` has the lines of the pool's `zpool status`. */
+export function featuresOf(
+  lines: readonly Line[],
+  status: readonly Line[],
+  pool: string,
+): Pick<PoolFacts, 'enabled' | 'disabled'> {
+  const upgradable = upgradableFeatures(lines, pool);
+  const isLimited = !['off', undefined].includes(propertyOf(lines, pool, 'compatibility'));
+  // `zpool status` prints only its most urgent note, so only a status without any shows that no feature is missing.
+  const isUpToDate =
+    status.length > 0 && !isLimited && !status.some(({ text }) => text.startsWith('status:'));
+  const isEnabled = (feature: Feature): boolean | undefined => {
+    const value = propertyOf(lines, pool, `feature@${feature}`);
+    if (value && /^(?:enabled|active|disabled)$/.test(value)) return value !== 'disabled';
+    if (upgradable?.includes(feature)) return false;
+    // A node that predates RAIDZ expansion does not miss that feature either.
+    return feature !== 'raidz_expansion' && (upgradable || isUpToDate) ? true : undefined;
+  };
+  return {
+    enabled: FEATURES.filter((feature) => isEnabled(feature) === true),
+    disabled: FEATURES.filter((feature) => isEnabled(feature) === false),
+  };
+}
