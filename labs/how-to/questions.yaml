@@ -532,7 +532,6 @@ loader:
 
 bay:
   label: { de: Ist ein Schacht für die neue Disk frei?, en: Is a bay free for the new disk? }
-  isShared: true
   options:
     - id: free
       label: { de: 'Ja, die neue Disk passt neben die alte', en: 'Yes, the new disk fits beside the old one' }

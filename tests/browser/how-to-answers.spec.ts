@@ -79,10 +79,13 @@ test('one incident leads from a dead node to the rescue on the next day, in new 
   await button(page, /^Done: Cut the node/).press('Enter');
   await expect(button(page, /^Reopen: Cut the node/)).toBeFocused();
   await page.getByRole('main').getByRole('link', { name: 'Start guests without quorum' }).first().click();
-  await expect(open(page)).toHaveText(['Is every missing node off, and will it stay off?']);
-  await expect(open(page)).toBeInViewport();
+  await expect(open(page)).toHaveText([
+    'Does a missing node answer a ping?',
+    'Is every missing node off, and will it stay off?',
+  ]);
+  await expect(open(page).first()).toBeInViewport();
   await expect(verdict(page)).toHaveCount(0);
-  await answer(page, [/^Yes, that is confirmed/]);
+  await answer(page, [/^None answers/, /^Yes, that is confirmed/]);
   await expect(verdict(page)).toHaveText(/^Lower the expected votes/);
   await page.goto('/en/how-to/after-failover/');
   await answer(page, [
@@ -101,7 +104,7 @@ test('one incident leads from a dead node to the rescue on the next day, in new 
   await expect(verdict(tomorrow)).toHaveCount(0);
   await expectNoViolations(tomorrow);
   await button(tomorrow, 'Weitermachen').click();
-  await expect(verdict(tomorrow)).toHaveCount(1);
+  await expect(open(tomorrow).first()).toHaveText('Ist der ausgefallene Node zurück?');
   await expect(tomorrow.locator('.guide-step[data-state=done]')).toHaveCount(2);
 
   await button(tomorrow, 'Neu beginnen').click();

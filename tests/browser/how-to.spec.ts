@@ -108,7 +108,7 @@ test('names carry over to the next guide by their meaning, and can be changed th
   await page.goto(UNLOCK);
   await expect(rowOf(page, ' unlock ')).toContainText('pct unlock 105');
   await expect(fieldOf(page, 'guest')).toHaveAccessibleDescription(/From another guide/);
-  await fieldOf(page, 'guest').fill('106');
+  await fieldOf(page, 'guest').fill('CT 106');
   await expect(fieldOf(page, 'guest')).not.toHaveAccessibleDescription(/From another guide/);
   await page.goto('/en/how-to/start-from-replica/');
   await expect(rowOf(page, 'pct start')).toContainText('pct start 106');

@@ -2,10 +2,12 @@
 import { actionsOf, beginsWith } from '../../src/course/how-to/guide.ts';
 import { EXAMPLE_NAME, GUEST_WORDS } from '../../src/course/how-to/names.ts';
 import {
+  ALL_STEPS,
   allInstructions,
   carriedAnswer,
   checksOf,
   type Instruction,
+  itemsOf,
   passingAnswers,
   stepsOf,
   stopsOf,
@@ -123,16 +125,17 @@ function* verdictProblems(guide: Guide): Generator<string> {
 /** Finds ids that stand twice, and references to a step, name or answer that does not exist. */
 function* referenceProblems(guide: Guide): Generator<string> {
   const page = { ...guide, instructions: guide.shown };
-  const items = [...checksOf(page), ...stepsOf(page)];
+  const items = itemsOf(page);
   const keys = items.map(({ key }) => key);
-  for (const [at, { key, line, about }] of items.entries()) {
+  const isUnknown = (name: string): boolean => name !== 'guest' && !(name in guide.guide.names);
+  for (const name of guide.about?.filter(isUnknown) ?? []) yield `<Overview>: there is no name '${name}'.`;
+  for (const [at, { key, line, about = [] }] of items.entries()) {
     if (keys.indexOf(key) !== at) yield `Line ${line}: the id of '${key}' stands twice.`;
-    if (about && about !== 'guest' && !(about in guide.guide.names))
-      yield `Line ${line}: there is no name '${about}'.`;
+    for (const name of about.filter(isUnknown)) yield `Line ${line}: there is no name '${name}'.`;
   }
   for (const one of allInstructions(guide.shown)) {
     const step = (one.kind === 'ask' && one.guards) || (one.kind === 'stop' && one.resumesAt);
-    if (step && !keys.includes(step)) yield `Line ${one.line}: there is no '${step}'.`;
+    if (step && step !== ALL_STEPS && !keys.includes(step)) yield `Line ${one.line}: there is no '${step}'.`;
   }
   for (const check of checksOf(page)) {
     const answers = [
@@ -152,6 +155,8 @@ function* referenceProblems(guide: Guide): Generator<string> {
       const taken = source.answer ? offered.filter((answer) => answer === source.answer) : offered;
       if (!taken.some((answer) => carriedAnswer(page, check, source, answer)))
         yield `Line ${check.line}: no answer to '${source.guide}/${source.check}' fits this check.`;
+      if (check.question && origin?.question !== check.question)
+        yield `Line ${check.line}: '${source.guide}/${source.check}' is another question.`;
       if (check.guards)
         yield `Line ${check.line}: a check that guards a step takes no answer from another guide.`;
     }
@@ -183,7 +188,9 @@ export function lintGuide(pages: Readonly<Record<'de' | 'en', Guide>>): readonly
       ...labelProblems(guide, lang),
     ].map((problem) => `${lang}: ${problem}`),
   );
-  const [de, en] = [pages.de, pages.en].map((page) => `${page.asked} ${page.planned} ${outline(page.shown)}`);
+  const [de, en] = [pages.de, pages.en].map(
+    (page) => `${page.asked} ${page.planned} ${page.about} ${outline(page.shown)}`,
+  );
   return de === en
     ? problems
     : [...problems, 'The languages differ in their questions, commands, checks or links.'];

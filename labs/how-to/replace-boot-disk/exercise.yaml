@@ -57,7 +57,7 @@ guide:
   names:
     node: { kind: node, example: PMX1 }
     pool: { kind: pool, example: rpool }
-    old: { kind: vdev, example: ata-SSD960-102-part3, differsFrom: [new] }
+    old: { kind: vdev, format: boot-partition, example: ata-SSD960-102-part3, differsFrom: [new] }
     healthy: { kind: disk, example: ata-SSD960-101 }
     new: { kind: disk, example: ata-SSD960-103 }
     guest: { kind: guest, example: 100, role: false }

@@ -53,7 +53,7 @@ guide:
   names:
     node: { kind: node, example: PMX1 }
     pool: { kind: pool, example: tank }
-    old: { kind: vdev, example: ata-SSD960-102, differsFrom: [new] }
+    old: { kind: vdev, format: data-disk, example: ata-SSD960-102, differsFrom: [new] }
     new: { kind: disk, example: ata-SSD960-103 }
     oldDevice: { kind: word, example: sdb }
     guest: { kind: guest, example: 100, role: false }

@@ -9,8 +9,17 @@ export const NAME_KINDS = [
 export type NameKind = (typeof NAME_KINDS)[number];
 
 const DISK_FORMATS = ['drive', 'spare-drive', 'cd-drive', 'guest-disk'] as const;
+const VDEV_FORMATS = ['data-disk', 'boot-partition'] as const;
 /** Other rules than those of a name's kind. They are not kinds, because the kind of a released name must not change. */
-export const WORD_FORMATS = [...DISK_FORMATS, 'host', 'gateway', 'domain', 'new-pool', 'new-node'] as const;
+export const WORD_FORMATS = [
+  ...DISK_FORMATS,
+  ...VDEV_FORMATS,
+  'host',
+  'gateway',
+  'domain',
+  'new-pool',
+  'new-node',
+] as const;
 
 export type WordFormat = (typeof WORD_FORMATS)[number];
 

@@ -1,12 +1,11 @@
 /** What a guide's page consists of. The build reads it from the MDX, for the page's script and for the matrix. */
 import type { Question } from './questions.ts';
 
-/** An answer in another guide that answers a check: `answer` there means `means` here. Without both, it is the same. */
+/** Where another guide asks the same question. With `answer`, only that one is taken over. */
 export interface Source {
   readonly guide: string;
   readonly check: string;
   readonly answer?: string | undefined;
-  readonly means?: string | undefined;
 }
 
 interface Part {
@@ -21,15 +20,15 @@ export interface Check extends Part {
   readonly kind: 'ask';
   readonly question?: string | undefined;
   readonly from?: readonly Source[] | undefined;
-  /** The key of the harmful step for which this is the last safeguard. */
+  /** The key of the harmful step for which this is a safeguard, or `ALL_STEPS`. */
   readonly guards?: string | undefined;
-  /** The name, such as `guest`, for whose value the answer holds. */
-  readonly about?: string | undefined;
+  /** The names, such as `guest`, for whose values the answer holds, besides those of the page. */
+  readonly about?: readonly string[] | undefined;
 }
 
 export interface Step extends Part {
   readonly kind: 'step';
-  readonly about?: string | undefined;
+  readonly about?: readonly string[] | undefined;
   /** Whether all of its text stands in branches. */
   readonly isConditional?: boolean | undefined;
 }
@@ -85,12 +84,16 @@ export type Instruction =
 export interface Outline {
   readonly instructions: readonly Instruction[];
   readonly questions?: readonly Question[];
+  /** The names that all of its checks and steps are about, except the questions that all guides share. */
+  readonly about?: readonly string[];
 }
 
 /** The answer with which the reader passes a check that is no question. */
 export const PASS = 'pass';
 /** The value of a step's tick. */
 export const DONE = 'done';
+/** What a check guards whose answer must be recent whichever steps are ticked. */
+export const ALL_STEPS = 'step:all';
 
 type Flatten = (instructions: readonly Instruction[]) => readonly Instruction[];
 
@@ -118,6 +121,11 @@ export const checksOf = ({ instructions }: Outline): readonly Check[] =>
 
 export const stepsOf = ({ instructions }: Outline): readonly Step[] =>
   allInstructions(instructions).filter((one) => one.kind === 'step');
+
+export const itemsOf = (outline: Outline): readonly (Check | Step)[] => [
+  ...checksOf(outline),
+  ...stepsOf(outline),
+];
 
 export const questionOfCheck = ({ questions }: Outline, check: Check): Question | undefined =>
   questions?.find(({ id }) => id === check.question);
@@ -148,6 +156,6 @@ export function carriedAnswer(
   given: string,
 ): string | undefined {
   if (source.answer && source.answer !== given) return undefined;
-  const answer = source.means ?? (check.question ? given : PASS);
+  const answer = check.question ? given : PASS;
   return passingAnswers(outline, check).includes(answer) ? answer : undefined;
 }

@@ -7,7 +7,16 @@ import { bitsOf, isEdgeOf, isIpv4, isIpv6, prefixOf, within } from './subnets.ts
 type Problem =
   | NameKind
   | WordFormat
-  | ('essentialDrive' | 'vmDrive' | 'ctDrive' | 'kernelName' | 'partition' | 'range' | 'reserved')
+  | (
+      | 'essentialDrive'
+      | 'vmDrive'
+      | 'ctDrive'
+      | 'kernelName'
+      | 'partition'
+      | 'bootDisk'
+      | 'range'
+      | 'reserved'
+    )
   | ('otherLan' | 'lanEdge')
   | ('hyphen' | 'dots' | 'same' | 'taken' | 'otherGuest')
   | ('noHost' | 'linkLocal' | 'otherVersion' | 'otherSubnet' | 'sameSubnet' | 'outside' | 'overlap');
@@ -35,10 +44,19 @@ const PRIORITY = /:\d+$/;
 const OWNER = /(?:^|\b(?:vm|ct|subvol|qemu|lxc)[-/])(\d{3,})[-/]/;
 const PARTITION = /-part\d+$/;
 const KERNEL_NAME = /^(\/dev\/)?((sd|vd|hd|xvd)[a-z]+\d*|nvme\d+(n\d+(p\d+)?)?|mmcblk\w+|dm-\d+)$/i;
+/** Any partition but the first, which is the one that ZFS creates on a whole disk. */
+const LATER_PARTITION = /(-part|^(\/dev\/)?((sd|vd|hd|xvd)[a-z]+|(nvme\d+n\d+|mmcblk\d+)p))(?!1$)\d+$/i;
+const BY_ID = /^(ata|nvme|scsi|wwn|usb|virtio|mmc)-/i;
 const VM_DRIVE = /^(ide|sata|scsi|virtio|efidisk|tpmstate)(0|[1-9]\d?)$/;
 const CT_DRIVE = /^(rootfs|mp(0|[1-9]\d{0,2}))$/;
 
 const withoutDirectory = (text: string): string => text.replace(/^\/dev\/disk\/by-id\/|\s+->\s.*$/g, '');
+
+const VDEV: Format = { tidy: withoutDirectory, valid: /^(\/dev\/)?\w[\w#+.:=@-]*(\/[\w#+.:=@-]+)*$/ };
+
+/** A long number or a label does not show which partition it is. */
+const isDataDisk = (text: string): boolean =>
+  (BY_ID.test(text) || KERNEL_NAME.test(text)) && !LATER_PARTITION.test(text);
 
 /** An address with a prefix length that leaves room for a second address. */
 function isNetwork(text: string): boolean {
@@ -96,7 +114,9 @@ const FORMATS: Readonly<Record<NameKind | WordFormat, Format>> = {
       [PARTITION, 'partition'],
     ],
   },
-  vdev: { tidy: withoutDirectory, valid: /^(\/dev\/)?\w[\w#+.:=@-]*(\/[\w#+.:=@-]+)*$/ },
+  vdev: VDEV,
+  'data-disk': { ...VDEV, mistakes: [[LATER_PARTITION, 'bootDisk']] },
+  'boot-partition': { ...VDEV, mistakes: [[{ test: isDataDisk }, 'boot-partition']] },
   snapshot: {
     tidy: (text) => text.replace(/^@|^`?->\s*|^\[(.*)\]$/, '$1'),
     valid: /^[\w.: -]+$/,

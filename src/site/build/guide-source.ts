@@ -27,6 +27,11 @@ function stopsAfter(ask: MdastNode, nodes: readonly MdastNode[]): readonly objec
     .map((node) => ({ value: attribute(node, 'if'), label: attribute(node, 'answer') }));
 }
 
+function guardNote(guard: string, lang: Lang): string {
+  const link = `<a href="#check-${guard.replace('check:', '')}">${guideTexts(lang)('guard')}</a>`;
+  return `\n\n<p class="guide-guard" data-guard="${guard}" data-pagefind-ignore hidden>${link}</p>`;
+}
+
 /** Each edit keeps to one row, so that the rows keep their numbers. */
 export function withGuideParts(source: string, lang: Lang): string {
   const mdx = withPlayedLines(withVerifyText(source, lang));
@@ -46,11 +51,10 @@ export function withGuideParts(source: string, lang: Lang): string {
 
   function frameStep(heading: MdastNode, key: string): void {
     const siblings = nodes.map(childrenOf).find((children) => children.includes(heading)) ?? [];
-    const [, guard] = [...keys.checks].find(([ask]) => `step:${attribute(ask, 'guards')}` === key) ?? [];
-    const link = `<a href="#check-${guard?.replace('check:', '')}">${guideTexts(lang)('guard')}</a>`;
-    const note = guard
-      ? `\n\n<p class="guide-guard" data-guard="${guard}" data-pagefind-ignore hidden>${link}</p>`
-      : '';
+    const note = [...keys.checks]
+      .filter(([ask]) => `step:${attribute(ask, 'guards')}` === key)
+      .map(([, guard]) => guardNote(guard, lang))
+      .join('');
     edit(lineOf(heading), (row) => {
       const [, number = '', title = ''] =
         /### (?:(\d+)\. )?(.*)/.exec(row.replace(/ *\{\/\*.*\*\/\}/, '')) ?? [];

@@ -23,11 +23,11 @@ export function blocksOfStep(heading: MdastNode, siblings: readonly MdastNode[])
   return rest.slice(0, end < 0 ? undefined : end);
 }
 
-/** Reads a setting from the comment in a step's heading, which holds for example `id: start, about: guest`. */
+/** Reads a setting from the comment in a step's heading, which holds for example `id: start, about: old new`. */
 export function settingOf(heading: MdastNode, name: 'id' | 'about'): string | undefined {
   const comment = childrenOf(heading).find(({ type }) => type === 'mdxTextExpression');
   return comment && 'value' in comment
-    ? new RegExp(`\\b${name}: ([\\w-]+)`).exec(comment.value)?.[1]
+    ? new RegExp(`\\b${name}: ([\\w-]+(?: [\\w-]+(?![\\w:-]))*)`).exec(comment.value)?.[1]
     : undefined;
 }
 

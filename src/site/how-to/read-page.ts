@@ -24,6 +24,8 @@ export interface GuidePage {
   /** The names that have their place outside the commands: in the plan, or as a question of `<Overview>`. */
   readonly planned: readonly string[];
   readonly hasPlan: boolean;
+  /** The names that the whole page is about. */
+  readonly about?: readonly string[];
   /** The inline code of the instructions' prose. */
   readonly code: readonly { readonly text: string; readonly line: number }[];
 }
@@ -35,12 +37,14 @@ export function prefixesOf(node: MdastNode): readonly string[] | undefined {
     : undefined;
 }
 
-/** Reads `node-down/quorum=no`, and for a question also `node-down/member` and `node-down/silent=pass:no`. */
+/** Reads `node-down/quorum=no`, and for a question also `node-down/member`. */
 function sourceOf(text: string): Source {
-  const [, guide, check, answer, means] =
-    /^([\w-]+)\/([\w-]+)(?:=([\w.-]+)(?::([\w.-]+))?)?$/.exec(text) ?? [];
-  if (!guide || !check) throw new Error(`'${text}' is no answer of another guide. Write GUIDE/CHECK=ANSWER.`);
-  return { guide, check, answer, means };
+  const [, guide, check, answer] = /^([\w-]+)\/([\w-]+)(?:=([\w.-]+))?$/.exec(text) ?? [];
+  if (!guide || !check)
+    throw new Error(
+      `'${text}' is no answer to the same question in another guide. Write GUIDE/CHECK=ANSWER.`,
+    );
+  return { guide, check, answer };
 }
 
 const stepKey = (node: MdastNode, name: string): string | undefined =>
@@ -61,7 +65,8 @@ function instructionsIn(blocks: readonly MdastNode[], reading: Reading): readonl
     for (const block of own) inSteps.add(block);
     const isConditional = own.length > 0 && own.every((block) => componentOf(block) === 'If');
     const body = instructionsIn(own, reading);
-    return { kind: 'step', line: lineOf(node), key, about: settingOf(node, 'about'), isConditional, body };
+    const about = settingOf(node, 'about')?.split(' ');
+    return { kind: 'step', line: lineOf(node), key, about, isConditional, body };
   });
 }
 
@@ -97,7 +102,7 @@ function instructionsOf(node: MdastNode, reading: Reading): readonly Instruction
           question: optional('question'),
           from: wordsOf(node, 'from').map(sourceOf),
           guards: stepKey(node, 'guards'),
-          about: optional('about'),
+          about: optional('about')?.match(/\S+/g) ?? undefined,
           body,
         },
       ];
@@ -153,6 +158,7 @@ export function readPage(mdx: string): GuidePage {
     shown: instructionsIn(read, { keys, withUnplayed: true }),
     asked: [...listed('Overview', 'ask'), ...listed('Ask', 'question')],
     planned: [...listed('Overview', 'ask'), ...listed('Fields', 'names')],
+    about: listed('Overview', 'about'),
     hasPlan: elements('Plan').length > 0,
     code: read.flatMap(codeOf),
   };

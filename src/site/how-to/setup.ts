@@ -40,9 +40,10 @@ function skeletonOf(instructions: readonly Instruction[]): readonly Instruction[
 export function setupOfGuide(id: string, guide: LoadedGuide, lang: Lang): FormSetup {
   const instructions = skeletonOf(guide.shown);
   const setup = formSetup(fieldsOfGuide(guide, lang), guide.questions);
-  const own = { ...setup, id, instructions, formerKeys: formerKeysOf(id, { instructions }) };
+  const formerKeys = formerKeysOf(id, { instructions });
+  const own = { ...setup, id, instructions, about: guide.about ?? [], formerKeys };
   if (!guide.hasPlan) return { ...own, keeps: 'incident' };
   // A plan belongs to no incident, so it no longer shares its names.
   const formerNames = Object.fromEntries(Object.entries(setup.sharedKeys).map(([name, key]) => [key, name]));
-  return { ...own, keeps: 'plan', sharedKeys: {}, formerKeys: { ...own.formerKeys, ...formerNames } };
+  return { ...own, keeps: 'plan', sharedKeys: {}, formerKeys: { ...formerKeys, ...formerNames } };
 }

@@ -1,5 +1,19 @@
-/** Takes over what releases up to 1.0.1 stored: URL-encoded values for each page, and those that the guides shared. */
-import { type Entries, type Entry, itemsOf, namesOf, storageKey } from '../../course/how-to/incident.ts';
+/**
+ * Takes over what earlier releases stored. Up to 1.0.1, these were URL-encoded values for each page, and those that the
+ * guides shared. The entries of 1.1.0 lack a subject.
+ */
+import {
+  answerKeysOf,
+  type Entries,
+  type Entry,
+  entriesInUse,
+  namesOf,
+  storageKey,
+  subjectOf,
+} from '../../course/how-to/incident.ts';
+import { withoutFutureTimes } from '../../course/how-to/incident-changes.ts';
+import { checksOf, itemsOf, questionOfCheck } from '../../course/how-to/outline.ts';
+import { namesAbout, partOf } from '../../course/how-to/subject.ts';
 import {
   readSessionStorage,
   readStorage,
@@ -35,11 +49,66 @@ function entriesFrom(setup: FormSetup, path: string, own: URLSearchParams, now: 
   return entries;
 }
 
+/** Whether the entry came from another guide, although its check takes no answer from there. */
+function isDerived(setup: FormSetup, key: string, { from }: Entry): boolean {
+  const check = checksOf(setup).find((one) => one.key === key);
+  return (
+    from !== setup.id &&
+    check !== undefined &&
+    !check.from?.length &&
+    !questionOfCheck(setup, check)?.isShared
+  );
+}
+
+/**
+ * An entry without a subject belongs to the page's names, except those that another guide has entered since.
+ * In 1.1.0, `about` held the value of one of them.
+ */
+function withSubject(
+  setup: FormSetup,
+  key: string,
+  entry: Entry & { about?: string },
+  names: Entries,
+): Entry {
+  const { about, ...kept } = entry;
+  const current = subjectOf(setup, names);
+  const own = namesAbout(setup, key, entry.value);
+  const isForAnother = about !== undefined && !Object.values(current).includes(about);
+  const known = own.filter((name) => {
+    const typed = names[storageKey(setup, name)];
+    return (
+      !typed || [setup.id, entry.from].includes(typed.from) || typed.at <= entry.at || current[name] === about
+    );
+  });
+  const subject = isForAnother
+    ? Object.fromEntries(own.map((name) => [name, about]))
+    : partOf(current, known);
+  return { ...kept, value: isDerived(setup, key, entry) ? '' : entry.value, subject };
+}
+
+function withMissingSubjects(setup: FormSetup, stored: Entries, now: number): Entries {
+  const inUse = entriesInUse(setup, stored, now);
+  return Object.fromEntries(
+    answerKeysOf(setup).flatMap((own) => {
+      const key = storageKey(setup, own);
+      const entry = stored[key];
+      return entry && !entry.subject
+        ? [[key, withSubject(setup, own, entry, inUse[key] ? inUse : stored)]]
+        : [];
+    }),
+  );
+}
+
 /** What is stored in today's format comes first. The earlier entries are removed once their successors are safe. */
 export function takeOverEarlier(store: EntryStore, setup: FormSetup, path: string): void {
   const remembered = readStorage(`quorate-plan ${path}`);
   const own = new URLSearchParams(remembered ?? readSessionStorage(tabKey(path)) ?? '');
-  store.update((stored) => ({ ...entriesFrom(setup, path, own, Date.now()), ...stored }));
+  const now = Date.now();
+  store.update(
+    (stored) => ({ ...entriesFrom(setup, path, own, now), ...stored }),
+    (stored) => withoutFutureTimes(stored, now),
+    (stored) => withMissingSubjects(setup, stored, now),
+  );
   if (remembered !== null && !store.hasRival) store.remember(true);
   if (store.isUnsaved) return;
   if (store.isOnDevice) removeStorage(`quorate-plan ${path}`);

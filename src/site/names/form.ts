@@ -1,21 +1,20 @@
 /** Holds the reader's names, answers and ticks for one page, and tells the page when they change. */
 import type { OwnNames } from '../../course/how-to/fill-command.ts';
+import { type Entries, namesOf, type View, viewOf } from '../../course/how-to/incident.ts';
 import {
+  awaitsName,
   type Clock,
-  type Entries,
-  itemsOf,
-  namesOf,
-  subjectOf,
-  type View,
-  viewOf,
   withContinued,
-  withProgressFixed,
+  withoutFutureTimes,
   withRestored,
+  withSubjects,
   withValues,
-} from '../../course/how-to/incident.ts';
+} from '../../course/how-to/incident-changes.ts';
 import { isGuestWord } from '../../course/how-to/names.ts';
+import { itemsOf } from '../../course/how-to/outline.ts';
 import { type Answers, factsFrom } from '../../course/how-to/questions.ts';
 import { guestTypeIn, ownerTypeIn, type Reading, readNames } from '../../course/how-to/read-names.ts';
+import { namesAbout } from '../../course/how-to/subject.ts';
 import { removeEarlier, takeOverEarlier } from './earlier-entries.ts';
 import type { FormSetup } from './fields.ts';
 import { EntryStore } from './store.ts';
@@ -32,6 +31,8 @@ export class NameForm implements OwnNames {
   readonly #path: string;
   readonly #listeners: (() => void)[] = [];
   #seenAt = Date.now();
+  /** The field into which the reader is typing the first name, and the answers and ticks that were waiting for it. */
+  #naming: { readonly name: string; readonly keys: readonly string[] } | undefined;
 
   /** @param path The page's path, which is the same in every language. */
   constructor(setup: FormSetup, path: string) {
@@ -68,6 +69,7 @@ export class NameForm implements OwnNames {
   /** Reads what other tabs have stored. For a reader who `hasReturned` to the page, time has passed too. */
   reload(hasReturned = false): void {
     if (hasReturned) this.#seenAt = Date.now();
+    this.#naming = undefined;
     this.#change();
   }
 
@@ -76,29 +78,48 @@ export class NameForm implements OwnNames {
     const { kind, ofGuest } = this.setup.rules[name] ?? {};
     const type = kind === 'guest' ? guestTypeIn(value) : ofGuest && ownerTypeIn(value);
     const values = { [name]: value, ...(type && { type }) };
-    this.#change((entries, clock) => withValues(this.setup, entries, values, clock));
+    this.#change((stored, clock) => {
+      const before = viewOf(this.setup, stored, clock.seenAt);
+      if (this.#naming?.name !== name)
+        this.#naming = {
+          name,
+          keys: awaitsName(this.setup, before, name) ? Object.keys(before.entries) : [],
+        };
+      const { keys } = this.#naming;
+      const changed = withValues(this.setup, stored, values, clock);
+      const following = Object.entries(before.entries).filter(
+        ([key]) => keys.includes(key) && !(key in values),
+      );
+      return { ...changed, ...withSubjects(this.setup, changed, Object.fromEntries(following), clock) };
+    });
   }
 
   /** Sets answers and ticks; an empty value takes one back. Without any, it says that a name is complete. */
   answer(values: Answers = {}): void {
+    this.#naming = undefined;
     this.#change(
-      (entries, clock) => withValues(this.setup, entries, values, clock),
-      (entries, clock) => withProgressFixed(this.setup, entries, clock),
+      (stored, clock) => withValues(this.setup, stored, values, clock),
+      // The answers from other guides become this one's own, so that they do not vanish halfway.
+      (stored, clock) =>
+        withSubjects(this.setup, stored, viewOf(this.setup, stored, clock.seenAt).entries, clock),
     );
   }
 
   continueEarlier(): void {
+    this.#naming = undefined;
     this.#change((entries, clock) => withContinued(this.setup, entries, clock));
   }
 
   /** Reopens the checks and steps about a name, and empties the fields that describe it, with those in `others`. */
   repeatFor(about: string, others: readonly string[] = []): void {
     const ofGuest = namesOf(this.setup).filter((name) => name === 'type' || this.setup.rules[name]?.ofGuest);
-    const items = itemsOf(this.setup).filter(
-      (item) => subjectOf(this.setup, item, this.view.values[item.key]) === about,
-    );
-    const keys = [about, ...others, ...(about === 'guest' ? ofGuest : []), ...items.map(({ key }) => key)];
-    this.answer(emptied(keys));
+    const fields = [about, ...others, ...(about === 'guest' ? ofGuest : [])];
+    const items = itemsOf(this.setup)
+      .map(({ key }) => key)
+      .filter((key) =>
+        namesAbout(this.setup, key, this.view.values[key]).some((name) => fields.includes(name)),
+      );
+    this.answer(emptied([...fields, ...items]));
   }
 
   /** Begins the guide again with only these names. The answers that describe the cluster stay. */
@@ -123,10 +144,19 @@ export class NameForm implements OwnNames {
     }
   }
 
-  /** Returns a function that brings back the present entries. */
+  /** Returns a function that brings back the present entries, and empties the names that were added since. */
   prepareUndo(): () => void {
-    const before = this.store.entries;
-    return () => this.#change((entries) => withRestored(before, entries));
+    const [before, { entries }] = [this.store.entries, this.view];
+    return () =>
+      this.#change(
+        (stored) => withRestored(before, stored),
+        (stored, clock) => {
+          const { values } = viewOf(this.setup, stored, clock.seenAt);
+          const added = Object.keys(this.setup.rules).filter((name) => values[name] && !entries[name]);
+          return withValues(this.setup, stored, emptied(added), clock);
+        },
+        (stored, clock) => withSubjects(this.setup, stored, entries, clock),
+      );
   }
 
   remember(isWanted: boolean): void {
@@ -135,8 +165,13 @@ export class NameForm implements OwnNames {
   }
 
   #change(...changes: readonly Change[]): void {
-    const clock = { seenAt: this.#seenAt, now: Date.now() };
-    this.store.update(...changes.map((change) => (entries: Entries) => change(entries, clock)));
+    const now = Date.now();
+    this.#seenAt = Math.min(this.#seenAt, now);
+    const clock = { seenAt: this.#seenAt, now };
+    this.store.update(
+      (entries) => withoutFutureTimes(entries, now),
+      ...changes.map((change) => (entries: Entries) => change(entries, clock)),
+    );
     this.view = this.#read();
     for (const listener of this.#listeners) listener();
   }

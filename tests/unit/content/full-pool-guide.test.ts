@@ -2,7 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { viewOf, withProgressFixed, withValues } from '../../../src/course/how-to/incident.ts';
+import { viewOf } from '../../../src/course/how-to/incident.ts';
+import { withValues } from '../../../src/course/how-to/incident-changes.ts';
 import { checksOf } from '../../../src/course/how-to/outline.ts';
 import { guideState } from '../../../src/course/how-to/state.ts';
 import { decidingLines } from '../../../src/site/how-to/excerpt.ts';
@@ -51,8 +52,7 @@ it('another guest reopens the dry run, and the paused VM does not', () => {
   const page = { ...guide, rules: guide.guide.names, sharedKeys: {}, keeps: 'incident' as const };
   const clock = { seenAt: 0, now: 0 };
   const key = 'check:which-snapshots-would';
-  const given = withValues(page, {}, { owner: 'tank/vm-205-disk-0', guest: '205', [key]: 'pass' }, clock);
-  const stored = { ...given, ...withProgressFixed(page, given, clock) };
+  const stored = withValues(page, {}, { owner: 'tank/vm-205-disk-0', guest: '205', [key]: 'pass' }, clock);
   const after = (names: Record<string, string>) =>
     viewOf(page, withValues(page, stored, names, clock), 0).values;
   expect(after({ paused: '206' })).toMatchObject({ guest: '205', paused: '206', [key]: 'pass' });

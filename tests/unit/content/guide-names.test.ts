@@ -5,13 +5,14 @@ import { describe, expect, it } from 'vitest';
 import { CT_EXAMPLES } from '../../../src/course/how-to/names.ts';
 import { readName, readNames } from '../../../src/course/how-to/read-names.ts';
 import { valuesOf } from '../../../src/course/how-to/template.ts';
-import { GUIDES_FOLDER, loadGuide } from '../../../src/site/how-to/files.ts';
+import { GUIDES_FOLDER, loadGuide, readOutcomes } from '../../../src/site/how-to/files.ts';
 
 const GUIDES = globSync('*/exercise.yaml', { cwd: GUIDES_FOLDER }).map(dirname);
 
 it.each(GUIDES)('the form of %s accepts the names of its runs', (id) => {
   const page = loadGuide(id);
   const rules = Object.entries(page.guide.names);
+  const outcomes = readOutcomes(id);
   const readings = readNames(
     page.guide.names,
     Object.fromEntries(rules.map(([name, { example }]) => [name, String(example)])),
@@ -19,7 +20,11 @@ it.each(GUIDES)('the form of %s accepts the names of its runs', (id) => {
   for (const [name, { kind, format, example, differsFrom = [] }] of rules) {
     expect(readings.get(name), name).toEqual({ value: String(example) });
     expect([...readings.keys()]).toEqual(expect.arrayContaining(differsFrom));
-    for (const variant of page.variants ?? []) {
+    // The two disk guides send a reader with the other kind of disk to each other, before the field is needed.
+    const runs = (page.variants ?? []).filter(
+      (variant) => kind !== 'vdev' || !outcomes[variant.id]?.stoppedBy,
+    );
+    for (const variant of runs) {
       const value = String(valuesOf(page, variant.values)[name]);
       expect(readName(format ?? kind, value), `${variant.id}: ${name}`).toEqual({ value });
     }
@@ -72,6 +77,21 @@ it.each([
 ])('the form of %s refuses one value for %s and %s', (id, a, b) => {
   const readings = readNames(loadGuide(id).guide.names, { [a]: 'same-name', [b]: 'same-name' });
   expect(readings.get(a)).toEqual({ problem: 'same', other: b });
+});
+
+it.each([
+  ...['ata-SSD_7-part3', '/dev/disk/by-id/nvme-eui.01-part12', 'sdb3', '/dev/nvme1n1p3'].map((old) => [
+    old,
+    'boot',
+  ]),
+  ...['ata-SSD_7', 'ata-SSD_7-part1', 'wwn-0x5003', 'sdb', 'sdb1', 'nvme1n1', 'nvme0n2', 'nvme1n1p1'].map(
+    (old) => [old, 'data'],
+  ),
+  ['1234567890123456789', 'boot data'],
+])('the old disk %s is accepted only by the guide for a %s disk', (old, kinds) => {
+  const accepts = (kind: string) =>
+    readNames(loadGuide(`replace-${kind}-disk`).guide.names, { old }).get('old').value;
+  expect(['boot', 'data'].filter(accepts).join(' ')).toBe(kinds);
 });
 
 describe('the plan of the build guide', () => {

@@ -40,8 +40,8 @@ describe('a reader who takes a running node for dead', { timeout: 60_000 }, () =
 
 describe('a reader who comes from "A node is down"', { timeout: 60_000 }, () => {
   it.each([
-    ['start-without-quorum', ['qdevice', 'check:every-missing-node']],
-    ['start-from-replica', ['check:failed-node-off', 'size', 'replicas']],
+    ['start-without-quorum', ['qdevice', 'check:missing-node-answer', 'check:every-missing-node']],
+    ['start-from-replica', ['check:failed-node-off', 'ha-hold', 'check:guest-place', 'size', 'replicas']],
   ])('brings along the answer to every check of %s but %j', (id, open) => {
     const own = checksOf(loadGuide(id)).filter(({ key, from }) => !from?.length && !key.includes('verify'));
     expect(own.map(({ key }) => key)).toEqual(open);
@@ -56,7 +56,6 @@ describe('a reader who comes from "A node is down"', { timeout: 60_000 }, () => 
     const carried = {
       'check:running-node-quorum': 'pass',
       'qdevice-back': 'no',
-      'check:missing-node-answer': 'pass',
     };
     const variant = { ...guide.variants.find((one) => one.id === id), follow: [], carried };
     expect(runVariant(guide, variant, runContext())).toMatchObject({ stoppedBy: stop, problems: [] });

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { itemsOf } from '../../../src/course/how-to/incident.ts';
+import { itemsOf } from '../../../src/course/how-to/outline.ts';
 import { loadGuide } from '../../../src/site/how-to/files.ts';
 import { setupOfGuide } from '../../../src/site/how-to/setup.ts';
 import { releasedEntries } from '../../released/samples.ts';

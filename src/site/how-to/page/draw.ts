@@ -1,7 +1,9 @@
 /** Draws a guide's state. It decides nothing, and reads nothing back from what it has drawn. */
+import { checksOf, itemsOf, stepsOf } from '../../../course/how-to/outline.ts';
 import type { GuideState, PartState } from '../../../course/how-to/state.ts';
+import { isFinalCheck, namesAbout } from '../../../course/how-to/subject.ts';
 import { all, setAttribute, setText, showAll } from '../../names/dom.ts';
-import { text } from '../../names/draw.ts';
+import { labelOf, text } from '../../names/draw.ts';
 import type { NameForm } from '../../names/form.ts';
 
 /** What the reader has unfolded in this view of the page. */
@@ -29,6 +31,27 @@ function blocksAfter(part: Element | null | undefined, end: string | undefined):
   return [...below.slice(0, at < 0 ? undefined : at), ...blocksAfter(part.parentElement, end)];
 }
 
+/** Names the guest, node, pool or disk that a check or step is about, as far as the reader has entered them. */
+function drawSubject(part: HTMLElement, key: string, { setup, view }: NameForm): void {
+  const item = itemsOf(setup).find((one) => one.key === key);
+  const line = (item && !isFinalCheck(setup, item) ? namesAbout(setup, key, view.values[key]) : [])
+    .filter((name) => typeof view.subject[name] === 'string')
+    .map((name) => `${labelOf(name)}: ${view.subject[name]}`)
+    .join(' · ');
+  for (const label of all(':scope > :is(.guide-body, .guide-said) > .guide-subject', part)) {
+    setText(label, line);
+    label.toggleAttribute('hidden', !line);
+  }
+}
+
+/** Steps that were ticked for all guests, before the checks about this one, do not outdate its verdict. */
+function isVerdictOutdated({ setup, view }: NameForm, { parts }: GuideState): boolean {
+  const orderOf = (items: readonly { key: string }[]) =>
+    items.flatMap(({ key }) => (parts.get(key) === 'done' ? (view.entries[key]?.at ?? []) : []));
+  const answers = orderOf(checksOf(setup).filter(({ about }) => about));
+  return orderOf(stepsOf(setup)).some((at) => answers.length === 0 || at >= Math.min(...answers));
+}
+
 function drawCheck(check: HTMLElement, key: string, state: PartState, form: NameForm): void {
   const answer = state === 'open' || state === 'waiting' ? undefined : form.view.values[key];
   // `CheckFrame.astro` renders a summary line for each answer, with the answer's value in `data-said`.
@@ -36,8 +59,11 @@ function drawCheck(check: HTMLElement, key: string, state: PartState, form: Name
   for (const button of all<HTMLButtonElement>('.guide-answers > button', check))
     setAttribute(button, 'aria-pressed', button.value === answer ? 'true' : undefined);
   for (const body of all('.guide-body', check)) setHidden(body, state === 'waiting');
-  showAll('.guide-said > small', answer !== undefined && form.isCarried(key), check);
-  showAll('.guide-again', form.view.askedAgain.includes(key), check);
+  showAll('.guide-carried', answer !== undefined && form.isCarried(key), check);
+  const isReopened = form.view.reopened.includes(key);
+  const isAskedAgain = isReopened || form.view.askedAgain.includes(key);
+  if (isAskedAgain) setText(all('.guide-again', check)[0], text(isReopened ? 'again.subject' : 'again'));
+  showAll('.guide-again', isAskedAgain, check);
   showAll('.guide-change', state !== 'waiting', check);
   showAll('.guide-unfold', state === 'waiting', check);
 }
@@ -57,12 +83,14 @@ function drawPart(part: HTMLElement, own: PartState, form: NameForm, unfolded: U
     part.open = true;
   setAttribute(part, 'data-state', state);
   if (part.matches('.guide-check')) drawCheck(part, key, state, form);
+  if (part.matches('.guide-item')) drawSubject(part, key, form);
 }
 
 /** Returns a function that draws the state. `closing` is the id of the heading that even a Stop leaves in view. */
 export function guideDrawer(form: NameForm, unfolded: Unfolded): (state: GuideState) => void {
   let hidden: ReadonlySet<Element> = new Set(all('[data-part][hidden]'));
-  return ({ parts, endsAt, hasBegun, isPending }) => {
+  return (guide) => {
+    const { parts, endsAt, isPending } = guide;
     const unwanted = new Set(blocksAfter(partAt(endsAt), form.setup.sections?.closing));
     for (const part of all('[data-part]')) {
       const state = parts.get(part.dataset.part ?? '') ?? 'open';
@@ -91,8 +119,9 @@ export function guideDrawer(form: NameForm, unfolded: Unfolded): (state: GuideSt
       );
       setAttribute(link, 'data-state', parts.get(step ?? ''));
     }
+    const verdictLabel = text(isVerdictOutdated(form, guide) ? 'verdict.begun' : 'verdict');
     for (const label of all('[data-verdict] > .guide-label:not([data-own-label])'))
-      setText(label, text(hasBegun ? 'verdict.begun' : 'verdict'));
+      setText(label, verdictLabel);
     showAll('.guide-pending', isPending);
     // Paper leaves out the other verdicts only for a reader who has begun to answer here.
     const hasAnswered = [...parts.keys()].some((key) => form.view.values[key] && !form.isCarried(key));

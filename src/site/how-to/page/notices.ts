@@ -1,5 +1,6 @@
-/** Tells the reader what is stored: entries from before, a save that has failed, and changes from another tab. */
-import { itemsOf } from '../../../course/how-to/incident.ts';
+/** Tells the reader what is stored: entries from before or for another subject, a failed save, and changes from another tab. */
+import { UNKNOWN_TIME } from '../../../course/how-to/incident.ts';
+import { itemsOf } from '../../../course/how-to/outline.ts';
 import { all, setText, showAll } from '../../names/dom.ts';
 import { labelOf, text } from '../../names/draw.ts';
 import type { NameForm } from '../../names/form.ts';
@@ -29,24 +30,45 @@ export function closeAlert(isUndone: boolean): void {
   action?.();
 }
 
+function earlierText(usedAt: number): string {
+  if (usedAt === UNKNOWN_TIME) return text('earlier.undated');
+  const format = { dateStyle: 'medium', timeStyle: 'short' } as const;
+  return text('earlier.old', {
+    time: new Date(usedAt).toLocaleString(document.documentElement.lang, format),
+  });
+}
+
 /** A later visit never uses earlier answers silently. Call this when the reader arrives or has chosen. */
 export function drawEarlier(form: NameForm): void {
-  const { values, setAside } = form.view;
+  const { values, setAside, reopened } = form.view;
   const aside = Object.entries(setAside);
   const hasOwn = itemsOf(form.setup).some(({ key }) => values[key] && !form.isCarried(key));
-  showAll('.guide-earlier', hasOwn || aside.length > 0);
+  showAll('.guide-earlier', hasOwn || aside.length > 0 || reopened.length > 0);
   showAll('.guide-continue', aside.length > 0);
   showAll('.guide-earlier .guide-next', aside.length === 0);
-  const time = new Date(Math.max(0, ...aside.map(([, { usedAt }]) => usedAt))).toLocaleString(
-    document.documentElement.lang,
-    { dateStyle: 'medium', timeStyle: 'short' },
-  );
+  const lastUsedAt = Math.max(...aside.map(([, { usedAt }]) => usedAt));
   const lines = aside.map(([key, { value }]) => lineOf(key, value).replace(/\.$/, '')).filter(Boolean);
-  setText(all('.guide-earlier > p')[0], aside.length > 0 ? text('earlier.old', { time }) : text('earlier'));
+  const current = text(reopened.length > 0 ? 'reopened' : 'earlier');
+  setText(all('.guide-earlier > p')[0], aside.length > 0 ? earlierText(lastUsedAt) : current);
   setText(all('.guide-earlier > small')[0], lines.join(' · '));
 }
 
+const alertText = (): string => all('.guide-alert > p')[0]?.textContent ?? '';
+
+/** The checks that a new name reopens are often far above its field. */
+function watchSubject(form: NameForm): void {
+  let before = form.view.reopened.length;
+  form.subscribe(() => {
+    const count = form.view.reopened.length;
+    if (count > before && !alertText()) showAlert(text('reopened'));
+    if (count === 0 && alertText() === text('reopened')) showAlert('');
+    if (count > before || (count === 0 && before > 0)) drawEarlier(form);
+    before = count;
+  });
+}
+
 export function watchStorage(form: NameForm): void {
+  watchSubject(form);
   const { store, setup } = form;
   const refusal = text(setup.keeps === 'plan' ? 'plan.refused' : 'unsaved');
   let wasUnsaved = false;
@@ -62,7 +84,7 @@ export function watchStorage(form: NameForm): void {
       ([key, value]) => form.view.values[key] !== value && !form.view.askedAgain.includes(key),
     );
     // Typing in the other tab arrives key by key, and the first one has the entries to bring back.
-    const isContinued = all('.guide-alert > p')[0]?.textContent === text('elsewhere');
+    const isContinued = alertText() === text('elsewhere');
     if (wasOnDevice && !store.isOnDevice) showAlert(text('plan.dropped'));
     else if (isReplaced && !isContinued) showAlert(text('elsewhere'), restore);
   });

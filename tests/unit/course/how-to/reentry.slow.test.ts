@@ -78,7 +78,7 @@ describe('an answer from another guide that is no longer true', () => {
     [`${FROM} guards="tag"`, 'takes no answer from another guide'],
     ['from="node-down/member=perhaps"', "no answer to 'node-down/member' fits"],
     ['guards="nothing"', "there is no 'step:nothing'"],
-    ['about="moon"', "there is no name 'moon'"],
+    ['about="guest moon"', "there is no name 'moon'"],
   ])('lints %s', (attributes, problem) => {
     const guide = guideWith(...check(attributes), ...step('tag'));
     expect(lintGuide({ de: guide, en: guide }).join()).toContain(problem);

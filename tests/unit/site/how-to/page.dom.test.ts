@@ -24,7 +24,7 @@ function markup(one): string {
   if (kind === 'verify') return `<div class="guide-verify">${body}</div>`;
   if (kind === 'ask')
     return `<div class="guide-item guide-check" data-part="${key}"><h3>${key}</h3><p class="guide-again" hidden></p>
-      <p class="guide-said"><span data-said="pass" hidden>Passed ${key}.</span><small hidden></small>${change}</p></div>`;
+      <p class="guide-said"><span data-said="pass" hidden>Passed ${key}.</span><small class="guide-subject" hidden></small><small class="guide-carried" hidden></small>${change}</p></div>`;
   if (kind === 'step')
     return `<div class="guide-item guide-step" data-part="${key}"><h3>${key}</h3>${body}<p class="guide-said">${change}</p></div>`;
   if (kind === 'stop' || 'verdict' in one)
@@ -143,6 +143,37 @@ it('lists the entries that are set aside, and says when a safeguard is asked aga
     false,
     true,
   ]);
+});
+
+it('names the guest beside an answer, and says why another guest reopens it', () => {
+  const { form } = open();
+  watchStorage(form);
+  const [subject, again] = ['.guide-subject', '.guide-again'].map(
+    (name) => `[data-part="check:copy"] ${name}`,
+  );
+  form.answer({ ...ALL_ANSWERS, guest: 'VM 105' });
+  expect([isShown(subject), textOf(subject), isShown('[data-part="size"] .guide-subject')]).toEqual([
+    true,
+    'ID: 105',
+    false,
+  ]);
+  form.enter('guest', '106');
+  expect([partAt('check:copy').dataset.state, isShown(again)]).toEqual(['open', true]);
+  for (const notice of [again, '.guide-alert p', '.guide-earlier p'])
+    expect(textOf(notice)).toContain('another guest');
+  form.enter('guest', '105');
+  expect([isShown(again), textOf('.guide-alert p')]).toEqual([false, '']);
+});
+
+it('does not call the verdict for the next guest outdated because of the steps for all guests', () => {
+  const { form } = open();
+  partAt(keyOf('with')).innerHTML = '<div data-verdict><p class="guide-label"></p></div>';
+  form.answer(ALL_ANSWERS);
+  form.answer({ 'step:lower': 'done' });
+  expect(textOf('.guide-label')).toMatch(/^Your starting point/);
+  form.repeatFor('guest');
+  form.answer({ 'check:copy': 'pass' });
+  expect(textOf('.guide-label')).toBe('What to do now');
 });
 
 it('says when another tab has replaced an answer, and when a save fails', () => {

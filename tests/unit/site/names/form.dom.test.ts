@@ -170,6 +170,30 @@ describe('after twelve hours without use', () => {
   });
 });
 
+describe('after the clock was set back', () => {
+  beforeEach(() => {
+    wait(72);
+    open().answer(ALL_ANSWERS);
+    wait(-24);
+  });
+
+  it('entries from the future are set aside, also when the clock reaches their time', () => {
+    expect([open().view.values, Object.keys(open().view.setAside).length]).toEqual([{}, 6]);
+    wait(24);
+    expect(open().view.values).toEqual({});
+  });
+
+  it('a safeguard is asked again, and its new answer holds for an hour', () => {
+    const form = open();
+    form.continueEarlier();
+    expect(form.view.askedAgain).toEqual(['check:off']);
+    form.answer({ 'check:off': 'pass' });
+    expect(hasVerdict(open())).toBe(true);
+    wait(1.1);
+    expect(hasVerdict(open())).toBe(false);
+  });
+});
+
 describe('an answer from another guide', () => {
   it('is taken over for an hour, unless it ended that guide', () => {
     open('node-down').answer({ 'check:ping': 'answers' });
@@ -278,6 +302,16 @@ describe('for a second guest', () => {
     form.enter('type', 'vm');
     form.answer();
     expect(form.view.values).toEqual({ guest: '105', type: 'vm' });
+  });
+
+  it('an id from another tab reopens what was answered without one, which can be undone', () => {
+    const form = open();
+    form.answer(FIRST);
+    const undo = form.prepareUndo();
+    open('twin').enter('guest', '101');
+    expect(open().view.values).toEqual({ ...FOR_ALL, guest: '101' });
+    undo();
+    expect(form.view.values).toEqual(FIRST);
   });
 
   it('a reader who names no guest reopens them with a button', () => {
