@@ -3,11 +3,14 @@ import { MAX_DISKS, type OwnPool } from '../course/models/expansion/own-pool.ts'
 import { isPlainName, type RealNames } from '../course/models/expansion/real-names.ts';
 import { isData, isEssential } from '../course/models/pool-design/purpose.ts';
 import { sizeRefusal } from '../simulator/zfs/vdev/parse-vdev-spec.ts';
+import { LIMITS } from './limits.ts';
 import type { Line } from './parse/line.ts';
 import { linesOf, splitRows } from './parse/lines.ts';
 import { parsePaste } from './parse/parse.ts';
 import type { Paste, PastedPool } from './parse/paste.ts';
+import { type BootSign, bootSignOf, showsBooting } from './pool-text/boot-signs.ts';
 import { ROUNDING } from './pool-text/disk-sizes.ts';
+import { type NodeText, nodeTexts } from './pool-text/node-texts.ts';
 import { type PoolOutput, poolOutputs } from './pool-text/outputs.ts';
 import { setupOfShown } from './pool-text/setup.ts';
 import { type ShownPool, type ShownVdev, shownPool } from './pool-text/shown-pool.ts';
@@ -28,13 +31,19 @@ export interface PoolProblem {
     | 'conflict'
     | 'flat'
     | 'damaged'
+    | 'odd-name'
     | 'too-large'
     | 'dedup';
   /** The line at which the text is damaged. */
   readonly line?: number;
 }
 
-export type PoolReading = (ReadPool | PoolProblem) & { readonly label: string };
+export type PoolReading = (ReadPool | PoolProblem) & {
+  readonly label: string;
+  /** The line at which its output begins, which tells pools of one label apart. */
+  readonly start: number;
+  readonly bootSign: BootSign;
+};
 
 function isUnhealthy({ unhealthy }: Paste, pool: PastedPool): boolean {
   const isReported = [...unhealthy.values()].some(
@@ -87,22 +96,34 @@ function readPool(paste: Paste, output: PoolOutput): ReadPool | PoolProblem {
   const isSound =
     shown.vdevs.some(isData) &&
     shown.vdevs.every((vdev) => !sizeRefusal(vdev.layout, vdev.disks.length)) &&
-    [pool.name, ...disks].every(isPlainName) &&
     new Set(disks).size === disks.length;
   if (!isSound) return { problem: 'damaged', line: status[0]?.number ?? pool.line };
+  if (![pool.name, ...disks].every(isPlainName)) return { problem: 'odd-name' };
+  const names = { pool: pool.name, disks, vdevs: shown.vdevs.map(({ id }) => id) };
   return {
     shown,
     setup: setupOfShown(shown),
-    names: { pool: pool.name, disks, vdevs: shown.vdevs.map(({ id }) => id) },
+    names: showsBooting(output.all, pool.name) ? { ...names, mayBoot: true } : names,
   };
+}
+
+function readNode({ text, offset }: NodeText): PoolReading[] {
+  const parsed = parsePaste(text);
+  if (!parsed.ok) return [];
+  return poolOutputs(parsed.paste, linesOf(splitRows(text))).map((output) => {
+    const { name, host, line } = output.pool;
+    const read = readPool(parsed.paste, output);
+    return {
+      ...read,
+      ...('problem' in read && read.line !== undefined && { line: offset + read.line }),
+      label: host ? `${name} (${host})` : name,
+      start: offset + (output.status[0]?.number ?? line),
+      bootSign: bootSignOf(output.pool, output.all),
+    };
+  });
 }
 
 /** Every pool in the text. */
 export function readPools(text: string): PoolReading[] | 'too-long' {
-  const parsed = parsePaste(text);
-  if (!parsed.ok) return parsed.refusal === 'bytes' ? 'too-long' : [];
-  return poolOutputs(parsed.paste, linesOf(splitRows(text))).map((output) => {
-    const { name, host } = output.pool;
-    return { label: host ? `${name} (${host})` : name, ...readPool(parsed.paste, output) };
-  });
+  return text.length > LIMITS.bytes ? 'too-long' : nodeTexts(text).flatMap(readNode);
 }

@@ -57,10 +57,10 @@ export function withoutRemark(
     PROMPT.exec(text) ??
     [];
   // A value may have a space in it, such as the name of an ISO image, but then further options follow.
-  // A pool may be named like a setting, such as `storage`, and then its figures follow.
+  // A pool may be named like a setting, such as `storage` or `pool 2`, and then its state or figures follow.
   if (
     output === undefined ||
-    /^(?:[\d.,]+[KMGTP]? ){2}[\d-]/.test(remark) ||
+    /^(?:[A-Z]{6,9} )?(?:[\d.,]+[KMGTP]? ){2}[\d-]/.test(remark) ||
     /^\S*\w=|^[^#]*(?:,[\w-]+=|[{}]|":)/.test(remark)
   )
     return { text, isGuessed: false };

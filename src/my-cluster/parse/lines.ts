@@ -80,6 +80,16 @@ function isDoubleSpaced(rows: readonly Row[]): boolean {
   );
 }
 
+/** How far below `pool:` the pool's row in the table can be. */
+const STATUS_HEAD_MAX = 40;
+
+/** Whether this is a line such as `pool: my pool`, and the table below confirms that the space is part of the name. */
+function namesPoolWithSpace(text: string, rows: readonly Row[], at: number): boolean {
+  const name = /^pool: ([\w.:-]+ [\w.: -]+)$/.exec(text)?.[1];
+  const isOwnRow = (row: Row): boolean => row.text.slice(0, LINE_LENGTH_MAX).trim().startsWith(`${name} `);
+  return name !== undefined && rows.slice(at + 1, at + STATUS_HEAD_MAX).some(isOwnRow);
+}
+
 /** Returns the cleaned, non-empty lines. */
 export function linesOf(rows: readonly Row[]): Line[] {
   const lines: Line[] = [];
@@ -93,11 +103,12 @@ export function linesOf(rows: readonly Row[]): Line[] {
     if (raw === '' || isFence || LOG_FRAME.test(raw)) continue;
     const plain = withoutMarkup(raw);
     const indent = columnsOf(plain.slice(0, plain.search(/\S/)));
-    const { text, isGuessed } = withoutRemark(plain.trim().replace(/\s{2,}|\t/g, ' '), {
+    const collapsed = plain.trim().replace(/\s{2,}|\t/g, ' ');
+    const { text, isGuessed } = withoutRemark(collapsed, {
       isIndented: indent > 0,
-      isAboveSetting: /^\s{1,16}(?!total |gesamt )(?:[a-z][\w-]*(?: |$)|state: )/.test(
-        rows[at + 1 + spacing]?.text ?? '',
-      ),
+      isAboveSetting:
+        !namesPoolWithSpace(collapsed, rows, at) &&
+        /^\s{1,16}(?!total |gesamt )(?:[a-z][\w-]*(?: |$)|state: )/.test(rows[at + 1 + spacing]?.text ?? ''),
     });
     if (text !== '') {
       const { command, host, isBare } = commandOf(text) ?? {};

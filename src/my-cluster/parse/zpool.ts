@@ -22,6 +22,11 @@ const HEAD_LABEL = /^(?:pool|id|state|status|action|see|scan|scrub|remove|expand
 const STATUS_HEADER = /^NAME STATE\b/;
 const LIST_HEADER = /^NAME SIZE (?:ALLOC|USED) (?:FREE|AVAIL)\b/;
 const LIST_ROW = /^\S+(?: (?:-|[\d.,]+[BKMGTPE]?)){3}(?: |$)/;
+/** Matches a pool's whole row in `zpool list`, whose columns show where a name with spaces ends. */
+const WHOLE_POOL_ROW = new RegExp(
+  `^([a-z][\\w.: -]*?)((?: [\\d.,]+[BKMGTPE]?){3}(?: (?:-|[\\d.,]+[BKMGTPE]?)){2} (?:-|\\d+%?) \\d+%? \\d+[.,]\\d\\dx? (?:${STATE}) \\S+)$`,
+  'i',
+);
 const DEVICE_NAME =
   /^(?:(?:ata|scsi|wwn|usb)-\w|nvme-(?:eui\.|\w+_)|(?:sd[a-z]|nvme\d+n\d+p?|a?da\d+p?|c\d+t\w+d\d+s?)\d*$|(?:replacing|spare)-\d+$|\d+$)|\//;
 /** The maximum number of lines of scan, status and action text between `pool:` and the device table. */
@@ -97,9 +102,12 @@ function addPool(context: Context, head: Omit<PastedPool, 'vdevs'>, rows: readon
   });
 }
 
-function statusRow({ text, indent, number }: Line): Row | undefined {
+function statusRow({ text, indent, number }: Line, poolName?: string): Row | undefined {
   if (CLASS_HEADINGS.has(text)) return { line: number, indent, name: text };
-  const [, name, state] = STATUS_ROW.exec(text) ?? [];
+  // The pool's name can have more words than the pattern allows.
+  const ownState = text.startsWith(`${poolName} `) && text.slice(poolName?.length).split(' ')[1];
+  const isOwn = ownState && STATE_WORD.test(ownState);
+  const [, name, state] = isOwn ? [text, poolName, ownState] : (STATUS_ROW.exec(text) ?? []);
   return name === undefined || name.includes(': ') || LIST_ROW.test(text)
     ? undefined
     : {
@@ -206,7 +214,7 @@ export const readZpoolStatus: Reader = (context, line, at) => {
   if (!head && !STATUS_HEADER.test(line.text) && !COUNTED_ROW.test(line.text)) return undefined;
   const from = head?.end ?? at;
   const hasHeader = STATUS_HEADER.test(context.lines[from]?.text ?? '');
-  const { rows, end } = readRows(context, hasHeader ? from + 1 : from, statusRow);
+  const { rows, end } = readRows(context, hasHeader ? from + 1 : from, (row) => statusRow(row, head?.name));
   const footer = /^errors: ?(.*)/.exec(context.lines[end]?.text ?? '')?.[1];
   const count = Math.max(1, end - at + (footer === undefined ? 0 : 1));
   if (footer === undefined && end >= context.lines.length && context.section?.known.topic === 'pools')
@@ -279,8 +287,11 @@ function usedPercentOf(text: string): number | undefined {
   return percent <= 100 ? Math.floor(percent) : undefined;
 }
 
-export const readZpoolList: Reader = (context, line, at) => {
-  if (LIST_HEADER.test(line.text)) return { format: 'zpool list -v', count: 1 };
+export const readZpoolList: Reader = (context, given, at) => {
+  if (LIST_HEADER.test(given.text)) return { format: 'zpool list -v', count: 1 };
+  // The columns are counted by their spaces, so the name must not have any.
+  const [, name, cells] = WHOLE_POOL_ROW.exec(given.text) ?? [];
+  const line = name?.includes(' ') ? { ...given, text: `pool${cells}` } : given;
   const last = context.paste.read.at(-1);
   const isInList = last?.format === 'zpool list -v' && last.to === context.lines[at - 1]?.number;
   const root = isInList || isPoolRow(line.text) ? listRow(line) : undefined;
@@ -288,7 +299,7 @@ export const readZpoolList: Reader = (context, line, at) => {
   const { rows, end } = readRows(context, at + 1, vdevRowsOf(line));
   const usedPercent = usedPercentOf(line.text);
   if (usedPercent === undefined && root.state === 'ONLINE')
-    addFlaw(context, { kind: 'fillLevel', line: line.number, text: root.name });
-  addPool(context, { line: line.number, name: root.name, state: root.state, usedPercent }, rows);
+    addFlaw(context, { kind: 'fillLevel', line: line.number, text: name ?? root.name });
+  addPool(context, { line: line.number, name: name ?? root.name, state: root.state, usedPercent }, rows);
   return { format: 'zpool list -v', count: end - at };
 };

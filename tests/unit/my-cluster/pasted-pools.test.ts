@@ -98,7 +98,7 @@ describe('no pool is returned for', () => {
     ['a garbled row', STATUS.replace(/sdb +ONLINE.*/, 'sdb ONL'), 'damaged'],
     ['a mirror of one disk', STATUS.replace(/\t +sda .*\n/, ''), 'damaged'],
     ['a disk that is listed twice', STATUS.replace('sdb ', 'sda '), 'damaged'],
-    ['a name that a shell would run', STATUS.replace('sdb ', '$(id) '), 'damaged'],
+    ['a name that a shell would run', STATUS.replace('sdb ', '$(id) '), 'odd-name'],
     ['a dedup vdev', STATUS.replace('logs', 'dedup'), 'dedup'],
   ])('%s', (_, text, problem) => expect(summary(text)).toEqual([problem]));
 

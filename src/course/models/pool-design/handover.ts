@@ -11,6 +11,8 @@ export interface SharedPool extends PoolSetup {
   readonly isPartial?: boolean;
   /** The source pool has a widened RAIDZ, which holds less than one created at that width. */
   readonly isWidened?: boolean;
+  /** The source is a real pool from which its node may boot. */
+  readonly mayBoot?: boolean;
 }
 
 export type SetupProblem = 'empty' | 'too-large' | 'impossible';

@@ -1,4 +1,5 @@
 /** Fixes for the cluster report's risks about ZFS pools. */
+import { isBootPool } from '../../../course/models/expansion/boot-pool.ts';
 import type { Inventory, Pool, Vdev } from '../../inventory.ts';
 import type { RiskCode } from '../codes.ts';
 import { failedDisks, isLoneDisk, replacedDisks, unreplacedDisks } from '../pools.ts';
@@ -51,15 +52,10 @@ function newDevice(disk: string): string {
 
 const DATASET = /^[a-z][\w.:/-]{0,118}$/i;
 
-/** A partition other than the first, which is the one that ZFS creates on a whole disk. */
-const LATER_PARTITION = /(?:-part|^(?:[shv]|xv)d[a-z]+|^(?:nvme\d+n|mmcblk)\d+p)(?!1$)\d+$/;
-
 /** Whether the node may boot from this vdev. A missing disk can appear as a number, so its neighbours count too. */
-function mayBoot({ isRoot }: Pool, vdev: Vdev): boolean {
-  return (
-    vdev.class === 'data' &&
-    (isRoot || vdev.disks.some(({ name, replaces = name }) => LATER_PARTITION.test(replaces)))
-  );
+function mayBoot({ name: pool, isRoot = false }: Pool, vdev: Vdev): boolean {
+  const disks = vdev.disks.map(({ name, replaces = name }) => replaces);
+  return vdev.class === 'data' && isBootPool({ pool, disks, vdevs: [], mayBoot: isRoot }, [...disks.keys()]);
 }
 
 /** The risks at which a disk is replaced or added, although their fix has no command for it. */

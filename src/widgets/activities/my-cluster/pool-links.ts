@@ -1,5 +1,6 @@
 /** The link fields that open a pool in the capacity calculator and in the pool tool. Both get only its data vdevs. */
 
+import { isBootPool } from '../../../course/models/expansion/boot-pool.ts';
 import { diskSizeRange } from '../../../course/models/pool-design/design.ts';
 import { writeRack, writeVdevs } from '../../../course/models/pool-design/notation.ts';
 import { MAX_USED } from '../../../course/models/pool-design/rows.ts';
@@ -32,5 +33,8 @@ export function builderFields(pool: Pool, diskGb: number): Fields {
 /** The pool in the form in which the calculator passes one to the pool tool. */
 export function poolToolFields(pool: Pool, diskGb: number): Fields {
   const { disks = '', vdevs = '' } = builderFields(pool, diskGb);
-  return { zfs: '2.4', disks, vdevs, ashift: '12', used: String(Math.min(MAX_USED, pool.usedPercent ?? 50)) };
+  const names = dataVdevs(pool).flatMap((vdev) => vdev.disks.map(({ name }) => name));
+  const mayBoot = pool.isRoot || isBootPool({ pool: pool.name, disks: names, vdevs: [] }, [...names.keys()]);
+  const used = String(Math.min(MAX_USED, pool.usedPercent ?? 50));
+  return { zfs: '2.4', disks, vdevs, ashift: '12', used, ...(mayBoot && { boot: 'yes' }) };
 }

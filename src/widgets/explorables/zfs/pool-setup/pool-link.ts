@@ -9,15 +9,16 @@ import { hasWrongChecksum } from './checksum.ts';
 
 export const POOL_FRAGMENT_KEY = 'pool';
 
-export function encodePool({ version, rack, vdevs, ashift, used, isPartial, isWidened }: SharedPool): Fields {
+export function encodePool({ version, rack, vdevs, ashift, used, ...flags }: SharedPool): Fields {
   return {
     zfs: version,
     disks: writeRack(rack),
     vdevs: writeVdevs(vdevs),
     ashift: String(ashift),
     used: String(used),
-    ...(isPartial && { partial: 'yes' }),
-    ...(isWidened && { widened: 'yes' }),
+    ...(flags.isPartial && { partial: 'yes' }),
+    ...(flags.isWidened && { widened: 'yes' }),
+    ...(flags.mayBoot && { boot: 'yes' }),
   };
 }
 
@@ -36,6 +37,7 @@ export function decodePool(fields: Fields): SharedPool | undefined {
     used,
     isPartial: fields.partial === 'yes',
     isWidened: fields.widened === 'yes',
+    ...(fields.boot === 'yes' && { mayBoot: true }),
   };
 }
 

@@ -9,7 +9,8 @@ import { withRealNames } from '#course/models/expansion/real-names.ts';
 import { purposeOf } from '#course/models/pool-design/purpose.ts';
 import type { Lang } from '#i18n/language.ts';
 import { textsFor } from '#i18n/texts.ts';
-import { type ReadPool, readPools } from '#my-cluster/pasted-pools.ts';
+import { type PoolReading, type ReadPool, readPools } from '#my-cluster/pasted-pools.ts';
+import { preselected } from '#my-cluster/pool-text/boot-signs.ts';
 import { setupOfShown } from '#my-cluster/pool-text/setup.ts';
 import type { ShownPool } from '#my-cluster/pool-text/shown-pool.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
@@ -62,13 +63,9 @@ export function PastePanel({ tool: { lang, linked }, onClose }: Props): JSX.Elem
   const [isSubmitted, setSubmitted] = useState(false);
 
   const found = typeof pools === 'object' ? pools : [];
-  // Next to a boot pool, the reader most likely means the other one.
-  const at =
-    chosen ??
-    Math.max(
-      0,
-      found.findIndex(({ label }) => !/^[rb]pool\b/.test(label)),
-    );
+  const at = chosen ?? preselected(found);
+  const hasNamesake = (one: PoolReading): boolean =>
+    found.some((other) => other !== one && other.label === one.label);
   const reading = found[at];
   const pool = reading && 'setup' in reading ? reading : undefined;
   const asked = pool ? openVdevs(pool) : [];
@@ -116,7 +113,10 @@ export function PastePanel({ tool: { lang, linked }, onClose }: Props): JSX.Elem
         <Select
           id={`${id}-pool`}
           label={text('which')}
-          options={found.map(({ label }, value) => ({ value, label }))}
+          options={found.map((one, value) => ({
+            value,
+            label: hasNamesake(one) ? text('fromLine', { name: one.label, line: one.start }) : one.label,
+          }))}
           value={at}
           onChange={(other) => {
             setChosen(other);
@@ -125,6 +125,11 @@ export function PastePanel({ tool: { lang, linked }, onClose }: Props): JSX.Elem
         />
       )}
       <div role="status">
+        {reading && hasNamesake(reading) && (
+          <p>
+            <Status tone="degraded">{text('namesakes', { name: reading.label })}</Status>
+          </p>
+        )}
         {pool && setup && (
           <p>
             {toolTexts(lang)('poolIs', { name: pool.names.pool })} <b>{poolText(lang, setup)}</b>

@@ -4,7 +4,7 @@ import { gameAdapter } from '#course/models/expansion/adapter.ts';
 import { withDisks } from '#course/models/expansion/change.ts';
 import { positionOf, replayGame } from '#course/models/expansion/game.ts';
 import { SLOT_NAMES } from '#course/models/expansion/own-pool.ts';
-import { withRealNames } from '#course/models/expansion/real-names.ts';
+import { anonymised, withRealNames } from '#course/models/expansion/real-names.ts';
 import { type Way, wayOf, waysOf } from '#course/models/expansion/ways.ts';
 import { type Wish, wishesOf } from '#course/models/expansion/wishes.ts';
 import type { PoolAdapter } from '#course/models/pool-design/handover.ts';
@@ -39,13 +39,17 @@ function withDisksFor(settings: Settings, { move }: Draft, extra: 0 | 1): Settin
   return withDisks(settings, Array(count).fill(smallestDiskBytes(first)));
 }
 
-/** A pool that is handed over opens on the question with which the page opens. */
+/** A pool that is handed over opens on the question with which the page opens. One that may boot stays marked. */
 const adapterFor = ({ question }: Settings): PoolAdapter<Settings> => ({
   ...gameAdapter,
   fromPool(pool) {
     const game = gameAdapter.fromPool(pool);
-    return typeof game === 'string' ? game : { ...game, question };
+    if (typeof game === 'string') return game;
+    const disks = pool.vdevs.flatMap((vdev) => vdev.disks.map(String));
+    const names = anonymised({ pool: '', disks, vdevs: pool.vdevs.map((_, id) => String(id)) }, true);
+    return { ...game, question, ...(pool.mayBoot && { names }) };
   },
+  toPool: (settings) => ({ ...gameAdapter.toPool(settings), ...(mayBoot(settings) && { mayBoot: true }) }),
 });
 
 function useAnswers(settings: Settings, extras: Extras | undefined) {

@@ -73,6 +73,13 @@ it('copies the names only if the reader asks', async () => {
   expect(commands()).toBe(REAL);
 });
 
+it('gives no commands for a boot pool that another page has passed on', async () => {
+  await load('#?pool=zfs:2.4,disks:2*hdd4,vdevs:mirror.0-1,ashift:12,used:40,boot:yes');
+  click('button', /^Swap in larger/);
+  expect(document.querySelectorAll('.boot-warning')).toHaveLength(1);
+  expect(commands()).toBeUndefined();
+});
+
 it('gives no commands for a boot pool whose names were replaced', async () => {
   await load(pasted('names:system!ata-ACME_1-part3~ata-ACME_2-part3!0'));
   click('button', /^Swap in larger/);
