@@ -14,9 +14,11 @@ const CHECK_LIMIT_MS = 2000;
 /** The server has usually just answered the check, so the page gets longer. */
 const PAGE_LIMIT_MS = 5000;
 
-/** The style is inline, because the page's style sheets may come from any release. */
-const WARNING_STYLE =
-  'margin:1rem;padding:.75rem 1rem;border:2px solid #865000;background:#fbf0dc;color:#141b24';
+/** The styles are inline, because the page's style sheets may come from any release. */
+const WARNING_STYLE = 'margin:0;padding:.5rem 1rem;background:#fbf0dc;color:#141b24;font-size:1rem';
+/** The title stays in view, because a link may open the guide halfway down. It fits into the gap above an anchor. */
+const TITLE_STYLE =
+  'position:sticky;top:calc(var(--sl-nav-height) + var(--sl-mobile-toc-height));z-index:2;margin:0;padding:0 1rem;background:#865000;color:#fff;font-size:1rem;font-weight:600;line-height:1.5rem';
 
 /** `path` is relative to the site's root. */
 export const isGuide = (path: string) => GUIDE.test(splitLanguage(path).rest);
@@ -37,8 +39,9 @@ async function download(url: string): Promise<Response | undefined> {
 async function withWarning(page: Response, lang: Lang, root: string): Promise<Response> {
   const text = offlineTexts(lang);
   const link = `<a href="${root}${languageFolder(lang)}offline/" style="color:inherit">${text('notice.open')}</a>`;
+  const title = `<p style="${TITLE_STYLE}">${text('outdatedGuide.title')}</p>`;
   const warning = `<p role="alert" data-outdated-guide style="${WARNING_STYLE}">${text('outdatedGuide')} ${link}</p>`;
-  const html = (await page.text()).replace(/<main[^>]*>/, (tag) => tag + warning);
+  const html = (await page.text()).replace(/<main[^>]*>/, (tag) => tag + title + warning);
   return new Response(html, { headers: page.headers });
 }
 

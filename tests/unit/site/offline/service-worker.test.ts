@@ -102,7 +102,7 @@ it.each(['down', 'silent'])(
     server.state = state;
     await startWorker();
     const page = await visit(GUIDE);
-    expect(page).toMatch(/^<main class="page"><p role="alert".*<\/p>old<\/main>$/);
+    expect(page).toMatch(/^<main class="page"><p .*<p role="alert".*<\/p>old<\/main>$/);
     expect(page).toContain(en.outdatedGuide);
     expect(page).toContain(`href="${ROOT}en/offline/"`);
   },
