@@ -268,8 +268,10 @@ function vdevRowsOf(pool: Line): (line: Line) => Row | undefined {
   let isFlat = false;
   return (line) => {
     const row = isPoolRow(line.text) ? undefined : listRow(line);
-    if (row?.state === undefined || row.indent > pool.indent) return row;
+    if (!row || row.indent > pool.indent || CLASS_HEADINGS.has(row.name)) return row;
     isFlat ||= isGroupName(row.name) || DEVICE_NAME.test(row.name);
+    // A row without a state may already belong to the next table, such as that of `zfs list`.
+    if (row.state === undefined) return isFlat && !line.isAfterStray ? row : undefined;
     const isPool = !isFlat && (!hasRatio || / (?:FAULTED|UNAVAIL) \S+$/.test(line.text));
     return isPool ? undefined : row;
   };

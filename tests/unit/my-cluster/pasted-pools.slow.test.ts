@@ -94,16 +94,16 @@ it.each([
     const { facts, vdevs } = reading.setup;
     const [shown, real] = [shownFor(reading), printedBy(moment)];
     expect(facts.usage).toBe('derived');
-    // ALLOC is a minimum of USED.
-    expect.soft((shown.used - real.used) / real.size, moment.name).toBeLessThan(ROUNDING * 2);
-    if (errorOf(shown.size, real.size) < ROUNDING) derived++;
-    else {
+    if (errorOf(shown.size, real.size) < ROUNDING) {
+      derived++;
+      // ALLOC is a minimum of USED.
+      expect.soft((shown.used - real.used) / real.size, moment.name).toBeLessThan(ROUNDING);
+    } else {
       // Only the status shows that a RAIDZ was expanded, and only `zfs list` from which width.
       expect.soft([facts.widths, facts.health], moment.name).toContain('assumed');
       expect.soft(vdevs[0].layout.type, moment.name).toBe('raidz');
     }
   }
-  console.log(derived);
   expect(derived).toBeGreaterThan(50);
 });
 

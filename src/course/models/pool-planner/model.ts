@@ -3,11 +3,12 @@
 import { featuresOf } from '../../../simulator/zfs/features.ts';
 import { addRefusal, type MoveRefusal } from '../../../simulator/zfs/next-moves.ts';
 import { listedBytes } from '../../../simulator/zfs/planner/space.ts';
+import { poolKey } from '../../../simulator/zfs/planner/state.ts';
 import type { WantedVdev } from '../../../simulator/zfs/planner/task.ts';
 import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import type { Task } from '../../base/task.ts';
 import { type Change, plannedChange, taskOf, withDisks } from '../expansion/change.ts';
-import type { Game } from '../expansion/game.ts';
+import { type Game, replayGame } from '../expansion/game.ts';
 import { vdevsOf } from '../expansion/own-pool.ts';
 import { hasUncheckedUsage, type UsageLimit, usageLimitOf } from '../expansion/requirements.ts';
 import { maxRackSlots } from '../pool-design/design.ts';
@@ -63,9 +64,10 @@ export function* planLayout(game: Game, rows: readonly VdevRow[]): Task<Change |
   const change = yield* planWithDisks(game, rows);
   const limit = hasUncheckedUsage(game.setup) && usageLimitOf(game.setup, change.attempts);
   if (!limit) return change;
-  // A plan that works for a full pool does not depend on the usage.
+  // Another plan may reach the same pool whatever the usage is.
   const forFullPool = yield* planWithDisks(game, rows, listedBytes(vdevsOf(game.setup)));
-  if (forFullPool.plan?.answer.ok && !usageLimitOf(game.setup, forFullPool.attempts)) return forFullPool;
+  const [key, otherKey] = [change, forFullPool].map(({ next }) => poolKey(replayGame(next).pool));
+  if (key === otherKey && !usageLimitOf(game.setup, forFullPool.attempts)) return forFullPool;
   const answer = change.plan?.answer;
   const isRisky = answer?.ok && answer.steps.some(({ isUnprotected }) => isUnprotected);
   return isRisky ? { rule: 'request.usage', limit } : change;
