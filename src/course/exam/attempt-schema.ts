@@ -53,7 +53,8 @@ export const attemptSchema = z.object({
   at: z.int().check(z.gte(0)),
   /** The timer of the exam part in progress. Absent between parts. */
   clock: z.optional(z.object({ limitMs: amount, usedMs: amount, tickAt: amount })),
-  written: z.optional(z.object({ finishedAt: amount, missed: keys })),
+  /** `isPassed` serves the import, which does not know the pass rules. Attempts up to 1.1.0 lack it. */
+  written: z.optional(z.object({ finishedAt: amount, missed: keys, isPassed: z.optional(z.boolean()) })),
   practical: z.optional(
     z.object({
       seed: z.int().check(z.gte(0)),

@@ -57,7 +57,8 @@ export function submitWritten(attempt: Attempt, bank: Questions, nowMs: number):
     const question = bank.get(key);
     return !question || !isRightAnswer(question, attempt.answers[key]);
   });
-  return { ...attempt, questions, clock: undefined, written: { finishedAt: nowMs, missed } };
+  const { isPassed } = scoreWritten(questions, missed);
+  return { ...attempt, questions, clock: undefined, written: { finishedAt: nowMs, missed, isPassed } };
 }
 
 const NO_REPORTS = { downtimeS: '', lostS: '' };

@@ -18,8 +18,14 @@ export function declaredFileKind(text: string): FileKind | undefined {
   return Object.entries(FILE_KINDS).find(([format]) => format === named)?.[1];
 }
 
-/** Removes a surrounding Markdown code fence, which a file may have after being passed through a chat. */
-export const withoutFence = (text: string) => text.trim().replace(/^```\w*\s(.*)```$/s, '$1');
+/** Matches a JSON string, or a space that JSON does not allow between values, such as a non-breaking one. */
+const STRING_OR_ODD_SPACE = /("[^"\\]*(?:\\.[^"\\]*)*"?)|[^\S \t\r\n]|\u200b/g;
+
+/** Undoes what a chat or mail program does to JSON: a Markdown code fence around it, and other spaces between its values. */
+export function cleanJson(text: string): string {
+  const unfenced = text.trim().replace(/^```\w*\s(.*)```$/s, '$1');
+  return unfenced.replace(STRING_OR_ODD_SPACE, (_, string?: string) => string ?? ' ');
+}
 
 /** Parses the JSON and checks its size, format and version. The caller validates the remaining fields. */
 export function readVersioned(
@@ -28,7 +34,7 @@ export function readVersioned(
 ): { readonly data: Readonly<Record<string, unknown>>; readonly version: number } | FileProblem {
   if (text.length > bytesMax) return { problem: 'too-large', bytesMax };
   if (text.trim() === '') return { problem: 'empty' };
-  const data = parseJson(withoutFence(text));
+  const data = parseJson(cleanJson(text));
   const found = declaredFileKind(
     isObject(data) && typeof data.format === 'string' ? `format: ${data.format}` : text,
   );

@@ -13,6 +13,8 @@ export interface CoreOutline {
 
 export interface CoreProgress {
   readonly lessons: Count;
+  /** How many of the unread lessons the placement test lets the learner skip. */
+  readonly skipped: number;
   readonly isQuizPassed: boolean;
   /** The time for the quiz and the unread lessons, without those that the placement test lets the learner skip. */
   readonly minutesLeft: number;
@@ -21,13 +23,13 @@ export interface CoreProgress {
 export function coreProgress(record: LearnerRecord, { lessons, quizMinutes }: CoreOutline): CoreProgress {
   const skipped = skippableLessons(record);
   const unread = lessons.filter(({ id }) => !readEntry(record, 'lessons', id));
+  const open = unread.filter(({ id }) => !skipped.includes(id));
   const score = readEntry(record, 'scores', CORE_QUIZ);
   return {
     lessons: { done: lessons.length - unread.length, total: lessons.length },
+    skipped: unread.length - open.length,
     isQuizPassed: isQuizPassed(score),
-    minutesLeft: unread
-      .filter(({ id }) => !skipped.includes(id))
-      .reduce((sum, { minutes }) => sum + minutes, score ? 0 : quizMinutes),
+    minutesLeft: open.reduce((sum, { minutes }) => sum + minutes, score ? 0 : quizMinutes),
   };
 }
 

@@ -3,11 +3,15 @@
 import { isObject, parseJson } from '../base/json.ts';
 import { decodeFile } from '../files/decode-file.ts';
 import type { FileKind } from '../files/problem.ts';
-import { declaredFileKind, withoutFence } from '../files/versioned.ts';
+import { cleanJson, declaredFileKind } from '../files/versioned.ts';
 import { type ParsedRecord, parseRecord } from './format.ts';
 import { listEntries } from './record.ts';
 
-export const FILE_MEGABYTES_MAX = 5;
+/**
+ * Only keeps a wrongly chosen video from being read. A full browser storage exports to at most 16 MB, which leaves room
+ * for unsaved work, indentation and UTF-16.
+ */
+export const FILE_MEGABYTES_MAX = 100;
 export const FILE_BYTES_MAX = FILE_MEGABYTES_MAX * 1_000_000;
 
 export type OtherKind = Exclude<FileKind, 'record'>;
@@ -39,7 +43,7 @@ function hasTimesInSeconds(text: string): boolean {
 }
 
 export function readRecordFile(bytes: Uint8Array): ParsedRecord | Refusal {
-  const text = withoutFence(decodeFile(bytes));
+  const text = cleanJson(decodeFile(bytes));
   if (text.trim() === '') return { kind: 'empty' };
   const parsed = parseRecord(text);
   const found = parsed.kind === 'foreign' ? declaredFileKind(text) : undefined;

@@ -40,5 +40,7 @@ export function parseRecord(text: string): ParsedRecord {
 
 function readEntry(section: string, id: string, entry: unknown): readonly [string, string, Entry] | null {
   if (!isObject(entry) || !isCount(entry.at) || !isStorable(section, entry.value)) return null;
-  return isShallow(entry.value, DEPTH_MAX) ? [section, id, { at: entry.at, value: entry.value }] : null;
+  const { at, value, madeAt, rounds } = entry;
+  const history = { ...(isCount(madeAt) && { madeAt }), ...(isCount(rounds) && { rounds }) };
+  return isShallow(value, DEPTH_MAX) ? [section, id, { at, value, ...history }] : null;
 }

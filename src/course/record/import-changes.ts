@@ -46,7 +46,7 @@ export interface ImportChanges {
   /** The kinds of entry that the import changes. Empty if the file has nothing new. */
   readonly kinds: readonly KindChange[];
   /** Set if the import changes whether the exam counts as passed, or the result on the certificate. */
-  readonly exam?: { readonly change: 'passed' | 'other-pass' | 'lost'; readonly result: ExamResult };
+  readonly exam?: { readonly change: 'passed' | 'other-pass'; readonly result: ExamResult };
 }
 
 const kindOf = (section: string): Kind =>
@@ -63,7 +63,7 @@ function valuesOf(record: LearnerRecord, kind: Kind): ReadonlyMap<string, string
 function examChange(record: LearnerRecord, merged: LearnerRecord): Pick<ImportChanges, 'exam'> {
   const before = bestExam(record);
   const after = bestExam(merged);
-  if (!after?.isPassed) return before?.isPassed ? { exam: { change: 'lost', result: before } } : {};
+  if (!after?.isPassed) return {};
   if (!before?.isPassed) return { exam: { change: 'passed', result: after } };
   const isSame = before.finishedAt === after.finishedAt && before.percent === after.percent;
   return isSame ? {} : { exam: { change: 'other-pass', result: after } };

@@ -93,7 +93,8 @@ function isSkipped(record: LearnerRecord, { steps }: LearningPath, lesson: Learn
   return tested.length > 0 && tested.every(({ id }) => result?.skipped.includes(id));
 }
 
-const isUnread = (record: LearnerRecord, path: LearningPath, lesson: LearningStep): boolean =>
+/** Whether the learner still has to read a lesson: it is not done, and cannot be skipped. */
+export const isUnread = (record: LearnerRecord, path: LearningPath, lesson: LearningStep): boolean =>
   !readEntry(record, 'lessons', lesson.id) && !isSkipped(record, path, lesson);
 
 /** What is left of the short course: its unread lessons, and its quiz unless all lessons were skipped. */

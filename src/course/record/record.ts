@@ -1,11 +1,15 @@
 /** The learner's saved progress: sections of timestamped entries that are merged individually. */
-import { isSectionValue, rankOf, type Section, type Values } from './sections.ts';
+import { isFinishedWork, isSectionValue, rankOf, type Section, type Values } from './sections.ts';
 
 export interface Entry {
   /** When it was written, in milliseconds since 1970; 0 when that is not known. */
   readonly at: number;
   /** The stored value, or null if the entry was removed. */
   readonly value: unknown;
+  /** When the value was first written, if an import had to raise `at`. */
+  readonly madeAt?: number;
+  /** How often finished work was begun again, so that an import can tell a second round from an unfinished first. */
+  readonly rounds?: number;
 }
 
 export type Entries = Readonly<Record<string, Entry>>;
@@ -35,7 +39,8 @@ export function readEntry<S extends Section>(
 
 /** When an entry was last written; 0 if there is none, or if that is not known. */
 export function writtenAt(record: LearnerRecord, section: Section, id: string): number {
-  return entryIn(record, section, id)?.at ?? 0;
+  const entry = entryIn(record, section, id);
+  return entry?.madeAt ?? entry?.at ?? 0;
 }
 
 /** All values of a section by id. */
@@ -59,10 +64,13 @@ export function withEntry<S extends Section>(
 ): LearnerRecord {
   const before = entryIn(record, section, id);
   if (JSON.stringify(before?.value ?? null) === JSON.stringify(value ?? null)) return record;
-  if (rankOf(section, value) < rankOf(section, before?.value)) return record;
+  if (value !== undefined && rankOf(section, value) < rankOf(section, before?.value)) return record;
   // A change must win over what it replaces, even if the clock was set back.
   const at = Math.max(nowMs, record.clearedAt, before ? before.at + 1 : 0);
-  const entries = { ...record.sections[section], [id]: { at, value: value ?? null } };
+  const isNewRound = isFinishedWork(section, before?.value) && !isFinishedWork(section, value);
+  const rounds = (before?.rounds ?? 0) + Number(isNewRound);
+  const entry = { at, value: value ?? null, ...(rounds > 0 && { rounds }) };
+  const entries = { ...record.sections[section], [id]: entry };
   return { ...record, sections: { ...record.sections, [section]: entries } };
 }
 
@@ -83,15 +91,20 @@ export function recordOf(entries: Iterable<readonly [string, string, Entry]>, cl
   return { clearedAt, sections: Object.fromEntries(tables) };
 }
 
-/** Whether `entry` replaces `other` when two records are merged. */
+/** Whether `entry` replaces `other` between tabs: the better result does, and otherwise the later write or removal. */
 export function wins(section: string, entry: Entry, other: Entry | undefined): boolean {
   if (!other) return true;
-  const lead = rankOf(section, entry.value) - rankOf(section, other.value) || entry.at - other.at;
+  const isRemoval = entry.value === null || other.value === null;
+  const lead =
+    (isRemoval ? 0 : rankOf(section, entry.value) - rankOf(section, other.value)) || entry.at - other.at;
   // A tie is decided by the content, so that both tabs reach the same result.
   return lead === 0 ? JSON.stringify(entry.value) > JSON.stringify(other.value) : lead > 0;
 }
 
-/** Merges two records. The argument order does not matter. */
+/**
+ * Merges two states of one browser's record, in either order. Each tab reads storage before it writes, so a later
+ * write builds on the earlier one, also if it takes work back. `withImported` merges the records of two browsers.
+ */
 export function mergeRecords(a: LearnerRecord, b: LearnerRecord): LearnerRecord {
   return recordOf([...listEntries(a), ...listEntries(b)], Math.max(a.clearedAt, b.clearedAt));
 }

@@ -212,12 +212,28 @@ function drillRank({ isSolved, isHarmless, isUnaided, isCauseRight }: DrillResul
   return isSolved ? 1 + (isHarmless ? 8 : 0) + aid + (isCauseRight ? 1 : 0) : 0;
 }
 
-/** Ranks a value for merging. Of two entries with the same id, the higher rank wins, and in a tie the later one. */
+/** Ranks a result. Neither a write nor a merge replaces a value with one of a lower rank. */
 export function rankOf(section: string, value: unknown): number {
   if (section === 'scores' && isScore(value)) return value.right / value.total;
   if (section === 'drills' && isSectionValue(section, value)) return drillRank(value);
+  if (section === 'grades' && isSectionValue(section, value))
+    return (value.isPassed ? 101 : 0) + value.percent;
+  if (section === 'exams') return isObject(value) && value.written ? 1 : 0;
+  // The first result of a lab stays.
+  if (section === 'labs' && isSectionValue(section, value)) return COUNT_MAX - value.finishedAt;
   // The earliest help decides whether a result was unaided.
   if (section === 'help' && isSectionValue(section, value) && helpVerdict(value) === 'helped')
     return COUNT_MAX - value.since;
   return 0;
+}
+
+/** Whether a value is a quiz round, lab, drill or assigned task that has reached its end. */
+export function isFinishedWork(section: string, value: unknown): boolean {
+  if (!isObject(value)) return false;
+  if (section === 'runs')
+    return value.step === '_end' || value.result === 'closed' || value.finished === 'yes';
+  const { round } = value;
+  return (
+    section === 'quizzes' && isObject(round) && Array.isArray(round.queue) && round.at === round.queue.length
+  );
 }

@@ -3,8 +3,7 @@
 import { isObject, parseJson } from '../base/json.ts';
 import { packFile, unpackFile } from '../files/packed.ts';
 import { drillResult } from './drills.ts';
-import { withImported } from './import.ts';
-import { type LearnerRecord, readEntry, readSection, recordOf } from './record.ts';
+import { type LearnerRecord, mergeRecords, readEntry, readSection, recordOf } from './record.ts';
 import { isStorable, type Section } from './sections.ts';
 import { bestExam } from './standing.ts';
 
@@ -104,15 +103,15 @@ export function withSummary(record: LearnerRecord, text: string): LearnerRecord 
   const entries = FIELDS.flatMap(([section, fields]) => {
     const known = readSection(record, section);
     const packed = summary[section];
-    const isRanked = section === 'scores' || section === 'drills';
+    const isRanked = section === 'scores' || section === 'drills' || section === 'grades';
     return Object.entries(isObject(packed) ? packed : {})
-      .map(([id, value]) => [section, id, { at: 0, value: unpack(value, fields) }] as const)
+      .map(([id, value]) => [section, id, { at: record.clearedAt, value: unpack(value, fields) }] as const)
       .filter(
         ([, id, { value }]) =>
           isStorable(section, value) && shouldImport(known.get(id), value, fields, isRanked),
       );
   });
-  return withImported(record, recordOf(entries));
+  return mergeRecords(record, recordOf(entries));
 }
 
 /**

@@ -77,11 +77,16 @@ export function importRecord({ record: imported, damagedEntries: count }: Pendin
   return count > 0 ? { code: 'partly', isError: true, count } : { code: 'imported' };
 }
 
+/**
+ * Matches the keys of a learner's work outside the record: what was continued from a link, and the how-to guides' entries
+ * and plans, as in `quorate-guide-plan /how-to/build-cluster/`. Releases up to 1.0.1 wrote `quorate-plan`.
+ */
+const WORK_KEY = /^quorate-(kept|incident|guide-plan|plan)( |$)/;
+
 export function deleteAll(): Outcome {
   try {
-    for (const key of Object.keys(sessionStorage))
-      if (key.startsWith('quorate-kept ')) sessionStorage.removeItem(key);
-    localStorage.removeItem('quorate-incident');
+    for (const storage of [sessionStorage, localStorage])
+      for (const key of Object.keys(storage)) if (WORK_KEY.test(key)) storage.removeItem(key);
   } catch {
     // If storage is blocked, there is nothing to delete.
   }

@@ -22,6 +22,7 @@ it('counts the core lessons that are read, and the minutes of those that are nei
   );
   expect(coreProgress(record, CORE)).toEqual({
     lessons: { done: 1, total: 3 },
+    skipped: 1,
     isQuizPassed: false,
     minutesLeft: 13,
   });

@@ -12,6 +12,8 @@ it.each([
   ['as exported', Buffer.from(text)],
   ['with a byte order mark', Buffer.from(`\ufeff${text}`)],
   ['indented, with CRLF', Buffer.from(`\r\n${indented.replaceAll('\n', '\r\n')}\r\n`)],
+  ['indented with non-breaking spaces', Buffer.from(indented.replaceAll(' ', '\u00a0'))],
+  ['the same in Windows-1252', Buffer.from(indented.replaceAll(' ', '\u00a0'), 'latin1')],
   ['in UTF-16 LE', Buffer.from(`\ufeff${text}`, 'utf16le')],
   ['in UTF-16 BE', Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
   ['in Windows-1252', Buffer.from(text, 'latin1')],
@@ -32,6 +34,12 @@ it.each([
   ['newer', text.replace('"version":1', '"version":2')],
 ])('classifies a file as %s: %s', (kind, content) => {
   expect(readRecordFile(Buffer.from(content))).toEqual({ kind });
+});
+
+it('keeps the spaces and quotes within a value', () => {
+  const spaced = withEntry(EMPTY_RECORD, 'runs', 'a', { name: '5\u00a0% "of\u00a0it" \\' }, 5);
+  const content = formatRecord(spaced).replace(':', ':\u00a0');
+  expect(readRecordFile(Buffer.from(content))).toMatchObject({ record: spaced });
 });
 
 it('skips an entry that is nested too deeply to be saved again', () => {

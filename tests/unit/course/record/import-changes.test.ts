@@ -44,6 +44,6 @@ it('calls out every change to a passed exam', () => {
     importChanges(passed, record(2, ['grades', id, result])).exam?.change;
   expect(importChanges(EMPTY_RECORD, passed).exam).toMatchObject({ change: 'passed', result: grade(true) });
   expect(changeBy('b', grade(true, 95))).toBe('other-pass');
-  expect(changeBy('a', grade(false))).toBe('lost');
+  expect(changeBy('a', grade(false))).toBeUndefined();
   expect(changeBy('b', grade(false, 95))).toBeUndefined();
 });

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { formatRecord } from '../../../../src/course/record/format.ts';
+import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/record/record.ts';
+import { deleteAll, readImport } from '../../../../src/widgets/study/progress/backup-actions.ts';
+
+it('imports the export of a full storage', async () => {
+  const name = '€'.repeat(5_200_000);
+  const file = new File([formatRecord(withEntry(EMPTY_RECORD, 'runs', 'a', { name }, 1))], 'progress.json');
+  const { record } = await readImport([file]);
+  expect(readEntry(record, 'runs', 'a').name).toHaveLength(name.length);
+});
+
+it('"Delete all" removes the entries and plans of the guides, and keeps preferences and decks', () => {
+  const work = ['quorate-incident', 'quorate-guide-plan /how-to/a/', 'quorate-plan /how-to/b/'];
+  const kept = ['quorate-release', 'quorate.presenter.decks'];
+  for (const key of [...work, ...kept]) localStorage.setItem(key, 'x');
+  sessionStorage.setItem('quorate-kept /how-to/a/ entries', 'x');
+  expect(deleteAll()).toEqual({ code: 'deleted' });
+  expect([...work, ...kept].filter((key) => localStorage.getItem(key))).toEqual(kept);
+  expect(sessionStorage.getItem('quorate-kept /how-to/a/ entries')).toBeNull();
+});
