@@ -23,14 +23,14 @@ const scheduler = fsrs({ learning_steps: [], relearning_steps: [], maximum_inter
 
 /** Returns the card's history after an answer. Pass `undefined` for a new card. */
 export function withGrade(history: CardHistory | undefined, grade: Grade, nowMs: number): CardHistory {
-  // Avoid a negative elapsed time if the clock was set back.
-  const atMs = Math.max(nowMs, history?.last_review ?? nowMs);
-  const { card } = scheduler.next(history ?? createEmptyCard(atMs), atMs, grade);
+  // Times from before the clock was set back count as now.
+  const before = history && { ...history, last_review: Math.min(history.last_review, nowMs) };
+  const { card } = scheduler.next(before ?? createEmptyCard(nowMs), nowMs, grade);
   return {
     ...card,
-    begun: history?.begun ?? atMs,
+    begun: Math.min(history?.begun ?? nowMs, nowMs),
     // A card failed shortly before midnight is due with the next day's cards.
-    due: grade === 1 ? Math.min(atMs + AGAIN_MS, midnight(atMs, 1)) : midnight(atMs, card.scheduled_days),
-    last_review: atMs,
+    due: grade === 1 ? Math.min(nowMs + AGAIN_MS, midnight(nowMs, 1)) : midnight(nowMs, card.scheduled_days),
+    last_review: nowMs,
   };
 }

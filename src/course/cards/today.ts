@@ -23,7 +23,7 @@ export interface DailyCards {
 /** Counts the new cards, across all decks, that were first answered today. A missed question is due, never new. */
 export function countNewCardsToday(schedule: CardSchedule, nowMs: number): number {
   return Object.entries(schedule).filter(
-    ([id, { begun = 0 }]) => !id.startsWith(missedCardId('')) && begun >= midnight(nowMs),
+    ([id, { begun = 0 }]) => !id.startsWith(missedCardId('')) && daysBetween(begun, nowMs) === 0,
   ).length;
 }
 

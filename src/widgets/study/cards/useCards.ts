@@ -3,6 +3,7 @@
  * become cards, and actions to rate a card and to reset the schedule.
  */
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { scheduleOf } from '../../../course/cards/due.ts';
 import { missedKeyOf, parseCardHistory } from '../../../course/cards/saved-cards.ts';
 import { type Grade, withGrade } from '../../../course/cards/schedule.ts';
 import type { CardSchedule } from '../../../course/cards/today.ts';
@@ -15,10 +16,10 @@ import { loadQuestions } from '../quiz/load-bank.ts';
 
 export function useCards(lang: Lang, modules: readonly string[]) {
   const { record, isLoaded } = useRecord();
-  const { memory, nowMs } = useMemo<{ memory: CardSchedule; nowMs: number }>(
-    () => ({ memory: Object.fromEntries(readSection(record, 'cards')), nowMs: Date.now() }),
-    [record, isLoaded],
-  );
+  const { memory, nowMs } = useMemo<{ memory: CardSchedule; nowMs: number }>(() => {
+    const nowMs = Date.now();
+    return { memory: scheduleOf(record, nowMs), nowMs };
+  }, [record, isLoaded]);
   const keys = Object.values(memory).flatMap((card) => missedKeyOf(card) ?? []);
   const [questions, setQuestions] = useState<Questions>();
   const [notice, setNotice] = useState<'failed' | 'forgotten'>();

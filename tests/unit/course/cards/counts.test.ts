@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { midnight } from '../../../../src/course/cards/days.ts';
-import { cardsDue } from '../../../../src/course/cards/due.ts';
+import { cardsDue, scheduleOf } from '../../../../src/course/cards/due.ts';
 import { parseCardHistory } from '../../../../src/course/cards/saved-cards.ts';
 import { GRADES, type Grade, withGrade } from '../../../../src/course/cards/schedule.ts';
 import { type CardSchedule, dailyCards } from '../../../../src/course/cards/today.ts';
@@ -46,6 +46,27 @@ describe('the number of cards left', () => {
     let schedule = START;
     for (let count = 0; count < 22; count++) schedule = rateNext(schedule, 3, 20);
     expect(dailyCards(DECK, schedule, NOON).queue).toHaveLength(7);
+  });
+});
+
+describe.each([3, 30, 400])('after the clock was %i days ahead', (days) => {
+  const aheadMs = midnight(NOON, days) + 1000;
+  const rated = Object.fromEntries(DECK.slice(9, 19).map((id) => [id, withGrade(undefined, 3, aheadMs)]));
+
+  it('the cards rated then are due, leave room for new ones, and get a real date with their next rating', () => {
+    let record = recordOf(rated);
+    expect(cardsDue(record, NOON)).toBe(10);
+    const { queue, due } = dailyCards(DECK, scheduleOf(record, NOON), NOON);
+    expect([due, queue.length]).toEqual([10, 20]);
+    for (const [id, card] of Object.entries(rated))
+      record = withEntry(record, 'cards', id, withGrade(card, 2, NOON), NOON);
+    expect([cardsDue(record, NOON), cardsDue(record, midnight(NOON, 7))]).toEqual([0, 10]);
+  });
+
+  it('the questions missed then are due', () => {
+    const known = withGrade(undefined, 1, NOON - 1000);
+    const missed = { a: { key: 'a', due: aheadMs }, b: { ...known, key: 'b', due: aheadMs } };
+    expect(cardsDue(recordOf(missed), NOON)).toBe(2);
   });
 });
 
