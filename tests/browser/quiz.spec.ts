@@ -152,7 +152,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
         await answerAnyhow(quiz);
         await scan();
         await expectNoSidewaysScroll(page);
-        await quiz.locator('.quiz-actions button').click();
+        await quiz.locator('.quiz-actions button').press('Enter');
       }
       await expect(quiz.locator('.quiz-score')).toBeVisible();
       await scan();
@@ -227,7 +227,7 @@ test('a failed download is reported and can be tried again', async ({ page }) =>
   await page.goto('/en/raid/quiz/');
   await quizOf(page).getByRole('button').click();
   await expect(quizOf(page).locator('.quiz-notice')).toContainText('could not be loaded');
-  await quizOf(page).getByRole('button', { name: 'Try again' }).click();
+  await quizOf(page).getByRole('button', { name: 'Try again' }).press('Enter');
   await expect(quizOf(page).locator('.quiz-question')).toBeVisible();
 });
 

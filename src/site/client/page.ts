@@ -2,6 +2,7 @@
 
 import { whenOpened } from '../../widgets/ui/browser/prerendering.ts';
 import { followAddress } from '../../widgets/ui/frame/address.ts';
+import { ignoreDoubleClicks } from './double-clicks.ts';
 import { recoverFailedScripts } from './failed-scripts.ts';
 import { enableFigures } from './figures.ts';
 import { followInDepthLinks } from './in-depth.ts';
@@ -15,6 +16,7 @@ import { revealCurrentPage } from './sidebar.ts';
 
 keepFieldsAcrossReload();
 recoverFailedScripts();
+ignoreDoubleClicks();
 if (document.querySelector('[data-moved-to]'))
   void import('../forwarding/moved-sections.ts').then((module) => module.followMovedSections());
 followInDepthLinks();

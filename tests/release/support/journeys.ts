@@ -47,7 +47,8 @@ export async function answerQuestion(view: View): Promise<void> {
   for (const [index, select] of (await quiz.locator('select').all()).entries())
     await select.selectOption({ index: index + 1 });
   await quiz.locator('button[type=submit]').click();
-  await quiz.locator('button[type=button].button-primary').click();
+  // A click at once on the same spot would count as a double click.
+  await quiz.locator('button[type=button].button-primary').press('Enter');
   await expect(quiz.locator('progress[value="1"], .quiz-result-title')).toBeVisible();
 }
 

@@ -13,5 +13,9 @@ export function WaitButton({ lang, scene }: { readonly lang: Lang; readonly scen
     if (scene.isInPast.peek()) scene.returnToPresent();
     scene.advance(WAIT_MS);
   };
-  return <Button onClick={wait}>{drillTexts(lang)('wait', { span: spanText(WAIT_MS, lang) })}</Button>;
+  return (
+    <Button onClick={wait} data-repeatable>
+      {drillTexts(lang)('wait', { span: spanText(WAIT_MS, lang) })}
+    </Button>
+  );
 }

@@ -1,0 +1,48 @@
+/** Ignores the second click of a double click on a button, so that it neither answers again nor hits what has appeared. */
+
+/** Here the same button may already stand for the next question or step. Elsewhere, it can be clicked in quick succession. */
+const QUESTION_SCREENS = '.quiz, .question, .exam-page, .guide, .lab-paper';
+/** Safari on iOS does not count taps, so a quiz also goes by their time and distance. Nobody reads a question this fast. */
+const TAP_MS = 300;
+const TAP_PX = 4;
+/** Someone who keeps clicking, as to page through the exam, gets a click through after this time. */
+const SERIES_MS = 500;
+
+interface FirstClick {
+  readonly event: MouseEvent;
+  /** The button, if it may be clicked again. */
+  readonly repeatable: Element | undefined;
+  readonly isInQuiz: boolean;
+}
+
+const buttonOf = ({ target }: MouseEvent) => (target instanceof Element ? target.closest('button') : null);
+
+function isSecondClick(event: MouseEvent, first: FirstClick): boolean {
+  // A key press also fires `click`, with the count 0.
+  if (event.detail === 0 || buttonOf(event) === first.repeatable) return false;
+  const distancePx = Math.hypot(event.clientX - first.event.clientX, event.clientY - first.event.clientY);
+  const elapsedMs = event.timeStamp - first.event.timeStamp;
+  if (event.detail > 1) return event.detail === 2 || elapsedMs < SERIES_MS;
+  return first.isInQuiz && elapsedMs < TAP_MS && distancePx <= TAP_PX;
+}
+
+export function ignoreDoubleClicks(): void {
+  let first: FirstClick | undefined;
+  const onMouse = (event: Event): void => {
+    if (!(event instanceof MouseEvent)) return;
+    if (first && isSecondClick(event, first)) {
+      // Cancelling `mousedown` also leaves the focus where the first click has put it.
+      event.preventDefault();
+      event.stopImmediatePropagation();
+    } else if (event.type === 'click' && event.detail > 0) {
+      const button = buttonOf(event) ?? undefined;
+      const isRepeatable = !button?.closest(QUESTION_SCREENS) || button.hasAttribute('data-repeatable');
+      first = button && {
+        event,
+        repeatable: isRepeatable ? button : undefined,
+        isInQuiz: button.closest('.quiz') !== null,
+      };
+    }
+  };
+  for (const type of ['mousedown', 'click']) addEventListener(type, onMouse, { capture: true });
+}
