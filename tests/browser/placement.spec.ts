@@ -57,6 +57,10 @@ test('the placement test works by keyboard, survives a reload and moves the star
     if (at === 4) await page.reload();
     await expect(legend).toContainText(`Question ${at + 1} of ${keys.length}`);
     await expect(legend).toBeFocused();
+    if (at === keys.indexOf('0')) {
+      await page.getByRole('button', { name: /I don.t know/ }).dblclick({ delay: 60 });
+      continue;
+    }
     if (key.length > 1) await page.keyboard.press('Tab');
     await page.keyboard.type(key);
     if (key !== '0') await page.keyboard.press('Enter');
@@ -75,12 +79,18 @@ test('the placement test works by keyboard, survives a reload and moves the star
 
   await page.goto('/en/progress/');
   await expect(page.getByRole('main').getByRole('link', { name: /placement test/ })).toBeVisible();
+  await expect(page.getByText('Already experienced')).toBeHidden();
+  await expect(page.locator('.path [data-stop=core]')).toContainText(/min left · \d+ can be skipped/);
   await expect(page.locator('[data-list=repeat]')).toHaveCount(0);
   await expect(page.locator('a[data-next-step]')).toHaveText(next);
   await expect(page.locator('[data-total=lessons]')).toHaveCount(0);
   await expectAccessible(page);
   await page.goto('/en/');
   await expect(page.locator('a[data-next-step]')).toHaveText(next);
+  await page.goto('/en/exam/final/');
+  await expect(page.locator('.exam-coverage')).toContainText(`lets you skip ${SKIPPED.length} more`);
+  const unskipped = LESSONS.find(({ id, core }) => core && !SKIPPED.includes(id));
+  await expect(page.locator('.exam-coverage a')).toContainText(unskipped.title.en);
   await page.goto('/en/getting-started/');
   await expect(page.locator('.agenda .skip-mark:not([hidden])')).toHaveCount(SKIPPED.length);
   await expect(page.locator('.agenda .read-mark:not([hidden])')).toHaveCount(0);

@@ -23,6 +23,7 @@ const TEXT = {
     off: 'PMX2 ist stromlos.',
     noticed: 'PMX1 hat das Quorum: 2 von 3',
     build: 'Diesen Cluster aufbauen',
+    discard: 'Verwerfen und neu beginnen',
     built: 'Der neue Cluster läuft.',
     machines: 'Hosts',
     returns: /Ohne Eingriff ist VM 100 in .* auf PMX2 wieder erreichbar/,
@@ -35,6 +36,7 @@ const TEXT = {
     off: 'PMX2 has no power.',
     noticed: 'PMX1 has quorum: 2 of 3',
     build: 'Build this cluster',
+    discard: 'Discard and start again',
     built: 'The new cluster is running.',
     machines: 'Hosts',
   },
@@ -58,14 +60,20 @@ async function openSandbox(page: Page, address: string): Promise<Locator> {
   return describeCluster(page);
 }
 
-/** Builds another cluster by keyboard. */
-async function build(page: Page, lang: 'de' | 'en', choose: (form: Locator) => Promise<void>): Promise<void> {
+/** Builds another cluster by keyboard. With `hasWork`, the page asks first. */
+async function build(
+  page: Page,
+  lang: 'de' | 'en',
+  choose: (form: Locator) => Promise<void>,
+  hasWork = false,
+): Promise<void> {
   const text = TEXT[lang];
   const form = page.locator('.begin');
   const summary = form.locator('summary');
   if ((await form.getAttribute('open')) === null) await summary.press('Enter');
   await choose(form);
   await form.getByRole('button', { name: text.build }).press('Enter');
+  if (hasWork) await page.getByRole('button', { name: text.discard }).press('Enter');
   await expect(form.getByRole('status')).toHaveText(text.built);
 }
 
@@ -136,6 +144,10 @@ test('the web interface, the timeline, a link and a reload all have the chosen c
   await expect(page.locator('.begin').getByLabel('Nodes')).toHaveValue('3');
   const link = await copyLink(panel);
   await chooseInMenu(panel, 'Zurücksetzen');
+  await page.getByRole('dialog').getByRole('button', { name: 'Abbrechen' }).click();
+  await expect(panel).toContainText(fault);
+  await chooseInMenu(panel, 'Zurücksetzen');
+  await page.getByRole('button', { name: text.discard }).click();
   await expect(panel).not.toContainText(fault);
   await page.reload();
   await expect(nodeIn(await describeCluster(page), 'PMX3')).toBeVisible();
@@ -170,7 +182,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
 
     const guide = panel.locator('[data-for-cluster]:visible');
     await expect(guide).toHaveAttribute('data-for-cluster', 'page');
-    await build(page, lang, (form) => form.getByLabel('Nodes').selectOption('3').then());
+    await build(page, lang, (form) => form.getByLabel('Nodes').selectOption('3').then(), true);
     await expect(nodeIn(panel, 'PMX3')).toBeVisible();
     await expect(guide).toHaveAttribute('data-for-cluster', 'other');
     await expectMachines(page, lang, ['PMX1', 'PMX2', 'PMX3']);

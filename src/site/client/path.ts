@@ -55,6 +55,8 @@ export function initPaths(): void {
         else item.removeAttribute('aria-current');
       }
       drawFolds();
+      const isPlaced = recordStore.get('placement', 'result') !== undefined;
+      document.querySelector('[data-offers-placement]')?.toggleAttribute('hidden', isPlaced);
       const done = solvedDrills(record);
       const count = fillPlaceholders(counts[finished.drills ? 'finished' : 'open'], {
         done,

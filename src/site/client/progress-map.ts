@@ -10,16 +10,20 @@ export function initCompletionDisplay(): void {
   const outline: CoreOutline & { readonly deeper: readonly string[] } = JSON.parse(data);
   const draw = (): void => {
     const { record } = recordStore;
-    const { lessons, isQuizPassed, minutesLeft } = coreProgress(record, outline);
+    const { lessons, skipped, isQuizPassed, minutesLeft } = coreProgress(record, outline);
     const more = countIn(record, 'lessons', outline.deeper);
     const passed = lessons.done === lessons.total ? 'finished' : 'passed';
     const open = minutesLeft > 0 && lessons.done < lessons.total ? 'open' : 'retry';
-    const state = isQuizPassed ? passed : lessons.done + more.done > 0 ? open : 'new';
+    const state = isQuizPassed ? passed : lessons.done + more.done + skipped > 0 ? open : 'new';
     for (const line of document.querySelectorAll<HTMLElement>('[data-core]')) {
       const templates: Readonly<Record<string, string>> = JSON.parse(line.dataset.core ?? '');
-      const result = fillPlaceholders(templates[state] ?? '', { ...lessons, minutesLeft });
-      const text =
-        more.done > 0 ? `${result} ${fillPlaceholders(templates.more ?? '', { ...more })}` : result;
+      const text = [
+        fillPlaceholders(templates[state] ?? '', { ...lessons, minutesLeft }),
+        skipped > 0 && fillPlaceholders(templates.skipped ?? '', { skipped }),
+        more.done > 0 && fillPlaceholders(templates.more ?? '', { ...more }),
+      ]
+        .filter(Boolean)
+        .join(' ');
       if (line.textContent !== text) line.textContent = text;
       line.style.setProperty('--completion', `${(lessons.done * 100) / lessons.total}%`);
     }

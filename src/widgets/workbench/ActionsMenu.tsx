@@ -1,11 +1,9 @@
 /** The workbench toolbar's menu of less common actions, such as Reset and copying a link. */
 import { Ellipsis } from 'lucide-preact';
-import { useState } from 'preact/hooks';
 import { Button, LinkButton } from '../ui/controls/Button.tsx';
 import { CopyButton } from '../ui/frame/CopyButton.tsx';
 import { frameTexts } from '../ui/frame/frame-texts.ts';
 import { Menu } from '../ui/frame/Menu.tsx';
-import { useModule } from '../ui/frame/useModule.ts';
 import { resetTabs } from './browser.ts';
 import type { WorkbenchProps } from './props.ts';
 import { ReleaseChoice } from './scene/ReleaseChoice.tsx';
@@ -14,6 +12,7 @@ import type { TerminalController } from './terminal/terminal-controller.ts';
 import type { ScreenChoice } from './terminal/useScreenChoice.ts';
 import { workbenchTexts } from './texts.ts';
 import type { Panes } from './usePanes.ts';
+import { useResetConfirmation } from './useResetConfirmation.tsx';
 
 interface Props extends WorkbenchProps {
   readonly terminals: TerminalController;
@@ -41,8 +40,7 @@ export function ActionsMenu(props: Props) {
     props;
   const text = workbenchTexts(lang);
   const frameText = frameTexts(lang);
-  const [isConfirming, setConfirming] = useState(false);
-  const Confirm = useModule(() => import('../ui/controls/Confirm.tsx'), isConfirming)?.Confirm;
+  const { ask, dialog } = useResetConfirmation(lang, scene);
   const reset = () => {
     if (onReset) onReset();
     else void scene.reset();
@@ -50,24 +48,21 @@ export function ActionsMenu(props: Props) {
     resetTabs(scene);
   };
   const chooseReset = (close: () => void): void => {
-    if (confirmReset && scene.canUndo.peek()) setConfirming(true);
-    else reset();
+    // While a script plays, the inputs are not the viewer's.
+    if (props.isScripted) reset();
+    else ask(reset, confirmReset);
     close();
   };
   const toggleDescription = (close: () => void): void => {
     props.panes.toggleDescription();
     close();
   };
-  const onAnswer = (isConfirmed: boolean): void => {
-    setConfirming(false);
-    if (isConfirmed) reset();
-  };
   return (
     <>
       <Menu class="wb-menu" name={text('menu')} label={<Ellipsis />}>
         {(close) => (
           <>
-            {typeof menu === 'function' ? menu(close) : menu}
+            {typeof menu === 'function' ? menu(close, ask) : menu}
             {isFinal ? null : (
               <Button onClick={() => chooseReset(close)}>{confirmReset?.action ?? text('reset')}</Button>
             )}
@@ -92,14 +87,12 @@ export function ActionsMenu(props: Props) {
               link={isFinal ? undefined : (link ?? (() => location.href))}
               onScreenChange={close}
             />
-            {canBeOlder ? <ReleaseChoice lang={lang} scene={scene} /> : null}
+            {canBeOlder ? <ReleaseChoice lang={lang} scene={scene} ask={ask} /> : null}
             {props.isGuided ? <LanguageLinks /> : null}
           </>
         )}
       </Menu>
-      {Confirm && confirmReset && isConfirming ? (
-        <Confirm {...confirmReset} text={(key) => text(`confirm.${key}`)} onAnswer={onAnswer} />
-      ) : null}
+      {dialog}
     </>
   );
 }

@@ -5,6 +5,7 @@ import type { Lang } from '../../i18n/language.ts';
 import type { ClusterView, Conceal } from './picture/view.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import type { Phase } from './timeline/phases.ts';
+import type { AskBeforeReset, ResetTexts } from './useResetConfirmation.tsx';
 
 export type PictureView = 'cluster' | 'pool';
 /** The view that a workbench shows: the cluster picture, the ZFS pool, or (`web`) the first node's web interface. */
@@ -75,14 +76,14 @@ export interface WorkbenchProps {
   /** Handles the menu's Reset entry. By default, the scene is reset. */
   readonly onReset?: () => void;
   /**
-   * Texts of the confirmation dialog shown when a reset would lose work. `action` is also the label of the menu
-   * entry.
+   * Replaces the usual texts of the dialog that asks before a reset discards work. `action` is also the label of the
+   * menu entry.
    */
-  readonly confirmReset?: Readonly<Record<'title' | 'warning' | 'action', string>> | undefined;
+  readonly confirmReset?: ResetTexts | undefined;
   /** Adds a close button. */
   readonly onClose?: () => void;
   /** Additional menu entries. */
-  readonly menu?: ComponentChildren | ((close: () => void) => ComponentChildren);
+  readonly menu?: ComponentChildren | ((close: () => void, ask: AskBeforeReset) => ComponentChildren);
   /** Set if the caller runs the clock while typed commands execute. The workbench then does not do so itself. */
   readonly ownsClock?: boolean;
   /** Set if a script runs the clock. Hides the play and undo buttons. */

@@ -8,7 +8,7 @@ import type { HelpKind } from '../../course/record/help.ts';
 import { isSameStart } from '../../course/start/start.ts';
 import { linkWith, onAddressChange, partInAddress } from '../ui/frame/address.ts';
 import type { Fields } from '../ui/frame/fragment.ts';
-import { pageWork, savePart } from '../ui/frame/saved-part.ts';
+import { pageWork, savedFields, savePart } from '../ui/frame/saved-part.ts';
 import { Ownership, type SavedWork } from '../ui/record/ownership.ts';
 import { Autosave, type SaveReason } from './scene/autosave.ts';
 import {
@@ -39,7 +39,8 @@ export interface ExerciseOptions extends SceneLinkOptions {
    * Where the run is saved:
    * - undefined: nowhere; the run opens from the URL.
    * - `page`: with the page, for the next visit.
-   * - `own`: like `page`, but work continued from a link replaces the learner's own saved work.
+   * - `own`: like `page`, but work continued from a link replaces the learner's own saved work, once it has
+   *   come as far.
    * - an `AttemptStore`: in that store.
    */
   readonly store?: 'page' | 'own' | AttemptStore | undefined;
@@ -61,8 +62,10 @@ export interface ExerciseSession {
 function open({ store, ...link }: ExerciseOptions): Promise<void> {
   if (typeof store !== 'object') return loadSceneFromLink(link);
   const run = store.read()?.[RUN_FIELD];
-  return link.scene.wake(run === undefined ? undefined : () => link.scene.open(run, link.isFree));
+  return link.scene.wake(run === undefined ? undefined : () => link.scene.open(run, link.isFree, true));
 }
+
+const stepsIn = (fields: Fields | undefined): number => fields?.marks?.split('~').length ?? 0;
 
 function saveRun(
   { scene, name, store, fields = () => ({}) }: ExerciseOptions,
@@ -85,9 +88,10 @@ function saveRun(
   const run = hasChanges ? (reason === 'leaving' ? scene.save() : quickSave(scene)) : undefined;
   const saved = run === undefined ? undefined : { [RUN_FIELD]: run, ...extraFields };
   const isAction = reason === 'action';
+  const isOwn = isAction && store === 'own' && stepsIn(saved) >= stepsIn(savedFields(name));
   // If work opened from a link does not fit in the tab's storage, save it in the learner record instead, which
   // reports storage failures and can be exported.
-  if (!savePart(name, saved, isAction && store === 'own') && saved && isAction) savePart(name, saved, true);
+  if (!savePart(name, saved, isOwn) && saved && isAction) savePart(name, saved, true);
 }
 
 /**

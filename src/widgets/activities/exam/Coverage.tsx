@@ -1,7 +1,7 @@
 /** Says that the exam asks about all lessons and how many of them the learner has done, with a link to the first open one. */
 import { lessonsIn } from '../../../course/record/learning-path.ts';
+import { isUnread } from '../../../course/record/next-step.ts';
 import { countIn } from '../../../course/record/progress.ts';
-import { readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
@@ -12,18 +12,18 @@ export function Coverage({ lang, course }: { readonly lang: Lang; readonly cours
   const text = examTexts(lang);
   const { record } = useRecord();
   const lessons = course.path.parts.flatMap((part) => lessonsIn(course.path, part));
-  const open = lessons.filter(({ id }) => !readEntry(record, 'lessons', id));
+  const open = lessons.filter((lesson) => isUnread(record, course.path, lesson));
+  const { done, total } = countIn(
+    record,
+    'lessons',
+    lessons.map(({ id }) => id),
+  );
+  const skipped = total - done - open.length;
   const next = open.find(({ core }) => core) ?? open[0];
   return (
     <p class="exam-coverage">
-      <strong>{text('covers')}</strong>{' '}
-      {text('covered', {
-        ...countIn(
-          record,
-          'lessons',
-          lessons.map(({ id }) => id),
-        ),
-      })}{' '}
+      <strong>{text('covers')}</strong> {text('covered', { done, total })}{' '}
+      {skipped > 0 ? `${text('skippable', { count: skipped })} ` : ''}
       {next ? <a href={pagePath(lang, next.slug)}>{text('nextOpen', { title: next.label })}</a> : null}
     </p>
   );

@@ -79,7 +79,7 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
   });
   useEffect(() => saveReachedGoals(incident, scene, session.save), [scene]);
   // Save after every input. Waiting for the autosave would let the candidate undo an input by reloading quickly.
-  useEffect(() => onLearnerInput(scene, () => save(quickSave(scene))), [scene]);
+  useEffect(() => onLearnerInput(scene, () => scene.keptRun.peek() ?? save(quickSave(scene))), [scene]);
   useEffect(() => () => scene.setPace('paused'), [scene]);
 
   const isReady = scene.runs.value > 0;

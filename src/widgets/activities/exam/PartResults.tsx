@@ -1,4 +1,5 @@
 /** The result card of the practical exam's cluster build, with buttons to start, continue or repeat it. */
+import { useState } from 'preact/hooks';
 import { type Attempt, continuePractical, startPractical } from '../../../course/exam/attempt.ts';
 import { hasIncidents } from '../../../course/exam/incidents.ts';
 import {
@@ -11,6 +12,7 @@ import {
 import type { Lang } from '../../../i18n/language.ts';
 import { fillPlaceholders } from '../../../i18n/placeholders.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { changeAttempt, newSeed } from './actions.ts';
 import type { ExamCourseData } from './course.ts';
 import { RULES } from './Intro.tsx';
@@ -28,6 +30,7 @@ interface Props {
 /** Buttons to start, continue or repeat a build that is not passed yet or has unfinished tasks. */
 function NextSteps({ lang, attempt, isWrittenPassed }: Props) {
   const text = examTexts(lang);
+  const [isConfirming, setConfirming] = useState(false);
   const { run, result } = attempt.practical ?? {};
   const start = () => changeAttempt(attempt, (now) => startPractical(now, newSeed(), Date.now()));
   const resume = () => changeAttempt(attempt, (now) => continuePractical(now, Date.now()));
@@ -57,8 +60,20 @@ function NextSteps({ lang, attempt, isWrittenPassed }: Props) {
         <Button isPrimary={isWrittenPassed} onClick={resume}>
           {text('continuePractical')}
         </Button>
-        <Button onClick={start}>{text('restartPractical')}</Button>
+        <Button onClick={() => setConfirming(true)}>{text('restartPractical')}</Button>
       </p>
+      {isConfirming ? (
+        <Confirm
+          text={text}
+          title={text('restartTitle')}
+          warning={text('restartWarning')}
+          action={text('restartPractical')}
+          onAnswer={(isSure) => {
+            setConfirming(false);
+            if (isSure) start();
+          }}
+        />
+      ) : null}
     </>
   );
 }

@@ -10,6 +10,7 @@ import { INPUT_MODES, inputMode, suggestInputMode } from '../../workbench/input-
 import type { WorkbenchProps } from '../../workbench/props.ts';
 import { applyChosenRelease } from '../../workbench/scene/release.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
+import type { AskBeforeReset } from '../../workbench/useResetConfirmation.tsx';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import type { Guide } from './guide.ts';
 import type { LessonLink, StepLessons } from './guide-props.ts';
@@ -103,11 +104,18 @@ function Lab(props: LabProps) {
         warning: text('restart.warning'),
         action: text('restart'),
       }}
-      menu={(close: () => void) => (
+      menu={(close: () => void, ask: AskBeforeReset) => (
         <Button
           disabled={!guide?.step}
           onClick={() => {
-            guide?.resetStep();
+            const reset = () => guide?.resetStep();
+            if (guide?.inputs.length === 0) reset();
+            else
+              ask(reset, {
+                title: text('reset.title'),
+                warning: text('reset.warning'),
+                action: text('reset'),
+              });
             close();
           }}
         >

@@ -3,10 +3,12 @@
 import { useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { ContinueHere } from '../../ui/frame/ContinueHere.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
+import { workbenchTexts } from '../../workbench/texts.ts';
 import { Answered } from './Answered.tsx';
 import { ContinueButton, Credit } from './Credit.tsx';
 import type { GuideScreen, LessonLink } from './guide-props.ts';
@@ -39,6 +41,7 @@ function PaperLab({ name, ...props }: Props) {
     props.store,
   );
   const [revealed, setRevealed] = useState<object>();
+  const [isConfirming, setConfirming] = useState(false);
   if (ownership && ownership.state.value !== 'owner')
     return <ContinueHere lang={lang} ownership={ownership} id={name} />;
   const openIndex = Math.min(progress.result ?? progress.step, progress.step);
@@ -49,7 +52,9 @@ function PaperLab({ name, ...props }: Props) {
     countHelp('solutions');
     setRevealed(question);
   };
-  const startOver = (): void => {
+  const startOver = (isSure: boolean): void => {
+    setConfirming(false);
+    if (!isSure) return;
     setRevealed(undefined);
     restart();
   };
@@ -59,7 +64,7 @@ function PaperLab({ name, ...props }: Props) {
   };
   const solution = revealed === question ? undefined : { label: text('offer.answer'), give: revealAnswer };
   const restartButton = progress.step + progress.answered.length > 0 && (
-    <Button isQuiet class="lab-restart" onClick={startOver}>
+    <Button isQuiet class="lab-restart" onClick={() => setConfirming(true)}>
       {text('restart')}
     </Button>
   );
@@ -112,6 +117,15 @@ function PaperLab({ name, ...props }: Props) {
           after: steps[index]?.questions.map((one) => <Answered key={one.id} lang={lang} question={one} />),
         })}
       />
+      {isConfirming ? (
+        <Confirm
+          text={(key) => workbenchTexts(lang)(`confirm.${key}`)}
+          title={text('restart.title')}
+          warning={text('restart.warning')}
+          action={text('restart')}
+          onAnswer={startOver}
+        />
+      ) : null}
     </div>
   );
 }

@@ -16,7 +16,8 @@ import {
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { HelpKind } from '../../../course/record/help.ts';
-import { initialPart, pageWork, savePart } from '../../ui/frame/saved-part.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import { initialPart, pageWork, savedFields, savePart } from '../../ui/frame/saved-part.ts';
 import { Ownership } from '../../ui/record/ownership.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';
@@ -35,14 +36,29 @@ export interface PaperStore extends AttemptStore {
   report(event: LabEvent): void;
 }
 
-function courseStore(id: string, name: string, { steps }: PaperSteps): PaperStore {
+/** Counts the questions answered so far. An import compares this, because it does not know the order of the steps. */
+function solvedIn(fields: Fields, order: PaperSteps): number {
+  const { step, answered } = readProgress(fields, order);
+  return order.steps.slice(0, step).flatMap(({ questions }) => questions).length + answered.length;
+}
+
+function courseStore(id: string, name: string, order: PaperSteps): PaperStore {
+  const { steps } = order;
   return {
     ...pageWork(name, true),
     read() {
       const part = initialPart(name);
       return part.kind === 'fields' ? part.fields : undefined;
     },
-    write: (fields) => savePart(name, fields, true),
+    write(fields) {
+      const solved = solvedIn(fields, order);
+      // Work from a link stays in this tab until it has come as far as the learner's own.
+      savePart(
+        name,
+        { ...fields, solved: String(solved) },
+        solved >= solvedIn(savedFields(name) ?? {}, order),
+      );
+    },
     report: (event) => recordStore.update((record) => withLabEvent(record, { id, steps }, event, Date.now())),
   };
 }

@@ -2,10 +2,12 @@
  * Asks the learner to bet on the downtime and data loss after a power cut. The bet is saved in the learner record, so
  * that later simulations can show it too. A learner who measured both in the first hour sees those figures instead.
  */
+import { useState } from 'preact/hooks';
 import { readEntry } from '../../../course/record/record.ts';
 import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useModule } from '../../ui/frame/useModule.ts';
 import { WidgetFrame } from '../../ui/frame/WidgetFrame.tsx';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { BetForm } from './BetForm.tsx';
@@ -36,6 +38,8 @@ function Wager({ lang, id = 'wager', answers }: WagerProps) {
     reopen,
     forget,
   } = useBet(answers ? ['dual-node'] : architectures);
+  const [isConfirming, setConfirming] = useState(false);
+  const Confirm = useModule(() => import('../../ui/controls/Confirm.tsx'), isConfirming)?.Confirm;
   const measured = readEntry(useRecord().record, 'measurements', 'first-hour');
   if (answers && measured && !placed)
     return (
@@ -69,13 +73,25 @@ function Wager({ lang, id = 'wager', answers }: WagerProps) {
               submit={submit}
             />
           )}
+          {Confirm && isConfirming ? (
+            <Confirm
+              text={text}
+              title={text('deleteTitle')}
+              warning={text('deleteWarning')}
+              action={text('delete')}
+              onAnswer={(isSure) => {
+                setConfirming(false);
+                if (isSure) forget();
+              }}
+            />
+          ) : null}
           <noscript>
             <p>{text('noScript')}</p>
           </noscript>
         </>
       }
       summary={summaryText(lang, status, draft, betArchitectures)}
-      onReset={forget}
+      onReset={placed ? () => setConfirming(true) : forget}
     />
   );
 }

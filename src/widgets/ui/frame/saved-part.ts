@@ -46,8 +46,12 @@ function readFromSession(widget: string): SavedPart | undefined {
   return { address, part: readPart(parseFragment(fragment), widget) };
 }
 
+/** The work on this page's widget that the learner record holds. */
+export const savedFields = (widget: string): Fields | undefined =>
+  recordStore.get('runs', workId(location.pathname, widget));
+
 function readRecord(widget: string): SavedPart | undefined {
-  const fields = recordStore.get('runs', workId(location.pathname, widget));
+  const fields = savedFields(widget);
   return fields && { address: ABSENT_PART_JSON, part: { kind: 'fields', fields } };
 }
 

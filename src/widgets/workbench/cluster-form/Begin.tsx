@@ -14,8 +14,10 @@ import '../../ui/frame/frame.css';
 import type { Start } from '../../../course/start/start.ts';
 import type { Texts } from '../../../i18n/texts.ts';
 import { initialPart } from '../../ui/frame/saved-part.ts';
+import { loadSceneFromLink } from '../scene/linked-run.ts';
 import { openScene } from '../scene/page-scenes.ts';
 import { applyChosenRelease } from '../scene/release.ts';
+import { useResetConfirmation } from '../useResetConfirmation.tsx';
 import './begin.css';
 import { type Choices, canHaveGuests, choicesOf, normaliseChoices, startOf } from './start.ts';
 import { type BeginText, beginTexts } from './texts.ts';
@@ -125,15 +127,22 @@ function Begin({ lang, scene: name, scenario }: BeginProps) {
   }, [runCount]);
   useEffect(() => setIsHydrated(true), []);
 
-  const build = (origin: Start) => {
+  const { ask, dialog } = useResetConfirmation(lang, scene);
+  const begin = (origin: Start) => {
     setBuildStatus('building');
     // Building takes a moment, so let the status message render first.
     setTimeout(async () => {
-      await scene.wake();
       await scene.begin(origin);
       setDraft((now) => (now === draft ? undefined : now));
       setBuildStatus('built');
     });
+  };
+  const build = async (origin: Start) => {
+    // Whether there is work to lose is known only once the saved run has opened.
+    if (scene.status.peek() !== 'ready') setBuildStatus('building');
+    await loadSceneFromLink({ scene, name, isFree: true });
+    setBuildStatus(undefined);
+    ask(() => begin(origin));
   };
   const change = (part: Partial<Choices>) => setDraft(normaliseChoices({ ...start, ...part }));
   const fields = { text, start, change };
@@ -145,7 +154,7 @@ function Begin({ lang, scene: name, scenario }: BeginProps) {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          build(startOf(start));
+          void build(startOf(start));
         }}
       >
         <fieldset class="begin-fields" disabled={!isHydrated}>
@@ -167,6 +176,7 @@ function Begin({ lang, scene: name, scenario }: BeginProps) {
           {text('note')} <span role="status">{buildStatus ? text(buildStatus) : null}</span>
         </p>
       </form>
+      {dialog}
     </details>
   );
 }

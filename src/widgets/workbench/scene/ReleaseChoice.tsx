@@ -6,7 +6,14 @@ import type { ClusterScene } from './page-scenes.ts';
 import { chooseRelease } from './release.ts';
 import { sceneTexts } from './texts.ts';
 
-export function ReleaseChoice({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
+interface Props {
+  readonly lang: Lang;
+  readonly scene: ClusterScene;
+  /** Asks before the restart discards work. */
+  readonly ask: (restart: () => void) => void;
+}
+
+export function ReleaseChoice({ lang, scene, ask }: Props) {
   const text = sceneTexts(lang);
   const id = useId();
   // Subscribe to `runs`, because `scene.scenario` is not a signal.
@@ -19,9 +26,11 @@ export function ReleaseChoice({ lang, scene }: { readonly lang: Lang; readonly s
         class="input"
         id={id}
         value={chosen}
-        onChange={({ currentTarget: { value } }) => {
-          const release = RELEASES.find((one) => one === value);
-          if (release) chooseRelease(scene, release);
+        onChange={({ currentTarget: select }) => {
+          const release = RELEASES.find((one) => one === select.value);
+          // The field shows the release that runs, also if the learner cancels.
+          if (scene.hasWork) select.value = chosen;
+          if (release) ask(() => chooseRelease(scene, release));
         }}
       >
         {RELEASES.map((release) => (

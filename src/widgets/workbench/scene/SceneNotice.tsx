@@ -34,16 +34,20 @@ interface Props {
 
 export function SceneNotice({ lang, scene, canCancel = true }: Props) {
   const text = sceneTexts(lang);
-  const notice = scene.notice.value;
+  const keptRun = scene.keptRun.value;
+  const notice = scene.notice.value ?? keptRun;
+  const isKept = keptRun !== undefined && notice === keptRun;
   const progress = scene.progress.value;
   const isSlow = useIsSlow(progress !== undefined);
   const activity = text(scene.isReplaying ? 'replaying' : 'preparing');
+  const message = isKept ? `${noticeText(text, notice)} ${text('kept')}` : noticeText(text, notice);
   const dismiss = () => {
     scene.notice.value = undefined;
+    if (isKept) scene.keptRun.value = undefined;
   };
   return (
     <div class="scene-notice" role="status" data-kind={isSlow ? 'progress' : notice?.code}>
-      {isSlow || notice ? <p>{isSlow ? activity : noticeText(text, notice)}</p> : null}
+      {isSlow || notice ? <p>{isSlow ? activity : message}</p> : null}
       {isSlow ? <progress value={progress} aria-label={activity} aria-live="off" /> : null}
       {/* One button for both actions keeps the keyboard focus after a cancel. */}
       {(isSlow ? canCancel : notice && canRetry(notice)) ? (
@@ -53,7 +57,7 @@ export function SceneNotice({ lang, scene, canCancel = true }: Props) {
       ) : null}
       {notice && scene.status.value === 'ready' ? (
         <button type="button" class="button" onClick={dismiss}>
-          {text('dismiss')}
+          {text(isKept ? 'replace' : 'dismiss')}
         </button>
       ) : null}
     </div>

@@ -88,6 +88,7 @@ export class Autosave {
       // Schedule another save when a run has loaded, because `onTakeBack` reports a reset before its new run is
       // ready.
       scene.runs.subscribe(() => this.#schedule(DELAY_MS)),
+      scene.keptRun.subscribe(() => this.#schedule(DELAY_MS)),
       scene.pace.subscribe((pace) => pace === 'paused' && this.#schedule(DELAY_MS)),
     ];
     ownerships.get(scene)?.beforeHandOver.add(flush);

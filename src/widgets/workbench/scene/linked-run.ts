@@ -2,6 +2,7 @@
  * Opens the run of a scene (a page's simulated cluster) from the URL fragment or from saved work. A "part" is the
  * section of the fragment that belongs to one scene or widget.
  */
+import { partInAddress } from '../../ui/frame/address.ts';
 import type { Fields, PartReading } from '../../ui/frame/fragment.ts';
 import { initialPart } from '../../ui/frame/saved-part.ts';
 import type { ClusterScene } from './page-scenes.ts';
@@ -37,7 +38,8 @@ export function openLinkedRun(options: SceneLinkOptions, part: PresentPart): Pro
   if (!isForScene(options, part)) return Promise.resolve();
   const { scene, session = '', isFree } = options;
   const fields = part.kind === 'fields' ? part.fields : {};
-  if (fields[zfsSandboxFields.bench] === undefined) return scene.open(fields[RUN_FIELD] ?? '', isFree);
+  const isOwn = JSON.stringify(part) !== JSON.stringify(partInAddress(options.name));
+  if (fields[zfsSandboxFields.bench] === undefined) return scene.open(fields[RUN_FIELD] ?? '', isFree, isOwn);
   const read = decodeZfsSandboxStart(fields);
   return read.ok
     ? scene.begin(startWithZfsSandbox(scene.pageStart, session, read.start))

@@ -32,6 +32,14 @@ export type Notice =
   /** "Skip to next event" gave up after this much virtual time. */
   | { readonly code: 'nothing-happened'; readonly hours: number };
 
+/** Whether a saved run holds intact work that was not opened. Garbled text does not. */
+export function leavesWorkOut(notice: Notice | undefined): boolean {
+  if (notice?.code !== 'damaged') return notice?.code === 'partial';
+  return (
+    notice.problem.startsWith('limit-') || notice.problem === 'newer-format' || notice.problem === 'bad-start'
+  );
+}
+
 /** Returns the message of any thrown value. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);

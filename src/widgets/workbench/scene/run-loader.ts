@@ -24,6 +24,8 @@ export interface LoadedRun<W extends KernelWorld> {
   readonly origin: Start;
   /** The serialised run that this one was opened from, if any. */
   readonly source?: string;
+  /** Whether it was opened from the learner's saved work, which saving would replace. */
+  readonly isOwn?: boolean;
   readonly notice?: Notice;
   readonly shellWork?: ShellWork;
 }

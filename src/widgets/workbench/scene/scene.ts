@@ -2,7 +2,7 @@
  * A scene is a running simulation, shared by every widget on the page that names it. It starts, opens and saves runs.
  * A run consists of a Start (the cluster and its setup) and the inputs applied since.
  */
-import { batch, type ReadonlySignal } from '@preact/signals';
+import { batch, type ReadonlySignal, signal } from '@preact/signals';
 import { fingerprintOf } from '../../../course/base/fingerprint.ts';
 import { type Task, waitFor } from '../../../course/base/task.ts';
 import type { SavedRun } from '../../../course/run/saved-run.ts';
@@ -10,7 +10,7 @@ import { DEFAULT_SEED, isSameStart, type Start, scenarioName, toStart } from '..
 import type { KernelWorld } from '../../../simulator/kernel/types.ts';
 import type { ClockSpeed } from './clock-speed.ts';
 import { followRun, type ShownRun } from './follow-run.ts';
-import { type DamagedLink, messageOf, type Notice } from './notice.ts';
+import { type DamagedLink, leavesWorkOut, messageOf, type Notice } from './notice.ts';
 import { Playback } from './playback.ts';
 import { type LoadedRun, RunLoader } from './run-loader.ts';
 import type { SceneRuntime } from './runtime.ts';
@@ -44,6 +44,12 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
   readonly pageStart: Start;
   /** The progress of a running setup or replay, from 0 to 1; otherwise undefined. */
   readonly progress: ReadonlySignal<number | undefined>;
+
+  /**
+   * Why the learner's own saved run did not open in full. Nothing is saved until this is cleared, which they have to
+   * agree to.
+   */
+  readonly keptRun = signal<Notice | undefined>(undefined);
 
   readonly #load: SceneConfig<W>['load'];
   readonly #runner: TaskRunner;
@@ -91,12 +97,21 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
   }
 
   /**
-   * True if a saved run could not be opened in full and nothing has been entered since. Saving over it would lose
-   * work.
+   * True if a run could not be opened in full, and it is the `keptRun` or nothing has been entered since. Saving over it
+   * would lose work.
    */
   get isIncomplete(): boolean {
+    if (this.keptRun.peek()) return true;
     const code = this.current?.notice?.code;
     return (code === 'partial' || code === 'damaged') && this.mark().position === this.#loadedPosition;
+  }
+
+  /** Whether beginning again would discard inputs, including those after a rewind point or in the `keptRun`. */
+  get hasWork(): boolean {
+    if (!this.current) return false;
+    const { simulation, runtime } = this.current;
+    const hasInputs = simulation.journal.entries.some(({ input }) => !runtime.isHousekeeping(input));
+    return hasInputs || this.keptRun.peek() !== undefined;
   }
 
   /** The whole run, including the part after a rewind point; undefined while there is none. */
@@ -146,10 +161,13 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
 
   /**
    * Replays a saved run as far as possible. Resolves to false and sets a notice if none of it could be used. Unless
-   * `allowsAnyCluster` is set, the run must use the page's cluster.
+   * `allowsAnyCluster` is set, the run must use the page's cluster. `isOwn` marks the learner's saved work, as opposed
+   * to a link.
    */
-  async open(saved: string, allowsAnyCluster = false): Promise<boolean> {
-    await this.#replace((loader) => loader.open(saved, allowsAnyCluster));
+  async open(saved: string, allowsAnyCluster = false, isOwn = false): Promise<boolean> {
+    await this.#replace(function* (loader) {
+      return { ...(yield* loader.open(saved, allowsAnyCluster)), isOwn };
+    });
     return this.source === saved;
   }
 
@@ -241,6 +259,7 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
     this.#followed = undefined;
     batch(() => {
       this.adopt(run);
+      this.keptRun.value = run.isOwn && leavesWorkOut(run.notice) ? run.notice : undefined;
       this.#loadedPosition = run.simulation.position;
       if (followed && !run.notice) this.#catchUp(followed);
     });
