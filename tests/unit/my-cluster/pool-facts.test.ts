@@ -1,10 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { reportedBytes } from '../../../src/course/models/expansion/capacity.ts';
-import { withSetup } from '../../../src/course/models/expansion/game.ts';
+import { stepsOf } from '../../../src/course/models/expansion/commands.ts';
+import { replayGame, withSetup } from '../../../src/course/models/expansion/game.ts';
 import { startOf } from '../../../src/course/models/expansion/own-pool.ts';
+import { planScript } from '../../../src/course/models/expansion/plan-script.ts';
+import { withRealNames } from '../../../src/course/models/expansion/real-names.ts';
+import { wayOf } from '../../../src/course/models/expansion/ways.ts';
 import { readPools } from '../../../src/my-cluster/pasted-pools.ts';
 import { setupOfShown } from '../../../src/my-cluster/pool-text/setup.ts';
+import { zfsSandboxName } from '../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { zfsSizeText } from '../../../src/widgets/ui/text/zfs-size-text.ts';
+import { Console } from '../shell/programs/system/console.ts';
 import {
   datasetText,
   listText,
@@ -62,6 +68,31 @@ describe('space that a vdev has not claimed', () => {
     expect(setup.rack.map(terabytes)).toEqual(disks);
     expect(setup.facts.histories.map(({ claimedBytes }) => terabytes(claimedBytes))[0]).toBe(claimed);
     expect(listed(setup)).toBe('1.76T');
+  });
+
+  it.each([
+    ['claim', 'mirror sda sdb mirror sdc sdd'],
+    ['claim', 'raidz1 sda sdb sdc sdd'],
+    ['widen', 'raidz1 sda sdb sdc sdd'],
+    ['larger', 'raidz1 sda sdb sdc sdd'],
+  ])('gives the stated size when the commands to %s %s run in the simulator', (kind, vdevs) => {
+    const disks = [2e12, 4e12, 8e12].flatMap((size) => Array(4).fill(size));
+    const shell = new Console(zfsSandboxName('pair', { version: '2.4', disks: [...disks, 4e12] }));
+    const swaps = ['sda sde', 'sdb sdf', 'sdc sdg', 'sdd sdh'].map((pair) => `zpool replace -w vm ${pair}`);
+    expect(shell.run('PMX1', [`zpool create -o ashift=12 vm ${vdevs}`, ...swaps]).text).toBe('');
+    const [{ setup, names }] = readPools(shell.run('PMX1', 'zpool status vm; zpool list -v vm').text);
+    const way = wayOf({ level: 'free', version: '2.4', setup, moves: [] }, kind);
+    const bought = kind === 'widen' ? ['sdm'] : ['sdi', 'sdj', 'sdk', 'sdl'];
+    const steps = way.plan?.answer.steps ?? way.attempts.flatMap(stepsOf);
+    for (const line of planScript({ pool: 'tank', version: '2.4' }, steps)) {
+      const command = withRealNames(line.replace(' &&', ''), {
+        ...names,
+        disks: [...names.disks, ...bought],
+      });
+      expect(shell.run('PMX1', command).text).toBe('');
+    }
+    const [used, available] = shell.run('PMX1', 'zfs list -Hp -o used,avail vm').text.split('\t').map(Number);
+    expect(reportedBytes(replayGame(way.next).pool.vdevs) / (used + available)).toBeCloseTo(1, 2);
   });
 
   it('is found on a single disk, whose SIZE is that of the device', () => {

@@ -37,10 +37,16 @@ export function changeOf(game: Game, moves: readonly Move[], bought: readonly nu
   return { next, bought, attempts: [...history.slice(accepted.length), ...refused] };
 }
 
-/** The usable space that these moves add. */
+/** The usable space that these moves add. New disks get no credit for space that the old ones already had. */
 export function gainOf(attempts: readonly Attempt[]): number {
   const [first, last] = [attempts[0], attempts.at(-1)?.result];
-  return first && last?.ok ? usableBytes(last.pool.vdevs) - usableBytes(first.before.vdevs) : 0;
+  if (!first || !last?.ok) return 0;
+  const { vdevs } = last.pool;
+  const before = first.before.vdevs.map((vdev) => {
+    const isClaimed = first.move.verb !== 'online' && !vdevs.find(({ id }) => id === vdev.id)?.claimedBytes;
+    return isClaimed ? { ...vdev, claimedBytes: undefined } : vdev;
+  });
+  return usableBytes(vdevs) - usableBytes(before);
 }
 
 /** The planner's task of turning the game's current pool into the wanted one. */

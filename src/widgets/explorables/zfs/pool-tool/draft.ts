@@ -59,7 +59,7 @@ export function incomingDisksOf(move: Move | undefined): readonly string[] {
 }
 
 export function outgoingDisksOf(move: Move | undefined, vdevs: readonly PoolVdev[]): readonly string[] {
-  if (!move || move.verb === 'add' || move.verb === 'attach') return [];
+  if (!move || move.verb === 'add' || move.verb === 'attach' || move.verb === 'online') return [];
   return vdevs.find((vdev) => vdevName(vdev) === move.target)?.disks.map(({ name }) => name) ?? [move.target];
 }
 

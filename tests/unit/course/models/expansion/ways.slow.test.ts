@@ -143,7 +143,11 @@ it('gives the stated space, fault tolerance and way back for every way, also aft
     { numRuns: 60 },
   );
   const wanted = [
-    ...WAY_KINDS.flatMap((kind) => [`${kind} 2.4`, ...(kind === 'widen' ? [] : [`${kind} 2.1`])]),
+    // Only a pasted pool has space to claim, which `pool-facts.test.ts` plays.
+    ...WAY_KINDS.filter((kind) => kind !== 'claim').flatMap((kind) => [
+      `${kind} 2.4`,
+      ...(kind === 'widen' ? [] : [`${kind} 2.1`]),
+    ]),
     ...['mirror', 'raidz', 'draid'].flatMap((type) => [`add ${type}`, `larger ${type}`]),
   ];
   expect(wanted.filter((one) => !seen.has(one))).toEqual([]);

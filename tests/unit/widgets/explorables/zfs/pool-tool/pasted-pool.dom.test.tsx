@@ -60,6 +60,7 @@ it('offers the space that is already there first, and keeps that through a reloa
   expect(textOf('.pool-facts dd')).toMatch(/^1\.93 TB/);
   expect(textOf('.pool-way')).toMatch(/^Use the space that is already there \+5\.9 TB Costs nothing/);
   press(/^Use the space/);
+  expect(textOf('.pool-board')).not.toContain('leaves');
   press('Go on from here');
   open(location.hash);
   expect(textOf('.pool-facts dd')).toMatch(/^7\.\d+ TB/);
@@ -73,6 +74,7 @@ it('counts unclaimed space only for a way whose commands claim it', async () => 
   press(/^Add a second mirror/);
   expect(textOf('.pool-facts dd')).toMatch(/^1\.93 → 9\.\d+ TB/);
   press(/^Swap in larger/);
+  expect(textOf('.pool-way')).toContain('Swap in larger disks +8 TB Buy 2 × 16 TB');
   expect(commands()).toMatch(/zpool online -e vm NEW2$/);
 });
 
