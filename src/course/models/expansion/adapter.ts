@@ -4,17 +4,19 @@ import { isEssential } from '../pool-design/purpose.ts';
 import { type Game, replayGame } from './game.ts';
 import { MAX_DISKS, setupOf } from './own-pool.ts';
 import { isWidened } from './pool.ts';
+import { LAYOUT_ONLY } from './pool-facts.ts';
 
 export const gameAdapter: PoolAdapter<Game> = {
   maxDisks: MAX_DISKS,
-  fromPool({ rack, vdevs, ashift, used, version }) {
-    const setup = { rack, vdevs, ashift, used };
+  fromPool({ rack, vdevs, ashift, used, usage, version }) {
+    const setup = { rack, vdevs, ashift, used, ...(usage && { facts: { ...LAYOUT_ONLY, usage } }) };
     return sizeProblem(setup, MAX_DISKS) ?? { level: 'free', setup, version, moves: [] };
   },
   toPool(game) {
     const { pool, conditions } = replayGame(game);
     const setup = setupOf(pool, conditions.usedBytes);
     const isPartial = pool.vdevs.some((vdev) => isEssential(vdev) && vdev.ashift !== setup.ashift);
-    return { ...setup, version: game.version, isPartial, isWidened: pool.vdevs.some(isWidened) };
+    const usage = conditions.facts && { usage: conditions.facts.usage };
+    return { ...setup, ...usage, version: game.version, isPartial, isWidened: pool.vdevs.some(isWidened) };
   },
 };

@@ -29,5 +29,6 @@ export const builderAdapter: PoolAdapter<Design> = {
     ashift: design.ashift,
     version: design.version,
     used: received?.used ?? SAMPLE_USED,
+    ...(received?.usage && { usage: received.usage }),
   }),
 };

@@ -2,6 +2,7 @@
 
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
+import type { Source } from '../expansion/pool-facts.ts';
 import { isData } from './purpose.ts';
 import type { PoolSetup } from './setup.ts';
 
@@ -11,6 +12,8 @@ export interface SharedPool extends PoolSetup {
   readonly isPartial?: boolean;
   /** The source pool has a widened RAIDZ, which holds less than one created at that width. */
   readonly isWidened?: boolean;
+  /** Set if the pool was pasted: the source of `used`. */
+  readonly usage?: Source;
   /** The source is a real pool from which its node may boot. */
   readonly mayBoot?: boolean;
 }

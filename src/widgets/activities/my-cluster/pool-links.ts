@@ -36,5 +36,6 @@ export function poolToolFields(pool: Pool, diskGb: number): Fields {
   const names = dataVdevs(pool).flatMap((vdev) => vdev.disks.map(({ name }) => name));
   const mayBoot = pool.isRoot || isBootPool({ pool: pool.name, disks: names, vdevs: [] }, [...names.keys()]);
   const used = String(Math.min(MAX_USED, pool.usedPercent ?? 50));
-  return { zfs: '2.4', disks, vdevs, ashift: '12', used, ...(mayBoot && { boot: 'yes' }) };
+  const usage = pool.usedPercent === undefined ? 'assumed' : 'derived';
+  return { zfs: '2.4', disks, vdevs, ashift: '12', used, usage, ...(mayBoot && { boot: 'yes' }) };
 }

@@ -1,4 +1,5 @@
 /** The key in the URL fragment under which the pool tools pass a pool to each other. */
+import { SOURCES } from '#course/models/expansion/pool-facts.ts';
 import { ashiftRange, versions } from '#course/models/pool-design/design.ts';
 import type { PoolAdapter, SharedPool } from '#course/models/pool-design/handover.ts';
 import { readRack, readVdevs, writeRack, writeVdevs } from '#course/models/pool-design/notation.ts';
@@ -16,6 +17,7 @@ export function encodePool({ version, rack, vdevs, ashift, used, ...flags }: Sha
     vdevs: writeVdevs(vdevs),
     ashift: String(ashift),
     used: String(used),
+    ...(flags.usage && { usage: flags.usage }),
     ...(flags.isPartial && { partial: 'yes' }),
     ...(flags.isWidened && { widened: 'yes' }),
     ...(flags.mayBoot && { boot: 'yes' }),
@@ -28,6 +30,7 @@ export function decodePool(fields: Fields): SharedPool | undefined {
   const vdevs = rack && readVdevs(fields.vdevs ?? '', rack);
   const ashift = whole(ashiftRange.minimum, ashiftRange.maximum).read(fields.ashift ?? '');
   const used = whole(0, MAX_USED).read(fields.used ?? '');
+  const usage = oneOf(SOURCES).read(fields.usage ?? '');
   if (hasWrongChecksum(fields) || !version || !rack || !vdevs || !ashift || used === null) return undefined;
   return {
     version,
@@ -35,6 +38,7 @@ export function decodePool(fields: Fields): SharedPool | undefined {
     vdevs,
     ashift,
     used,
+    ...(usage && { usage }),
     isPartial: fields.partial === 'yes',
     isWidened: fields.widened === 'yes',
     ...(fields.boot === 'yes' && { mayBoot: true }),

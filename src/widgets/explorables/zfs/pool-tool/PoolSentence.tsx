@@ -1,6 +1,7 @@
 /** The reader's pool in one sentence. A common pool is edited right there, and any other in the form below it. */
 import type { JSX } from 'preact';
 import { sizesAround } from '#course/models/expansion/disk-sizes.ts';
+import { withSetup } from '#course/models/expansion/game.ts';
 import { POOL } from '#course/models/expansion/levels.ts';
 import { setupOf } from '#course/models/expansion/own-pool.ts';
 import {
@@ -22,7 +23,12 @@ function Fields({ tool, pool }: { readonly tool: ToolWithExtras; readonly pool: 
   const { lang, linked } = tool;
   const [text, label] = [toolTexts(lang), setupTexts(lang)];
   const edit = (changes: Partial<SimplePool>): void => {
-    const setup = { ...linked.settings.setup, ...disksOfSimple({ ...pool, ...changes }), ashifts: undefined };
+    const edited = {
+      ...linked.settings.setup,
+      ...disksOfSimple({ ...pool, ...changes }),
+      ashifts: undefined,
+    };
+    const { setup } = withSetup(linked.settings, edited);
     linked.update({ setup, moves: [], marks: undefined, size: undefined, wanted: undefined });
   };
   return (
@@ -68,7 +74,7 @@ export function PoolSentence({ tool, isFormOpen, onPanel }: Props): JSX.Element 
   const { setup, names } = linked.settings;
   const { pool, conditions, accepted } = scene.position;
   const text = toolTexts(lang);
-  const simple = accepted.length === 0 && !names && !setup.facts ? simplePoolOf(setup) : undefined;
+  const simple = accepted.length === 0 && !names ? simplePoolOf(setup) : undefined;
   const notes = accepted.length === 0 ? poolNotes(lang, setup) : [];
   const formId = `${linked.id}-form`;
   return (
