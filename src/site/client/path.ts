@@ -43,6 +43,8 @@ export function initPaths(): void {
     const { path, counts }: PathData = JSON.parse(nav.dataset.path ?? '');
     const drills = nav.querySelector('[data-stop=drills] p');
     const noDrills = drills?.textContent ?? '';
+    const placement = document.querySelector<HTMLElement>('[data-when-placed]');
+    const offer = placement?.textContent ?? '';
     const draw = (): void => {
       const { record } = recordStore;
       const finished = finishedStops(record, path);
@@ -56,7 +58,7 @@ export function initPaths(): void {
       }
       drawFolds();
       const isPlaced = recordStore.get('placement', 'result') !== undefined;
-      document.querySelector('[data-offers-placement]')?.toggleAttribute('hidden', isPlaced);
+      if (placement) placement.textContent = isPlaced ? (placement.dataset.whenPlaced ?? '') : offer;
       const done = solvedDrills(record);
       const count = fillPlaceholders(counts[finished.drills ? 'finished' : 'open'], {
         done,
