@@ -14,7 +14,7 @@ import {
   questionOfCheck,
 } from './outline.ts';
 import type { Answers } from './questions.ts';
-import { guideState } from './state.ts';
+import { type GuideState, guideState } from './state.ts';
 import { isSame, namesAbout, type Subject, subjectIn } from './subject.ts';
 
 /** Entries that have not been used for longer probably belong to another incident. */
@@ -128,8 +128,14 @@ function entriesFor(page: IncidentPage, available: Entries, now: number): Record
   return Object.fromEntries(Object.entries(entries).filter(([, { value }]) => value));
 }
 
-function staleSafeguards(page: IncidentPage, entries: Entries, inUse: Entries, now: number): string[] {
-  const { parts } = guideState(page, valuesOf(entries));
+type Progress = Pick<GuideState, 'parts'> & Pick<View, 'entries'>;
+
+function staleSafeguards(
+  page: IncidentPage,
+  { parts, entries }: Progress,
+  inUse: Entries,
+  now: number,
+): string[] {
   // A step of another guide may have changed the cluster.
   const ticksElsewhere = Object.entries(inUse).flatMap(([key, { value, from, at }]) =>
     key.includes('/step:') && value && from !== page.id ? at : [],
@@ -145,10 +151,11 @@ function staleSafeguards(page: IncidentPage, entries: Entries, inUse: Entries, n
 export function viewOf(page: IncidentPage, stored: Entries, now: number): View {
   const inUse = entriesInUse(page, stored, now);
   const entries = entriesFor(page, inUse, now);
-  const reopened = itemsOf(page)
-    .map(({ key }) => key)
-    .filter((key) => inUse[storageKey(page, key)]?.value && !entries[key]);
-  const askedAgain = staleSafeguards(page, entries, inUse, now);
+  const { parts } = guideState(page, valuesOf(entries));
+  const reopened = [...parts.keys()].filter(
+    (key) => parts.get(key) === 'open' && inUse[storageKey(page, key)]?.value && !entries[key],
+  );
+  const askedAgain = staleSafeguards(page, { parts, entries }, inUse, now);
   for (const key of askedAgain) delete entries[key];
   const setAside = Object.entries(entriesFor(page, stored, now)).filter(
     ([key, entry]) => entry === stored[storageKey(page, key)] && !inUse[storageKey(page, key)],
