@@ -56,6 +56,7 @@ describe('a reader who comes from "A node is down"', { timeout: 60_000 }, () => 
     const carried = {
       'check:running-node-quorum': 'pass',
       'qdevice-back': 'no',
+      'check:missing-node-answer': 'pass',
     };
     const variant = { ...guide.variants.find((one) => one.id === id), follow: [], carried };
     expect(runVariant(guide, variant, runContext())).toMatchObject({ stoppedBy: stop, problems: [] });
