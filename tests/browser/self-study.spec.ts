@@ -108,7 +108,6 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await expectRefusal(page, file.subarray(0, -20), 'incomplete or damaged');
   await expectRefusal(page, Buffer.from('{"name":"other"}'), 'not an export');
   await expectRefusal(page, Buffer.from('{"format":"quorate-hand-in","version":1}'), 'is a hand-in');
-  await expectRefusal(page, Buffer.alloc(5_000_001, ' '), 'larger than');
   await expect(page.locator('a[data-next-step]')).toContainText('Start the tour');
 
   await page.goto(unsolved.replace('step:create', 'step:9'));

@@ -10,6 +10,10 @@ it('imports the export of a full storage', async () => {
   expect(readEntry(record, 'runs', 'a').name).toHaveLength(name.length);
 });
 
+it('refuses a file that is far larger than any export, without reading it', async () => {
+  expect(await readImport([{ size: 100_000_001 }])).toEqual({ code: 'oversized', isError: true });
+});
+
 it('"Delete all" removes the entries and plans of the guides, and keeps preferences and decks', () => {
   const work = ['quorate-incident', 'quorate-guide-plan /how-to/a/', 'quorate-plan /how-to/b/'];
   const kept = ['quorate-release', 'quorate.presenter.decks'];
