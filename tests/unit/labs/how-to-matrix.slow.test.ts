@@ -43,7 +43,7 @@ describe('without its safeguard', () => {
     ['clear-ha-error', 'protected-guest', 'if refused', /Timed out/],
     ['after-failover', 'earlier-rescue', 'if taken', /@unreplicated/],
     ['grow-pool', 'zfs-root', 'stop boot-pool', /Harm 'no-boot-loader'/],
-    ['replace-data-disk', 'zfs-root', 'stop partition', /Harm 'no-boot-loader'/],
+    ['replace-data-disk', 'zfs-root', 'stop partition', /The field 'old' refuses .*-part3/],
     ['remove-dead-node', 'two-of-three', 'if blocked', /Harm 'fewer-votes'/],
     ['remove-dead-node', 'qdevice-dead', 'play stop-ha', /Harm 'fenced'/],
     [
