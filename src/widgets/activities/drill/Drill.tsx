@@ -7,13 +7,14 @@ import { type DrillCase, parseCase } from '../../../course/drill/case-number.ts'
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { recordStore } from '../../ui/record/store.ts';
-import { DRILL_PART } from './cases.ts';
+import { casePath, DRILL_PART, endangeredCase } from './cases.ts';
 import type { LessonLinks } from './FurtherReading.tsx';
 import { drillTexts } from './texts.ts';
 
@@ -27,7 +28,11 @@ type State =
   | 'loading'
   | 'noCase'
   | 'unknownCase'
-  | { readonly drillCase: DrillCase; readonly incident: Incident };
+  | {
+      readonly drillCase: DrillCase;
+      readonly incident: Incident;
+      readonly endangered: DrillCase | undefined;
+    };
 
 // Import these lazily. Static imports would move the simulator into the chunk that every cluster picture needs.
 const loadView = () => import('./DrillView.tsx');
@@ -52,7 +57,11 @@ function useIncident({ lang, tickets }: Props): State {
     let isCurrent = true;
     void importWithRetry(loadIncidents)
       .then(({ loadIncidentForAttempt }) => loadIncidentForAttempt(drillCase, lang, recordStore.record))
-      .then((incident) => isCurrent && setState({ drillCase, incident }));
+      .then(
+        (incident) =>
+          isCurrent &&
+          setState({ drillCase, incident, endangered: endangeredCase(recordStore.record, drillCase) }),
+      );
     return () => {
       isCurrent = false;
     };
@@ -65,8 +74,31 @@ function Drill(props: Props) {
   const text = drillTexts(lang);
   const state = useIncident(props);
   const view = useModule(loadView, true);
-  if (typeof state !== 'string' && view)
-    return <view.DrillView key={state.drillCase.number} lang={lang} lessons={lessons} {...state} />;
+  const [confirmed, setConfirmed] = useState<DrillCase>();
+  if (typeof state !== 'string' && view) {
+    const { drillCase, incident, endangered } = state;
+    if (!endangered || confirmed === drillCase)
+      return (
+        <view.DrillView
+          key={drillCase.number}
+          lang={lang}
+          lessons={lessons}
+          drillCase={drillCase}
+          incident={incident}
+        />
+      );
+    return (
+      <div>
+        <p role="status">{text('unfinished', { number: String(endangered.number) })}</p>
+        <div class="button-row">
+          <a class="button button-primary" href={casePath(lang, endangered.number)}>
+            {text('unfinished.continue')}
+          </a>
+          <Button onClick={() => setConfirmed(drillCase)}>{text('unfinished.replace')}</Button>
+        </div>
+      </div>
+    );
+  }
   return (
     <p role="status">
       {text(typeof state === 'string' ? state : 'loading')}{' '}

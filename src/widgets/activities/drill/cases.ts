@@ -23,6 +23,18 @@ export function unfinishedCase(record: LearnerRecord, ticket: TicketEntry): Dril
   return parseCase([ticket], attempt?.case ?? '');
 }
 
+/**
+ * Returns the unfinished case that work on this one could replace, because a drill keeps one attempt. It looks at the
+ * whole ticket, so that the answer does not reveal whether two cases have the same cause.
+ */
+export function endangeredCase(
+  record: LearnerRecord,
+  { ticket, drillId, number }: DrillCase,
+): DrillCase | undefined {
+  const isStored = readEntry(record, 'runs', attemptKey(drillId))?.case === String(number);
+  return isStored ? undefined : unfinishedCase(record, ticket);
+}
+
 /** Picks a random case number. Prefers drills that the learner has never finished, then those not yet solved. */
 export function drawCase(record: LearnerRecord, tickets: readonly TicketEntry[]): number {
   const drillIds = tickets.flatMap(({ drills }) => drills);

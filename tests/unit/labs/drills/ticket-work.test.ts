@@ -1,9 +1,9 @@
 /** An attempt, and the help taken for it, survive in the learner record. */
 import { describe, expect, it } from 'vitest';
-import { parseCase } from '../../../../src/course/drill/case-number.ts';
+import { caseNumberOf, parseCase } from '../../../../src/course/drill/case-number.ts';
 import { helpVerdict } from '../../../../src/course/record/help.ts';
 import { solvedDrills } from '../../../../src/course/record/learning-path.ts';
-import { drawCase, unfinishedCase } from '../../../../src/widgets/activities/drill/cases.ts';
+import { drawCase, endangeredCase, unfinishedCase } from '../../../../src/widgets/activities/drill/cases.ts';
 import { courseTicketStore, TicketWork } from '../../../../src/widgets/activities/drill/ticket-work.ts';
 import { RecordStore } from '../../../../src/widgets/ui/record/store.ts';
 import { openScene } from '../../../../src/widgets/workbench/scene/page-scenes.ts';
@@ -74,6 +74,10 @@ describe('the work on a ticket', { timeout: 60_000 }, () => {
 
     const third = await visit();
     expect(unfinishedCase(third.store.record, ticket)?.number).toBe(number);
+    const endangeredBy = (opened) =>
+      endangeredCase(third.store.record, parseCase(TICKETS, String(opened)))?.number;
+    const others = ticket.drills.map((drill) => caseNumberOf(TICKETS, drill, 77));
+    expect([number, ...others].map(endangeredBy)).toEqual([undefined, ...others.map(() => number)]);
     expect(third.work.closing.value?.isAsking).toBe(true);
     third.work.answer('quota');
     third.work.answer('reservation');
