@@ -4,6 +4,7 @@
 const QUESTION_SCREENS = '.quiz, .question, .exam-page, .guide, .lab-paper';
 /** Safari on iOS does not count taps, so a quiz also goes by their time and distance. Nobody reads a question this fast. */
 const TAP_MS = 300;
+/** A phone also counts a quick tap on a neighbouring button as the second one. Only question screens ignore that. */
 const TAP_PX = 4;
 /** Someone who keeps clicking, as to page through the exam, gets a click through after this time. */
 const SERIES_MS = 500;
@@ -12,6 +13,7 @@ interface FirstClick {
   readonly event: MouseEvent;
   /** The button, if it may be clicked again. */
   readonly repeatable: Element | undefined;
+  readonly isInQuestions: boolean;
   readonly isInQuiz: boolean;
 }
 
@@ -22,6 +24,7 @@ function isSecondClick(event: MouseEvent, first: FirstClick): boolean {
   if (event.detail === 0 || buttonOf(event) === first.repeatable) return false;
   const distancePx = Math.hypot(event.clientX - first.event.clientX, event.clientY - first.event.clientY);
   const elapsedMs = event.timeStamp - first.event.timeStamp;
+  if (distancePx > TAP_PX && !first.isInQuestions) return false;
   if (event.detail > 1) return event.detail === 2 || elapsedMs < SERIES_MS;
   return first.isInQuiz && elapsedMs < TAP_MS && distancePx <= TAP_PX;
 }
@@ -36,10 +39,12 @@ export function ignoreDoubleClicks(): void {
       event.stopImmediatePropagation();
     } else if (event.type === 'click' && event.detail > 0) {
       const button = buttonOf(event) ?? undefined;
-      const isRepeatable = !button?.closest(QUESTION_SCREENS) || button.hasAttribute('data-repeatable');
+      const isInQuestions = Boolean(button?.closest(QUESTION_SCREENS));
+      const isRepeatable = !isInQuestions || button?.hasAttribute('data-repeatable');
       first = button && {
         event,
         repeatable: isRepeatable ? button : undefined,
+        isInQuestions,
         isInQuiz: button.closest('.quiz') !== null,
       };
     }

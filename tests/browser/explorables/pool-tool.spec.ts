@@ -295,16 +295,11 @@ const INPUTS = {
   keyboard: { options: { reducedMotion: 'reduce' }, press: pressByKeyboard },
 };
 
-async function play(page, { press, drag, options }, pool, move) {
+async function play(page, { press, drag }, pool, move) {
   for (const names of pairsOf(pool, move)) {
     const ends = names.map((name) => button(page, name));
     if (drag) await drag(...ends);
-    else
-      for (const end of ends) {
-        await press(end);
-        // Scrolling can bring the next button under the same spot, where a quick tap would be a double tap.
-        if (options === PHONE) await press(page.locator('.pool-feedback'));
-      }
+    else for (const end of ends) await press(end);
   }
   if (move.verb === 'add') await page.getByLabel('vdev type').first().selectOption(move.type);
   const shown = async () => (await page.locator('.pool-commands code').textContent()).replace(' -w', '');

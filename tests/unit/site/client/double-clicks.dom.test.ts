@@ -44,6 +44,12 @@ it.each(['plus', 'wait', 'word'])('both clicks count on "%s"', (id) => {
   expect(clicked).toEqual([id, id]);
 });
 
+it('a quick tap on a neighbouring button counts outside the question screens', () => {
+  click('plus', 1);
+  click('confirm', 2, 120, 17);
+  expect(clicked).toEqual(['plus', 'confirm']);
+});
+
 it('a second tap that the browser does not count is ignored in a quiz, unless it is later or elsewhere', () => {
   click('answer', 1);
   click('answer', 1);
