@@ -3,7 +3,6 @@
 import { quantityReadings } from '../../availability/notation/quantity.ts';
 import { convert, decimalCounterpart, isSizeUnit } from '../../availability/notation/units.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { nicenum } from '../../simulator/zfs/texts/nicenum.ts';
 import type { AnswerUnit } from './unit.ts';
 
 export interface ExpectedNumber {
@@ -19,11 +18,19 @@ export type NumberVerdict = 'right' | 'wrong' | 'not-a-number' | 'other-unit' | 
 /** Relative allowance for floating-point error, so that an answer exactly at the tolerance limit counts. */
 const SLACK = 1e-9;
 
+/** A number with a unit letter, such as `2.45K`. Captures the digits before and after the separator, and the letter. */
+const ZFS_NUMBER = /^(\d+)(?:[.,](\d+))?([KMGTP])$/;
+
 /** Whether the text is the count or size as ZFS prints it, in three digits and powers of 1024: `2.45K` for 2509. */
 function isAsZfsPrints(typed: string, { value, unit }: ExpectedNumber): boolean {
   const exact = isSizeUnit(unit) ? Math.round(convert({ value, unit }, 'B')) : value;
   if ((unit !== '' && !isSizeUnit(unit)) || !Number.isSafeInteger(exact) || exact < 1024) return false;
-  return typed.replace(/\s/g, '').replace(',', '.').toUpperCase() === nicenum(exact);
+  const [, whole, decimals = '', letter] = ZFS_NUMBER.exec(typed.replace(/\s/g, '').toUpperCase()) ?? [];
+  if (!whole || !letter) return false;
+  const digits = whole + decimals;
+  const lastDigit = 1024 ** ('KMGTP'.indexOf(letter) + 1) / 10 ** decimals.length;
+  // ZFS prints fewer digits only for an exact multiple.
+  return Math.abs(Number(digits) * lastDigit - exact) <= (digits.length < 3 ? 0 : lastDigit / 2);
 }
 
 /** Grades the typed text. An ambiguous number (`26.280`) is right if either interpretation is. */
