@@ -209,7 +209,15 @@ for (const { id, slug, first, states } of WIDGETS) {
         const widget = await openWidget(page, root + slug, id);
         await expect(widget).toContainText(first);
         for (const state of [undefined, ...states]) {
+          const hasBet = await widget
+            .getByRole('button', { name: /Wette ändern|Change your bet/ })
+            .isVisible();
           await resetWidget(widget);
+          if (hasBet)
+            await page
+              .getByRole('dialog')
+              .getByRole('button', { name: /löschen|Delete/ })
+              .click();
           await showMore(widget);
           await state?.reach(widget);
           if (state) await expect(widget).toContainText(state.says[lang]);
