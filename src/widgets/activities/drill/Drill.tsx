@@ -7,7 +7,7 @@ import { type DrillCase, parseCase } from '../../../course/drill/case-number.ts'
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { Button } from '../../ui/controls/Button.tsx';
+import { Button, LinkButton } from '../../ui/controls/Button.tsx';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
@@ -91,9 +91,9 @@ function Drill(props: Props) {
       <div>
         <p role="status">{text('unfinished', { number: String(endangered.number) })}</p>
         <div class="button-row">
-          <a class="button button-primary" href={casePath(lang, endangered.number)}>
+          <LinkButton isPrimary href={casePath(lang, endangered.number)}>
             {text('unfinished.continue')}
-          </a>
+          </LinkButton>
           <Button onClick={() => setConfirmed(drillCase)}>{text('unfinished.replace')}</Button>
         </div>
       </div>
