@@ -112,6 +112,7 @@ function gapsIn({ instructions }: Guide, reached: ReadonlySet<Instruction>): rea
   const all = allInstructions(instructions);
   const followed = all.flatMap((one) => (one.kind === 'link' && reached.has(one) ? [one.guide] : []));
   return all.flatMap((one) => {
+    if (one.kind === 'repeat') return [];
     if (one.kind !== 'link') return reached.has(one) ? [] : `Line ${one.line}: no variant gets here.`;
     return followed.includes(one.guide)
       ? []

@@ -126,8 +126,9 @@ export class Reader {
     this.#journey.onInstruction?.(this.#guide, instruction, this.stage);
     switch (instruction.kind) {
       case 'warning':
-      case 'repeat':
         return 'continue';
+      case 'repeat':
+        return isInStop || this.#isInDoneStep ? 'continue' : this.#goOnWithNext(instruction.line);
       case 'play':
         this.#play(instruction);
         return 'continue';
@@ -213,6 +214,13 @@ export class Reader {
       if (next !== 'continue') return next;
     }
     return 'continue';
+  }
+
+  /** The button for the next guest leads to the same guide, for a run of this guide that follows it. */
+  #goOnWithNext(line: number): Next {
+    const [link] = this.#journey.links;
+    const isOwn = link && this.#guide.variants?.some(({ follow }) => follow?.includes(link));
+    return isOwn ? this.#follow({ kind: 'link', line, guide: this.#guide.lab.id }, false) : 'continue';
   }
 
   #follow(instruction: Link, isInStop: boolean): Next {

@@ -113,7 +113,7 @@ function instructionsOf(node: MdastNode, reading: Reading): readonly Instruction
     case 'Warning':
       return attribute(node, 'of') ? [{ kind: 'warning', line, cases: wordsOf(node, 'of') }, ...body] : body;
     case 'NextGuest':
-      return reading.withUnplayed ? [{ kind: 'repeat', line }] : [];
+      return [{ kind: 'repeat', line }];
     case 'Verify':
       return [{ kind: 'verify', line, checks: body }];
     case 'If':
