@@ -1,10 +1,10 @@
 /** Converts between the state of the pool tool and the pool that it exchanges with the capacity calculator. */
 import { type PoolAdapter, sizeProblem } from '../pool-design/handover.ts';
+import { LAYOUT_ONLY } from '../pool-design/pool-facts.ts';
 import { isEssential } from '../pool-design/purpose.ts';
 import { type Game, replayGame } from './game.ts';
 import { MAX_DISKS, setupOf } from './own-pool.ts';
 import { isWidened } from './pool.ts';
-import { LAYOUT_ONLY } from './pool-facts.ts';
 
 export const gameAdapter: PoolAdapter<Game> = {
   maxDisks: MAX_DISKS,

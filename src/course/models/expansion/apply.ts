@@ -11,13 +11,13 @@ import { acceptsSize, onDisks, vdevBytes } from '../../../simulator/zfs/planner/
 import { smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanTask } from '../../../simulator/zfs/planner/task.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
+import type { PoolFacts } from '../pool-design/pool-facts.ts';
 import { isAuxiliary, isData, isEssential } from '../pool-design/purpose.ts';
 import { applyAdd } from './add.ts';
 import { usageLimit } from './capacity.ts';
 import { spreadBlocks } from './contents.ts';
 import type { Move } from './move.ts';
 import { type Pool, type PoolVdev, vdevOfDisk } from './pool.ts';
-import type { PoolFacts } from './pool-facts.ts';
 import { type Effect, type MoveResult, type Rule, refused } from './result.ts';
 
 /** What can be the matter with a pool. The missing disk and the running removal are those of its first vdev. */

@@ -1,13 +1,13 @@
 /** The planner's steps for moves that were made by hand, on a pool with default settings, so with `autoexpand=off`. */
 import { enableExpansion, vdevName } from '../../../simulator/zfs/planner/format.ts';
 import { vdevBytes } from '../../../simulator/zfs/planner/space.ts';
+import type { PoolFacts } from '../pool-design/pool-facts.ts';
 import { isAuxiliary, isEssential, purposeOf } from '../pool-design/purpose.ts';
 import type { Attempt } from './game.ts';
 import { ASHIFT, POOL } from './levels.ts';
 import { formatMove, type Move, movesIn } from './move.ts';
 import type { Step } from './plan-script.ts';
 import { vdevOfDisk } from './pool.ts';
-import type { PoolFacts } from './pool-facts.ts';
 import { featureOf } from './requirements.ts';
 
 export const stepOf = (move: Move): Step => ({

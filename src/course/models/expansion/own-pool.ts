@@ -4,6 +4,7 @@ import { geometryOf, listedBytes, vdevBytes } from '../../../simulator/zfs/plann
 import { poolKey, vdevKey } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanVdev, SizedVdev } from '../../../simulator/zfs/planner/task.ts';
 import { diskCatalogue, maxRackSlots, unassignedSlots } from '../pool-design/design.ts';
+import type { PoolFacts, VdevHistory } from '../pool-design/pool-facts.ts';
 import { byPurpose, isData, purposeProperty } from '../pool-design/purpose.ts';
 import { disksAt, MAX_USED } from '../pool-design/rows.ts';
 import type { PoolSetup } from '../pool-design/setup.ts';
@@ -11,7 +12,6 @@ import { reportedBytes, usableBytes } from './capacity.ts';
 import { createPool } from './contents.ts';
 import { ASHIFT } from './levels.ts';
 import { allDisks, emptyVdev, type Pool, type PoolVdev } from './pool.ts';
-import type { PoolFacts, VdevHistory } from './pool-facts.ts';
 
 /** The rack has room for twice as many, so that every disk can be replaced. */
 export const MAX_DISKS = 48;

@@ -1,10 +1,10 @@
 /** What must be true of a pasted pool for moves to work, as far as its text leaves that open. */
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
+import type { Feature, PoolFacts } from '../pool-design/pool-facts.ts';
 import { isEssential } from '../pool-design/purpose.ts';
 import { reportedBytes, usageLimit } from './capacity.ts';
 import type { Attempt } from './game.ts';
 import { type OwnPool, startOf } from './own-pool.ts';
-import type { Feature, PoolFacts } from './pool-facts.ts';
 import type { Effect } from './result.ts';
 
 export interface UsageLimit {

@@ -2,7 +2,7 @@
 
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
-import type { Source } from '../expansion/pool-facts.ts';
+import type { Source } from './pool-facts.ts';
 import { isData } from './purpose.ts';
 import type { PoolSetup } from './setup.ts';
 

@@ -1,14 +1,14 @@
 /** The facts of a pasted pool in the tool's link, such as `usage:derived,bytes:1682252790497,history:0.hdd4.2`. */
 import { EXAMPLE, type OwnPool } from '#course/models/expansion/own-pool.ts';
+import { diskSizeRange, maxRackSlots } from '#course/models/pool-design/design.ts';
+import { diskBytes, diskToken } from '#course/models/pool-design/notation.ts';
 import {
   FEATURES,
   LAYOUT_ONLY,
   type PoolFacts,
   SOURCES,
   type VdevHistory,
-} from '#course/models/expansion/pool-facts.ts';
-import { diskSizeRange, maxRackSlots } from '#course/models/pool-design/design.ts';
-import { diskBytes, diskToken } from '#course/models/pool-design/notation.ts';
+} from '#course/models/pool-design/pool-facts.ts';
 import { flag, linkCodec, list, oneOf, optional, row, whole } from '../../../ui/controls/link-fields.ts';
 import type { Fields } from '../../../ui/frame/fragment.ts';
 import { ifSet } from './row-formats.ts';

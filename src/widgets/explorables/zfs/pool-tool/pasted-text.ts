@@ -3,7 +3,6 @@ import { reportedBytes } from '#course/models/expansion/capacity.ts';
 import type { Attempt } from '#course/models/expansion/game.ts';
 import { type OwnPool, startOf } from '#course/models/expansion/own-pool.ts';
 import { isWidened } from '#course/models/expansion/pool.ts';
-import type { PoolFacts } from '#course/models/expansion/pool-facts.ts';
 import {
   addsEssentialVdev,
   featureOf,
@@ -12,6 +11,7 @@ import {
   type UsageLimit,
   usageLimitOf,
 } from '#course/models/expansion/requirements.ts';
+import type { PoolFacts } from '#course/models/pool-design/pool-facts.ts';
 import type { Lang } from '#i18n/language.ts';
 import { vdevName } from '#simulator/zfs/planner/format.ts';
 import { hasParity } from '#simulator/zfs/planner/goal.ts';

@@ -4,7 +4,6 @@ import { poolSurvival, worstDisks } from '#course/models/expansion/failure.ts';
 import type { Attempt } from '#course/models/expansion/game.ts';
 import type { OwnPool } from '#course/models/expansion/own-pool.ts';
 import type { Pool } from '#course/models/expansion/pool.ts';
-import type { PoolFacts } from '#course/models/expansion/pool-facts.ts';
 import {
   assumptionOfRefusal,
   certainRefusal,
@@ -14,6 +13,7 @@ import {
 } from '#course/models/expansion/requirements.ts';
 import type { Way } from '#course/models/expansion/ways.ts';
 import type { Wish } from '#course/models/expansion/wishes.ts';
+import type { PoolFacts } from '#course/models/pool-design/pool-facts.ts';
 import { isData, isEssential } from '#course/models/pool-design/purpose.ts';
 import type { Lang } from '#i18n/language.ts';
 import { isLarger } from '#simulator/zfs/planner/disk-choice.ts';
