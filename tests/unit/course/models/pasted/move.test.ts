@@ -2,8 +2,12 @@
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
+import { positionOf } from '../../../../../src/course/models/expansion/game.ts';
 import { diskCatalogue } from '../../../../../src/course/models/pool-design/design.ts';
-import type { PlanRequest } from '../../../../../src/course/models/pool-planner/plan-request.ts';
+import {
+  gameOfRequest,
+  type PlanRequest,
+} from '../../../../../src/course/models/pool-planner/plan-request.ts';
 import { LANGUAGES } from '../../../../../src/i18n/language.ts';
 import { PlanAnswer } from '../../../../../src/widgets/explorables/zfs/pool-tool/PlanAnswer.tsx';
 import { viewOf } from '../pool-planner/planned.ts';
@@ -38,8 +42,10 @@ function withNewStorage(ha: boolean): WorkingCluster {
   return cluster;
 }
 
-const pageOf = (request: PlanRequest, lang: (typeof LANGUAGES)[number] = 'en'): string =>
-  render(h(PlanAnswer, { tool: { lang, named: String }, plan: viewOf(request) }));
+function pageOf(request: PlanRequest, lang: (typeof LANGUAGES)[number] = 'en'): string {
+  const scene = { position: positionOf(gameOfRequest(request)) };
+  return render(h(PlanAnswer, { tool: { lang, named: String, scene }, plan: viewOf(request) }));
+}
 
 describe.each([true, false])('moving to a new pool, HA: %s', (ha) => {
   it('a VM keeps running, and its source is replicated until it is removed', () => {
