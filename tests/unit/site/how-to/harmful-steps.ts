@@ -128,13 +128,13 @@ export const HARMFUL_STEPS = {
   },
   'replace-data-disk': {
     'swap-disks': {
-      safeguards: { 'check:another-disk-hold': ['node', 'pool', 'old'], bay: ['node'] },
+      safeguards: { 'check:another-disk-hold': ['node', 'pool', 'old', 'oldDevice'], bay: ['node'] },
       recent: 'check:another-disk-hold',
     },
     'replace-disk-pool': {
       safeguards: {
         'check:what-pool-state': ['node', 'pool'],
-        'check:how-old-disk': ['pool', 'old'],
+        'check:how-old-disk': ['pool', 'old', 'oldDevice'],
         'check:new-disk-empty': ['node', 'new'],
       },
       recent: 'check:new-disk-empty',
