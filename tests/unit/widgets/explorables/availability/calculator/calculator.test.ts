@@ -133,8 +133,11 @@ describe('the advice', () => {
 
   it.each<[CalculatorSettings, RegExp]>([
     [close, /below the lowest class\. For basic availability \(99\.5 %\), cut the MTTR to 30\.1 minutes/],
-    [{ ...server, mttr: { value: 1, unit: 's' } }, /Class: cluster.*up to 2\.62 hours\. Promise no more/i],
-    [{ ...server, mttr: { value: 4, unit: 'min' } }, /99\.9997.*Class: cluster.*Promise no more/i],
+    [
+      { ...server, mttr: { value: 1, unit: 's' } },
+      /Class: cluster.*up to 2\.62 hours\. Promise at most 99\.99 %/i,
+    ],
+    [{ ...server, mttr: { value: 4, unit: 'min' } }, /99\.9997.*Class: cluster.*Promise at most 99\.99 %/i],
     [{ ...server, mttr: { value: 2, unit: 'h' } }, /one such outage exceeds the year’s 52\.6 min/],
     [{ ...server, sought: 'mttr', goal: 0.99999 }, /No cluster can promise this goal/],
     [{ ...server, mttr: { value: 1e8, unit: 'h' } }, /cut the MTTR to 5\.5 days\.$/],
