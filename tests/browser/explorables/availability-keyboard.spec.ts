@@ -113,6 +113,8 @@ test('bet: placed, restored after a reload, changed and deleted by keyboard', as
   await page.keyboard.press('Enter');
   await expect(again.getByRole('textbox').first()).toHaveValue(/2\.5.min/);
   await resetWidget(again);
+  await tabTo(page, page.getByRole('dialog').getByRole('button', { name: /^Delete/ }));
+  await page.keyboard.press('Enter');
   await expect(again).toContainText('Your bet has been deleted');
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('dual-node');
 });
