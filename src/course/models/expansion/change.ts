@@ -49,6 +49,14 @@ export function gainOf(attempts: readonly Attempt[]): number {
   return usableBytes(vdevs) - usableBytes(before);
 }
 
+/** The usable space that the old disks already had, and that these moves claim in addition to their gain. */
+export function claimedBy(attempts: readonly Attempt[]): number {
+  const [first, last] = [attempts[0], attempts.at(-1)?.result];
+  return first && last?.ok
+    ? usableBytes(last.pool.vdevs) - usableBytes(first.before.vdevs) - gainOf(attempts)
+    : 0;
+}
+
 /** The planner's task of turning the game's current pool into the wanted one. */
 export function taskOf(game: Game, wanted: readonly WantedVdev[]): PlanTask {
   const { pool, conditions } = replayGame(game);

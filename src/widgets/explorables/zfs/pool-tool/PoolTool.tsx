@@ -113,8 +113,18 @@ export function PoolTool({ lang, codec, extras: given, hasSteps, guess }: Props)
       )}
     </div>
   );
+  // On a phone, the page is scrolled to the panel's button, where the pinned result would cover the first way.
+  const closePaste = (): void => {
+    setPanel(undefined);
+    requestAnimationFrame(() =>
+      document
+        .getElementById(linked.id)
+        ?.querySelector('.pool-sentence')
+        ?.scrollIntoView({ block: 'nearest' }),
+    );
+  };
   const pool = isPasting ? (
-    paste && <paste.PastePanel tool={tool} onClose={() => setPanel(undefined)} />
+    paste && <paste.PastePanel tool={tool} onClose={closePaste} />
   ) : (
     <PoolSentence tool={tool} isFormOpen={panel === 'form'} onPanel={setPanel} />
   );

@@ -5,6 +5,7 @@ import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { Board } from './Board.tsx';
 import type { Fact } from './facts.ts';
+import { toolTexts } from './texts.ts';
 import type { Feedback, Tool } from './tool.ts';
 
 interface Props {
@@ -15,6 +16,14 @@ interface Props {
 
 /** A phone pins the result above the choices only while it leaves them a third of the screen, besides the header. */
 const PINNED_SHARE = 0.56;
+
+/** Claiming space changes no disk, so the warning about the boot loader would not apply. */
+const BootNote = ({ tool: { lang, way } }: { readonly tool: Tool }): JSX.Element =>
+  way?.kind === 'claim' ? (
+    <p class="widget-note">{toolTexts(lang)('rest.boot')}</p>
+  ) : (
+    <BootWarning lang={lang} />
+  );
 
 export function Result({ tool, facts, feedback: { tone, title, body } }: Props): JSX.Element {
   const root = useRef<HTMLDivElement>(null);
@@ -42,7 +51,7 @@ export function Result({ tool, facts, feedback: { tone, title, body } }: Props):
       <p class="pool-feedback">
         {tone && <StatusIcon tone={tone} />} <strong>{tool.named(title)}</strong> {tool.named(body)}
       </p>
-      {tool.isBootPool && tool.scene.attempt && <BootWarning lang={tool.lang} />}
+      {tool.isBootPool && tool.scene.attempt && <BootNote tool={tool} />}
     </div>
   );
 }

@@ -1,5 +1,6 @@
 /** The sentence below the pool's picture at rest, and for a chosen way or wish. */
-import { gainOf } from '#course/models/expansion/change.ts';
+import { usageLimit } from '#course/models/expansion/capacity.ts';
+import { claimedBy, gainOf } from '#course/models/expansion/change.ts';
 import { poolSurvival, worstDisks } from '#course/models/expansion/failure.ts';
 import type { Attempt } from '#course/models/expansion/game.ts';
 import type { OwnPool } from '#course/models/expansion/own-pool.ts';
@@ -20,6 +21,8 @@ import { isLarger } from '#simulator/zfs/planner/disk-choice.ts';
 import { vdevName } from '#simulator/zfs/planner/format.ts';
 import { hasParity } from '#simulator/zfs/planner/goal.ts';
 import { smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
+import { decimalText } from '../../../ui/text/byte-text.ts';
+import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import { limitValues } from './pasted-text.ts';
 import { toolTexts } from './texts.ts';
@@ -51,11 +54,13 @@ export function wayFeedback(
   const values = { count: vdev.disks.length + 1, size: diskSizeText(lang, size) };
   const tolerated = poolSurvival(kind === 'larger' ? [vdev] : vdevs.filter(isData)).guaranteed;
   const key = kind === 'all-larger' ? 'larger' : kind;
+  const claimed = claimedBy(attempts);
   const body = joined(
     // With less padding in the wider rows, the gain can even exceed the disk's size.
     kind === 'widen' && gainOf(attempts) < size && text('result.widen.less', values),
     text(`result.${key}.body`, values),
     key === 'larger' && bays === 0 && text(`result.larger.${tolerated > 1 ? 'weaker' : 'unprotected'}`),
+    claimed > 0 && text('result.claims', { size: decimalText(claimed, lang, 2) }),
     hasSmallSpares && kind !== 'widen' && text('result.smallSpares'),
   );
   return { title: text(`result.${key}`, values), body };
@@ -101,8 +106,10 @@ export function wishFeedback(
       ['raidz-present', 'ashift-differs'].includes(result.rule) &&
       certainRefusal(attempt, setup.facts)?.includes('invalid config') === false;
     const isUnprotected = kind === 'remove' && vdev && isEssential(vdev) && vdev.layout.type === 'disk';
+    const limit = setup.facts && vdev && result.rule === 'no-space' ? usageLimit(before.vdevs, vdev) : 0;
     const body = joined(
       text(`rule.${result.rule}`),
+      limit > 0 && text('needs.usage', { bytes: zfsSizeText(limit) }),
       result.rule === 'last-vdev' && before.vdevs.some(hasParity) && text('result.neverShrinks'),
       isHidden && text('result.firstObstacle'),
       isUnprotected && text('result.stopgap'),

@@ -77,7 +77,16 @@ it('counts unclaimed space only for a way whose commands claim it', async () => 
   expect(textOf('.pool-facts dd')).toMatch(/^1\.93 → 9\.\d+ TB/);
   press(/^Swap in larger/);
   expect(textOf('.pool-way')).toContain('Swap in larger disks +8 TB Buy 2 × 16 TB');
+  expect(textOf('.pool-feedback')).toContain('The new size includes 5.9 TB that is already there.');
   expect(commands()).toMatch(/zpool online -e vm NEW2$/);
+});
+
+it('warns about the boot loader only for a way that changes the disks of a boot pool', async () => {
+  await paste(UNCLAIMED.replaceAll('vm', 'rpool'));
+  press(/^Use the space/);
+  expect(textOf('.pool-result > .widget-note')).toMatch(/^The node probably boots from this pool/);
+  press(/^Swap in larger/);
+  expect(textOf('.pool-result > .widget-note')).toContain('boot loader');
 });
 
 it.each([
@@ -103,6 +112,7 @@ it('refuses a removal for the reservations in zfs list', async () => {
   expect(textOf('.pool-notes')).toContain('2.80T of 3.51T is in use (80 %)');
   press('removing a vdev?');
   expect(textOf('.pool-feedback strong')).toBe('No, it cannot be removed.');
+  expect(textOf('.pool-feedback')).toMatch(/at most 1\.\d+T as USED/);
 });
 
 it('treats the usage in a released link of a pasted pool as unchecked', () => {
