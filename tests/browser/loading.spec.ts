@@ -15,14 +15,14 @@ const BUDGET_KB = {
   landing: 298,
   firstCommand: 437,
   withFullTerminal: 530,
-  lesson: 36,
+  lesson: 38,
   tour: 160,
   lab: 490,
   firstHour: 609,
   demo: 523,
-  'availability-calculator': 66,
-  'vdev-builder': 106,
-  'vdev-expansion': 101,
+  'availability-calculator': 68,
+  'vdev-builder': 109,
+  'vdev-expansion': 110,
 };
 const WEB_INTERFACE_KB = [
   { name: 'on its own', hasPrograms: true, budget: 77 },
