@@ -68,7 +68,9 @@ function examExtent(attempt: Data): Extent {
 function runExtent(id: string, fields: Values['runs'], rounds: number): Extent {
   const isFinished = isFinishedWork('runs', fields);
   // Only a finished task can be handed in. A finished lab or drill of the course has its result in another section.
-  const stage = id.startsWith('assignment:') ? [isFinished, rounds] : [rounds, isFinished];
+  const stage = id.startsWith('assignment:')
+    ? [isFinished, fields.passed, rounds]
+    : [rounds, isFinished, fields.passed];
   if (isFinished) return stage.map(amountOf);
   return [
     ...stage,

@@ -14,15 +14,31 @@ import {
   withEntry,
   writtenAt,
 } from './record.ts';
-import { rankOf, type Section } from './sections.ts';
+import { isFinishedWork, rankOf, type Section } from './sections.ts';
 
 /** The name of the placement test among the quizzes. */
 const PLACEMENT = 'placement';
 
 const madeAtOf = ({ at, madeAt = at }: Entry): number => madeAt;
 
+const caseOf = ({ value }: Entry): unknown => isObject(value) && value.case;
+
+/**
+ * Whether `open` is an unfinished case of a drill that must outlast another, finished one, whose result is stored apart.
+ * It need not if the finished case belongs to a later round.
+ */
+const outlastsOtherCase = (open: Entry, closed: Entry): boolean =>
+  !isFinishedWork('runs', open.value) &&
+  isFinishedWork('runs', closed.value) &&
+  caseOf(open) !== caseOf(closed) &&
+  ((open.rounds ?? 0) >= (closed.rounds ?? 0) || madeAtOf(open) > madeAtOf(closed));
+
 /** Whether `entry` holds the better result, or else the further work, or else the later one. */
 function isFurther(section: string, id: string, entry: Entry, other: Entry): boolean {
+  if (section === 'runs' && id.startsWith('drill:')) {
+    if (outlastsOtherCase(entry, other)) return true;
+    if (outlastsOtherCase(other, entry)) return false;
+  }
   const [text, otherText] = [JSON.stringify(entry.value), JSON.stringify(other.value)];
   // Equal values need not be measured, which can mean unpacking a long run.
   const measure = (one: Entry) => [

@@ -247,9 +247,11 @@ export class TicketWork implements AttemptStore {
   #closingFields(): Fields {
     const closing = this.closing.peek();
     if (!closing) return {};
-    const { help, isAsking, answer } = closing;
+    const { debrief, help, isAsking, answer } = closing;
     return {
       ...writeHelp(help),
+      // Only an import reads this, to keep the better of two attempts.
+      ...(debrief.isPassed && { passed: '1' }),
       result: isAsking ? AWAITING_CAUSE : CLOSED_RESULT,
       ...(answer === undefined ? {} : { answer }),
     };

@@ -180,3 +180,30 @@ it('keeps the later of two answers that are imported after everything was delete
   const merged = merge(merge(clearRecord(EMPTY_RECORD, 9), answered(false, 1)), answered(true, 2));
   expect(readEntry(merged, 'answers', 'q')).toEqual({ isRight: true });
 });
+
+describe('two attempts at a drill', () => {
+  const KEY = 'drill:space-1';
+  const history = (fromMs, ...values) =>
+    values.reduce((record, value, at) => withEntry(record, 'runs', KEY, value, fromMs + at), EMPTY_RECORD);
+  const keptOf = (a, b) => [merge(a, b), merge(b, a)].map((merged) => readEntry(merged, 'runs', KEY));
+  const open = { case: '2' };
+  const closed = { case: '7', result: 'closed' };
+
+  it.each([
+    ['that was begun earlier', history(1, open), history(9, closed)],
+    ['that was begun later', history(9, open), history(1, closed)],
+    ['after a case that was done twice', history(9, open), history(1, closed, { case: '7' }, closed)],
+  ])('keep an unfinished case %s beside the result of another', (_, a, b) => {
+    expect(keptOf(a, b)).toEqual([open, open]);
+  });
+
+  it('do not reopen a case that was finished before the next one', () => {
+    const later = history(1, open, { ...open, result: 'closed' }, { case: '7' }, closed);
+    expect(keptOf(history(1, open), later)).toEqual([closed, closed]);
+  });
+
+  it('keep the solved one rather than a later one with damage', () => {
+    const solved = { ...closed, passed: '1' };
+    expect(keptOf(history(1, solved), history(9, closed))).toEqual([solved, solved]);
+  });
+});

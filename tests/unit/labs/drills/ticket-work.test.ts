@@ -175,6 +175,13 @@ describe('the work on a ticket', { timeout: 60_000 }, () => {
     expect(helpVerdict(last.work.closing.value?.help ?? {})).toBe('unknown');
   });
 
+  it('marks only a solved attempt as passed, so that an import can keep it', async () => {
+    const [solved, givenUp] = [await browser()(), await browser()()];
+    solved.solve();
+    givenUp.close('reservation');
+    expect([solved, givenUp].map(({ work }) => work.saved().passed)).toEqual(['1', undefined]);
+  });
+
   it('opens the fresh incident when the saved run is damaged', async () => {
     const visit = browser();
     (await visit()).store.set('runs', KEY, {
