@@ -8,8 +8,12 @@ const FRESH_MS = 60_000;
  * Classifies the measured loss. It is `overdue` if a run must have failed or been skipped, that is, beyond the
  * schedule's worst case and the time for a transfer.
  */
-export function lossKind({ lostMs, worstLossMs }: PowerCut): 'none' | 'fresh' | 'interval' | 'overdue' {
+export function lossKind({
+  lostMs,
+  worstLossMs,
+}: PowerCut): 'none' | 'fresh' | 'off' | 'interval' | 'overdue' {
   if (lostMs === 0) return 'none';
   if (lostMs < FRESH_MS) return 'fresh';
-  return worstLossMs === undefined || lostMs > worstLossMs + FRESH_MS ? 'overdue' : 'interval';
+  if (worstLossMs === undefined) return 'off';
+  return lostMs > worstLossMs + FRESH_MS ? 'overdue' : 'interval';
 }
