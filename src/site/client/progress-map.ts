@@ -13,7 +13,7 @@ export function initCompletionDisplay(): void {
     const { lessons, skipped, isQuizPassed, minutesLeft } = coreProgress(record, outline);
     const more = countIn(record, 'lessons', outline.deeper);
     const passed = lessons.done === lessons.total ? 'finished' : 'passed';
-    const open = minutesLeft > 0 && lessons.done < lessons.total ? 'open' : 'retry';
+    const open = lessons.done + skipped < lessons.total ? 'open' : 'retry';
     const state = isQuizPassed ? passed : lessons.done + more.done + skipped > 0 ? open : 'new';
     for (const line of document.querySelectorAll<HTMLElement>('[data-core]')) {
       const templates: Readonly<Record<string, string>> = JSON.parse(line.dataset.core ?? '');
