@@ -88,7 +88,7 @@ function Drill(props: Props) {
         />
       );
     return (
-      <div>
+      <div class="widget-stack">
         <p role="status">{text('unfinished', { number: String(endangered.number) })}</p>
         <div class="button-row">
           <LinkButton isPrimary href={casePath(lang, endangered.number)}>
