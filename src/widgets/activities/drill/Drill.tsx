@@ -88,7 +88,7 @@ function Drill(props: Props) {
         />
       );
     return (
-      <div class="widget-stack">
+      <div class="drill-unfinished">
         <p role="status">{text('unfinished', { number: String(endangered.number) })}</p>
         <div class="button-row">
           <LinkButton isPrimary href={casePath(lang, endangered.number)}>
