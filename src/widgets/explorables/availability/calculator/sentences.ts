@@ -73,6 +73,7 @@ export function adviceText(lang: Lang, settings: CalculatorSettings, view: Calcu
   const reached = hoursOf(settings.mttr) > budgetHours ? 'advice.onlyOnAverage' : 'advice.reached';
   return text(isReached ? reached : next, {
     budget: formatHours(budgetHours, lang),
+    failover: spellDuration(calculatorPresets.failover.mttr, lang),
     name: text(`target.${target.id}`),
     goal: formatPercentExactly(target.availability, lang),
     mtbf: mtbf ? spellDuration(mtbf, lang) : '',
