@@ -34,6 +34,12 @@ export function usageLimitOf(setup: OwnPool, attempts: readonly Attempt[]): Usag
   return bytes < whole ? { bytes, percent: Math.floor((100 * bytes) / whole) } : undefined;
 }
 
+/** How full a pool with a known usage is after a move that takes space away, in per cent. */
+export function usageAfter(setup: OwnPool, { result }: Attempt): number | undefined {
+  if (!result.ok || result.effect !== 'remove' || setup.facts?.usage !== 'given') return undefined;
+  return Math.round((100 * startOf(setup).usedBytes) / reportedBytes(result.pool.vdevs));
+}
+
 /** The feature flag without which ZFS refuses the move. */
 export function featureOf(attempt: Attempt): Feature | undefined {
   const { move } = attempt;

@@ -55,7 +55,7 @@ function WayCard({ tool, way, isOnSlide }: { tool: Tool; way: Way; isOnSlide: bo
   const isChosen = way === tool.way;
   const traits = [
     ...(kind === 'claim'
-      ? [text('costsNothing'), text('claimCommand')]
+      ? [text('costsNothing'), ...(tool.isBootPool ? [] : [text('claimCommand')])]
       : [buyText(lang, way.bought), bays > 0 ? text.plural('bays', bays) : text('noBay')]),
     text(
       wayBack(way.attempts, tool.scene.position.conditions).ok

@@ -10,6 +10,7 @@ import {
   certainRefusal,
   hasUncheckedUsage,
   isEvacuation,
+  usageAfter,
   usageLimitOf,
 } from '#course/models/expansion/requirements.ts';
 import type { Way } from '#course/models/expansion/ways.ts';
@@ -135,5 +136,8 @@ export function wishFeedback(
       body: effect,
     };
   }
-  return { title: kind === 'copy' ? text('result.copy') : removableText(lang, setup, attempt), body: effect };
+  if (kind === 'copy') return { title: text('result.copy'), body: effect };
+  const used = usageAfter(setup, attempt);
+  const body = joined(effect, used !== undefined && text('result.usageAfter', { used }));
+  return { title: removableText(lang, setup, attempt), body };
 }

@@ -84,6 +84,7 @@ it('counts unclaimed space only for a way whose commands claim it', async () => 
 it('warns about the boot loader only for a way that changes the disks of a boot pool', async () => {
   await paste(UNCLAIMED.replaceAll('vm', 'rpool'));
   press(/^Use the space/);
+  expect(textOf('.pool-way')).not.toContain('zpool');
   expect(textOf('.pool-result > .widget-note')).toMatch(/^The node probably boots from this pool/);
   press(/^Swap in larger/);
   expect(textOf('.pool-result > .widget-note')).toContain('boot loader');
@@ -103,6 +104,7 @@ it.each([
   expect(textOf('.pool-feedback strong')).toMatch(
     /^Yes, it can be removed if all vdevs have the same ashift/,
   );
+  expect(textOf('.pool-feedback')).toMatch(/Afterwards, the pool is about 96 % full/);
   setUsage(49);
   expect(textOf('.pool-commands samp')).toContain('out of space');
 });
