@@ -1,18 +1,12 @@
-import { cleanup, fireEvent, render, within } from '@testing-library/preact/pure';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { fireEvent, render, within } from '@testing-library/preact/pure';
+import { beforeEach, expect, it, vi } from 'vitest';
 import FromAToB from '../../../../../src/widgets/explorables/zfs/pool-tool/FromAToB.tsx';
 import VdevBuilder from '../../../../../src/widgets/explorables/zfs/vdev-builder/VdevBuilder.tsx';
 import { adoptParts } from '../../../../../src/widgets/ui/frame/address.ts';
+import { preparePage } from './pool-tool/tool-page.ts';
 
-const NO_EVENTS = { addEventListener() {}, removeEventListener() {} };
-beforeEach(() => {
-  vi.useRealTimers();
-  vi.stubGlobal('matchMedia', (query) => ({ ...NO_EVENTS, matches: query.includes('reduce') }));
-});
-afterEach(() => {
-  cleanup();
-  vi.unstubAllGlobals();
-});
+preparePage();
+beforeEach(() => void vi.useRealTimers());
 
 /** Opens a link with all its folds, and returns the page's text once it matches. */
 function textOf(Widget, fields: string, awaited: RegExp): Promise<string> {

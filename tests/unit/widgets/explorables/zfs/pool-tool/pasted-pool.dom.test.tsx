@@ -1,5 +1,5 @@
-import { cleanup, fireEvent, render, within } from '@testing-library/preact/pure';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { cleanup, fireEvent, render } from '@testing-library/preact/pure';
+import { expect, it } from 'vitest';
 import { poolToolFields } from '../../../../../../src/widgets/activities/my-cluster/pool-links.ts';
 import ExpansionGame from '../../../../../../src/widgets/explorables/zfs/pool-tool/ExpansionGame.tsx';
 import { EXTRAS } from '../../../../../../src/widgets/explorables/zfs/pool-tool/extras.ts';
@@ -15,25 +15,11 @@ import {
   TWO_MIRRORS_LIST,
 } from '../../../../support/pool-outputs.ts';
 import { gameCodec } from './opened-tool.ts';
+import { commands, preparePage, press, screen, textsOf } from './tool-page.ts';
 
-const NO_EVENTS = { addEventListener() {}, removeEventListener() {} };
-const screen = () => within(document.body);
+preparePage();
 
-// The DOM of these tests cannot cancel an animation, so they ask for reduced motion.
-beforeEach(
-  () => void vi.stubGlobal('matchMedia', (query) => ({ ...NO_EVENTS, matches: query.includes('reduce') })),
-);
-afterEach(() => {
-  cleanup();
-  vi.unstubAllGlobals();
-});
-
-const textOf = (selector: string) =>
-  [...document.querySelectorAll(selector)]
-    .map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim())
-    .join(' | ');
-const press = (name: string | RegExp) => fireEvent.click(screen().getByRole('button', { name }));
-const commands = () => textOf('.pool-commands code');
+const textOf = (selector: string) => textsOf(selector).join(' | ');
 const setUsage = (value: number) => fireEvent.input(screen().getByRole('slider'), { target: { value } });
 
 function open(hash: string) {

@@ -1,33 +1,19 @@
-import { cleanup, fireEvent, render, within } from '@testing-library/preact/pure';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { cleanup, fireEvent, render } from '@testing-library/preact/pure';
+import { expect, it } from 'vitest';
 import { builderAdapter } from '../../../../../../src/course/models/pool-design/adapter.ts';
 import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
 import { encodePool } from '../../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import ExpansionGame from '../../../../../../src/widgets/explorables/zfs/pool-tool/ExpansionGame.tsx';
 import { adoptParts } from '../../../../../../src/widgets/ui/frame/address.ts';
 import { encodeFields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
+import { commands, preparePage, press, screen, textsOf } from './tool-page.ts';
 
-const NO_EVENTS = { addEventListener() {}, removeEventListener() {} };
-const screen = () => within(document.body);
-
-// The DOM of these tests cannot cancel an animation, so they ask for reduced motion.
-beforeEach(
-  () => void vi.stubGlobal('matchMedia', (query) => ({ ...NO_EVENTS, matches: query.includes('reduce') })),
-);
-afterEach(() => {
-  cleanup();
-  vi.unstubAllGlobals();
-});
+preparePage();
 
 function open(fields = '') {
   adoptParts(fields && `#?expansion-game=level:free,${fields}`);
   render(<ExpansionGame lang="en" level="free" />);
 }
-
-const textsOf = (selector: string) =>
-  [...document.querySelectorAll(selector)].map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim());
-const press = (name: string | RegExp) => fireEvent.click(screen().getByRole('button', { name }));
-const commands = () => textsOf('.pool-commands code').join();
 
 it('opens at rest, with neither a command nor a warning', () => {
   open();

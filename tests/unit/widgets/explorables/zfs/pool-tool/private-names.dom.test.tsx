@@ -1,22 +1,19 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { preparePage } from './tool-page.ts';
 
-const NO_EVENTS = { addEventListener() {}, removeEventListener() {} };
 const NAMES = 'names:vm%20store!ata-ACME_SN771~ata-ACME%23SN772!0';
 const pasted = (names = NAMES) => `#?expansion-game=level:free,${names},disks:2*hdd4,vdevs:mirror.0-1`;
 
 let page: typeof import('@testing-library/preact/pure') | undefined;
 let copied: string;
 
+preparePage();
 beforeEach(() => {
   sessionStorage.clear();
   // The DOM of these tests has no popovers.
   Object.assign(HTMLElement.prototype, { showPopover() {} });
-  vi.stubGlobal('matchMedia', (query) => ({ ...NO_EVENTS, matches: query.includes('reduce') }));
 });
-afterEach(() => {
-  page?.cleanup();
-  vi.unstubAllGlobals();
-});
+afterEach(() => page?.cleanup());
 
 vi.mock('../../../../../../src/widgets/ui/frame/copy-text.ts', () => ({
   copyText: async (text) => {
