@@ -9,7 +9,6 @@ import { expectNothingClipped, findLayoutFlaws } from './support/layout.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { LABS, scannedRootOf } from './support/pages.ts';
 import { test } from './support/test.ts';
-import { dependsOnPage } from './support/visits.ts';
 
 const PATIENT = { timeout: 60_000 };
 const MODES = ['Klicken', 'Tippen'];
@@ -114,7 +113,6 @@ for (const { lang, root } of LANGUAGES) {
     }) => {
       const errors = collectPageErrors(page);
       await chooseMode(page, lang === 'de' ? 'click' : 'type');
-      dependsOnPage(`/${labSlug(REFERENCE_LAB)}/`);
       if (places.size === 0 && id !== REFERENCE_LAB) await expectFirstStepFits(page, REFERENCE_LAB);
       await expectFirstStepFits(page, id);
       const { start, guided } = await loadExercise(id, lang);

@@ -1,7 +1,6 @@
 /** The course on an intranet address without TLS, where browsers withhold the secure-context APIs. */
-import { expect } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { INTRANET_HOST } from '../../tools/browser/chromium.ts';
-import { test } from './support/visits.ts';
 import { chooseWidgetAction, waitForWidget } from './support/widgets.ts';
 
 function insecure(path: string, baseURL: string | undefined): string {

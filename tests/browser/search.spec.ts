@@ -1,9 +1,6 @@
 import { expect } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/test.ts';
-import { dependsOnEveryPage } from './support/visits.ts';
-
-test.beforeEach(dependsOnEveryPage);
 
 test('a pasted error message leads to its guide, and markup stays text', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });

@@ -1,11 +1,10 @@
 /** The same work in two tabs, on plain http. */
-import { expect, type Page } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
 import { packFile } from '../../src/course/files/packed.ts';
 import { INTRANET_HOST, SHARED_PROCESS_FLAGS } from '../../tools/browser/chromium.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../unit/course/exercise/shared-files.ts';
 import { compose, share, tasksOf } from './support/assignment.ts';
 import { nearlyPassedExam } from './support/exam.ts';
-import { test } from './support/visits.ts';
 
 const PATIENT = { timeout: 60_000 };
 

@@ -30,9 +30,6 @@ function playwright(name: string, options: string, ...moreReporters: readonly st
   };
 }
 
-const browserTests = (name: string, options = ''): Step =>
-  playwright(name, options, './tools/test/playwright-visits.ts');
-
 const EXPORT = 'node build/npm/quorate.js export';
 const OPERATOR_LINKS = '--legal-notice https://example.org/impressum --privacy /datenschutz.html';
 const RELEASE_CONFIG = '--config playwright.release.config.ts';
@@ -42,7 +39,7 @@ export const UNIT_TESTS = vitest('unit tests', 'main');
 export const SWEEPS = vitest('sweeps and fuzzing', 'slow');
 const BUILD: Step = { name: 'site', command: 'node tools/start/run.ts' };
 /** Only this step runs every browser test, so only it may drop the entries of deleted tests from the list of visits. */
-const BROWSER_TESTS: Step = { ...browserTests('browser tests'), env: { TEST_WHOLE_SUITE: '1' } };
+const BROWSER_TESTS: Step = { ...playwright('browser tests', '') };
 
 /** The build from which a whole run takes its sites and packages. */
 const ARCHIVE: Step = {
@@ -96,7 +93,7 @@ export function chosenStages(selection: Selection, skipFile: string): readonly S
     ...vitestSteps('chosen sweeps', 'slow', files.filter(isSweep)),
   ];
   const needsBrowser = selection.browserTests.size > 0;
-  const browser = browserTests('chosen browser tests', `--test-list-invert ${skipFile} --pass-with-no-tests`);
+  const browser = playwright('chosen browser tests', `--test-list-invert ${skipFile} --pass-with-no-tests`);
   if (releaseTests.size === 0) return needsBrowser ? [[logic, BUILD], [browser]] : [[logic]];
   const release = playwright('chosen release tests', [RELEASE_CONFIG, ...releaseTests.keys()].join(' '));
   return [[logic, [ARCHIVE, ...PACKAGES, EXPORTED_SITE]], ...(needsBrowser ? [[browser]] : []), [release]];
@@ -107,7 +104,7 @@ export function stagesForFiles(files: readonly string[], options: readonly strin
   const kindOf = (file: string): string => /^tests\/(browser|release)\/.*\.spec\./.exec(file)?.[1] ?? 'unit';
   const { unit, browser, release } = Object.groupBy(files, kindOf);
   const stages: Stage[] = unit ? [[vitest('chosen tests', 'all', [...unit, ...options])]] : [];
-  if (browser) stages.push([BUILD], [browserTests('chosen browser tests', quoted([...browser, ...options]))]);
+  if (browser) stages.push([BUILD], [playwright('chosen browser tests', quoted([...browser, ...options]))]);
   if (release) {
     const tests = playwright('chosen release tests', `${RELEASE_CONFIG} ${quoted([...release, ...options])}`);
     stages.push([ARCHIVE], PACKAGES, [tests]);
@@ -120,7 +117,7 @@ export const SUITES: Readonly<Record<string, (args: readonly string[]) => readon
   quick: () => [[CHECKS], [UNIT_TESTS]],
   slow: (args) => [args.includes('--no-build') ? [SWEEPS] : [SWEEPS, BUILD], [BROWSER_TESTS]],
   unit: () => [[CHECKS], [UNIT_TESTS], [SWEEPS]],
-  browser: ([shard = '1/1']) => [[BUILD], [browserTests(`browser tests ${shard}`, `--shard ${shard}`)]],
+  browser: ([shard = '1/1']) => [[BUILD], [playwright(`browser tests ${shard}`, `--shard ${shard}`)]],
   release: () => [[ARCHIVE], PACKAGES, [RELEASE_TESTS]],
   all: () => WHOLE_RUN,
 };

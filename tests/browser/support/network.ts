@@ -1,5 +1,5 @@
 /** The `network` fixture. Use it instead of `page.route`: its handlers never outlive a test. */
-import { test as base } from './visits.ts';
+import { test as base } from '@playwright/test';
 
 /** A glob or regular expression, as for `page.route`. */
 type UrlPattern = string | RegExp;

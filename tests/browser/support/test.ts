@@ -6,7 +6,6 @@
 import type { Browser, BrowserContextOptions } from '@playwright/test';
 import { test as base } from './network.ts';
 import { onCall } from './on-call.ts';
-import { skipSnapshotsWhilePolling } from './quick-polling.ts';
 import { IDLE_PAGE, openSharedTab } from './shared-tab.ts';
 
 /** Methods whose effect would outlast the test. A context is not reused after a call of one. */
@@ -28,7 +27,6 @@ async function openSharedContext(browser: Browser, options: BrowserContextOption
   // This tab keeps the site's process alive.
   const keeper = await context.newPage();
   await keeper.goto(IDLE_PAGE);
-  await skipSnapshotsWhilePolling(keeper);
   const scripts = [];
   let tab: Awaited<ReturnType<typeof openSharedTab>> | undefined;
   let isReusable = true;

@@ -1,12 +1,11 @@
 /** A presenter builds a deck, takes it to another browser and presents it on an intranet address without TLS. */
 import { readFileSync } from 'node:fs';
-import { expect, type Page } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
 import { INTRANET_HOST } from '../../../tools/browser/chromium.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import { expectStep, finishStep } from '../support/demo.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import { printedIds } from '../support/print-view.ts';
-import { test } from '../support/visits.ts';
 import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
 
 const MARKUP = '<img src=x onerror="document.title=1"><b>bold</b>';
