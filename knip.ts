@@ -45,7 +45,7 @@ const entry = [
   'tools/build/{connect-store,precompute}.ts',
   'src/site/build/preact-server.ts',
   'tools/browser/serve-dist.ts',
-  'tools/test/{pack-from-git,*-times,playwright-visits}.ts',
+  'tools/test/{pack-from-git,*-times}.ts',
 ];
 
 export default {

@@ -1,7 +1,4 @@
-/**
- * `npm run check`: runs all static checks but those named by `--skip NAME`. `--lint PATH` limits format and lint to the
- * given files. With `--styles PATH…`, it only lists what the style check counts there.
- */
+/** `npm run check`: runs all static checks. With `--styles PATH…`, it only lists what the style check counts there. */
 import { spawn } from 'node:child_process';
 import { type CheckResult, checkSizes } from './sizes.ts';
 import { checkSpelling } from './spelling.ts';
@@ -33,14 +30,6 @@ function commandCheck(command: string, args: readonly string[]): () => Promise<C
 const npxCheck = (...args: string[]) => commandCheck('npx', args);
 const astroCheck = (...args: string[]) => commandCheck('node', ['tools/astro/run.ts', ...args]);
 
-const valuesOf = (name: string): string[] =>
-  process.argv.filter((_, index) => process.argv[index - 1] === name);
-
-/** Some of the files may be of a kind that Biome leaves alone. */
-const linted = valuesOf('--lint');
-const LINTED_FILES =
-  linted.length > 0 ? ['--no-errors-on-unmatched', '--files-ignore-unknown=true', ...linted] : [];
-
 let generatedTypes: Promise<CheckResult> | undefined;
 
 /** Runs a check once Astro has written the types of the content to `.astro/`. */
@@ -62,7 +51,7 @@ const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckRes
     name: 'types of components',
     run: withGeneratedTypes(astroCheck('check', '--noSync', '--tsconfig', 'tools/check/tsconfig.astro.json')),
   },
-  { name: 'format and lint', run: npxCheck('biome', 'check', '--error-on-warnings', ...LINTED_FILES) },
+  { name: 'format and lint', run: npxCheck('biome', 'check', '--error-on-warnings') },
   {
     name: 'layers and import cycles',
     run: npxCheck('depcruise', '--config', 'tools/check/layers.mjs', 'src', 'labs'),
@@ -76,18 +65,8 @@ const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckRes
   { name: 'spelling', run: checkSpelling },
 ];
 
-const skipped = valuesOf('--skip');
-const unknown = skipped.find((name) => !CHECKS.some((check) => check.name === name));
-if (unknown !== undefined) {
-  console.error(
-    `There is no check '${unknown}'. The checks are: ${CHECKS.map(({ name }) => name).join(', ')}.`,
-  );
-  process.exit(2);
-}
-const chosen = CHECKS.filter(({ name }) => !skipped.includes(name));
-
 /** The checks run in parallel, because most are separate single-threaded programs. */
-const results = await Promise.all(chosen.map(async ({ name, run }) => ({ name, ...(await run()) })));
+const results = await Promise.all(CHECKS.map(async ({ name, run }) => ({ name, ...(await run()) })));
 
 for (const { name, ok, lines } of results) {
   console.log(`${ok ? '✓' : '✗'} ${name}`);
@@ -95,6 +74,6 @@ for (const { name, ok, lines } of results) {
 }
 const failed = results.filter(({ ok }) => !ok).length;
 console.log(
-  failed === 0 ? `All ${chosen.length} checks passed.` : `${failed} of ${chosen.length} checks failed.`,
+  failed === 0 ? `All ${CHECKS.length} checks passed.` : `${failed} of ${CHECKS.length} checks failed.`,
 );
 process.exitCode = failed === 0 ? 0 : 1;

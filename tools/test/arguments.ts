@@ -1,28 +1,18 @@
 /** Turns the arguments of `npm test` into the stages to run. */
 import { existsSync, globSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { UsageError } from './changed/work.ts';
 import type { Stage } from './steps.ts';
 import { SUITES, stagesForFiles } from './suites.ts';
 
+export class UsageError extends Error {}
+
 const USAGE = `Usage:
-  npm test -- changed   the checks and tests that your changes can reach; add --help for its options
-  npm test              the unit tests; "npm test -- PATH" runs the tests in a file or folder, of any kind
-  npm test -- all       every check and test`;
+  npm test           the unit tests
+  npm test -- PATH   the tests in a file or folder, of any kind
+  npm test -- all    every check and test`;
 
 /** Matches `cards.spec.ts` and `storm.slow.test.tsx`. */
 const TEST_FILE = /\.(test|spec)\.tsx?$/;
-
-/**
- * Restores the options that npm has taken for itself because `--` was missing, as in `npm test changed --list`.
- * It leaves them in the environment, from which they are removed here so that no nested run sees them.
- */
-export function withNpmOptions(args: readonly string[], env: NodeJS.ProcessEnv): string[] {
-  const { npm_config_changed: changed, npm_config_list: list } = env;
-  delete env.npm_config_changed;
-  delete env.npm_config_list;
-  return [...(changed ? ['changed'] : []), ...args, ...(list ? ['--list'] : [])];
-}
 
 /** The test files in `typed`, which begins at the folder where the command was typed or at the project's root. */
 function testFilesIn(typed: string, typedIn: string): string[] {
@@ -32,13 +22,12 @@ function testFilesIn(typed: string, typedIn: string): string[] {
   const all = statSync(found).isDirectory() ? globSync(`${path || 'tests'}/**`) : [path];
   const tests = all.filter((file) => TEST_FILE.test(file)).map((file) => file.replaceAll('\\', '/'));
   if (tests.length > 0) return tests;
-  throw new UsageError(`'${typed}' holds no tests. To test a change to it, use: npm test -- changed`);
+  throw new UsageError(`'${typed}' holds no tests. They are in tests/, where tests/unit/ mirrors src/.`);
 }
 
 /** @throws UsageError for an unknown suite, option or path. */
-export async function stagesOf(args: readonly string[], typedIn = '.'): Promise<readonly Stage[]> {
+export function stagesOf(args: readonly string[], typedIn = '.'): readonly Stage[] {
   const [suite = 'main', ...rest] = args;
-  if (suite === 'changed') return (await import('./changed/command.ts')).changedStages(rest);
   if (Object.hasOwn(SUITES, suite)) return SUITES[suite]?.(rest) ?? [];
   if (suite === '--help' || suite === '-h') {
     console.log(USAGE);
@@ -49,7 +38,5 @@ export async function stagesOf(args: readonly string[], typedIn = '.'): Promise<
   const optionsAt = args.findIndex((arg) => arg.startsWith('-'));
   const paths = optionsAt < 0 ? args : args.slice(0, optionsAt);
   const files = paths.flatMap((path) => testFilesIn(path, typedIn));
-  if (!args.includes('--list')) return stagesForFiles([...new Set(files)], args.slice(paths.length));
-  console.log([...new Set(files)].join('\n'));
-  return [];
+  return stagesForFiles([...new Set(files)], args.slice(paths.length));
 }

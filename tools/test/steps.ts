@@ -7,7 +7,6 @@ import { reportPath } from './times.ts';
 export interface Step {
   readonly name: string;
   readonly command: string;
-  readonly env?: Readonly<Record<string, string>>;
   /** Runs before the suite's first step, so that a missing program is reported at once. */
   readonly prepare?: () => void;
 }
@@ -25,15 +24,15 @@ interface StepResult {
   readonly output: string;
 }
 
-/** Clears the hosting settings and the choice of exercises, so that the environment cannot change what is tested. */
-const NO_SETTINGS = { BASE: '', SITE: '', LEGAL_NOTICE_URL: '', PRIVACY_URL: '', TEST_EXERCISES: '' };
+/** Clears the hosting settings, so that the environment cannot change what is tested. */
+const NO_SETTINGS = { BASE: '', SITE: '', LEGAL_NOTICE_URL: '', PRIVACY_URL: '' };
 
 /** The tests start many Node processes, which would each strip and compile the same TypeScript files. */
 const COMPILE_CACHE = resolve('build/compile-cache');
 
 const heading = (name: string) => `\n── ${name} ──`;
 
-async function runStep({ name, command, env }: Step, streamsOutput: boolean): Promise<StepResult> {
+async function runStep({ name, command }: Step, streamsOutput: boolean): Promise<StepResult> {
   if (streamsOutput) console.log(heading(name));
   const started = performance.now();
   const child = spawn(command, {
@@ -42,7 +41,6 @@ async function runStep({ name, command, env }: Step, streamsOutput: boolean): Pr
     env: {
       ...process.env,
       ...NO_SETTINGS,
-      ...env,
       NODE_COMPILE_CACHE: COMPILE_CACHE,
       TIMES_REPORT: reportPath(name),
     },

@@ -2,7 +2,6 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { ensureChromium } from '../browser/chromium.ts';
 import { findFirefox, findNginx, findWebKit } from '../browser/programs.ts';
-import type { Selection } from './changed/select.ts';
 import { NODE_FLAGS } from './node-flags.ts';
 import type { Stage, Step } from './steps.ts';
 
@@ -17,11 +16,10 @@ function vitest(name: string, mode: string, filters: readonly string[] = []): St
 /** Playwright's workers inherit the flags. */
 const PLAYWRIGHT = `node ${NODE_FLAGS.join(' ')} node_modules/@playwright/test/cli.js`;
 
-function playwright(name: string, options: string, ...moreReporters: readonly string[]): Step {
-  const reporters = ['list', './tools/test/playwright-times.ts', ...moreReporters].join(',');
+function playwright(name: string, options = ''): Step {
   return {
     name,
-    command: `${PLAYWRIGHT} test ${options} --reporter ${reporters}`,
+    command: `${PLAYWRIGHT} test ${options} --reporter list,./tools/test/playwright-times.ts`,
     prepare() {
       ensureChromium();
       // The tests of prerendering need this one.
@@ -38,8 +36,7 @@ const CHECKS: Step = { name: 'checks', command: 'node tools/check/run.ts' };
 export const UNIT_TESTS = vitest('unit tests', 'main');
 export const SWEEPS = vitest('sweeps and fuzzing', 'slow');
 const BUILD: Step = { name: 'site', command: 'node tools/start/run.ts' };
-/** Only this step runs every browser test, so only it may drop the entries of deleted tests from the list of visits. */
-const BROWSER_TESTS: Step = { ...playwright('browser tests', '') };
+const BROWSER_TESTS = playwright('browser tests');
 
 /** The build from which a whole run takes its sites and packages. */
 const ARCHIVE: Step = {
@@ -60,7 +57,7 @@ const PACKAGES: readonly Step[] = [
 const EXPORTED_SITE: Step = { name: 'site from the archive', command: `rm -rf dist && ${EXPORT} dist` };
 const RELEASE_TESTS = playwright('release tests', RELEASE_CONFIG);
 
-export const WHOLE_RUN: readonly Stage[] = [
+const WHOLE_RUN: readonly Stage[] = [
   [
     [CHECKS, UNIT_TESTS, SWEEPS],
     [ARCHIVE, ...PACKAGES, EXPORTED_SITE],
@@ -68,36 +65,6 @@ export const WHOLE_RUN: readonly Stage[] = [
   [BROWSER_TESTS],
   [RELEASE_TESTS],
 ];
-
-/**
- * The part of the whole run that `selection` names. Its steps have names of their own, so that their times do not
- * replace those of the whole run. `skipFile` lists the browser tests to leave out.
- */
-export function chosenStages(selection: Selection, skipFile: string): readonly Stage[] {
-  const { skippedChecks, lintedFiles, unitTests, exercises = [], releaseTests } = selection;
-  const options = [
-    ...skippedChecks.map((name) => `--skip "${name}"`),
-    ...lintedFiles.map((path) => `--lint ${path}`),
-  ];
-  const isSweep = (file: string): boolean => file.includes('.slow.test.');
-  const vitestSteps = (name: string, mode: string, files: readonly string[]): Step[] =>
-    files.length > 0 ? [{ ...vitest(name, mode, files), env: { TEST_EXERCISES: exercises.join(',') } }] : [];
-  const files = [...unitTests.keys()];
-  const logic = [
-    { ...CHECKS, command: [CHECKS.command, ...options].join(' ') },
-    ...vitestSteps(
-      'chosen unit tests',
-      'main',
-      files.filter((file) => !isSweep(file)),
-    ),
-    ...vitestSteps('chosen sweeps', 'slow', files.filter(isSweep)),
-  ];
-  const needsBrowser = selection.browserTests.size > 0;
-  const browser = playwright('chosen browser tests', `--test-list-invert ${skipFile} --pass-with-no-tests`);
-  if (releaseTests.size === 0) return needsBrowser ? [[logic, BUILD], [browser]] : [[logic]];
-  const release = playwright('chosen release tests', [RELEASE_CONFIG, ...releaseTests.keys()].join(' '));
-  return [[logic, [ARCHIVE, ...PACKAGES, EXPORTED_SITE]], ...(needsBrowser ? [[browser]] : []), [release]];
-}
 
 /** Runs the given test files, each kind after the build that it needs. `options` go to Vitest and Playwright. */
 export function stagesForFiles(files: readonly string[], options: readonly string[]): readonly Stage[] {
@@ -114,8 +81,6 @@ export function stagesForFiles(files: readonly string[], options: readonly strin
 
 export const SUITES: Readonly<Record<string, (args: readonly string[]) => readonly Stage[]>> = {
   main: () => [[UNIT_TESTS]],
-  quick: () => [[CHECKS], [UNIT_TESTS]],
-  slow: (args) => [args.includes('--no-build') ? [SWEEPS] : [SWEEPS, BUILD], [BROWSER_TESTS]],
   unit: () => [[CHECKS], [UNIT_TESTS], [SWEEPS]],
   browser: ([shard = '1/1']) => [[BUILD], [playwright(`browser tests ${shard}`, `--shard ${shard}`)]],
   release: () => [[ARCHIVE], PACKAGES, [RELEASE_TESTS]],

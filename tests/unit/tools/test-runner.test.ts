@@ -54,20 +54,20 @@ it('has each step of the other suites once in a whole run, which takes its site 
     SUITES[suite]([])
       .flat(2)
       .map(({ name }) => name);
-  const parts = new Set(['main', 'quick', 'slow', 'unit', 'release'].flatMap(stepsOf));
-  const expected = [...parts].map((name) => (name === 'site' ? 'site from the archive' : name));
+  const parts = ['unit', 'browser', 'release'].flatMap(stepsOf).map((name) => name.replace(' 1/1', ''));
+  const expected = parts.map((name) => (name === 'site' ? 'site from the archive' : name));
   expect(stepsOf('all').sort()).toEqual(expected.sort());
 });
 
 describe.skipIf(process.platform === 'win32')('.ci/run', () => {
   /** Runs a copy of the script with an npm that only prints its arguments. */
-  function runWith(scope: string, ...args: string[]) {
+  function run(...args: string[]) {
     const programs = {
       'bin/npm': '#!/bin/sh\necho npm "$@"\n',
       'bin/apt-get': '#!/bin/sh\n',
     };
     const { root } = tempProject(programs, ['.ci/run']);
-    const env = { PATH: `${root}/bin:${process.env.PATH}`, TEST_SCOPE: scope };
+    const env = { PATH: `${root}/bin:${process.env.PATH}` };
     const { status, stdout, stderr } = spawnSync('bash', ['.ci/run', ...args], {
       cwd: root,
       env,
@@ -75,11 +75,10 @@ describe.skipIf(process.platform === 'win32')('.ci/run', () => {
     });
     return { status, stderr, commands: stdout.match(/^npm .*/gm) ?? [] };
   }
-  const run = (...args: string[]) => runWith('', ...args);
   const INSTALL = expect.stringMatching(/^npm ci /);
 
-  it.each(['', 'short', 'full'])('runs everything without a part, with TEST_SCOPE=%s', (scope) => {
-    expect(runWith(scope)).toMatchObject({ status: 0, commands: [INSTALL, 'npm test -- all'] });
+  it('runs everything without a part', () => {
+    expect(run()).toMatchObject({ status: 0, commands: [INSTALL, 'npm test -- all'] });
   });
 
   it('runs each part of the CI workflow, which covers all parts', () => {
