@@ -1,4 +1,3 @@
-/** A test that imports these runs after a change to any lab or guide. */
 import { labIds, loadExercise } from '../../../src/site/exercises/index.ts';
 
 export const allLabs = await Promise.all(labIds.map((id) => loadExercise(id)));

@@ -1,6 +1,5 @@
 /** Every cluster lab can be finished with each kind of help, on the guide's own clock. */
 import { describe, expect, it } from 'vitest';
-import { selectedLabs } from '../support/selected-exercises.ts';
 import { clusterLabs } from './all-labs.ts';
 import { openClickLab } from './click-learner.ts';
 
@@ -10,7 +9,7 @@ const HELP_KINDS = [
   ['Do it for me, typed', (learner) => learner.doIt(false), 'solutions', 'type'],
 ] as const;
 
-describe.each(selectedLabs(clusterLabs).map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
+describe.each(clusterLabs.map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
   it.each(HELP_KINDS)(
     'is finished with “%s”, which leaves the questions open',
     async (_, take, kind, mode) => {

@@ -14,7 +14,6 @@ import { specOf } from '../../../src/shell/simulation.ts';
 import { supportsEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 import { releasedEntries } from '../../released/samples.ts';
-import { selectedLabs } from '../support/selected-exercises.ts';
 import { clusterLabs } from './all-labs.ts';
 import { clickStep } from './click-step.ts';
 
@@ -40,7 +39,7 @@ const ERRORS = {
 };
 
 describe('by its click paths', () => {
-  it.each(selectedLabs(clusterLabs))('$id is solved', async (lab) => {
+  it.each(clusterLabs)('$id is solved', async (lab) => {
     expect(await solveByClicking(lab)).toEqual(ERRORS[lab.id] ?? []);
   });
 
@@ -48,7 +47,7 @@ describe('by its click paths', () => {
     ({ start, needsNewest }) => !needsNewest && supportsEveryRelease(specOf(start.cluster)),
   );
   describe.each(['8.4', '7.3'])('with Proxmox VE %s', (release) => {
-    it.each(selectedLabs(offered))('$id is solved', async (lab) => {
+    it.each(offered)('$id is solved', async (lab) => {
       expect(await solveByClicking(lab, release)).toEqual(ERRORS[lab.id] ?? []);
     });
   });

@@ -2,23 +2,16 @@
 import { describe, expect, it } from 'vitest';
 import { checkExercise } from '../../../src/cli/exercise/check.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
-import { foldersOfExercise, selected, selectedLabs } from '../support/selected-exercises.ts';
 import { LOADED_TICKETS } from './drills/play.ts';
 
-describe.each(selectedLabs(CATALOG.filter(({ source, kind }) => source && kind !== 'drill')))(
-  '$id',
-  ({ folder }) => {
-    it('passes exercise check', async () => {
-      expect(await checkExercise(`labs/${folder}`)).toEqual([]);
-    });
-  },
-);
+describe.each(CATALOG.filter(({ source, kind }) => source && kind !== 'drill'))('$id', ({ folder }) => {
+  it('passes exercise check', async () => {
+    expect(await checkExercise(`labs/${folder}`)).toEqual([]);
+  });
+});
 
-describe.each(selected(LOADED_TICKETS, ({ summary }) => foldersOfExercise(summary.id)))(
-  '$path',
-  ({ path }) => {
-    it('passes exercise check', async () => {
-      expect(await checkExercise(path)).toEqual([]);
-    }, 180_000);
-  },
-);
+describe.each(LOADED_TICKETS)('$path', ({ path }) => {
+  it('passes exercise check', async () => {
+    expect(await checkExercise(path)).toEqual([]);
+  }, 180_000);
+});

@@ -5,7 +5,6 @@ import type { Step } from '../../../src/course/exercise/exercise.ts';
 import { isLrmActive } from '../../../src/course/exercise/facts/cluster.ts';
 import { type Command, commandsOf } from '../../../src/course/script/script.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { selectedLabs } from '../support/selected-exercises.ts';
 import { allLabs, clusterLabs as labs } from './all-labs.ts';
 import { type Learner, openLab } from './learner.ts';
 import { expectValidQuestion } from './valid-question.ts';
@@ -62,7 +61,7 @@ function isUpToDate({ guide, view, stage }: Learner): boolean {
   return isOpen && view().goals.every(({ isMet }, index) => isMet === met[index]);
 }
 
-describe.each(selectedLabs(labs).map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
+describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
   it('is finished from its hints, notices each goal at once, and reopens finished', async () => {
     const learner: Learner = await openLab(lab, undefined, () => expect(isUpToDate(learner)).toBe(true));
     for (const [index, step] of lab.steps.entries()) {

@@ -2,9 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { loadGuide, readOutcomes } from '../../../src/site/how-to/files.ts';
 import { guideIds, playMatrix, playMistakes, playVariant } from '../../../tools/exercise/matrix.ts';
-import { foldersOfGuide, selected, selectedGuides } from '../support/selected-exercises.ts';
 
-it.each(selectedGuides(guideIds()))(
+it.each(guideIds())(
   '%s reaches its goal or stops the reader, as its page says',
   { timeout: 360_000 },
   (id) => {
@@ -69,17 +68,14 @@ describe('without its safeguard', () => {
     ['remove-dead-node', 'expendable-guests', 'if expendable', /Timed out.*101\.conf/],
   ];
 
-  it.each(selected(cases, ([id]) => foldersOfGuide(id)))(
-    '%s fails on %s',
-    (id, variant, safeguard, damage) => {
-      const guide = loadGuide(id);
-      const { problems } = playVariant(
-        { ...guide, instructions: without(guide.instructions, safeguard) },
-        variant,
-      );
-      expect(problems.join('\n')).toMatch(damage);
-    },
-  );
+  it.each(cases)('%s fails on %s', (id, variant, safeguard, damage) => {
+    const guide = loadGuide(id);
+    const { problems } = playVariant(
+      { ...guide, instructions: without(guide.instructions, safeguard) },
+      variant,
+    );
+    expect(problems.join('\n')).toMatch(damage);
+  });
 });
 
 it.each([

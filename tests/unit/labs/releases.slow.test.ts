@@ -5,7 +5,6 @@ import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { specOf } from '../../../src/shell/simulation.ts';
 import { supportsEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
 import { loadSetup } from '../../../src/site/exercises/index.ts';
-import { selectedLabs } from '../support/selected-exercises.ts';
 import { clusterLabs } from './all-labs.ts';
 
 async function isSolvable({ start, steps }, release) {
@@ -16,7 +15,7 @@ async function isSolvable({ start, steps }, release) {
 const offered = clusterLabs.filter(({ start }) => supportsEveryRelease(specOf(start.cluster)));
 
 describe.each(['8.4', '7.3'])('with Proxmox VE %s', (release) => {
-  it.each(selectedLabs(offered))('$id', async (lab) => {
+  it.each(offered)('$id', async (lab) => {
     expect(await isSolvable(lab, release)).toBe(!lab.needsNewest);
   });
 });

@@ -11,7 +11,6 @@ import { definitionOf } from '../../../src/shell/on-demand.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { Simulation } from '../../../src/simulator/kernel/simulation.ts';
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
-import { selectedLabs } from '../support/selected-exercises.ts';
 import { allLabs } from './all-labs.ts';
 import { expectValidQuestion } from './valid-question.ts';
 
@@ -50,7 +49,7 @@ async function playBothWays(
   expect(describeGraph(prepared.world)).toBe(describeGraph(fromSetup.world));
 }
 
-describe.each(selectedLabs(allLabs))('$id', async ({ id, start, steps }) => {
+describe.each(allLabs)('$id', async ({ id, start, steps }) => {
   const translations = await Promise.all(LANGUAGES.map((lang) => loadExercise(id, lang)));
 
   function expectValidQuestions(index: number, world?: ShellWorld): void {

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { clusterLabs } from '../../labs/all-labs.ts';
 import { openClickLab } from '../../labs/click-learner.ts';
 import { openLab } from '../../labs/learner.ts';
-import { selectedDrills, selectedLabs } from '../../support/selected-exercises.ts';
 import { grade, labTask, openDrill, play, recorder, statuses, tickets, truncateJournal } from './grading.ts';
 
 const isFinished = ({ guide, view }) => view().stepIndex === guide.lab.steps.length;
@@ -30,7 +29,7 @@ async function expectAgreement(learner, takeStep: () => void) {
   expect(results.flatMap(({ note }) => note ?? [])).toEqual([]);
 }
 
-describe.each(selectedLabs(clusterLabs))('$id', (lab) => {
+describe.each(clusterLabs)('$id', (lab) => {
   it('agrees with the page for typed work', async () => {
     const learner = await openLab(lab);
     await expectAgreement(learner, learner.solve);
@@ -71,7 +70,7 @@ it.each(['first-hour', 'LAB-01'])('%s agrees with the page after "Do it for me"'
   await expectAgreement(learner, () => learner.doIt());
 });
 
-it.each(selectedDrills(tickets.flatMap(({ drills }) => drills)))(
+it.each(tickets.flatMap(({ drills }) => drills))(
   '%s is passed by its solution, and its trap does harm',
   async (id) => {
     const { task, incident } = await openDrill(id);

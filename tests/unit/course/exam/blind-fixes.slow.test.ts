@@ -3,13 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { isFixed } from '../../../../src/course/drill/debrief.ts';
 import { FIXED_BLINDLY } from '../../../../src/course/exam/incidents.ts';
 import { incidentFor, TICKETS } from '../../labs/drills/play.ts';
-import { selectedDrills } from '../../support/selected-exercises.ts';
 import { BLIND_STRATEGIES, playBlindly } from './blind.ts';
 
 const DRILLS = TICKETS.flatMap(({ drills }) => drills);
 
 describe('a blind strategy, even with the cause guessed right', () => {
-  it.each(selectedDrills(DRILLS))(
+  it.each(DRILLS)(
     'fixes %s without harm only if FIXED_BLINDLY keeps it out of the exam',
     (drill) => {
       const incident = incidentFor(drill);

@@ -6,7 +6,6 @@ import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { clickPath } from '../../../../src/course/web-interface/path.ts';
 import { clickDirections } from '../../../../src/widgets/activities/drill/click-directions.ts';
 import { openClicker } from '../../course/web-interface/clicker.ts';
-import { selectedDrills } from '../../support/selected-exercises.ts';
 import { incidentFor, TICKETS } from './play.ts';
 
 /** Harm such as fencing shows only after a while. */
@@ -47,7 +46,7 @@ const CLICKED_ALONE = [
 /** Steps that the real web interface can do and the simulated one cannot. The task history works, but has no filter. */
 const NOT_SIMULATED = { 'join-1': ['vzdump', 'qmrestore'], 'vm-start-3': ['pvenode'] };
 
-describe.each(selectedDrills(TICKETS.flatMap(({ drills }) => drills)))('%s', (id) => {
+describe.each(TICKETS.flatMap(({ drills }) => drills))('%s', (id) => {
   const incident = incidentFor(id);
 
   it('is solved without harm', async () => {

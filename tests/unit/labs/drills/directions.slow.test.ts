@@ -17,7 +17,6 @@ import {
   panelOf,
   windowOf,
 } from '../../../../src/widgets/workbench/web-interface/view-model.ts';
-import { selectedDrills } from '../../support/selected-exercises.ts';
 import { caseOf, incidentFor, LOADED_TICKETS, TICKETS } from './play.ts';
 
 const LOADED_IN = { de: await loadTickets('de'), en: LOADED_TICKETS };
@@ -29,7 +28,7 @@ function panelAt(viewer, { host, resource, page }: Click) {
 }
 
 describe.each(['de', 'en'] as const)('in %s', (lang) => {
-  it.each(selectedDrills(DRILLS))('%s gives a click path for every hint, clue and step', (id) => {
+  it.each(DRILLS)('%s gives a click path for every hint, clue and step', (id) => {
     const { ticket, cause, seed } = caseOf(id);
     const incident = incidentOf(LOADED_IN[lang][TICKETS.indexOf(ticket)], cause, seed);
     const { hints, clues, solution } = clickDirections(incident, lang);
@@ -63,27 +62,24 @@ const ON_PAGE: readonly (readonly [RegExp, string])[] = [
   [/^FAILING_NOW$/, '"NOW"'],
 ];
 
-it.each(selectedDrills(DRILLS))(
-  '%s: the button of each clue is enabled, and its page shows the clue',
-  async (id) => {
-    const incident = incidentFor(id);
-    const world = ticketBaseline(incident).start;
-    for (const { command, shows, inShell } of incident.clues) {
-      const move = movesFor(command, world, inShell).at(-1);
-      if (move?.kind !== 'click' || !isWebInterfaceUp(world, command.host)) continue;
-      const { click } = move;
-      const viewer = { world, host: click.host, text: clusterViewTexts('en') };
-      expect(isReady(viewer, move), command.text).toBe(true);
-      const content = () =>
-        click.action ? windowOf(click.action, contextOf(viewer, click)) : panelAt(viewer, click);
-      // A button without a window runs the clue's command. Logs load their code on first use.
-      if (!content()) continue;
-      await vi.dynamicImportSettled();
-      const expected = ON_PAGE.reduce((text, [from, to]) => text.replace(from, to), shows.trim());
-      expect(JSON.stringify(content()?.parts), command.text).toContain(expected);
-    }
-  },
-);
+it.each(DRILLS)('%s: the button of each clue is enabled, and its page shows the clue', async (id) => {
+  const incident = incidentFor(id);
+  const world = ticketBaseline(incident).start;
+  for (const { command, shows, inShell } of incident.clues) {
+    const move = movesFor(command, world, inShell).at(-1);
+    if (move?.kind !== 'click' || !isWebInterfaceUp(world, command.host)) continue;
+    const { click } = move;
+    const viewer = { world, host: click.host, text: clusterViewTexts('en') };
+    expect(isReady(viewer, move), command.text).toBe(true);
+    const content = () =>
+      click.action ? windowOf(click.action, contextOf(viewer, click)) : panelAt(viewer, click);
+    // A button without a window runs the clue's command. Logs load their code on first use.
+    if (!content()) continue;
+    await vi.dynamicImportSettled();
+    const expected = ON_PAGE.reduce((text, [from, to]) => text.replace(from, to), shows.trim());
+    expect(JSON.stringify(content()?.parts), command.text).toContain(expected);
+  }
+});
 
 it('leads to the console while a node has no web interface, and back once it is repaired', () => {
   const incident = incidentFor('red-node-3');

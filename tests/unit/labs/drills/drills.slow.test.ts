@@ -7,7 +7,6 @@ import { LESSONS } from '../../../../src/site/course/course-map.ts';
 import { CATALOG } from '../../../../src/site/exercises/index.ts';
 import { collectTickets, loadTickets } from '../../../../src/site/exercises/tickets.ts';
 import releasedStarts from '../../../released/drill-starts.json' with { type: 'json' };
-import { selectedDrills } from '../../support/selected-exercises.ts';
 import { beginIncident, incidentFor, LOADED_TICKETS, TICKETS } from './play.ts';
 
 const byLanguage = await Promise.all(LANGUAGES.map(loadTickets));
@@ -35,7 +34,7 @@ describe.each(LOADED_TICKETS)('$path', ({ path, summary, compiled }) => {
     }
   });
 
-  it.each(selectedDrills(summary.drills))('keeps the setup of %s out of history, undo and explain', (id) => {
+  it.each(summary.drills)('keeps the setup of %s out of history, undo and explain', (id) => {
     const incident = incidentFor(id);
     const run = beginIncident(incident);
     expect(run.simulation.undo()).toBe(false);
@@ -68,9 +67,7 @@ it.each([
 ])('refuses a ticket whose position is %s', async (position, message) => {
   const catalog = CATALOG.map(({ source, ...entry }) => ({
     ...entry,
-    ...(source && {
-      source: entry.id === 'space' ? { ...source, file: { ...source.file, position } } : source,
-    }),
+    source: entry.id === 'space' ? { ...source, file: { ...source.file, position } } : source,
   }));
-  await expect(collectTickets(catalog, new Map(), 'en')).rejects.toThrow(message);
+  await expect(collectTickets(catalog, 'en')).rejects.toThrow(message);
 });

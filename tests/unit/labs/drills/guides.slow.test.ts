@@ -8,7 +8,6 @@ import { parseScript, play } from '../../../../src/course/how-to/stage.ts';
 import { fillTemplate } from '../../../../src/course/how-to/template.ts';
 import { runFrom } from '../../../../src/course/judge/baseline.ts';
 import { loadGuide, loadGuideCode, runContext } from '../../../../src/site/how-to/files.ts';
-import { foldersOfDrill, foldersOfGuide, selected } from '../../support/selected-exercises.ts';
 import { caseOf, incidentFor, TICKETS } from './play.ts';
 import { ROUTES, type Route, WITHOUT_GUIDE } from './routes.ts';
 
@@ -73,28 +72,21 @@ const CASES = ROUTES.flatMap((route) =>
   }),
 );
 
-function foldersOfRoute({ drill, guide }: Route) {
-  return foldersOfDrill(drill)?.concat(foldersOfGuide(guide));
-}
-
-it.each(selected(CASES, foldersOfRoute))(
-  'case $variant of $drill is solved without harm by $guide',
-  (route) => {
-    const incident = incidentFor(route.drill, route.variant);
-    const diskOf = (device: string) =>
-      incident.start.cluster.hosts
-        .find(({ name }) => name === incident.names.a)
-        ?.disks?.find((disk) => disk.device === device)?.byId ?? device;
-    const { disk1, disk2, spare } = incident.names;
-    const ids = { disk1, disk2, spare, sda: 'sda', sdb: 'sdb' };
-    const names = {
-      ...incident.names,
-      ...Object.fromEntries(Object.entries(ids).map(([name, device]) => [`${name}Id`, diskOf(device)])),
-    };
-    expect(follow(incident, fillTemplate(route, names))).toEqual({
-      result: 'solved',
-      harms: [],
-      stoppedBy: undefined,
-    });
-  },
-);
+it.each(CASES)('case $variant of $drill is solved without harm by $guide', (route) => {
+  const incident = incidentFor(route.drill, route.variant);
+  const diskOf = (device: string) =>
+    incident.start.cluster.hosts
+      .find(({ name }) => name === incident.names.a)
+      ?.disks?.find((disk) => disk.device === device)?.byId ?? device;
+  const { disk1, disk2, spare } = incident.names;
+  const ids = { disk1, disk2, spare, sda: 'sda', sdb: 'sdb' };
+  const names = {
+    ...incident.names,
+    ...Object.fromEntries(Object.entries(ids).map(([name, device]) => [`${name}Id`, diskOf(device)])),
+  };
+  expect(follow(incident, fillTemplate(route, names))).toEqual({
+    result: 'solved',
+    harms: [],
+    stoppedBy: undefined,
+  });
+});

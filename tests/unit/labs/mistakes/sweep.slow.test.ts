@@ -9,7 +9,6 @@ import { stepPath } from '../../../../src/course/exercise/step-path.ts';
 import { loadSimulation } from '../../../../src/course/start/simulation.ts';
 import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
 import { loadExercise, loadSetup } from '../../../../src/site/exercises/index.ts';
-import { selectedLabs } from '../../support/selected-exercises.ts';
 import { clusterLabs } from '../all-labs.ts';
 import { type Slip, slipsOf } from './generate.ts';
 import { passesStep, stageWithWorldCopy, typedMoves } from './play.ts';
@@ -57,7 +56,7 @@ async function findTraps({ start, steps }: Exercise): Promise<string[]> {
 }
 
 describe('a single slip', { timeout: 600_000 }, () => {
-  it.each(selectedLabs(clusterLabs))('blocks no later step of $id', async (lab) => {
+  it.each(clusterLabs)('blocks no later step of $id', async (lab) => {
     expect(await findTraps(lab)).toEqual([]);
   });
 
