@@ -7,7 +7,6 @@ import type { CDPSession, Page } from 'puppeteer-core';
 import { launchPrerenderingBrowser, onNewPage } from '../browser/prerendering.ts';
 import { CPU_SLOWDOWN, NETWORK } from './browser.ts';
 import { COLD_LOAD_CASES, type ColdLoadCase, playCase } from './cold-load-cases.ts';
-import { movingFrameGaps } from './figure-speed.ts';
 import { quantile } from './measure.ts';
 
 const RUNS = 5;
@@ -77,6 +76,27 @@ function waitFromLink(setting: Setting, from: string, one: ColdLoadCase): Promis
     });
     setTimeout(() => answeredAt.reject(new Error(`${one.path} did not answer.`)), 60_000).unref();
     return (await answeredAt.promise) - clickedAt;
+  });
+}
+
+/** Runs in the page: returns the gaps before the frames in which the picture has changed. */
+function movingFrameGaps(figure: Element, watchMs: number): Promise<number[]> {
+  const gaps: number[] = [];
+  let hasChanged = false;
+  const observer = new MutationObserver(() => {
+    hasChanged = true;
+  });
+  observer.observe(figure, { attributes: true, childList: true, subtree: true });
+  const startMs = performance.now();
+  let lastMs: number | undefined;
+  return new Promise((resolve) => {
+    requestAnimationFrame(function watch(nowMs) {
+      if (hasChanged && lastMs !== undefined) gaps.push(nowMs - lastMs);
+      [hasChanged, lastMs] = [false, nowMs];
+      if (nowMs - startMs < watchMs) return void requestAnimationFrame(watch);
+      observer.disconnect();
+      resolve(gaps);
+    });
   });
 }
 

@@ -5,7 +5,7 @@
 import type { Page, Response } from '@playwright/test';
 import { openBarePage } from './bare-page.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
-import { clickOn, type InteractionSpeed, LONG_TIMEOUT, timeRounds } from './interaction-speed.ts';
+import { clickOn, type InteractionSpeed, LONG_TIMEOUT, timeRounds } from './click-latency.ts';
 import { weightOf } from './page-weights.ts';
 
 /** The guest counts to measure. `few` is the number that the sandbox starts with. */

@@ -13,11 +13,11 @@ import { downtimeMs, missingRecords } from '../../../../src/simulator/experiment
 const DOWNTIME_TOLERANCE_S = 15;
 const INTERVAL_S = 300;
 
-/** Time from the start of the guest's process to its first response, as in `npm run bench`. */
+/** Time from the start of the guest's process to its first response, as in `npm run bench -- failover`. */
 const BOOT_S = 42;
 /** Boot time of a node (firmware, kernel and services) until it starts its guests. */
 const NODE_BOOT_S = 34;
-/** From the loss of power to the start of the guest: medians of `failoverMs` in `npm run bench`. */
+/** From the loss of power to the start of the guest: the medians of `npm run bench -- failover`. */
 const FAILOVER_S = { other: 136, master: 187 } as const;
 const RESTART_S = 360;
 const RESTORE_S = 900;

@@ -1,6 +1,6 @@
-/** Measures the sandbox's input latency while its cluster runs at 60×, with the CPU throttled to a quarter. */
-import type { Browser, Locator, Page } from '@playwright/test';
-import { CPU_SLOWDOWN, LAPTOP, withBrowser } from './browser.ts';
+/** Measures the time from a click to the next painted frame, with the CPU throttled to a quarter. */
+import type { Locator, Page } from '@playwright/test';
+import { CPU_SLOWDOWN } from './browser.ts';
 import { quantile } from './measure.ts';
 
 const ROUNDS = 8;
@@ -38,20 +38,6 @@ function watchInteractions(): void {
   }).observe(everyFrame);
 }
 
-/**
- * Opens the sandbox (a dual node with HA guests) with the full terminal, cuts a node's power and sets the speed to
- * 60×.
- */
-async function openSandbox(browser: Browser, base: string): Promise<Page> {
-  const page = await browser.newPage(LAPTOP);
-  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'rich'));
-  await page.goto(`${base}/en/sandbox/`);
-  await page.locator('.xterm-rows').waitFor(LONG_TIMEOUT);
-  await page.getByRole('button', { name: 'Cut power: PMX1' }).click(LONG_TIMEOUT);
-  await page.getByLabel('Speed', { exact: true }).selectOption('60');
-  return page;
-}
-
 /** Clicks with the mouse directly, to avoid the checks that Playwright runs around its own clicks. */
 export async function clickOn(page: Page, target: Locator): Promise<void> {
   await target.scrollIntoViewIfNeeded();
@@ -60,29 +46,10 @@ export async function clickOn(page: Page, target: Locator): Promise<void> {
   await page.waitForTimeout(INPUT_PAUSE_MS);
 }
 
-async function press(page: Page, key: string): Promise<void> {
-  await page.keyboard.press(key);
-  await page.waitForTimeout(INPUT_PAUSE_MS);
-}
-
 /** The time on the cluster's clock, in seconds; 0 on a page without one. */
 async function clockSeconds(page: Page): Promise<number> {
   const clockText = (await page.locator('#sandbox .wb-clock').allInnerTexts()).join('');
   return (clockText.match(/\d+/g) ?? []).reduce((seconds, part) => 60 * seconds + Number(part), 0);
-}
-
-const KEYS = [...'qm list', 'Enter'];
-const INTERACTIONS_PER_ROUND = KEYS.length + 6;
-
-/** Switches hosts, runs a command, opens a fault menu, and turns a node on or off. */
-async function interactWithSandbox(page: Page): Promise<void> {
-  await clickOn(page, page.locator('.term-head [role=tab]').first());
-  await press(page, 'ArrowRight');
-  await clickOn(page, page.locator('.term-rich'));
-  for (const key of KEYS) await press(page, key);
-  await clickOn(page, page.locator('[data-part="disk PMX2 sda"]'));
-  await press(page, 'Escape');
-  await clickOn(page, page.locator('[aria-label="Cut power: PMX1"], [aria-label="Turn on: PMX1"]'));
 }
 
 /**
@@ -112,11 +79,4 @@ export async function timeRounds(
     worstMs: Math.max(...all),
     pace,
   };
-}
-
-/** Measures the site served at `base`. */
-export function measureInteractions(base: string): Promise<InteractionSpeed> {
-  return withBrowser(async (browser) =>
-    timeRounds(await openSandbox(browser, base), INTERACTIONS_PER_ROUND, interactWithSandbox),
-  );
 }
