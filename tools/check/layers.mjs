@@ -1,5 +1,4 @@
 /** The import rules for dependency-cruiser. Imports point down; docs/code/architecture.md describes the layers. */
-import { ALIAS_FILES } from './aliases.mjs';
 
 /** @typedef {{ name: string, from: string, except?: string[], to: string[] }} Layer */
 
@@ -15,7 +14,6 @@ const labs = '^labs/';
 const widgets = '^src/widgets/';
 const widgetAuthoring = '^src/widgets/authoring\\.ts$';
 const presenter = '^src/presenter/';
-const compat = '^src/compat/';
 const site = '^src/site/';
 const cli = '^src/cli/';
 const project = '^(src|labs|content|tools|tests)/';
@@ -64,16 +62,6 @@ export const COURSE_FOLDERS = [
 
 /** Each group of widgets may import those before it. */
 const WIDGET_GROUPS = ['ui', 'workbench', 'study', 'explorables', 'figures', 'activities'];
-
-/**
- * The aliases in a layer, which may import from anywhere. Listing all of them in each rule makes the check slow.
- * @type {(layer: string) => string[]}
- */
-const aliasesIn = (layer) =>
-  ALIAS_FILES.filter((file) => file.match(layer)).map((file) => `^${file.replaceAll('.', '\\.')}$`);
-
-/** Labs and tickets in the released TypeScript format keep their imports. */
-const typeScriptExercises = ['^labs/.+/lab\\.ts$', '^labs/drills/[^/]+$'];
 
 /** The game is a player of its own, built from inner parts of the figures' player. */
 const shopGamePlayer = `${widgets}figures/shop-game/ShopGame\\.tsx$`;
@@ -125,12 +113,21 @@ const LAYERS = [
     layer.name === 'ui' ? layer : { ...layer, to: [...layer.to, widgetAuthoring] },
   ),
   { name: 'presenter', from: presenter, to: [widgets, ...belowWidgets] },
-  { name: 'site', from: site, to: [compat, presenter, widgets, labs, ...belowWidgets] },
+  { name: 'site', from: site, to: [presenter, widgets, labs, ...belowWidgets] },
   { name: 'cli', from: cli, to: [site, ...belowWidgets] },
 ];
 
 const PURE = [i18n, availability, simulator, shell, course, myCluster];
-const PURE_MAY_USE = ['zod', 're2js', 'pure-rand', 'ts-fsrs', 'yaml', 'fflate'];
+const PURE_MAY_USE = [
+  'zod',
+  're2js',
+  'pure-rand',
+  'ts-fsrs',
+  'yaml',
+  'fflate',
+  '@noble/hashes',
+  '@exodus/bytes',
+];
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 export default {
@@ -139,24 +136,21 @@ export default {
       name: `upward-import-from-${name}`,
       comment: `${name} may import only itself and lower layers.`,
       severity: 'error',
-      from: { path: from, pathNot: [...except, ...aliasesIn(from)] },
+      from: { path: from, pathNot: except },
       to: { path: project, pathNot: [from, ...to, i18n] },
     })),
     {
       name: 'unlisted-course-folder',
       comment: 'Add each folder of src/course to COURSE_FOLDERS.',
       severity: 'error',
-      from: { path: course, pathNot: [`${course}(${COURSE_FOLDERS.join('|')})/`, ...aliasesIn(course)] },
+      from: { path: course, pathNot: `${course}(${COURSE_FOLDERS.join('|')})/` },
       to: {},
     },
     {
       name: 'exercises-import-only-authoring',
       comment: 'An exercise imports only src/authoring.ts and files in its own folder.',
       severity: 'error',
-      from: {
-        path: '^(labs/.+/)[^/]+$',
-        pathNot: [...typeScriptExercises, ...aliasesIn(labs)],
-      },
+      from: { path: '^(labs/.+/)[^/]+$' },
       to: { pathNot: [authoring, '^$1'] },
     },
     {
@@ -165,14 +159,6 @@ export default {
       severity: 'error',
       from: { path: `${widgets}figures/[^/]+/`, pathNot: shopGamePlayer },
       to: { path: `${widgets}ui/(drawings|live-figure)/` },
-    },
-    {
-      name: 'deprecated-alias',
-      comment: 'Import the replacement that the first comment of the alias names.',
-      // Code that follows a released manual must keep passing the check.
-      severity: 'warn',
-      from: { pathNot: typeScriptExercises },
-      to: { path: aliasesIn(project) },
     },
     {
       name: 'cycle',

@@ -2,6 +2,7 @@
 
 import { createReadStream } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { decodeText } from '../../course/files/decode-text.ts';
 import { FALLBACK_LANGUAGE, isLang, LANGUAGES } from '../../i18n/language.ts';
 import type { Assumptions } from '../../my-cluster/assumptions.ts';
 import { assumptionsSchema, defaultAssumptions } from '../../my-cluster/assumptions.ts';
@@ -11,20 +12,22 @@ import { parsePaste } from '../../my-cluster/parse/parse.ts';
 import { importCluster } from '../../my-cluster/resolve/resolve.ts';
 import { refusalText } from '../../my-cluster/sentences/input-text.ts';
 import { type ClusterTexts, myClusterTexts } from '../../my-cluster/sentences/texts.ts';
-import { readText } from '../read-text.ts';
+import { readBytes } from '../read-bytes.ts';
 import { jsonLines } from './json.ts';
 import { reportLines } from './report.ts';
 import { INSPECT_USAGE } from './usage.ts';
 
 async function readFile(text: ClusterTexts, file: string): Promise<string> {
   const stream = file === '-' ? process.stdin : createReadStream(file);
-  const content = await readText(stream, LIMITS.bytes).catch((cause: unknown) => {
+  const bytes = await readBytes(stream, LIMITS.bytes).catch((cause: unknown) => {
     throw new Error(
       `${text('input.unreadable', { name: file })} ${cause instanceof Error ? cause.message : ''}`,
       { cause },
     );
   });
-  if (content === undefined) throw new Error(refusalText(text, 'bytes'));
+  if (!bytes) throw new Error(refusalText(text, 'bytes'));
+  const content = decodeText(bytes);
+  if (content === undefined) throw new Error(text('input.notText', { name: file }));
   return content;
 }
 

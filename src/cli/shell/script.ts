@@ -1,20 +1,23 @@
 /** Plays a script and prints a transcript: for authors and tests. */
 
 import { createReadStream } from 'node:fs';
+import { decodeText, NOT_TEXT } from '../../course/files/decode-text.ts';
 import { playLine } from '../../course/script/play.ts';
 import { parseTranscript, ScriptError, type ScriptLine } from '../../course/script/script.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
-import { readText } from '../read-text.ts';
+import { readBytes } from '../read-bytes.ts';
 
 const MAX_SCRIPT_MB = 5;
 
-/** @throws Error that names the file, if it cannot be read or is too large. */
+/** @throws Error that names the file, if it cannot be read, is too large or is not text. */
 export async function readScript(file: string): Promise<string> {
-  const script = await readText(createReadStream(file), MAX_SCRIPT_MB * 2 ** 20).catch((cause: unknown) => {
+  const bytes = await readBytes(createReadStream(file), MAX_SCRIPT_MB * 2 ** 20).catch((cause: unknown) => {
     throw new Error(`${file}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
   });
-  if (script === undefined) throw new Error(`${file}: The script is larger than ${MAX_SCRIPT_MB} MB.`);
+  if (!bytes) throw new Error(`${file}: The script is larger than ${MAX_SCRIPT_MB} MB.`);
+  const script = decodeText(bytes);
+  if (script === undefined) throw new Error(`${file}: ${NOT_TEXT}`);
   return script;
 }
 

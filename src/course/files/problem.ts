@@ -15,7 +15,16 @@ export type FileKind = (typeof FILE_KINDS)[keyof typeof FILE_KINDS];
 
 export type FileProblem =
   /** `damaged`: of the expected kind, but truncated or garbled. `foreign`: not a file of this course. */
-  | { readonly problem: 'empty' | 'unreadable' | 'damaged' | 'damaged-link' | 'foreign' | 'newer' }
+  | {
+      readonly problem:
+        | 'empty'
+        | 'unreadable'
+        | 'not-text'
+        | 'damaged'
+        | 'damaged-link'
+        | 'foreign'
+        | 'newer';
+    }
   | { readonly problem: 'other-kind'; readonly found: FileKind }
   | { readonly problem: 'too-large'; readonly bytesMax: number }
   /** `field` is a path such as `tasks.2.case`. */

@@ -1,7 +1,7 @@
-/** Reads an exported learner record, even if an editor has saved it in another encoding. */
+/** Reads an exported learner record, even if an editor has saved it again. */
 
 import { isObject, parseJson } from '../base/json.ts';
-import { decodeFile } from '../files/decode-file.ts';
+import { decodeText } from '../files/decode-text.ts';
 import type { FileKind } from '../files/problem.ts';
 import { cleanJson, declaredFileKind } from '../files/versioned.ts';
 import { type ParsedRecord, parseRecord } from './format.ts';
@@ -21,7 +21,7 @@ export type OtherKind = Exclude<FileKind, 'record'>;
  * record without any work.
  */
 type Refusal =
-  | { readonly kind: 'empty' | 'seconds' | 'blank' }
+  | { readonly kind: 'empty' | 'notText' | 'seconds' | 'blank' }
   | { readonly kind: 'other-kind'; readonly found: OtherKind };
 
 /**
@@ -43,7 +43,9 @@ function hasTimesInSeconds(text: string): boolean {
 }
 
 export function readRecordFile(bytes: Uint8Array): ParsedRecord | Refusal {
-  const text = cleanJson(decodeFile(bytes));
+  const decoded = decodeText(bytes);
+  if (decoded === undefined) return { kind: 'notText' };
+  const text = cleanJson(decoded);
   if (text.trim() === '') return { kind: 'empty' };
   const parsed = parseRecord(text);
   const found = parsed.kind === 'foreign' ? declaredFileKind(text) : undefined;

@@ -1,6 +1,6 @@
 /** A node's certificates, for `/nodes/NODE/certificates/info`. */
 import type { World } from '../../simulator/cluster.ts';
-import { contentSha256 } from '../../simulator/os/hashes/sha256.ts';
+import { contentSha256 } from '../../simulator/os/checksums.ts';
 import { epochSecondsOf } from '../../simulator/os/wall-clock.ts';
 import { nodeCertificate } from '../../simulator/pmxcfs/certificates.ts';
 import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';

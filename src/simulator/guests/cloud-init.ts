@@ -1,5 +1,5 @@
 /** Generates cloud-init data from the settings of a VM and its host (`PVE::QemuServer::Cloudinit`). */
-import { contentSha1 } from '../os/hashes/sha1.ts';
+import { contentSha1 } from '../os/checksums.ts';
 import type { OsHost } from '../os/types.ts';
 import { isNetworkCard } from '../settings/guest-options.ts';
 import { readProperties } from '../settings/property-string.ts';

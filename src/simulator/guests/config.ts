@@ -1,6 +1,6 @@
 /** Configuration files of guests: `nodes/NODE/qemu-server/VMID.conf`. */
 import { memoize } from '../kernel/memoize.ts';
-import { contentSha1 } from '../os/hashes/sha1.ts';
+import { contentSha1 } from '../os/checksums.ts';
 import { runningPmxcfs } from '../pmxcfs/cluster-status.ts';
 import { entryAt } from '../pmxcfs/database.ts';
 import { type GuestFile, guestsOf } from '../pmxcfs/guests.ts';

@@ -1,16 +1,11 @@
 /** Seeded random numbers for the simulator. */
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus, xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus';
+import { fnv1a } from './fnv1a.ts';
 import type { KernelState } from './types.ts';
 
-/** The FNV-1a hash of a text as a signed 32-bit number, for use as a deterministic seed or stream salt. */
-export function textSeed(name: string): number {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < name.length; i++) {
-    hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193);
-  }
-  return hash | 0;
-}
+/** A signed 32-bit number from a text, for use as a deterministic seed or stream salt. */
+export const textSeed = (name: string): number => fnv1a(name);
 
 type Streams = Pick<KernelState, 'seed' | 'streams'>;
 

@@ -1,5 +1,5 @@
 /** Lines of `/etc/shadow`. The hashes are plain salted SHA-256, not the algorithm of crypt(5). */
-import { contentSha256 } from './hashes/sha256.ts';
+import { contentSha256 } from './checksums.ts';
 
 const DAY_MS = 86_400_000;
 

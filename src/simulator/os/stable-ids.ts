@@ -1,12 +1,12 @@
 /** Deterministic ids, derived from a seed string, for things that get a random id when they are installed. */
+import { fnv1a } from '../kernel/fnv1a.ts';
 
 const DIGITS = '0123456789ABCDEF';
 const LETTERS = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
 /** Derives `count` pseudo-random characters of `alphabet` from `text`. */
 export function charactersFrom(text: string, count: number, alphabet: string): string {
-  let hash = 0x811c9dc5;
-  for (const char of text) hash = Math.imul(hash ^ char.charCodeAt(0), 0x01000193);
+  let hash = fnv1a([...text]);
   let characters = '';
   for (let at = 0; at < count; at++) {
     hash ^= hash << 13;

@@ -11,7 +11,7 @@ import { BYTES_MAX, readYaml, YamlError, type YamlFile } from '../../course/exer
 import type { ExerciseFile } from '../../course/exercise/schema.ts';
 import { validateExercise } from '../../course/exercise/validate.ts';
 import { WARNING_MESSAGES } from '../../course/exercise/yaml-warnings.ts';
-import { decodeFile } from '../../course/files/decode-file.ts';
+import { decodeText, NOT_TEXT } from '../../course/files/decode-text.ts';
 import { type GuideTemplate, validateGuide } from '../../course/how-to/template.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { checkSentences } from '../../widgets/ui/text/check-sentences.ts';
@@ -40,7 +40,9 @@ function readFile(path: string): YamlFile {
     const stat = statSync(path, { throwIfNoEntry: false });
     if (!stat?.isFile()) throw new Error('There is no such file.');
     if (stat.size > BYTES_MAX) throw new Error('The file is larger than 1 MB.');
-    return readYaml(decodeFile(readFileSync(path)));
+    const text = decodeText(readFileSync(path));
+    if (text === undefined) throw new Error(NOT_TEXT);
+    return readYaml(text);
   } catch (cause) {
     const line = cause instanceof YamlError ? `:${cause.line}` : '';
     throw new Error(`${path}${line}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });

@@ -29,7 +29,6 @@ describe('a valid exercise passes', () => {
   it.each([
     ['as the manual has it', EXAMPLE],
     ['with a BOM and CRLF', `\ufeff${EXAMPLE.replaceAll('\n', '\r\n')}`],
-    ['in Windows-1252', Buffer.from(EXAMPLE.replace('Keep', 'Kää'), 'latin1')],
     ['in UTF-16', Buffer.from(`\ufeff${EXAMPLE}`, 'utf16le')],
     [
       'pasted from a chat',
@@ -58,6 +57,11 @@ describe('a valid exercise passes', () => {
     expect(() => createLab(root, '../up', 'L1.3')).toThrow("cannot be a lab's name");
     expect(() => createLab(root, 'second', 'L99.1')).toThrow("no lesson 'L99.1'");
   });
+});
+
+it('says to save an exercise in another encoding as UTF-8', async () => {
+  const problems = await check(Buffer.from(EXAMPLE.replace('Keep', 'Kää'), 'latin1'));
+  expect(problems).toEqual([expect.stringContaining('Save it as UTF-8')]);
 });
 
 describe('a mistake is reported with its file, line, step and cause', () => {

@@ -26,6 +26,12 @@ it('prints only JSON with --facts, also for UTF-16', async () => {
   expect([code, JSON.parse(output)]).toEqual([0, { nodes: [{ name: 'a' }], quorate: true }]);
 });
 
+it('says to save a file in another encoding as UTF-8', async () => {
+  const { code, output } = await inspect(Buffer.from(`# Büro\n${EXAMPLE}`, 'latin1'));
+  expect(code).toBe(1);
+  expect(output).toContain('save it as UTF-8');
+});
+
 it('prints the report with changed assumptions', async () => {
   const { code, output } = await inspect(EXAMPLE, '--assume', 'hasQdevice=false');
   expect(code).toBe(0);

@@ -1,22 +1,25 @@
 import { expect, it } from 'vitest';
-import { playScript } from '../../../src/cli/shell/script.ts';
-import { decodeFile } from '../../../src/course/files/decode-file.ts';
+import { playScript, readScript } from '../../../src/cli/shell/script.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
+import { tempProject } from '../support/temp-project.ts';
 
 const SCRIPT = '// remark\nPMX1# echo Größe\n@ advance 1s\nPMX2# hostname\n';
 const windows = SCRIPT.replaceAll('\n', '\r\n');
 const play = (text: string) => playScript(startSimulation('empty-pair'), text, 'PMX1');
+const read = (bytes) => readScript(`${tempProject({ 'script.txt': bytes }).root}/script.txt`);
 
 it.each([
   ['CRLF', Buffer.from(windows)],
   ['CR', Buffer.from(SCRIPT.replaceAll('\n', '\r'))],
   ['UTF-8 with BOM', Buffer.from(`\ufeff${windows}`)],
-  ['Windows-1252', Buffer.from(windows, 'latin1')],
   ['UTF-16LE', Buffer.from(`\ufeff${windows}`, 'utf16le')],
   ['UTF-16BE', Buffer.from(`\ufeff${windows}`, 'utf16le').swap16()],
-  ['UTF-16 without BOM', Buffer.from(windows, 'utf16le')],
-])('plays a script saved with %s', (_, bytes) => {
-  const transcript = play(decodeFile(bytes));
+])('plays a script saved with %s', async (_, bytes) => {
+  const transcript = play(await read(bytes));
   expect(transcript).toContain('\nGröße\n');
   expect(transcript).toBe(play(SCRIPT));
+});
+
+it('names a script in another encoding, and says how to save it', async () => {
+  await expect(read(Buffer.from(SCRIPT, 'latin1'))).rejects.toThrow(/script\.txt: .* Save it as UTF-8/);
 });

@@ -6,8 +6,6 @@ const FILES = '{src,content,labs,public}/**/*.{ts,tsx,js,astro,css,json,yaml,md,
 const ALLOWED = new Map([
   // The real hostnamectl prints this symbol, which has no emoji form.
   ['src/shell/programs/systemd/hostnamectl.ts', '\u{1f5b3}'],
-  // An entry of the Windows-1252 table. It is only shown where a user's own file contains it.
-  ['src/course/files/decode-file.ts', '\u2122'],
 ]);
 
 const ESCAPE = /(?:\\u\{?|&#x|(?<=content: ")\\)([\da-f]{4,5})\b/gi;

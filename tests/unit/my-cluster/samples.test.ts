@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { decodeFile } from '../../../src/course/files/decode-file.ts';
+import { decodeText } from '../../../src/course/files/decode-text.ts';
 import { clusterOf, facts, rowsOf } from './support.ts';
 
 const FOLDER = process.env.PASTE_SAMPLES ?? '';
@@ -10,9 +10,9 @@ const read = (name: string) => readFileSync(`${FOLDER}/${name}`, 'utf8');
 const SAVED: Record<string, (text: string) => string> = {
   unchanged: (text) => text,
   CRLF: (text) => text.replaceAll('\n', '\r\n'),
-  BOM: (text) => decodeFile(Buffer.from(`\uFEFF${text}`)),
-  'UTF-16LE': (text) => decodeFile(Buffer.from(`\uFEFF${text}`, 'utf16le')),
-  'UTF-16BE': (text) => decodeFile(Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()),
+  BOM: (text) => decodeText(Buffer.from(`\uFEFF${text}`)),
+  'UTF-16LE': (text) => decodeText(Buffer.from(`\uFEFF${text}`, 'utf16le')),
+  'UTF-16BE': (text) => decodeText(Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()),
   indented: (text) => text.replace(/^/gm, '    '),
   'indented by a tab': (text) => text.replace(/^/gm, '\t'),
   fenced: (text) => `\`\`\`console\n${text}\n\`\`\`\n`,

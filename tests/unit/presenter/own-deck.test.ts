@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decodeFile } from '../../../src/course/files/decode-file.ts';
+import { decodeText } from '../../../src/course/files/decode-text.ts';
 import {
   newSlideId,
   totalSeconds,
@@ -53,9 +53,8 @@ describe('the deck file', () => {
       Buffer.from(json),
       Buffer.from(`\ufeff${pretty}`),
       Buffer.from(`\ufeff${pretty}`, 'utf16le'),
-      Buffer.from(json, 'latin1'),
     ];
-    for (const bytes of files) expect(parseDeck(decodeFile(bytes))).toEqual(deck);
+    for (const bytes of files) expect(parseDeck(decodeText(bytes))).toEqual(deck);
   });
 
   it.each([

@@ -4,15 +4,9 @@ import type { ConfiguredNode, LinkView } from '../../../simulator/quorum/types.t
 import { corosyncConfig, linkViews, quorumView } from '../../../simulator/quorum/views.ts';
 import { withIgnoredSettings } from '../../ignored-settings.ts';
 import type { Process } from '../../types.ts';
-import { isGiven, lastValue, parseShortOptions } from './short-options.ts';
+import { parseShortOptions } from './short-options.ts';
 
-const OPTIONS = [
-  { key: 'status', short: 's' },
-  { key: 'nodes', short: 'n' },
-  { key: 'reload', short: 'R' },
-  { key: 'kill', short: 'k', argument: 'required' },
-  { key: 'help', short: 'h' },
-] as const;
+const OPTIONS = { status: 's', nodes: 'n', reload: 'R', kill: 'k:', help: 'h' };
 
 const USAGE = `corosync-cfgtool [[-i <interface ip>] [-b] -s] [-R] [-L] [-k nodeid] [-a nodeid] [-h] [-H] [--force]
 
@@ -99,12 +93,12 @@ export function runCfgtool(process: Process, args: readonly string[]): number {
     process.out(USAGE);
     return 1;
   }
-  const { uses } = parsed;
-  const nodeId = lastValue(uses, 'kill');
-  if (isGiven(uses, 'status')) return show(process, false);
-  if (isGiven(uses, 'nodes')) return show(process, true);
-  if (isGiven(uses, 'reload')) return reload(process);
+  const { given } = parsed;
+  const nodeId = given.get('kill');
+  if (given.has('status')) return show(process, false);
+  if (given.has('nodes')) return show(process, true);
+  if (given.has('reload')) return reload(process);
   if (nodeId !== undefined) return kill(process, nodeId);
   process.out(USAGE);
-  return isGiven(uses, 'help') ? 0 : 1;
+  return given.has('help') ? 0 : 1;
 }

@@ -13,15 +13,9 @@ import { NotSimulated } from '../../not-simulated.ts';
 import { strerror } from '../../strerror.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
-import { isGiven, lastValue, parseShortOptions } from './short-options.ts';
+import { parseShortOptions } from './short-options.ts';
 
-const OPTIONS = [
-  { key: 'config', short: 'c', argument: 'required' },
-  { key: 'test', short: 't' },
-  { key: 'foreground', short: 'f' },
-  { key: 'version', short: 'v' },
-  { key: 'help', short: 'h' },
-] as const;
+const OPTIONS = { config: 'c:', test: 't', foreground: 'f', version: 'v', help: 'h' };
 
 const USAGE = `usage:
         -c     : Corosync config file path.
@@ -105,17 +99,17 @@ function version({ ctx, host }: Process): string {
 
 function run(process: Process): ProgramRun {
   const parsed = parseShortOptions('corosync', OPTIONS, process.args);
-  const isTest = parsed.ok && isGiven(parsed.uses, 'test');
-  if (parsed.ok && !isTest && isGiven(parsed.uses, 'config')) throw new NotSimulated('-c without -t');
-  return parsed.ok && isGiven(parsed.uses, 'foreground') && !isTest
+  const isTest = parsed.ok && parsed.given.has('test');
+  if (parsed.ok && !isTest && parsed.given.has('config')) throw new NotSimulated('-c without -t');
+  return parsed.ok && parsed.given.has('foreground') && !isTest
     ? runInForeground(process)
     : syncProgram(() => {
         if (!parsed.ok) {
           process.err(`${parsed.message}\n${USAGE}`);
           return 1;
         }
-        if (isGiven(parsed.uses, 'test')) return test(process, lastValue(parsed.uses, 'config'));
-        process.out(isGiven(parsed.uses, 'version') ? version(process) : USAGE);
+        if (parsed.given.has('test')) return test(process, parsed.given.get('config'));
+        process.out(parsed.given.has('version') ? version(process) : USAGE);
         return 0;
       });
 }

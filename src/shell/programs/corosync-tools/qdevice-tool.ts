@@ -2,14 +2,9 @@
 import { type QdeviceView, qdeviceView } from '../../../simulator/quorum/views.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
-import { isGiven, parseShortOptions } from './short-options.ts';
+import { parseShortOptions } from './short-options.ts';
 
-const OPTIONS = [
-  { key: 'status', short: 's' },
-  { key: 'shutdown', short: 'H' },
-  { key: 'help', short: 'h' },
-  { key: 'socket', short: 'p', argument: 'required' },
-] as const;
+const OPTIONS = { status: 's', shutdown: 'H', help: 'h', socket: 'p:' };
 
 const USAGE = 'usage: corosync-qdevice-tool [-Hhsv] [-p qdevice_ipc_socket_path]\n';
 /** Exit status when the daemon does not answer. */
@@ -40,9 +35,9 @@ function run(process: Process): number {
     process.err(`${parsed.message}\n${USAGE}`);
     return 1;
   }
-  if (!isGiven(parsed.uses, 'status')) {
+  if (!parsed.given.has('status')) {
     process.err(USAGE);
-    return isGiven(parsed.uses, 'help') ? 0 : 1;
+    return parsed.given.has('help') ? 0 : 1;
   }
   const view = qdeviceView(process.ctx.world, process.host);
   if (view === undefined) {

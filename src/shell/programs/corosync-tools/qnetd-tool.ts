@@ -3,15 +3,9 @@ import { type QnetdView, qnetdView } from '../../../simulator/quorum/views.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { ALGORITHM_NAMES, tieBreakerText } from './qdevice-tool.ts';
-import { isGiven, parseShortOptions } from './short-options.ts';
+import { parseShortOptions } from './short-options.ts';
 
-const OPTIONS = [
-  { key: 'list', short: 'l' },
-  { key: 'status', short: 's' },
-  { key: 'help', short: 'h' },
-  { key: 'cluster', short: 'c', argument: 'required' },
-  { key: 'socket', short: 'p', argument: 'required' },
-] as const;
+const OPTIONS = { list: 'l', status: 's', help: 'h', cluster: 'c:', socket: 'p:' };
 
 const USAGE = 'usage: corosync-qnetd-tool [-Hhlsv] [-c cluster_name] [-p qnetd_ipc_socket_path]\n';
 const EXIT_NO_DAEMON = 3;
@@ -69,10 +63,10 @@ function run(process: Process): number {
     process.err(`${parsed.message}\n${USAGE}`);
     return 1;
   }
-  const isList = isGiven(parsed.uses, 'list');
-  if (!isList && !isGiven(parsed.uses, 'status')) {
+  const isList = parsed.given.has('list');
+  if (!isList && !parsed.given.has('status')) {
     process.err(USAGE);
-    return isGiven(parsed.uses, 'help') ? 0 : 1;
+    return parsed.given.has('help') ? 0 : 1;
   }
   const view = qnetdView(process.ctx.world, process.host);
   if (view === undefined) {

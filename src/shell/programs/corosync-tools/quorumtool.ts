@@ -5,20 +5,20 @@ import type { QuorumView } from '../../../simulator/quorum/types.ts';
 import { quorumView } from '../../../simulator/quorum/views.ts';
 import type { Process } from '../../types.ts';
 import { renderMembers, renderStatus, type StatusStyle } from './quorum-status.ts';
-import { isGiven, lastValue, parseShortOptions } from './short-options.ts';
+import { parseShortOptions } from './short-options.ts';
 
-const OPTIONS = [
-  { key: 'status', short: 's' },
-  { key: 'list', short: 'l' },
-  { key: 'votes', short: 'v', argument: 'required' },
-  { key: 'node', short: 'n', argument: 'required' },
-  { key: 'expected', short: 'e', argument: 'required' },
-  { key: 'hex', short: 'H' },
-  { key: 'addresses', short: 'i' },
-  { key: 'order', short: 'o', argument: 'required' },
-  { key: 'help', short: 'h' },
-  { key: 'version', short: 'V' },
-] as const;
+const OPTIONS = {
+  status: 's',
+  list: 'l',
+  votes: 'v:',
+  node: 'n:',
+  expected: 'e:',
+  hex: 'H',
+  addresses: 'i',
+  order: 'o:',
+  help: 'h',
+  version: 'V',
+};
 
 /** The usage text, as recorded from corosync 3.1.7. */
 const USAGE = `usage: 
@@ -82,31 +82,31 @@ export function runQuorumtool(process: Process, args: readonly string[]): number
     process.out(USAGE);
     return 1;
   }
-  const { uses } = parsed;
-  if (isGiven(uses, 'help')) {
+  const { given } = parsed;
+  if (given.has('help')) {
     process.out(USAGE);
     return 0;
   }
-  if (isGiven(uses, 'version')) {
+  if (given.has('version')) {
     const version = process.ctx.world.os[process.host]?.packages.corosync ?? '3.1.10';
     process.out(`corosync-quorumtool, version: ${version.replace(/-.*/, '')}\n`);
     return 0;
   }
-  const expected = lastValue(uses, 'expected');
+  const expected = given.get('expected');
   const view = quorumView(process.ctx.world, process.host);
   if (view === undefined) {
     process.err('Cannot initialize CMAP service\n');
     return 1;
   }
   if (expected !== undefined) return changeExpected(process, expected);
-  const votes = lastValue(uses, 'votes');
-  if (votes !== undefined) return changeVotes(process, view, votes, lastValue(uses, 'node'));
+  const votes = given.get('votes');
+  if (votes !== undefined) return changeVotes(process, view, votes, given.get('node'));
   const style = {
-    isHex: isGiven(uses, 'hex'),
-    showsAddresses: isGiven(uses, 'addresses'),
-    order: ORDERS[lastValue(uses, 'order') ?? 'a'] ?? 'address',
+    isHex: given.has('hex'),
+    showsAddresses: given.has('addresses'),
+    order: ORDERS[given.get('order') ?? 'a'] ?? 'address',
   } as const;
-  if (isGiven(uses, 'list')) {
+  if (given.has('list')) {
     process.out(renderMembers(view, style));
     return 0;
   }

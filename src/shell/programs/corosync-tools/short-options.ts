@@ -1,5 +1,6 @@
-/** A minimal getopt(3) parser for the single-letter options of the corosync tools. */
+/** The single-letter options of the corosync tools, and their error messages. */
 import { rejectIfListed } from '../../not-simulated.ts';
+import { readOptions } from '../getopt.ts';
 
 /** Options of the real tools that are not simulated. */
 export const UNSIMULATED: Readonly<Record<string, string>> = {
@@ -10,63 +11,32 @@ export const UNSIMULATED: Readonly<Record<string, string>> = {
   'corosync-quorumtool': '-afmp',
 };
 
-export interface ShortOption<K extends string> {
-  readonly key: K;
-  readonly short: string;
-  readonly argument?: 'required';
-}
-
-export interface OptionUse<K extends string> {
-  readonly key: K;
-  readonly value?: string;
-}
-
-export type ShortOptions<K extends string> =
-  | { readonly ok: true; readonly uses: readonly OptionUse<K>[] }
+type ShortOptions<K extends string> =
+  /** `given` has each option's last argument, which is empty if it takes none. */
+  | { readonly ok: true; readonly given: ReadonlyMap<K, string> }
   /** A parse error. `message` is a single line without a line feed. */
   | { readonly ok: false; readonly message: string };
 
-/** Parses the options of a command line. Like the real tools, it ignores other arguments. */
-export function parseShortOptions<const K extends string>(
+/**
+ * Parses the options of a command line. Like the real tools, it ignores other arguments. `declared` has each option's
+ * letter, with a `:` after it if the option takes an argument.
+ */
+export function parseShortOptions<K extends string>(
   program: string,
-  declared: readonly ShortOption<K>[],
+  declared: Readonly<Record<K, string>>,
   args: readonly string[],
 ): ShortOptions<K> {
-  const uses: OptionUse<K>[] = [];
-  const words = [...args];
-  for (let word = words.shift(); word !== undefined && word !== '--'; word = words.shift()) {
-    if (!/^-./.test(word)) continue;
-    for (let at = 1; at < word.length; at++) {
-      const letter = word.charAt(at);
-      const option = declared.find((candidate) => candidate.short === letter);
-      if (option === undefined) rejectIfListed(UNSIMULATED[program] ?? '', `-${letter}`);
-      if (option === undefined) return { ok: false, message: `${program}: invalid option -- '${letter}'` };
-      if (option.argument === undefined) {
-        uses.push({ key: option.key });
-        continue;
-      }
-      const value = word.slice(at + 1) || words.shift();
-      if (value === undefined) {
-        return { ok: false, message: `${program}: option requires an argument -- '${letter}'` };
-      }
-      uses.push({ key: option.key, value });
-      break;
+  const given = new Map<K, string>();
+  for (const use of readOptions(
+    { short: Object.values(declared).join(''), reportsMissingValue: true },
+    args,
+  )) {
+    if (use.kind === 'unknown') rejectIfListed(UNSIMULATED[program] ?? '', `-${use.letter}`);
+    if (use.kind !== 'option') {
+      const cause = use.kind === 'unknown' ? 'invalid option' : 'option requires an argument';
+      return { ok: false, message: `${program}: ${cause} -- '${use.letter}'` };
     }
+    for (const name in declared) if (declared[name].startsWith(use.key)) given.set(name, use.value);
   }
-  return { ok: true, uses };
+  return { ok: true, given };
 }
-
-export function isGiven<K extends string>(uses: readonly OptionUse<K>[], key: K): boolean {
-  return uses.some((use) => use.key === key);
-}
-
-/** The argument of the last use of an option. */
-export function lastValue<K extends string>(uses: readonly OptionUse<K>[], key: K): string | undefined {
-  return uses.findLast((use) => use.key === key)?.value;
-}
-
-/**
- * @deprecated Use `parseShortOptions`.
- * @public
- */
-export { parseShortOptions as shortOptions };

@@ -1,6 +1,6 @@
 /** One invocation of a `zfs` or `zpool` subcommand: argument parsing, output and exit. */
 import type { Process, ShellContext } from '../../types.ts';
-import { type OptionUse, readOptions } from './getopt.ts';
+import { type OptionUse, readOptions } from '../getopt.ts';
 import type { PropertyList, SubcommandShape, ToolShape } from './shape.ts';
 import { usageText } from './usage.ts';
 

@@ -1,7 +1,7 @@
 /** Types for declaring zpool and zfs. Parsing, usage texts and completion are all derived from these declarations. */
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import type { Process } from '../../types.ts';
-import type { OptionTable } from './getopt.ts';
+import type { OptionTable } from '../getopt.ts';
 
 /** The kind of object that an operand names, for completion. */
 export type OperandKind = 'pool' | 'vdev' | 'device' | 'dataset' | 'filesystem' | 'snapshot' | 'property';

@@ -1,9 +1,9 @@
 import type { World } from '../../../simulator/cluster.ts';
+import { FNV_OFFSET, fnv1a } from '../../../simulator/kernel/fnv1a.ts';
 
 /** A salted FNV-1a hash, sufficient to give every host a distinct, stable fingerprint. */
 function hash(text: string, salt: number): number {
-  let value = 0x811c9dc5 ^ salt;
-  for (let i = 0; i < text.length; i++) value = Math.imul(value ^ text.charCodeAt(i), 0x01000193);
+  const value = fnv1a(text, FNV_OFFSET ^ salt);
   return (value ^ (value >>> 15)) >>> 0;
 }
 

@@ -2,6 +2,7 @@
 
 import type { World } from '../../../simulator/cluster.ts';
 import type { JournalLine } from '../../../simulator/journal.ts';
+import { FNV_OFFSET, fnv1a } from '../../../simulator/kernel/fnv1a.ts';
 import { unitName } from '../../../simulator/os/unit-table.ts';
 import { matchesGlob } from '../../language/patterns.ts';
 import type { Regex } from '../../regex/types.ts';
@@ -86,10 +87,10 @@ export function resolveBoot(world: World, host: string, text: string): number | 
 
 /** A systemd id of 32 hexadecimal digits, which is always the same for one `seed`. */
 export function stableId(seed: string): string {
-  let hash = 0x811c9dc5;
+  let hash = FNV_OFFSET;
   let digits = '';
   for (let block = 0; block < 4; block++) {
-    for (const char of `${block}${seed}`) hash = Math.imul(hash ^ char.charCodeAt(0), 0x01000193);
+    hash = fnv1a([...`${block}${seed}`], hash);
     digits += (hash >>> 0).toString(16).padStart(8, '0');
   }
   return digits;

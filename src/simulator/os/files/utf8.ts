@@ -1,4 +1,4 @@
-/** UTF-8 encoding and decoding. */
+/** UTF-8 for file content. The decoder is our own, because `TextDecoder` cannot keep invalid bytes. */
 
 const ASCII = /^[\0-\x7f]*$/;
 
@@ -18,31 +18,8 @@ export function utf8Length(text: string): number {
   return bytes;
 }
 
-function charBytes(code: number): readonly number[] {
-  if (code < 0x80) return [code];
-  if (code < 0x800) return [0xc0 | (code >> 6), 0x80 | (code & 0x3f)];
-  if (code < 0x10000) return [0xe0 | (code >> 12), 0x80 | ((code >> 6) & 0x3f), 0x80 | (code & 0x3f)];
-  return [
-    0xf0 | (code >> 18),
-    0x80 | ((code >> 12) & 0x3f),
-    0x80 | ((code >> 6) & 0x3f),
-    0x80 | (code & 0x3f),
-  ];
-}
-
-/** Encoders write this code point in place of a lone surrogate. */
-const REPLACEMENT = 0xfffd;
-
 /** Encodes a text as UTF-8. */
-export function utf8Bytes(text: string): Uint8Array {
-  const bytes = new Uint8Array(utf8Length(text));
-  let at = 0;
-  for (const char of text) {
-    const code = char.codePointAt(0) ?? 0;
-    for (const byte of charBytes(code >= 0xd800 && code < 0xe000 ? REPLACEMENT : code)) bytes[at++] = byte;
-  }
-  return bytes;
-}
+export const utf8Bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 /** The length of the sequence that starts with this byte; 0 if it is not a valid lead byte. */
 function sequenceLength(first: number): number {

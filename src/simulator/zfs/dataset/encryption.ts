@@ -1,7 +1,7 @@
 /** Key management for encrypted datasets (dsl_crypt.c, libzfs_crypto.c). */
 
+import { contentSha256 } from '../../os/checksums.ts';
 import { byteLength } from '../../os/files/content.ts';
-import { contentSha256 } from '../../os/hashes/sha256.ts';
 import type { Dataset, Encryption } from '../dataset-types.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import type { Pool, PoolContent } from '../types.ts';

@@ -1,16 +1,13 @@
 /** Encodes and decodes the records of a send stream. */
+import { fnv1a } from '../../kernel/fnv1a.ts';
 import { byteLength, piecesOf, recordContent, sliceContent } from '../../os/files/content.ts';
 import { RECORD_BYTES, recordBytes, type StreamRecord, type WriteRecord } from './records.ts';
 
 /** A checksum that detects forged or corrupted records. */
 function checksum(text: string): number {
-  let [a, b] = [0x811c9dc5, 5381];
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i);
-    a = Math.imul(a ^ code, 0x01000193);
-    b = Math.imul(b, 33) + code;
-  }
-  return (a >>> 0) * 2 ** 20 + ((b >>> 0) % 2 ** 20);
+  let sum = 5381;
+  for (let i = 0; i < text.length; i++) sum = Math.imul(sum, 33) + text.charCodeAt(i);
+  return (fnv1a(text) >>> 0) * 2 ** 20 + ((sum >>> 0) % 2 ** 20);
 }
 
 function blocksOf(record: StreamRecord): number {

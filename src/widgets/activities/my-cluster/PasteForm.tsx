@@ -1,7 +1,7 @@
 /** The form for pasting or uploading a cluster's command output, with the shell command that collects that output. */
 import type { RefObject } from 'preact';
 import { useRef } from 'preact/hooks';
-import { decodeFile } from '../../../course/files/decode-file.ts';
+import { decodeText } from '../../../course/files/decode-text.ts';
 import { COLLECT_COMMAND } from '../../../my-cluster/collect-command.ts';
 import { LIMITS } from '../../../my-cluster/limits.ts';
 import { screenText } from '../../../my-cluster/parse/terminal-log.ts';
@@ -42,8 +42,10 @@ export function PasteForm(props: Props) {
     for (const file of files) {
       const bytes = await file.arrayBuffer().catch(() => undefined);
       if (!bytes) return onProblem(text('input.unreadable', { name: file.name }));
+      const content = decodeText(new Uint8Array(bytes));
+      if (content === undefined) return onProblem(text('input.notText', { name: file.name }));
       // The text box would turn a log's carriage returns into line breaks.
-      parts.push(screenText(decodeFile(new Uint8Array(bytes))));
+      parts.push(screenText(content));
     }
     if (files.length > 0) fill(parts.join('\n'));
   };

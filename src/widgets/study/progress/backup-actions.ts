@@ -18,6 +18,7 @@ type Failure =
   | 'earlierAttempt'
   | 'oversized'
   | 'unreadable'
+  | 'notText'
   | 'unsaved'
   | 'locked';
 

@@ -1,14 +1,15 @@
-import { decodeFile } from '../../../course/files/decode-file.ts';
+import { decodeText } from '../../../course/files/decode-text.ts';
 import type { FileProblem } from '../../../course/files/problem.ts';
 
-/** Reads a file as text, in any common encoding. A file larger than `bytesMax` is rejected without being read. */
+/** Reads a file as text. A file larger than `bytesMax` is rejected without being read. */
 export async function readText(
   file: Blob,
   bytesMax: number,
 ): Promise<{ readonly text: string } | FileProblem> {
   if (file.size > bytesMax) return { problem: 'too-large', bytesMax };
   try {
-    return { text: decodeFile(new Uint8Array(await file.arrayBuffer())) };
+    const text = decodeText(new Uint8Array(await file.arrayBuffer()));
+    return text === undefined ? { problem: 'not-text' } : { text };
   } catch {
     return { problem: 'unreadable' };
   }

@@ -13,10 +13,8 @@ it.each([
   ['with a byte order mark', Buffer.from(`\ufeff${text}`)],
   ['indented, with CRLF', Buffer.from(`\r\n${indented.replaceAll('\n', '\r\n')}\r\n`)],
   ['indented with non-breaking spaces', Buffer.from(indented.replaceAll(' ', '\u00a0'))],
-  ['the same in Windows-1252', Buffer.from(indented.replaceAll(' ', '\u00a0'), 'latin1')],
   ['in UTF-16 LE', Buffer.from(`\ufeff${text}`, 'utf16le')],
   ['in UTF-16 BE', Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
-  ['in Windows-1252', Buffer.from(text, 'latin1')],
 ])('reads a file %s', (_, bytes) => {
   expect(readRecordFile(bytes)).toEqual({ kind: 'found', record, damagedEntries: 0 });
 });

@@ -3,7 +3,7 @@ import { haResourceRows } from '#shell/api/ha.ts';
 import { type HaRuleRow, haRuleRows } from '#shell/api/ha-rules.ts';
 import type { ShellWorld } from '#shell/types.ts';
 import type { Rule } from '#simulator/ha/rules/types.ts';
-import { contentMd5 } from '#simulator/os/hashes/md5.ts';
+import { contentMd5 } from '#simulator/os/checksums.ts';
 import { isOn, splitList } from '#simulator/settings/values.ts';
 import { type Action, type Context, confirmation, isAtLeast } from '../../action.ts';
 import { changedOptions, commandLine, type ParsedCommand, readArguments } from '../../command-line.ts';

@@ -3,7 +3,7 @@
 import type { GuestConfig } from '#simulator/guests/config-text.ts';
 import { type GuestDisk, parseDiskEntry } from '#simulator/guests/disks.ts';
 import { bootOrder, DRIVE_NAMES } from '#simulator/guests/vm-boot.ts';
-import { contentSha256 } from '#simulator/os/hashes/sha256.ts';
+import { contentSha256 } from '#simulator/os/checksums.ts';
 import { isOn } from '#simulator/settings/values.ts';
 import { fail } from '../../../pve-cli/errors.ts';
 

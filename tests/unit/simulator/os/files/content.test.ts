@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
@@ -22,7 +21,6 @@ import {
   printableText,
   splitFirstLine,
 } from '../../../../../src/simulator/os/files/content-text.ts';
-import { contentSha256, sha256 } from '../../../../../src/simulator/os/hashes/sha256.ts';
 
 const OPEN = '\u{10F0A0}';
 const CLOSE = '\u{10F0A1}';
@@ -159,25 +157,5 @@ describe('content as text', () => {
     expect([...expandContent(randomContent(1, 0, 5000))].length).toBeGreaterThan(4000);
     const big = randomContent(1, 0, 1e9);
     expect(expandContent(`x${big}`)).toBe(`x${big}`);
-  });
-});
-
-describe('SHA-256', () => {
-  it('matches the real hash of the bytes', () => {
-    fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
-        expect(sha256(bytes)).toBe(createHash('sha256').update(bytes).digest('hex'));
-        expect(contentSha256(contentOfBytes(bytes))).toBe(sha256(bytes));
-      }),
-    );
-  });
-
-  it('of large content is equal for equal content and differs otherwise', () => {
-    const big = randomContent(5, 0, 1e9);
-    expect(contentSha256(big)).toBe(
-      contentSha256(joinContent(sliceContent(big, 0, 77), sliceContent(big, 77))),
-    );
-    expect(contentSha256(big)).not.toBe(contentSha256(randomContent(6, 0, 1e9)));
-    expect(contentSha256(big)).not.toBe(contentSha256(randomContent(5, 0, 1e9 + 1)));
   });
 });

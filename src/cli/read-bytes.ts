@@ -1,11 +1,10 @@
-/** Reads a user's text file up to a size limit. */
-import { decodeFile } from '../course/files/decode-file.ts';
+/** Reads a user's file up to a size limit. */
 
 /** Returns undefined as soon as the limit is exceeded, so that a huge file or an endless pipe is refused quickly. */
-export async function readText(
+export async function readBytes(
   stream: AsyncIterable<Uint8Array>,
   maxBytes: number,
-): Promise<string | undefined> {
+): Promise<Uint8Array | undefined> {
   const chunks: Uint8Array[] = [];
   let size = 0;
   for await (const chunk of stream) {
@@ -13,5 +12,5 @@ export async function readText(
     if (size > maxBytes) return undefined;
     chunks.push(chunk);
   }
-  return decodeFile(Buffer.concat(chunks));
+  return Buffer.concat(chunks);
 }

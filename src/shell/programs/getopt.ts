@@ -1,6 +1,6 @@
 /**
- * glibc's getopt(3) and getopt_long(3) as zpool and zfs use them. Options may appear between operands. They are
- * yielded one at a time, so a program reports an error in one option before the next is parsed.
+ * glibc's getopt(3) and getopt_long(3) for zpool, zfs and the corosync tools. Options may appear between operands.
+ * They are yielded one at a time, so a program reports an error in one option before the next is parsed.
  */
 
 export interface LongOption {
