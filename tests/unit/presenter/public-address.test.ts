@@ -5,7 +5,7 @@ import { parsePublicAddress } from '../../../src/widgets/ui/frame/public-address
 const written = globSync('**/*.mdx', { cwd: 'content/docs' }).map((file) =>
   file.replace(/(?:\/?index)?\.mdx$/, '/'),
 );
-const released = readFileSync('tests/released/routes-2d456361.txt', 'utf8').split('\n');
+const released = readFileSync('tests/released/routes.txt', 'utf8').split('\n');
 const PAGES = [...written, ...released]
   .filter((path) => path.endsWith('/'))
   .map((path) => path.replace(/^\//, ''));
