@@ -6,7 +6,6 @@ import { existsSync } from 'node:fs';
 import type { KnipConfig } from 'knip';
 import { lessonComponents, withImports } from './src/site/build/lesson-imports.ts';
 import { starlightOptions } from './src/site/build/starlight-options.ts';
-import { ALIAS_FILES } from './tools/check/aliases.mjs';
 
 const components = new Map([...lessonComponents()].filter(([, file]) => existsSync(file)));
 const layoutComponents = Object.values(starlightOptions().components ?? {});
@@ -30,14 +29,9 @@ const entry = [
   'src/site/forwarding/script.ts',
   'src/site/lms/{launch,page}.ts',
   'src/site/offline/service-worker.ts',
-  // Only released lessons use these.
-  'src/compat/components/*.astro',
-  'src/site/figures/parts/*.astro',
-  ...ALIAS_FILES,
   // Found by their folder.
   'src/widgets/figures/*/*Figures.tsx',
   'src/site/figures/QuorumFigure.astro',
-  'labs/drills/*.ts',
   'labs/**/checks.ts',
   'tools/*/run.ts',
   'src/cli/**/run.ts',
@@ -62,8 +56,15 @@ export default {
         ?.join('\n') ?? '',
   },
   ignoreBinaries: ['quorate'],
-  // Starlight registers the MDX integration, and an override uses `image-size`.
-  ignoreDependencies: ['@astrojs/check', '@astrojs/mdx', 'cspell', '@cspell/dict-de-de', 'image-size'],
+  // Starlight registers the MDX integration, an override uses `image-size`, and tests/fonts.conf names the fonts.
+  ignoreDependencies: [
+    '@astrojs/check',
+    '@astrojs/mdx',
+    'cspell',
+    '@cspell/dict-de-de',
+    'image-size',
+    /fonts/,
+  ],
   playwright: { config: ['playwright*.config.ts'] },
   ignoreExportsUsedInFile: { interface: true, type: true },
 } satisfies KnipConfig;

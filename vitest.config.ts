@@ -1,6 +1,5 @@
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { ALIAS_FILES } from './tools/check/aliases.mjs';
 import { NODE_FLAGS } from './tools/test/node-flags.ts';
 
 // Node imports the plugin once. With a static import, Vite would bundle its 450 modules for the root and for each project.
@@ -25,9 +24,6 @@ const DOM = 'tests/unit/**/*.dom.test.{ts,tsx}';
  */
 const NATIVE = /\/src\/(i18n|availability|simulator|shell|course|my-cluster)\/.*\.ts$/;
 
-/** The exception: a deprecated alias may re-export from any layer. */
-const ALIASES = ALIAS_FILES.map((file) => new RegExp(`/${file}$`));
-
 /** Tests that call `vi.resetModules`, which has no effect on what Node has loaded. */
 const RELOADING = ['tests/unit/widgets/workbench/scene/on-demand.slow.test.ts'];
 
@@ -45,7 +41,7 @@ class LongestFirst extends BaseSequencer {
 }
 
 function projectsOf(mode: string) {
-  const native = { name: mode, server: { deps: { external: [NATIVE], inline: ALIASES } } };
+  const native = { name: mode, server: { deps: { external: [NATIVE] } } };
   const newerRelease = {
     ...native,
     name: 'newer release',

@@ -1,6 +1,6 @@
 /**
  * The public interface for exercises: the only module that a `checks.ts` imports from outside its own folder.
- * Once released, a name stays available here, wherever its implementation moves.
+ * It has what the exercises and the manual use. Re-export a further function here when an exercise needs it.
  */
 
 // The types of what a `checks.ts` exports, and the declaration of a named check.
@@ -11,90 +11,34 @@ export type { Lang } from './i18n/language.ts';
 
 // Facts: functions that read the World, for `checks` and `answers`.
 
+export { runningOsds } from './course/exercise/facts/ceph.ts';
 export {
-  agreeingMonitors,
-  cephIo,
-  copiesOfWrites,
-  hostsWithDisks,
-  isCephHealthy,
-  neededCopies,
-  runningOsds,
-  wantedCopies,
-} from './course/exercise/facts/ceph.ts';
-export {
-  answersOn,
-  areInOneCluster,
-  connectedLinks,
-  failedRuns,
-  guestNode,
-  hasDeviceVote,
-  hasPackage,
-  hasPveFile,
-  haveSameSnapshot,
-  haveSameVersion,
-  isCutOff,
-  isInCluster,
-  isLrmActive,
   isOff,
-  isPoolHealthy,
   isQuorate,
   isReplicated,
-  isRunning,
-  isStartedByHa,
-  isStorageActive,
   isUp,
-  linkAddresses,
-  memberCount,
-  prefersNode,
-  replicationIntervalS,
-  replicationTarget,
-  roundTripMs,
-  runsOn,
-  secondsSinceSync,
   votes,
 } from './course/exercise/facts/cluster.ts';
 export {
   compressRatio,
-  damagedNames,
-  fileSize,
-  isSynchronous,
   lineCount,
-  usedBytes,
 } from './course/exercise/facts/datasets.ts';
-export { diskBehind, fileBytes, readErrorsOf, versionsOf } from './course/exercise/facts/hosts.ts';
+export { diskBehind, readErrorsOf, versionsOf } from './course/exercise/facts/hosts.ts';
 export {
   lostDataMs,
   meanOutageMs,
-  outageCount,
   outageMs,
   pastOutages,
 } from './course/exercise/facts/outages.ts';
 export {
-  arcLimitBytes,
   availableBytes,
   canWidenRaidz,
-  commonSnapshots,
-  damagedMembers,
-  dataVdevs,
   errorCounts,
-  hasFile,
-  hasMember,
-  hasPool,
   isReadOnly,
-  lostFiles,
-  membersWithErrors,
-  missingMembers,
-  poolStateOf,
-  referencedBytes,
-  repairedBytes,
   reservedBytes,
-  reservedShare,
-  snapshotBytes,
-  survivesAnyDisk,
-  volumeBlockBytes,
 } from './course/exercise/facts/pools.ts';
 export { measurePowerCut } from './course/exercise/facts/power-cut.ts';
-export { bytesSinceFirstSend, snapshotsOf } from './course/exercise/facts/snapshots.ts';
+export { bytesSinceFirstSend } from './course/exercise/facts/snapshots.ts';
 export { downtimeMs, missingRecords } from './simulator/experiments/client-view.ts';
 export { localJobs } from './simulator/replication/due.ts';
 

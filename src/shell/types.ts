@@ -245,12 +245,6 @@ export type Resume = { readonly line: string | null } | undefined;
  */
 export type ProgramRun = Generator<Wait, number, Resume>;
 
-/**
- * @deprecated Use `ProgramRun`.
- * @public
- */
-export type Run = ProgramRun;
-
 export interface SpawnOptions {
   /** Receives the command's output, including standard error, instead of the parent's streams. */
   readonly capture?: (text: string) => void;
@@ -305,14 +299,6 @@ export interface Process {
   savedState<K extends ProgramStateKind>(kind: K): ProgramStateOf<K> | undefined;
   /** Makes the program non-resumable, for a wait in the middle of an operation. */
   discardState(): void;
-  /** @deprecated Use `ensureState`. */
-  readonly memory: Process['ensureState'];
-  /** @deprecated Use `savedState`. */
-  readonly recall: Process['savedState'];
-  /** @deprecated Use `discardState`. */
-  readonly forget: Process['discardState'];
-  /** @deprecated Use `cloneToStdout`. */
-  readonly shareOut: Process['cloneToStdout'];
   out(text: string): void;
   /**
    * Clones the blocks of `path` into the file that standard output is redirected to (`copy_file_range()`). Returns

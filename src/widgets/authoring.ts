@@ -1,6 +1,6 @@
 /**
  * The public interface for widgets: the only module that a widget needs besides its own files, texts and model.
- * Once released, a name stays available here, wherever its implementation moves. It holds only named re-exports.
+ * It holds only named re-exports.
  */
 
 // The frame, and the settings in the link.
@@ -59,20 +59,6 @@ export { Wires } from './ui/drawings/Wires.tsx';
 export { Figures } from './ui/readouts/Figures.tsx';
 export { Legend } from './ui/readouts/Legend.tsx';
 export { Table } from './ui/readouts/Table.tsx';
-
-// @deprecated for figures: `figures/authoring.ts` has these names and the rest of the cast.
-
-export { Cable, Heartbeats } from './ui/drawings/cast/Cable.tsx';
-export { Customers } from './ui/drawings/cast/Customer.tsx';
-export { Order } from './ui/drawings/cast/Disk.tsx';
-export { Label } from './ui/drawings/cast/Label.tsx';
-export { QDevice } from './ui/drawings/cast/QDevice.tsx';
-export { Server } from './ui/drawings/cast/Server.tsx';
-export { Shop } from './ui/drawings/cast/Shop.tsx';
-export { Stopwatch } from './ui/drawings/cast/Timer.tsx';
-export { type Figure, type Frame, type FrameInput, WIDTHS } from './ui/live-figure/figure.ts';
-export { playerOf } from './ui/live-figure/LiveFigure.tsx';
-export { eased, momentAt, nextOf, timeOf } from './ui/live-figure/time.ts';
 
 // Texts, and numbers and durations in the reader's notation.
 

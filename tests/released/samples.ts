@@ -160,11 +160,11 @@ export const releasedLines = (kind: string): readonly string[] => [
   ...new Set(readAll(kind).flatMap((text) => text.trim().split(/\r?\n/))),
 ];
 
-/** The names of one kind, such as `view`, that released lessons and course files use. Each is a list of words. */
-export function releasedNames(kind: string): readonly (readonly string[])[] {
-  const lines = releasedLines('lesson-names').filter((line) => line.startsWith(`${kind} `));
-  if (lines.length === 0) throw new Error(`No release has a name of the kind '${kind}'.`);
-  return lines.map((line) => line.split(' ').slice(1));
+/** The ids of one kind, such as `slide`, that users' records, decks and assignments may hold. */
+export function releasedIds(kind: string): readonly string[] {
+  const lines = releasedLines('stored-ids').filter((line) => line.startsWith(`${kind} `));
+  if (lines.length === 0) throw new Error(`No release has an id of the kind '${kind}'.`);
+  return lines.map((line) => line.slice(kind.length + 1));
 }
 
 /** The entries of each release's JSON file of one kind. */

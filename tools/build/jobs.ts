@@ -29,7 +29,6 @@ async function playFaults(): Promise<void> {
   for (const preset of Object.keys(faultPresets) as FaultPreset[])
     for (const architecture of architectures) presetRun(preset, architecture);
   await betRows(ROOT_LANGUAGE);
-  await import('../../src/site/figures/failover-runs.ts');
 }
 
 function computeQuestions(): void {

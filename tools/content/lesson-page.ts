@@ -89,9 +89,8 @@ export function textOf(
   const [element] = isElement ? elementsOf(node) : [];
   if (element?.name === 'Value') return workedText(lang, workedValue(element.attributes.of ?? ''));
   if (element?.name === 'Command') return element.attributes.line ?? '';
-  const claim = element?.name === 'Misconception' ? `${element.attributes.claim}\n` : '';
   const inner = 'children' in node ? node.children.map((child) => textOf(lang, child, skip)).join('') : '';
-  return `${claim}${inner}${BLOCKS.has(node.type) ? '\n' : ''}`;
+  return `${inner}${BLOCKS.has(node.type) ? '\n' : ''}`;
 }
 
 /** The prose of a lesson: no tables, no check questions, no slides. */

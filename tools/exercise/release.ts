@@ -28,7 +28,7 @@ const COMMAND = "'npm run exercise -- release'";
  * graded.
  */
 export function gradedExerciseSources(): readonly ExerciseSource[] {
-  return builtInCatalog().flatMap(({ kind, written }) => (written && kind !== 'demo' ? written : []));
+  return builtInCatalog().flatMap(({ kind, written }) => (kind !== 'demo' ? written : []));
 }
 
 /**

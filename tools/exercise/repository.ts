@@ -10,7 +10,6 @@ import { collectTickets } from '../../src/site/exercises/tickets.ts';
 export async function repositoryProblems(): Promise<readonly string[]> {
   const catalog = readCatalog();
   const problems = catalog.flatMap(({ source }) => {
-    if (!source) return [];
     const { lesson, kind, texts = {} } = source.file;
     const hasValidLesson = kind !== 'lab' || LESSONS.some(({ id }) => id === currentLessonId(lesson ?? ''));
     return [
@@ -24,6 +23,6 @@ export async function repositoryProblems(): Promise<readonly string[]> {
     ].map(source.describe);
   });
   // This throws if two tickets (troubleshooting exercises) have the same position in the list.
-  await collectTickets(catalog, new Map(), FALLBACK_LANGUAGE);
+  await collectTickets(catalog, FALLBACK_LANGUAGE);
   return problems;
 }

@@ -3,7 +3,7 @@ import { downtimeIn } from '../../availability/downtime.ts';
 import { CLIENT_TIMEOUT_MS, DEVICE_TIMEOUT_MS } from '../../simulator/ha/live/watchdog.ts';
 import { LOCK_LIFETIME_S } from '../../simulator/ha/types.ts';
 import { majorityOf } from '../../simulator/quorum/votequorum.ts';
-import { FAILOVER_SECONDS, PLANNED_FAILOVER_MINUTES } from '../models/cluster/failover-seconds.ts';
+import { PLANNED_FAILOVER_MINUTES } from '../models/cluster/failover-seconds.ts';
 
 const yearly = (unavailability: number, perHour: number) =>
   Number((downtimeIn('year', unavailability).downtimeHours * perHour).toPrecision(3));
@@ -15,9 +15,6 @@ export const KEY_FIGURES = {
   fourNinesMinutes: yearly(1e-4, 60),
   fiveNinesMinutes: yearly(1e-5, 60),
   failoverMinutes: PLANNED_FAILOVER_MINUTES,
-  // The cards of 0.2.0 to 0.4.0 use these two.
-  failover: FAILOVER_SECONDS.other,
-  failoverMaster: FAILOVER_SECONDS.master,
   watchdog: (CLIENT_TIMEOUT_MS + DEVICE_TIMEOUT_MS) / 1000,
   lock: LOCK_LIFETIME_S,
 };

@@ -16,20 +16,3 @@ export interface TicketSummary extends TicketEntry {
 export function drillIdsOf(ticketId: string, causes: number): string[] {
   return Array.from({ length: causes }, (_, index) => `${ticketId}-${index + 1}`);
 }
-
-/**
- * @deprecated Use `string`. These are only the tickets of 0.2.0.
- * @public
- */
-export type TicketId =
-  | 'vm-start'
-  | 'red-node'
-  | 'service-down'
-  | 'third-vote'
-  | 'reboot'
-  | 'join'
-  | 'migration'
-  | 'replication'
-  | 'redundancy'
-  | 'space'
-  | 'storage';

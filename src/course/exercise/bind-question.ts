@@ -13,7 +13,7 @@ import type { QuestionTexts } from './texts-schema.ts';
 const DECIMALS_MAX = 12;
 
 /** Rounds to as few decimals as possible while changing the value by at most a tenth of the tolerance. */
-export function roundWithinTolerance(value: number, tolerance: number): number {
+function roundWithinTolerance(value: number, tolerance: number): number {
   for (let decimals = 0; decimals < DECIMALS_MAX; decimals++) {
     const rounded = Number(value.toFixed(decimals));
     if (Math.abs(rounded - value) <= tolerance / 10) return rounded;

@@ -47,8 +47,6 @@ export interface Stop extends Part {
   readonly condition: string;
   /** The key of the step at which the reader goes on. */
   readonly resumesAt?: string | undefined;
-  /** Written without an `<Ask>`, as up to 0.6.0. No answer hides it, and its text may lead back into the steps. */
-  readonly standsAlone?: boolean | undefined;
 }
 
 export type Instruction =
@@ -144,8 +142,8 @@ export function stopsOf({ instructions }: Outline, check: Check): readonly Stop[
 
 /** A Stop in a branch that has no `<Ask>` in that branch. The reader sees its answer even if the branch is hidden. */
 export function outerStopIn(body: readonly Instruction[]): Stop | undefined {
-  const all = allInstructions(body).filter((one) => one.kind === 'ask' || one.kind === 'stop');
-  return all.filter((one) => one.kind === 'stop').find((stop) => stop.standsAlone || stop === all[0]);
+  const first = allInstructions(body).find((one) => one.kind === 'ask' || one.kind === 'stop');
+  return first?.kind === 'stop' ? first : undefined;
 }
 
 /** What an answer in another guide means for a check. It never ends the guide, so undefined unless it passes. */

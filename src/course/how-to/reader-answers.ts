@@ -119,7 +119,7 @@ export class ReaderAnswers {
     const state = this.state.parts.get(part.key);
     const fits = (facts: Facts): boolean => this.#fits(part.condition, facts);
     const stop = part.kind === 'stop' ? part : outerStopIn(part.body);
-    if (stop && (this.#check || stop.standsAlone)) return fits(this.#trueFacts);
+    if (stop && this.#check) return fits(this.#trueFacts);
     if (part.kind === 'stop') return false;
     const hasEffect = part.body.length > 0 || this.#guide.guide.verdicts?.[part.verdict ?? '']?.givesUp;
     if (hasEffect && !this.mistakes) this.wrong.tryBranch(this.state.facts, fits);

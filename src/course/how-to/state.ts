@@ -130,7 +130,7 @@ class Pass {
 
   /** Its answer is a button of its check, so the branches around it do not matter. */
   #stop(stop: Stop): void {
-    const { key, condition, body, resumesAt, standsAlone } = stop;
+    const { key, condition, body, resumesAt } = stop;
     // Like a verdict, a Resume leads on only when every check above it is answered.
     const isGiven = this.#answer === condition && !(resumesAt && this.#hasOpenCheck);
     this.parts.set(key, isGiven ? 'confirmed' : 'ruled-out');
@@ -138,7 +138,7 @@ class Pass {
     if (!isGiven || this.#isVerifying) return;
     this.isDecided = true;
     if (resumesAt) this.leftOut = partsBetween(this.#outline, stop);
-    else if (!standsAlone) this.endsAt ??= key;
+    else this.endsAt ??= key;
   }
 
   /** A verdict waits for every check above it, so that an answer from another guide cannot skip a safeguard. */
@@ -152,7 +152,7 @@ class Pass {
 
   #branch({ key, condition, body }: Branch, applies: boolean): void {
     const stops = allInstructions(body).filter((one) => one.kind === 'stop');
-    const isHidden = isRuledOut(condition, this.facts) && !stops.some(({ standsAlone }) => standsAlone);
+    const isHidden = isRuledOut(condition, this.facts);
     let state: PartState = isSettled(condition, this.facts, this.#asked) ? 'settled' : 'open';
     if (isConfirmed(condition, this.facts)) state = 'confirmed';
     this.parts.set(key, applies && !isHidden ? state : 'ruled-out');

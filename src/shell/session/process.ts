@@ -152,11 +152,6 @@ function processOf(shell: Shell, frame: ProgramFrame, args: readonly string[]): 
     },
     login: (host, container, env) => login(childShell(), host, container, env),
     spawn: (host, line, options) => spawn(childShell(), host, line, options),
-    // Deprecated names.
-    memory: (kind, make) => process.ensureState(kind, make),
-    recall: (kind) => process.savedState(kind),
-    forget: () => process.discardState(),
-    shareOut: (path) => process.cloneToStdout(path),
   };
   return process;
 }

@@ -70,7 +70,7 @@ export function createEngine<W extends KernelWorld>(
 ): Engine<W> {
   const { kernel } = world;
   const keepsTopology: ReadonlySet<string> = new Set(
-    subsystems.flatMap((subsystem) => subsystem.keepsTopology ?? subsystem.steady ?? []),
+    subsystems.flatMap((subsystem) => subsystem.keepsTopology ?? []),
   );
   const listeners: { [K in EventType]?: readonly Listener<W, K>[] } = {};
   const timerHandlers: { [K in TimerKind]?: TimerHandler<W, K> } = {};

@@ -125,8 +125,6 @@ export interface Subsystem<W extends KernelWorld> {
   readonly timers?: { readonly [K in TimerKind]?: (ctx: Context<W>, payload: TimerMap[K]) => void };
   /** Frequent timers and events that do not change the topology, and so keep `Context.topologyToken` valid. */
   readonly keepsTopology?: readonly (TimerKind | EventType)[];
-  /** @deprecated Use `keepsTopology`. */
-  readonly steady?: readonly (TimerKind | EventType)[];
   readonly listeners?: { readonly [K in EventType]?: (ctx: Context<W>, event: SimEvent<K>) => void };
   /** Called for every event, after the listeners for its type. May schedule timers, but must not emit. */
   readonly onEvent?: (ctx: Context<W>, event: SimEvent) => void;
@@ -142,9 +140,3 @@ export interface Subsystem<W extends KernelWorld> {
 
 /** Subsystems are created afresh for each run, so that state outside the World never leaks into another run. */
 export type SubsystemFactory<W extends KernelWorld> = () => Subsystem<W>;
-
-/**
- * @deprecated Use `Subsystem`.
- * @public
- */
-export type Room<W extends KernelWorld> = Subsystem<W>;

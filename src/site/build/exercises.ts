@@ -1,9 +1,8 @@
 /** Compiles the built-in exercises for pages: one module for each revision and language, and an index of them. */
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { LANGUAGES, type Lang } from '../../i18n/language.ts';
 import { type CatalogEntry, readCatalog } from '../exercises/catalog.ts';
 import { compileSource, LABS_FOLDER } from '../exercises/files.ts';
-import { findTypeScriptTickets, ticketHeadingOf } from '../exercises/typescript-tickets.ts';
 
 const INDEX = 'virtual:exercises';
 const PREFIX = 'virtual:exercise/';
@@ -25,7 +24,7 @@ interface ModuleEntry extends CatalogEntry {
 }
 
 function modulesOf(entry: CatalogEntry): readonly ModuleEntry[] {
-  return (entry.revisions ?? [{ revision: 1 }]).map((one, index) => ({
+  return entry.revisions.map((one, index) => ({
     ...entry,
     ...one,
     moduleId: (lang) => exerciseModuleId(entry.folder, lang, index === 0 ? undefined : one.revision),
@@ -37,14 +36,7 @@ function modulesOf(entry: CatalogEntry): readonly ModuleEntry[] {
  * build time.
  */
 const needsClientModule = ({ kind, source }: CatalogEntry) =>
-  kind !== 'lab' || !source || source.file.start !== undefined;
-
-/** Adds the tickets written in TypeScript to the catalogue. Each replaces the entry with the same id. */
-function withTypeScriptTickets(catalog: readonly CatalogEntry[]): readonly CatalogEntry[] {
-  const ids = findTypeScriptTickets(join(LABS_FOLDER, 'drills'));
-  const tickets = ids.map((id): CatalogEntry => ({ id, kind: 'drill', folder: `drills/${id}` }));
-  return [...catalog.filter(({ id }) => !ids.includes(id)), ...tickets];
-}
+  kind !== 'lab' || source.file.start !== undefined;
 
 function indexCode(entries: readonly ModuleEntry[]): string {
   const loaders = entries.map(({ id, revision, moduleId }) => {
@@ -54,17 +46,7 @@ function indexCode(entries: readonly ModuleEntry[]): string {
   return `export default [${loaders.join(',\n')}];`;
 }
 
-function exerciseCode({ id, kind, folder, source, lesson }: CatalogEntry, lang: Lang): string {
-  if (!source && kind === 'drill') {
-    return `import * as module from ${fileOf(LABS_FOLDER, `${folder}.ts`)};
-      import { adaptTicket } from ${fileOf('src/compat/drill/adapter.ts')};
-      export default adaptTicket(module, ${quoted(ticketHeadingOf(id, readCatalog(), lang))}, ${quoted(lang)});`;
-  }
-  if (!source) {
-    return `import { lab } from ${fileOf(LABS_FOLDER, folder, 'lab.ts')};
-      import { adaptLab } from ${fileOf('src/compat/labs/adapter.ts')};
-      export default { adapted: adaptLab(lab, ${quoted(lang)}, ${quoted(lesson)}) };`;
-  }
+function exerciseCode({ folder, source }: CatalogEntry, lang: Lang): string {
   const code = source.hasCode
     ? `import * as code from ${fileOf(LABS_FOLDER, folder, 'checks.ts')};`
     : 'const code = {};';
@@ -84,7 +66,7 @@ export function exercisesPlugin() {
     load: {
       filter: { id: /virtual:exercise/ },
       handler(id: string) {
-        catalog ??= withTypeScriptTickets(readCatalog()).flatMap(modulesOf).filter(needsClientModule);
+        catalog ??= readCatalog().flatMap(modulesOf).filter(needsClientModule);
         if (id === `\0${INDEX}`) return indexCode(catalog);
         const [code] = catalog.flatMap((entry) =>
           LANGUAGES.filter((lang) => id === entry.moduleId(lang)).map((lang) => exerciseCode(entry, lang)),

@@ -13,7 +13,7 @@ const readGlossary = contentFile('content/glossary.yaml', parseGlossary);
 /** Nodes whose text is prose. Headings, links, code, formulas, tables and bold text, which often names a button, get no marks. */
 const PROSE = new Set(['root', 'paragraph', 'list', 'listItem', 'blockquote', 'emphasis']);
 /** Components whose body is the lesson's own prose. */
-const PROSE_COMPONENTS = new Set(['Hook', 'Stand', 'Recomputed', 'Misconception', 'Preview']);
+const PROSE_COMPONENTS = new Set(['Hook', 'Stand', 'Recomputed', 'Preview']);
 
 /** Language and slug of a lesson's source file; undefined for any other page. */
 export function lessonAt(file: URL | undefined): { readonly lang: Lang; readonly slug: string } | undefined {

@@ -1,15 +1,7 @@
 /** Turns the source of a how-to guide into what the page shows: steps get their frame, checks their answers, and all parts their keys. */
 import { type MdastNode, mdxToMdast } from 'satteri';
 import type { Lang } from '../../i18n/language.ts';
-import {
-  attribute,
-  childrenOf,
-  componentOf,
-  descendantsOf,
-  isHeading,
-  lineOf,
-  wordsOf,
-} from '../how-to/mdx-nodes.ts';
+import { attribute, childrenOf, componentOf, descendantsOf, isHeading, lineOf } from '../how-to/mdx-nodes.ts';
 import { blocksOfStep, partKeys, sectionsOf } from '../how-to/page-parts.ts';
 import { guideTexts } from '../how-to/texts.ts';
 import { withVerifyText } from '../how-to/verify.ts';
@@ -56,28 +48,19 @@ export function withGuideParts(source: string, lang: Lang): string {
       .map(([, guard]) => guardNote(guard, lang))
       .join('');
     edit(lineOf(heading), (row) => {
-      const [, number = '', title = ''] =
-        /### (?:(\d+)\. )?(.*)/.exec(row.replace(/ *\{\/\*.*\*\/\}/, '')) ?? [];
-      const words = number ? `<span class="sr-only">${number}. </span>${title}` : title;
-      return `<GuideStep part="${key}" number="${number}">\n\n### ${words}${note}`;
+      const title = row.replace(/ *\{\/\*.*\*\/\}/, '').trimStart();
+      return `<GuideStep part="${key}">\n\n${title}${note}`;
     });
     edit(endOf(blocksOfStep(heading, siblings).at(-1) ?? heading), (row) => `${row}\n\n</GuideStep>\n`);
   }
 
-  const [, checks, steps] = sectionsOf(root);
-  if (!checks || !steps) return mdx;
+  const [, , steps] = sectionsOf(root);
+  if (!steps) return mdx;
   for (const [node, key] of keys.others)
     if (isHeading(node, 3)) frameStep(node, key);
-    else addProps(node, `part="${key}"${keys.checks.has(node) ? ` check="${keys.checks.get(node)}"` : ''}`);
+    else addProps(node, `part="${key}"`);
   for (const [node, key] of keys.checks)
-    if (componentOf(node) === 'Ask')
-      addProps(node, `part="${key}" stops={${JSON.stringify(stopsAfter(node, nodes))}}`);
-  const asked = nodes
-    .filter((node) => componentOf(node) === 'Overview')
-    .flatMap((node) => wordsOf(node, 'ask'));
-  edit(lineOf(checks), (row) =>
-    [row, ...asked.map((id) => `<Ask part="${id}" question="${id}" />`)].join('\n\n'),
-  );
+    addProps(node, `part="${key}" stops={${JSON.stringify(stopsAfter(node, nodes))}}`);
   edit(lineOf(steps), (row) => `<GuideCases />\n\n${row}`);
   return rows.join('\n');
 }

@@ -1,14 +1,11 @@
 /** Automatically imports the components that a lesson's MDX uses, so that authors need no import statements. */
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { withCurrentPaths } from '../../compat/lesson-paths.ts';
 import { splitLanguage } from '../../i18n/language.ts';
 import { figureComponents } from './figure-components.ts';
 import { withGuideParts } from './guide-source.ts';
 
-const FOLDERS = ['../components/', '../figures/', '../../compat/components/'].map(
-  (folder) => new URL(folder, import.meta.url),
-);
+const FOLDERS = ['../components/', '../figures/'].map((folder) => new URL(folder, import.meta.url));
 const FRONT_MATTER = /^---\r?\n[\s\S]*?\r?\n---\r?\n/;
 
 /** Component name → its file, for every component a lesson may use. */
@@ -32,7 +29,7 @@ export function withImports(text: string, components: ReadonlyMap<string, string
   return `${head}\n${imports.join('')}\n${text.slice(head.length)}`;
 }
 
-/** A Vite plugin that updates import paths from earlier releases and adds missing imports before MDX is compiled. */
+/** A Vite plugin that adds missing imports before MDX is compiled. */
 export function lessonImports() {
   let components: ReadonlyMap<string, string> | undefined;
   return {
@@ -48,10 +45,7 @@ export function lessonImports() {
         const { lang } = splitLanguage(file.split('/content/docs/').at(-1) ?? '');
         const isGuide = /^guide:/m.test(FRONT_MATTER.exec(code)?.[0] ?? '');
         return {
-          code: withImports(
-            withCurrentPaths(isGuide ? withGuideParts(code, lang) : code, components),
-            components,
-          ),
+          code: withImports(isGuide ? withGuideParts(code, lang) : code, components),
           map: null,
         };
       },

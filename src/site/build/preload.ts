@@ -95,7 +95,7 @@ function lazyModules(path: string, html: string): LazyModules {
     ? [...DEMO_RUNTIME.map(moduleId), exerciseModuleId('live-demo', lang)]
     : [];
   const ofCeph = CEPH_WORLD.test(html) ? [moduleId(CEPH_RULES)] : [];
-  const file = lab?.source?.file;
+  const file = lab?.source.file;
   return {
     always: [...WORKBENCH_RUNTIME.map(moduleId), ...ofLab, ...ofDemo, ...ofCeph],
     forClicks: lab ? CLICK_RUNTIME.map(moduleId) : [],

@@ -36,7 +36,7 @@ const PICTURES = readdirSync(new URL('../presenter/pictures/', import.meta.url))
   .filter((file) => file.endsWith('.astro'))
   .map((file) => file.slice(0, -'.astro'.length));
 /** Paths of the components that slides may use without importing them, by name. */
-export const SLIDE_COMPONENTS = new Map([
+const SLIDE_COMPONENTS = new Map([
   ...['Slide', 'Notes', 'Cue'].map((name) => [name, componentPath(name)] as const),
   ...PICTURES.map((name) => [name, componentPath(`pictures/${name}`)] as const),
 ]);

@@ -101,9 +101,6 @@ const part = z.strictObject(
 
 export type CoursePart = z.infer<typeof part>;
 
-/** An entry of the legacy `topics` list, under which earlier course files listed the placement questions. */
-const topic = z.object({ placement }, 'expected a topic with placement');
-
 export type CourseLesson = z.infer<typeof lesson>;
 export type CourseModule = z.infer<typeof module>;
 
@@ -171,7 +168,6 @@ const course = z
           z.superRefine(checkMergedLessons),
         ),
       parts: z._default(z.array(part, 'expected a list of parts'), []),
-      topics: z._default(z.array(topic, 'expected a list of topics'), []),
     },
     'expected a list under modules',
   )
@@ -203,8 +199,7 @@ export const parseParts = (source: string): readonly CoursePart[] => parse(sourc
 
 /** The ids of the placement questions in the text of the course file. Throws like `parseCourse`. */
 export function parsePlacement(source: string): readonly string[] {
-  const { modules, topics } = parse(source);
-  return [...modules, ...topics].flatMap((entry) => entry.placement ?? []);
+  return parse(source).modules.flatMap((module) => module.placement ?? []);
 }
 
 function parse(source: string): Course {

@@ -9,7 +9,6 @@ const source = z.strictObject({
   url: z.url('The url of a source must be a full address with https://').optional(),
 });
 
-const MINUTES = 'A lesson takes 3 to 40 minutes';
 /** One of the talk’s 16 slides, or a range of them. */
 const SLIDES = /^([1-9]|1[0-6])(–([2-9]|1[0-6]))?$/;
 const SLIDE = 'Slides look like 6 or "1–4"';
@@ -19,13 +18,6 @@ const lesson = z.object({
   module: z.string('A lesson needs its module, e.g. M2').regex(/^M\d{1,2}$/, 'A module id looks like M2'),
   /** Slide or slides of the talk. */
   slide: z.union([z.number(), z.string()], SLIDE).refine((slide) => SLIDES.test(String(slide)), SLIDE),
-  /** The lesson's duration. Still accepted in older lessons, but the page shows the estimate of `readingMinutes`. */
-  minutes: z.int(MINUTES).min(3, MINUTES).max(40, MINUTES).optional(),
-  /** The learning objectives, as verb phrases. A lesson shows them only with `<Objectives />`. */
-  objectives: z
-    .array(sentence('An objective'), 'The objectives are a list')
-    .min(1, 'List at least one objective, or leave the field out')
-    .optional(),
   /** The whole lesson in one sentence. */
   summary: sentence('The summary'),
   /** A remark on the talk's claims about the subject, if the lesson does not cover them. Shown with the sources. */
@@ -35,8 +27,14 @@ const lesson = z.object({
 
 export type LessonFrontMatter = z.infer<typeof lesson>;
 
+/** Starlight drops unknown fields, so these two, which an author might expect, are refused by name. */
+const refused = {
+  minutes: z.never('Remove minutes: the reading time is estimated').optional(),
+  objectives: z.never('Remove objectives: no page shows them').optional(),
+};
+
 /** The schema for the docs collection. Every field is optional, because other pages share the collection. */
-export const lessonFields = lesson.partial();
+export const lessonFields = lesson.partial().extend(refused);
 
 /** Returns the lesson's fields, or undefined if the page is not a lesson. */
 export function lessonOf(frontMatter: object): LessonFrontMatter | undefined {

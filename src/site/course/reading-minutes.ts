@@ -12,7 +12,7 @@ const MORE_CONTROLS = /^(<(\w+Figure)\b[^>]*[^/])>$[\s\S]*?^<\/\2>/gm;
 const TRANSCRIPT = /^<Session\b[\s\S]*?\/>$/gm;
 const EMPTY_ELEMENT = /^<([A-Z]\w*)\b[^>]*\/>$/gm;
 /** Self-closing MDX components that do not count as widgets in the estimate. */
-const NOT_WIDGETS = /^(?:Check|Command|KeyPoint|Lab|Objectives|OldAnchor|PaperLab|Summary|Value)$/;
+const NOT_WIDGETS = /^(?:Check|Command|KeyPoint|Lab|PaperLab|Summary|Value)$/;
 /** Small figures have one control and are named like `QuorumFigure`. */
 const SMALL_FIGURE = /Figure$/;
 

@@ -1,8 +1,7 @@
 /** Finds the built-in exercises by their folders. */
 
-import { existsSync, globSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { findTypeScriptLabs } from '../../compat/labs/find.ts';
 import { labName } from '../../course/exercise/lab-name.ts';
 import type { ExerciseFile } from '../../course/exercise/schema.ts';
 import { FIRST_HOUR_ID } from '../../course/record/progress.ts';
@@ -11,12 +10,12 @@ import { type Revision, readReleased, revisionsOf } from './revisions.ts';
 
 export interface CatalogEntry extends Pick<ExerciseFile, 'id' | 'kind' | 'lesson'> {
   readonly folder: string;
-  /** The parsed YAML files. Undefined for a lab that is written in TypeScript. */
-  readonly source?: ExerciseSource;
+  /** The parsed YAML files. */
+  readonly source: ExerciseSource;
   /** Like `source`, but with the file's own revision number, even if an edit has outdated it. */
-  readonly written?: ExerciseSource;
+  readonly written: ExerciseSource;
   /** All revisions, beginning with the current one, which is `source`. */
-  readonly revisions?: readonly Revision[];
+  readonly revisions: readonly Revision[];
 }
 
 export { FIRST_HOUR_ID };
@@ -36,26 +35,31 @@ export const guideOf = ({ folder }: CatalogEntry): string | undefined => /^how-t
 export const isLessonLab = (entry: CatalogEntry): boolean =>
   entry.kind === 'lab' && ![FIRST_HOUR_ID, DUAL_NODE_ID].includes(entry.id) && guideOf(entry) === undefined;
 
+/** An exercise in TypeScript would be left out of the site without notice. */
+function refuseTypeScript(mainFiles: readonly string[]): void {
+  const stray = globSync(['*/lab.ts', 'drills/*.ts'], { cwd: LABS_FOLDER }).find(
+    (path) => !mainFiles.includes(join(dirname(path), MAIN_FILE)),
+  );
+  if (stray)
+    throw new Error(`${join(LABS_FOLDER, stray)}: write this exercise as a folder with ${MAIN_FILE}.`);
+}
+
 /**
  * Reads all built-in exercises from `labs/`, sorted by id.
  * @throws Error that names the file and line of a problem, or the folders that share an id.
  */
 export function readCatalog(): readonly CatalogEntry[] {
   const paths = globSync([`*/${MAIN_FILE}`, `{drills,how-to}/*/${MAIN_FILE}`], { cwd: LABS_FOLDER });
+  refuseTypeScript(paths);
   const released = readReleased();
-  const inYaml = paths.map((path): CatalogEntry => {
+  const entries = paths.map((path): CatalogEntry => {
     const written = readExercise(join(LABS_FOLDER, path));
     const revisions = revisionsOf(written, released);
     const [{ source }] = revisions;
     const { id, kind, lesson } = source.file;
     return { id, kind, lesson, folder: dirname(path).replaceAll('\\', '/'), source, written, revisions };
   });
-  const coded = findTypeScriptLabs(LABS_FOLDER).filter(
-    ({ folder }) => !existsSync(join(LABS_FOLDER, folder, MAIN_FILE)),
-  );
-  const entries = [...inYaml, ...coded].sort((one, other) =>
-    one.id.localeCompare(other.id, 'en', { numeric: true }),
-  );
+  entries.sort((one, other) => one.id.localeCompare(other.id, 'en', { numeric: true }));
   for (const entry of entries) {
     const first = entries.find(({ id }) => labName(id) === labName(entry.id));
     if (first !== entry)

@@ -1,6 +1,5 @@
 /** The built-in exercises, for the build, the tools and the tests. Pages load them through `workbench/exercises.ts`. */
 
-import { adaptLab } from '../../compat/labs/adapter.ts';
 import { bindExercise } from '../../course/exercise/bind.ts';
 import type { Exercise, Values } from '../../course/exercise/exercise.ts';
 import { referencedId, referencedRevision, referencedSetup } from '../../course/exercise/play.ts';
@@ -18,11 +17,9 @@ export const labIds: readonly string[] = CATALOG.filter(({ kind }) => kind === '
 async function bindBuiltIn(id: string, lang: Lang, values: Values, revision?: number): Promise<Exercise> {
   const entry = CATALOG.find((known) => known.id === id);
   if (!entry) throw new RangeError(`There is no exercise '${id}' in labs/.${suggestion(id, labIds)}`);
-  const { revisions, folder, lesson } = entry;
-  const source = revisions && pickRevision(revisions, revision)?.source;
-  if (revisions && !source) throw new RangeError(`The lab '${id}' has no revision ${revision}.`);
-  if (source) return bindExercise(compileSource(source, lang), await codeOf(source), values);
-  return adaptLab((await import(`../../../labs/${folder}/lab.ts`)).lab, lang, lesson);
+  const source = pickRevision(entry.revisions, revision)?.source;
+  if (!source) throw new RangeError(`The lab '${id}' has no revision ${revision}.`);
+  return bindExercise(compileSource(source, lang), await codeOf(source), values);
 }
 
 const loaded = new Map<string, Promise<Exercise>>();
@@ -46,9 +43,8 @@ export function loadExercise(
 
 /** Every revision of the labs without a cluster. */
 export async function loadPaperLabs(lang: Lang): Promise<readonly Exercise[]> {
-  const labs = CATALOG.filter(({ kind }) => kind === 'lab').flatMap(
-    ({ id, revisions }) =>
-      revisions?.map(({ revision }) => loadExercise(id, lang, {}, revision)) ?? loadExercise(id, lang),
+  const labs = CATALOG.filter(({ kind }) => kind === 'lab').flatMap(({ id, revisions }) =>
+    revisions.map(({ revision }) => loadExercise(id, lang, {}, revision)),
   );
   return (await Promise.all(labs)).filter(({ start }) => !start);
 }

@@ -1,13 +1,10 @@
 /** The tickets of the incident drills, found in `labs/drills/`, in the order of their positions. */
-import { join } from 'node:path';
-import { adaptTicket, type TicketModule } from '../../compat/drill/adapter.ts';
 import type { Ticket } from '../../course/drill/incident.ts';
 import { drillIdsOf, type TicketSummary } from '../../course/drill/tickets.ts';
 import { CAUSES_MAX, TICKETS_MAX } from '../../course/exercise/ticket-limits.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { builtInCatalog, type CatalogEntry } from './catalog.ts';
 import { codeOf, compileSource, LABS_FOLDER } from './files.ts';
-import { findTypeScriptTickets, ticketHeadingOf } from './typescript-tickets.ts';
 
 export interface LoadedTicket extends Ticket {
   readonly summary: TicketSummary;
@@ -30,28 +27,19 @@ function toLoadedTicket(ticket: Ticket, position: number | undefined, path: stri
 
 /**
  * Returns all tickets, sorted by position.
- * @param modules The tickets written in TypeScript, by id. Each replaces the folder of the same name, or else is
- * appended.
  * @throws Error that names a ticket without a position, or the two that share one.
  */
 export async function collectTickets(
   catalog: readonly CatalogEntry[],
-  modules: ReadonlyMap<string, TicketModule>,
   lang: Lang,
 ): Promise<readonly LoadedTicket[]> {
-  const tickets = new Map<string, LoadedTicket>();
-  for (const { id, folder, source } of catalog) {
-    if (!source || !folder.startsWith('drills/')) continue;
+  const tickets: LoadedTicket[] = [];
+  for (const { folder, source } of catalog) {
+    if (!folder.startsWith('drills/')) continue;
     const ticket = { compiled: compileSource(source, lang), code: await codeOf(source) };
-    tickets.set(id, toLoadedTicket(ticket, source.file.position, `${LABS_FOLDER}/${folder}`));
+    tickets.push(toLoadedTicket(ticket, source.file.position, `${LABS_FOLDER}/${folder}`));
   }
-  for (const [id, module] of modules) {
-    const last = Math.max(0, ...[...tickets.values()].map(({ summary }) => summary.position));
-    const position = module.position ?? tickets.get(id)?.summary.position ?? last + 1;
-    const ticket = adaptTicket(module, ticketHeadingOf(id, catalog, lang), lang);
-    tickets.set(id, toLoadedTicket(ticket, position, `${LABS_FOLDER}/drills/${id}.ts`));
-  }
-  const sorted = [...tickets.values()].sort((one, other) => one.summary.position - other.summary.position);
+  const sorted = tickets.sort((one, other) => one.summary.position - other.summary.position);
   for (const [index, { path, summary }] of sorted.entries()) {
     const before = sorted[index - 1];
     if (before?.summary.position === summary.position)
@@ -60,12 +48,8 @@ export async function collectTickets(
   return sorted;
 }
 
-export async function loadTickets(lang: Lang): Promise<readonly LoadedTicket[]> {
-  const modules = new Map<string, TicketModule>();
-  for (const id of findTypeScriptTickets(join(LABS_FOLDER, 'drills')))
-    modules.set(id, await import(`../../../labs/drills/${id}.ts`));
-  return collectTickets(builtInCatalog(), modules, lang);
-}
+export const loadTickets = (lang: Lang): Promise<readonly LoadedTicket[]> =>
+  collectTickets(builtInCatalog(), lang);
 
 export async function ticketSummaries(lang: Lang): Promise<readonly TicketSummary[]> {
   return (await loadTickets(lang)).map(({ summary }) => summary);

@@ -1,6 +1,6 @@
 /** Finds the checks, steps and branches in a guide's MDX and gives each its key, for the outline and the page alike. */
 import type { MdastNode } from 'satteri';
-import { attribute, childrenOf, componentOf, descendantsOf, isHeading, wordsOf } from './mdx-nodes.ts';
+import { attribute, childrenOf, componentOf, descendantsOf, isHeading, lineOf } from './mdx-nodes.ts';
 
 /** The fifth section, "What not to do", holds no instructions. */
 const WARNINGS_SECTION = 4;
@@ -32,23 +32,36 @@ export function settingOf(heading: MdastNode, name: 'id' | 'about'): string | un
 }
 
 export interface PartKeys {
-  /** Of each `<Ask>`, and of each `<Stop expect>`, which is a check too. */
+  /** Of each `<Ask>`. */
   readonly checks: ReadonlyMap<MdastNode, string>;
   /** Of each step's heading, and of the other elements. */
   readonly others: ReadonlyMap<MdastNode, string>;
 }
 
-/** A check or step without an id has its position instead, as in 1.0.0. */
+/** Says what is wrong with an element that the page would otherwise show without a part of it. */
+function problemOf(node: MdastNode): string | undefined {
+  const component = componentOf(node);
+  if (component === 'Overview' && attribute(node, 'ask'))
+    return '<Overview> has no `ask`. Write an <Ask question="…" /> for each question.';
+  if (component === 'Stop' && (!attribute(node, 'answer') || attribute(node, 'expect')))
+    return 'a <Stop> needs `answer`, the answer to the <Ask> above it, and has no `expect`.';
+  const [title] = isHeading(node, 3) ? childrenOf(node) : [];
+  if (title?.type === 'text' && /^\d+\. /.test(title.value))
+    return 'remove the number from the heading, because the page counts its steps.';
+  return undefined;
+}
+
+/** A check or step without an id has its position instead. */
 export function partKeys(root: MdastNode): PartKeys {
   const nodes = procedureOf(root).flatMap(descendantsOf);
-  const first = nodes.flatMap((node) =>
-    componentOf(node) === 'Overview' ? wordsOf(node, 'ask') : [],
-  ).length;
+  for (const node of nodes) {
+    const problem = problemOf(node);
+    if (problem) throw new Error(`Line ${lineOf(node)}: ${problem}`);
+  }
   const checks = nodes
-    .filter((node) => componentOf(node) === 'Ask' || attribute(node, 'expect'))
+    .filter((node) => componentOf(node) === 'Ask')
     .map(
-      (node, at) =>
-        [node, attribute(node, 'question') || `check:${attribute(node, 'id') || first + at}`] as const,
+      (node, at) => [node, attribute(node, 'question') || `check:${attribute(node, 'id') || at}`] as const,
     );
   const steps = nodes
     .filter((node) => isHeading(node, 3))

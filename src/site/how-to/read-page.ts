@@ -21,7 +21,7 @@ export interface GuidePage {
   readonly shown: readonly Instruction[];
   /** The ids of the page's questions. */
   readonly asked: readonly string[];
-  /** The names that have their place outside the commands: in the plan, or as a question of `<Overview>`. */
+  /** The names that have their place in the plan, outside the commands. */
   readonly planned: readonly string[];
   readonly hasPlan: boolean;
   /** The names that the whole page is about. */
@@ -77,7 +77,6 @@ function instructionsOf(node: MdastNode, reading: Reading): readonly Instruction
   if (guide && `how-to/${guide}` !== MESSAGES_SLUG) return [{ kind: 'link', line, guide }];
   const body = instructionsIn(childrenOf(node), reading);
   const part = { line, key: reading.keys.others.get(node) ?? '', body };
-  const check = { kind: 'ask', line, key: reading.keys.checks.get(node) ?? '', body: [] } as const;
   const optional = (name: string): string | undefined => attribute(node, name) || undefined;
   const condition = attribute(node, 'if');
   switch (componentOf(node)) {
@@ -93,12 +92,12 @@ function instructionsOf(node: MdastNode, reading: Reading): readonly Instruction
       ];
     case 'Confirm':
       return [{ kind: 'confirm', line, fact: attribute(node, 'fact'), shows: attribute(node, 'shows') }];
-    case 'Overview':
-      return wordsOf(node, 'ask').map((question) => ({ ...check, key: question, question }));
     case 'Ask':
       return [
         {
-          ...check,
+          kind: 'ask',
+          line,
+          key: reading.keys.checks.get(node) ?? '',
           question: optional('question'),
           from: wordsOf(node, 'from').map(sourceOf),
           guards: stepKey(node, 'guards'),
@@ -121,10 +120,7 @@ function instructionsOf(node: MdastNode, reading: Reading): readonly Instruction
     case 'Stop':
       if (!descendantsOf(node).some((one) => one.type === 'link' || componentOf(one) === 'HandOn'))
         throw new Error(`Line ${line}: a <Stop> needs a link that says where to go instead.`);
-      return [
-        ...(check.key ? [check] : []),
-        { kind: 'stop', ...part, condition, standsAlone: !optional('answer') || undefined },
-      ];
+      return [{ kind: 'stop', ...part, condition }];
     case 'Resume':
       if (!optional('at')) throw new Error(`Line ${line}: a <Resume> needs \`at\`, the id of a step.`);
       return [{ kind: 'stop', ...part, condition, resumesAt: stepKey(node, 'at') }];
@@ -141,7 +137,7 @@ function instructionsOf(node: MdastNode, reading: Reading): readonly Instruction
 function codeOf(node: MdastNode): GuidePage['code'] {
   if (node.type === 'inlineCode') return [{ text: node.value, line: lineOf(node) }];
   if (componentOf(node) === 'NotSimulated') return [];
-  const summary = ['expect', 'summary', 'title'].map((name) => attribute(node, name)).join();
+  const summary = ['summary', 'title'].map((name) => attribute(node, name)).join();
   const own = [...summary.matchAll(/`([^`]+)`/g)].map(([, text = '']) => ({ text, line: lineOf(node) }));
   return [...own, ...childrenOf(node).flatMap(codeOf)];
 }
@@ -156,8 +152,8 @@ export function readPage(mdx: string): GuidePage {
     instructions: instructionsIn(read, { keys }),
     unplayed: elements('NotSimulated').flatMap((node) => instructionsIn(childrenOf(node), { keys })),
     shown: instructionsIn(read, { keys, withUnplayed: true }),
-    asked: [...listed('Overview', 'ask'), ...listed('Ask', 'question')],
-    planned: [...listed('Overview', 'ask'), ...listed('Fields', 'names')],
+    asked: listed('Ask', 'question'),
+    planned: listed('Fields', 'names'),
     about: listed('Overview', 'about'),
     hasPlan: elements('Plan').length > 0,
     code: read.flatMap(codeOf),

@@ -4,17 +4,17 @@ import { z } from 'astro/zod';
 export const GUIDE_GROUPS = ['first-aid', 'storage', 'nodes', 'guests'] as const;
 const URGENCIES = ['outage', 'risk'] as const;
 
-/** A message as Proxmox VE prints it, and its cause in a sentence. The text may also stand alone. */
-const message = z.preprocess(
-  (value) => (typeof value === 'string' ? { text: value } : value),
-  z.strictObject({
+/** A message as Proxmox VE prints it, and its cause in a sentence. */
+const message = z.strictObject(
+  {
     text: z.string(),
     cause: z.string().optional(),
     /** The runs of the matrix that have this cause, as `VARIANT` or `GUIDE/VARIANT`. */
     cases: z.array(z.string()).default([]),
     /** The part of the cause that none of them has. */
     unplayed: z.string().optional(),
-  }),
+  },
+  { error: ({ code }) => (code === 'invalid_type' ? 'Write a message as { text: …, cause: … }' : undefined) },
 );
 
 const guide = z.strictObject({

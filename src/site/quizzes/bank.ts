@@ -34,15 +34,6 @@ function retiredEntries(): readonly BankEntry[] {
   return retired;
 }
 
-/** The last revision of a question that has left the bank. Lessons and course files of earlier releases still name it. */
-function retiredEntryOf(id: string): BankEntry | undefined {
-  if (ENTRIES.some((entry) => entry.id === id)) return undefined;
-  const revisions = retiredEntries().filter((entry) => entry.id === id);
-  return revisions.toSorted((one, other) => one.revision - other.revision).at(-1);
-}
-
-export const isRetired = (id: string): boolean => retiredEntryOf(id) !== undefined;
-
 const computed = new Map<BankEntry, readonly [Question, ...Question[]]>();
 
 /** Every variant of a question. A template is computed on first use. */
@@ -61,11 +52,11 @@ function variantsOf(entry: BankEntry): readonly [Question, ...Question[]] {
 }
 
 /**
- * The first variant of the question with that id, or of its last revision if it is retired.
+ * The first variant of the question with that id.
  * @throws Error with a sentence for the author when there is none.
  */
 export function questionOf(id: string): Question {
-  const entry = ENTRIES.find((one) => one.id === id) ?? retiredEntryOf(id);
+  const entry = ENTRIES.find((one) => one.id === id);
   if (!entry) throw new Error(`<Check id="${id}" />: no such question in content/quizzes/.`);
   return variantsOf(entry)[0];
 }

@@ -20,8 +20,7 @@ export async function withLessonSection(question: LocalQuestion, lang: Lang): Pr
   const heading = (await render(entry)).headings.find(
     (one) => one.slug === (target ?? anchor.slice(1)),
   )?.text;
-  const isOld = target !== undefined || entry.body?.includes(`<OldAnchor slug="${anchor.slice(1)}"`);
-  if (anchor !== '' && heading === undefined && !isOld)
+  if (anchor !== '' && heading === undefined && target === undefined)
     throw new Error(`${id} is to be read at ${slug}${anchor}, which does not exist.`);
   const title = lesson.title[lang];
   return { ...question, place: { slug, name: heading === undefined ? title : `${title} › ${heading}` } };

@@ -2,7 +2,6 @@
 import { type PlacementModule, RIGHT_NEEDED } from '../../course/advice/placement.ts';
 import type { BankQuestion } from '../../course/quiz/local-bank.ts';
 import { COURSE_FILE, type CourseModule } from '../course/course-schema.ts';
-import { isRetired } from './bank.ts';
 
 /** The minimum number of options of a placement question. Fewer would be too easy to guess. */
 const OPTIONS_MIN = 4;
@@ -16,8 +15,7 @@ function problemOf(question: BankQuestion | undefined): string | undefined {
 }
 
 /**
- * Groups the placement questions by module, omitting modules with too few questions to pass. A retired question
- * is skipped with a warning.
+ * Groups the placement questions by module, omitting modules with too few questions to pass.
  * @throws Error with a line for each question that the test cannot ask.
  */
 export function placementModules(
@@ -25,11 +23,7 @@ export function placementModules(
   ids: readonly string[],
   bank: readonly BankQuestion[],
 ): readonly PlacementModule[] {
-  const retired = ids.filter(isRetired);
-  if (retired.length > 0)
-    console.warn(`${COURSE_FILE}: placement: skipping retired questions: ${retired.join(', ')}`);
   const problems = ids.flatMap((id) => {
-    if (retired.includes(id)) return [];
     const problem = problemOf(bank.find((question) => question.id === id));
     return problem ? [`${COURSE_FILE}: placement: ${id} ${problem}`] : [];
   });

@@ -1,4 +1,4 @@
-/** Reads `content/search.yaml`, also as an earlier release wrote it. */
+/** Reads `content/search.yaml`. */
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
 import { LANGUAGES, type Lang } from '../../i18n/language.ts';
@@ -13,11 +13,8 @@ const schema = z.strictObject({
   synonyms: z.array(words),
   ignored: words,
   kept: words,
-  // Earlier releases lack these two. The search then knows no incidental words, and only a message's punctuation.
-  incidentals: z.strictObject({ names: words, events: words, prepositions: words }).optional(),
-  messageSigns: z
-    .strictObject({ endings: phrases, diction: phrases, trouble: phrases, human: phrases })
-    .optional(),
+  incidentals: z.strictObject({ names: words, events: words, prepositions: words }),
+  messageSigns: z.strictObject({ endings: phrases, diction: phrases, trouble: phrases, human: phrases }),
   pages: z.record(z.string(), z.record(z.enum(LANGUAGES), z.array(z.string()))),
 });
 

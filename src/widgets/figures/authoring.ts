@@ -1,6 +1,6 @@
 /**
  * The public interface for figures: the only module that a figure needs besides its own files, texts, icons and model.
- * Once released, a name stays available here, wherever its implementation moves. It holds only named re-exports.
+ * It holds only named re-exports.
  */
 
 // The cast, and the geometry that places it.

@@ -10,10 +10,10 @@ import type { StepsReference } from '../../course/start/start.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { importWithRetry } from '../ui/frame/import-with-retry.ts';
 
-export type ExerciseModule =
-  | { readonly compiled: CompiledExercise; readonly code: ExerciseCode }
-  /** An exercise that is written in TypeScript and needs no compiling. */
-  | { readonly adapted: Exercise };
+export interface ExerciseModule {
+  readonly compiled: CompiledExercise;
+  readonly code: ExerciseCode;
+}
 
 const revisionsOf = (id: string): typeof loaders => loaders.filter((loader) => loader.id === id);
 
@@ -43,8 +43,8 @@ export async function loadExercise(
   values: Values = {},
   revision?: number,
 ): Promise<Exercise> {
-  const found = await loadExerciseModule(id, lang, revision);
-  return 'adapted' in found ? found.adapted : bindCheckedExercise(found.compiled, found.code, values);
+  const { compiled, code } = await loadExerciseModule(id, lang, revision);
+  return bindCheckedExercise(compiled, code, values);
 }
 
 /** Loads the referenced exercise and returns the script that sets a cluster up as `reference` specifies. */

@@ -2,10 +2,10 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { PLANNED_FAILOVER_MINUTES } from '../../../src/course/models/cluster/failover-seconds.ts';
-import { failoverRuns } from '../../../src/site/figures/failover-runs.ts';
 import { BOOT_SECONDS, HA_TIMEOUTS, LOCK_SECONDS } from '../../../src/site/figures/worked/failover-plan.ts';
 import { workedValue } from '../../../src/site/figures/worked/worked-values.ts';
 import { failoverCase } from '../../../src/widgets/figures/failover-case.ts';
+import { failoverRuns } from '../support/failover-runs.ts';
 
 const PLANNED_SECONDS = PLANNED_FAILOVER_MINUTES * 60;
 /** Shorter times are phases of a failover, and longer ones are repairs or limits. */

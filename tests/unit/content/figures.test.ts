@@ -5,7 +5,7 @@ import en from '../../../content/i18n/figures.en.json' with { type: 'json' };
 import { fillPlaceholders } from '../../../src/i18n/placeholders.ts';
 
 /** The line drawings. Pictures of the cast and small figures have other frames. */
-const drawings = globSync('src/{site/figures,compat/components}/*.astro').filter((file) =>
+const drawings = globSync('src/site/figures/*.astro').filter((file) =>
   readFileSync(file, 'utf8').includes('<FigureFrame'),
 );
 const tables: Readonly<Record<string, Readonly<Record<string, string>>>> = { de, en };

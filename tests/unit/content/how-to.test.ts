@@ -28,7 +28,6 @@ describe.each(['de', 'en'])('the how-to guides in %s', (lang) => {
     const text = readFileSync(`${FOLDERS[lang]}/${id}.mdx`, 'utf8');
     for (const part of ['<Ask ', '<Verdict ', '\n  situation: ', '\n  time: ', '\n  downtime: '])
       expect(text).toContain(part);
-    expect(text).not.toMatch(/<Overview ask|<Stop [^>]*expect=|^### \d/m);
   });
 
   it.each(exercises)('$id links only to checks and steps that it has', ({ id }) => {

@@ -30,9 +30,7 @@ const CONTENT_ATTRIBUTES = [
 const LISTS = ['lines', 'before'];
 
 function componentSignatures({ tree }: Page): readonly string[] {
-  // Old anchors follow the headings of each language.
-  const shown = elementsOf(tree).filter(({ name }) => name !== 'OldAnchor');
-  return shown.map(({ name, attributes }) =>
+  return elementsOf(tree).map(({ name, attributes }) =>
     [
       name,
       ...CONTENT_ATTRIBUTES.flatMap((one) =>

@@ -25,7 +25,7 @@ it('a RAIDZ2 of six 4 TB disks loses space at 8 KiB, but not at the default of 1
     effectiveBytes(capacityOf({ ...QUESTION_DESIGN, recordBytes: kib * 1024 })) / 1e12;
   expect(terabytes(16)).toBeCloseTo(15.85, 1);
   expect(terabytes(8) / terabytes(16)).toBeCloseTo(0.5, 2);
-  expect(workedValue('zfs-limits/b8.share').value).toBeCloseTo(100 / 3, 1);
+  expect(workedValue('zfs-limits/six.small-tb').value).toBeCloseTo(terabytes(8), 1);
   expectQualified(/^.*RAIDZ2.*(?:full much sooner|viel früher voll).*/gm, /8\sKiB/);
 });
 

@@ -1,4 +1,4 @@
-/** What the manual tells authors to use can never move again, so it offers only the entry modules. */
+/** The manual offers authors only the entry modules, so that the code behind them can move. */
 import { globSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, it } from 'vitest';
@@ -11,12 +11,12 @@ const WIDGET_PAGES = ['docs/code/widgets.md', 'docs/authoring/tools.md'];
 
 /** The places that authors' pages name because authors read them or add to them. Do not extend this list. */
 const PLACES = `
-  src/compat/components/ src/compat/labs/ src/course/cards/figures.ts src/course/exam/incidents.ts
+  src/course/cards/figures.ts src/course/exam/incidents.ts
   src/course/exercise/checks/ src/course/exercise/facts/ src/course/exercise/ticket-names.ts
   src/course/models/ src/course/models/expansion/levels.ts src/course/quiz/question.ts
   src/course/quiz/tags.ts src/course/quiz/templates/ src/my-cluster/lab-check/observable-checks.ts
   src/presenter/slides.ts src/site/components/ src/site/course/lesson-schema.ts
-  src/site/course/reading-minutes.ts src/site/figures/ src/site/figures/parts/ src/site/figures/worked/
+  src/site/course/reading-minutes.ts src/site/figures/ src/site/figures/worked/
   src/site/presenter/pictures/ src/site/sessions/demo-stages.ts src/site/styles/tokens.css
   src/widgets/activities/lab-check/texts.ts`.match(/\S+/g);
 

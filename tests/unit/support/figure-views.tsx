@@ -1,6 +1,5 @@
 import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
 import { SlideStill } from '../../../src/site/figures/live/Stills.tsx';
-import { GAME_STILLS } from '../../../src/site/figures/stills/shop-game.tsx';
 import { HA_TIMEOUTS } from '../../../src/site/figures/worked/failover-plan.ts';
 import { figureNamed } from '../../../src/widgets/ui/live-figure/figure.ts';
 import { frameOf, reachableMoments } from '../widgets/figures/frames.ts';
@@ -28,7 +27,6 @@ function AllFrames({ figure, lang }) {
 /** The figure behind `<NAME view>`. */
 export function figureOf(name: string, view: string) {
   const source = componentSource(lessonComponents().get(name));
-  if (source.includes(`view === '${view}' ? (\n    <ShopGame`)) return GAME_STILLS;
   const live = /\{ FIGURES \} from '\.\.\/\.\.\/(.+)'/.exec(source)[1];
   return figureNamed(FIGURE_MODULES[`../../../src/${live}`].FIGURES, view);
 }

@@ -136,25 +136,6 @@ testImports(
   ['src/widgets/figures/power/a.ts', 'src/widgets/ui/live-figure/b.ts', ['figures-import-authoring']],
 );
 
-for (const [from, ...broken] of [
-  ['labs/a/checks.ts', 'exercises-import-only-authoring'],
-  ['src/cli/a.ts', 'upward-import-from-cli'],
-  ['src/my-cluster/a.ts', 'upward-import-from-my-cluster'],
-  ['src/site/a.ts'],
-  ['tools/a.ts'],
-  ['src/compat/labs/lab.ts'],
-  ['src/course/exam/a.ts', 'upward-import-from-exam'],
-  ['src/widgets/activities/a.ts', 'upward-import-from-activities'],
-  ['src/presenter/a.ts', 'upward-import-from-presenter'],
-])
-  testImports(`an import of src/compat from ${from} breaks ${JSON.stringify(broken)}`, [
-    from,
-    'src/compat/b.ts',
-    broken,
-  ]);
-
-testImports('src/compat may import any part', ['src/compat/a.ts', 'src/site/b.ts', []]);
-
 test.each(['src/widgets', 'src/course'])(
   'no two folders of %s import each other, unless one contains the other',
   (root) => {
@@ -197,15 +178,3 @@ for (const folder of ['labs/a', 'labs/drills/a', 'labs/how-to/a'])
       ),
     ),
   );
-
-for (const [from, ...broken] of [
-  ['src/shell/a.ts', 'deprecated-alias'],
-  ['src/compat/a.ts', 'deprecated-alias'],
-  ['labs/a/lab.ts'],
-  ['labs/drills/a.ts'],
-])
-  testImports(`an import of an alias from ${from} breaks ${JSON.stringify(broken)}`, [
-    from,
-    'src/shell/immediate.ts',
-    broken,
-  ]);

@@ -5,10 +5,9 @@ import path from 'node:path';
 import { render } from 'preact-render-to-string';
 import { expect, onTestFinished, test } from 'vitest';
 import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
-import { releasedFiles } from '../../released/samples.ts';
 import { componentSource } from '../support/component-source.ts';
 import { docExample } from '../support/doc-examples.ts';
-import { frameOf, restAfter, withAction } from './figures/frames.ts';
+import { frameOf, withAction } from './figures/frames.ts';
 
 const MANUAL = 'docs/code/widgets.md';
 const WRAPPER = 'src/site/components/Redundancy.astro';
@@ -37,7 +36,7 @@ async function loadExample(page: string, file = widgetFileIn(page)) {
   return import(path.join(folder, 'Example.tsx'));
 }
 
-test.each([MANUAL, ...releasedFiles('widget-example')])(
+test.each([MANUAL, 'tests/released/manual/widget.txt'])(
   'the widget in %s shows its controls and result in both languages',
   async (page) => {
     const { default: Example } = await loadExample(page);
@@ -49,18 +48,17 @@ test.each([MANUAL, ...releasedFiles('widget-example')])(
   },
 );
 
-test.each([
-  FIGURE_MANUAL,
-  'tests/released/figure-example-2d456361.txt',
-  'tests/released/figure-example-a7c87a51.txt',
-])('the figure in %s has a slider, and loses as many hours as it is set to', async (page) => {
-  const { default: Player, FIGURES } = await loadExample(page, FIGURE_FILE);
-  const html = render(<Player view="loss" lang="de" />);
-  expect(html).toMatch(/<input type="range"[^>]*aria-label="Alter des Backups"/);
-  expect(html).toMatch(/<ellipse.*<button[^>]*aria-label="sda zerstören"/);
-  const { result, handles } = frameOf(FIGURES.loss, withAction(FIGURES.loss.stills[0], 'break'));
-  expect([result, handles]).toEqual(['6 hours are lost.', []]);
-});
+test.each([FIGURE_MANUAL, 'tests/released/manual/figure.txt'])(
+  'the figure in %s has a slider, and loses as many hours as it is set to',
+  async (page) => {
+    const { default: Player, FIGURES } = await loadExample(page, FIGURE_FILE);
+    const html = render(<Player view="loss" lang="de" />);
+    expect(html).toMatch(/<input type="range"[^>]*aria-label="Alter des Backups"/);
+    expect(html).toMatch(/<ellipse.*<button[^>]*aria-label="sda zerstören"/);
+    const { result, handles } = frameOf(FIGURES.loss, withAction(FIGURES.loss.stills[0], 'break'));
+    expect([result, handles]).toEqual(['6 hours are lost.', []]);
+  },
+);
 
 test('the figure in the manual passes the formatter', () => {
   const input = docExample(FIGURE_MANUAL, FIGURE_FILE);
@@ -73,19 +71,6 @@ test('the figure in the manual passes the formatter', () => {
   ];
   expect(execFileSync(process.execPath, biome, { input, encoding: 'utf8' })).toBe(input);
 });
-
-test.each(['tests/released/figure-example-74f48532.txt'])(
-  'the figure in %s offers its handle, and ends with the shop closed',
-  async (page) => {
-    const { default: Player, FIGURES } = await loadExample(
-      page,
-      'src/widgets/figures/power/PowerFigures.tsx',
-    );
-    expect(render(<Player view="single" lang="de" />)).toMatch(/<button[^>]*aria-label="PMX1 ausschalten"/);
-    const { result, nextStop, handles } = frameOf(FIGURES.single, restAfter(FIGURES.single, 'off'));
-    expect([result, nextStop, handles]).toEqual(['Customers are turned away.', undefined, []]);
-  },
-);
 
 test('the manual describes every explorable, and its example names two of them', () => {
   const manual = 'docs/authoring/explorables.md';

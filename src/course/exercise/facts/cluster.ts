@@ -9,8 +9,6 @@ import { readRules } from '../../../simulator/ha/rules/parse.ts';
 import { canReach, latencyMs } from '../../../simulator/hardware/reachability.ts';
 import { isUnitActive } from '../../../simulator/os/units.ts';
 import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
-import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-status.ts';
-import { entryAt } from '../../../simulator/pmxcfs/database.ts';
 import { corosyncConfig, linkViews, quorumView } from '../../../simulator/quorum/views.ts';
 import { nextEvent, readCalendarEvent } from '../../../simulator/replication/calendar.ts';
 import { localJobs } from '../../../simulator/replication/due.ts';
@@ -38,11 +36,6 @@ export function isOff(world: World, host: string): boolean {
 export function haveSameVersion(world: World, ...hosts: readonly string[]): boolean {
   const versions = new Set(hosts.map((host) => world.os[host]?.pveVersion));
   return versions.size === 1 && !versions.has(undefined);
-}
-
-/** Whether chrony is running on the host. */
-export function isClockKept(world: World, host: string): boolean {
-  return isUnitActive(world, host, 'chrony');
 }
 
 /** Whether the host is powered on but reaches no other host on any network. */
@@ -89,11 +82,6 @@ export function linkAddresses(world: World, host: string): readonly string[] {
   return Object.values(node?.addresses ?? {});
 }
 
-/** Whether a file exists below /etc/pve, as seen by this host. */
-export function hasPveFile(world: World, host: string, path: string): boolean {
-  return entryAt(runningPmxcfs(world, host)?.pmxcfs.database, path) !== undefined;
-}
-
 /** Whether the host considers its partition quorate. */
 export function isQuorate(world: World, host: string): boolean {
   return quorumView(world, host)?.isQuorate === true;
@@ -134,11 +122,6 @@ export function runsOn(world: World, host: string, vmid: string): boolean {
   return world.guests.running[host]?.[vmid] !== undefined;
 }
 
-/** The number of consecutive failed runs of a replication job on this host. */
-export function failedRuns(world: World, host: string, id: string): number {
-  return localJobs(world, host).find(({ job }) => job.id === id)?.state.fail_count ?? 0;
-}
-
 /** Seconds since a replication job's last successful run began; undefined if there was none. */
 export function secondsSinceSync(world: World, host: string, id: string): number | undefined {
   const lastSync = localJobs(world, host).find(({ job }) => job.id === id)?.state.last_sync;
@@ -152,17 +135,6 @@ export function replicationIntervalS(world: World, host: string, id: string): nu
   if (!event || 'problem' in event) return undefined;
   const first = nextEvent(event, 0) ?? 0;
   return (nextEvent(event, first) ?? first) - first;
-}
-
-/** The target node of a replication job on this host. */
-export function replicationTarget(world: World, host: string, id: string): string | undefined {
-  return localJobs(world, host).find(({ job }) => job.id === id)?.job.target;
-}
-
-/** Whether all these replication jobs on this host are disabled. */
-export function areJobsOff(world: World, host: string, ...jobs: readonly string[]): boolean {
-  const local = localJobs(world, host);
-  return jobs.every((id) => local.some(({ job }) => job.id === id && job.isDisabled));
 }
 
 /** Whether all these hosts have the same newest snapshot of a volume. */

@@ -1,8 +1,7 @@
 /** Queries on the contents and properties of ZFS datasets, for use in labs. */
 import type { ShellWorld } from '../../../shell/types.ts';
-import { byteLength } from '../../../simulator/os/files/content.ts';
 import { countLines } from '../../../simulator/os/files/content-text.ts';
-import { propertyValue, sizeProperty } from '../../../simulator/zfs/dataset/effective.ts';
+import { sizeProperty } from '../../../simulator/zfs/dataset/effective.ts';
 import { namesOfErrors } from '../../../simulator/zfs/error-log.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import { datasetSpace } from '../../../simulator/zfs/space/dataset-space.ts';
@@ -14,11 +13,6 @@ function contentOf(world: World, host: string, dataset: string, path: string): s
   return pool?.content.datasets[dataset]?.head.objects[path]?.content ?? '';
 }
 
-/** The size of a file in a dataset, in bytes; 0 if it does not exist. */
-export function fileSize(world: World, host: string, dataset: string, path: string): number {
-  return byteLength(contentOf(world, host, dataset, path));
-}
-
 /** The number of lines of a file in a dataset; 0 if it does not exist. */
 export function lineCount(world: World, host: string, dataset: string, path: string): number {
   return countLines(contentOf(world, host, dataset, path));
@@ -28,12 +22,6 @@ export function lineCount(world: World, host: string, dataset: string, path: str
 export function damagedNames(world: World, host: string, name: string): readonly string[] {
   const pool = poolByName(world, host, name);
   return pool ? namesOfErrors(pool).map(({ path }) => path) : [];
-}
-
-/** Whether the dataset has `sync=always`. */
-export function isSynchronous(world: World, host: string, dataset: string): boolean {
-  const pool = poolByName(world, host, poolNameOf(dataset));
-  return pool?.content.datasets[dataset] !== undefined && propertyValue(pool, dataset, 'sync') === 'always';
 }
 
 /** The dataset's USED value; 0 if it does not exist. */

@@ -4,7 +4,6 @@ import type { ShellWorld } from '../../../shell/types.ts';
 import { findDisk } from '../../../simulator/hardware/disks.ts';
 import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { diskMounts } from '../../../simulator/os/disks/disk-file-systems.ts';
-import { byteLength } from '../../../simulator/os/files/content.ts';
 import { kernelReleaseOf } from '../../../simulator/os/release.ts';
 
 type World = Readonly<ShellWorld>;
@@ -19,11 +18,6 @@ export function versionsOf(world: World, host: string): { manager: string; commi
 export function diskBehind(world: World, host: string, directory: string): string | undefined {
   const mount = diskMounts(world, host).find(({ target }) => target === directory);
   return mount && blockDevice(world, host, mount.source)?.disk;
-}
-
-/** The size of a file on the host's local disk, in bytes; 0 if it does not exist. */
-export function fileBytes(world: World, host: string, path: string): number {
-  return byteLength(world.os[host]?.files[path]?.content ?? '');
 }
 
 /** The raw value of `Raw_Read_Error_Rate` that `smartctl` shows of a disk. */

@@ -17,11 +17,6 @@ export function lostDataMs(world: World, vmid: string): number {
   return untilMs - fromMs;
 }
 
-/** How many outages of a guest are over. */
-export function outageCount(world: World, vmid: string): number {
-  return pastOutages(world, vmid).length;
-}
-
 /** Mean length of the outages of a guest that are over, in milliseconds; 0 before the first. */
 export function meanOutageMs(world: World, vmid: string): number {
   const lengths = pastOutages(world, vmid);

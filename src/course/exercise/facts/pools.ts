@@ -3,7 +3,6 @@ import type { ShellWorld } from '../../../shell/types.ts';
 import { arcLimits } from '../../../simulator/zfs/arc-limits.ts';
 import { physicalBirthTxg } from '../../../simulator/zfs/blocks/types.ts';
 import { propertyValue, sizeProperty } from '../../../simulator/zfs/dataset/effective.ts';
-import { namesOfErrors } from '../../../simulator/zfs/error-log.ts';
 import { isEnabled } from '../../../simulator/zfs/features.ts';
 import { configuredParameters } from '../../../simulator/zfs/parameters.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
@@ -72,33 +71,6 @@ export function availableBytes(world: World, host: string, dataset: string): num
   return pool ? datasetSpace(pool, dataset).available : 0;
 }
 
-/** The number of pool devices with corrupted data. */
-export function damagedMembers(world: World, host: string, name: string): number {
-  const pool = poolByName(world, host, name);
-  return pool ? poolLeaves(pool).filter(({ damaged }) => damaged.length > 0).length : 0;
-}
-
-/** The number of pool devices for which `zpool status` shows errors. */
-export function membersWithErrors(world: World, host: string, name: string): number {
-  const pool = poolByName(world, host, name);
-  const leaves = pool ? poolLeaves(pool) : [];
-  return leaves.filter(({ errors }) => errors.read + errors.write + errors.checksum > 0).length;
-}
-
-/** The bytes repaired by the last scrub; 0 if it is still running or left unrepaired errors. */
-export function repairedBytes(world: World, host: string, name: string): number {
-  const scan = poolByName(world, host, name)?.scan;
-  return scan?.function === 'scrub' && scan.state === 'finished' && scan.errors === 0
-    ? scan.repairedBytes
-    : 0;
-}
-
-/** The number of files that `zpool status -v` lists as having permanent errors. */
-export function lostFiles(world: World, host: string, name: string): number {
-  const pool = poolByName(world, host, name);
-  return pool ? namesOfErrors(pool).length : 0;
-}
-
 /** Whether the file exists in this dataset. */
 export function hasFile(world: World, host: string, dataset: string, path: string): boolean {
   const head = poolWith(world, host, dataset)?.content.datasets[dataset]?.head;
@@ -123,19 +95,6 @@ export function commonSnapshots(world: World, host: string, one: string, other: 
 export function isReadOnly(world: World, host: string, dataset: string): boolean {
   const pool = poolWith(world, host, dataset);
   return pool !== undefined && propertyValue(pool, dataset, 'readonly') === 'on';
-}
-
-/** A volume's `refreservation` as a multiple of its size; 0 if it is thin or does not exist. */
-export function reservedShare(world: World, host: string, volume: string): number {
-  const pool = poolWith(world, host, volume);
-  if (pool?.content.datasets[volume]?.type !== 'volume') return 0;
-  return sizeProperty(pool, volume, 'refreservation') / sizeProperty(pool, volume, 'volsize');
-}
-
-/** A volume's `volblocksize` in bytes; 0 if it does not exist. */
-export function volumeBlockBytes(world: World, host: string, volume: string): number {
-  const pool = poolWith(world, host, volume);
-  return pool?.content.datasets[volume]?.type === 'volume' ? sizeProperty(pool, volume, 'volblocksize') : 0;
 }
 
 /** Whether all data in this file system was written since the pool reached its current raidz width. */

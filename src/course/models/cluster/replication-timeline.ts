@@ -4,7 +4,7 @@
  */
 
 /** Pauses after failed runs of pvesr, in minutes. The last one repeats. */
-export const RETRY_MINUTES = [5, 10, 15, 30] as const;
+const RETRY_MINUTES = [5, 10, 15, 30] as const;
 /** The throughput of a 1 Gbit/s link. */
 const LINK_MB_PER_S = 125;
 /** The duration of a run that transfers no data. */

@@ -6,9 +6,9 @@ import { LOCK_LIFETIME_S, OFFLINE_DELAY_S } from '../../../simulator/ha/types.ts
 export { BOOT_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
 
 /** Seconds from the last watchdog update to the reset: the timeout of watchdog-mux plus that of the device. */
-export const WATCHDOG_SECONDS = (CLIENT_TIMEOUT_MS + DEVICE_TIMEOUT_MS) / 1000;
+const WATCHDOG_SECONDS = (CLIENT_TIMEOUT_MS + DEVICE_TIMEOUT_MS) / 1000;
 export const LOCK_SECONDS = LOCK_LIFETIME_S;
-export const ROUND_SECONDS = ACTIVE_ROUND_MS / 1000;
+const ROUND_SECONDS = ACTIVE_ROUND_MS / 1000;
 
 export const HA_TIMEOUTS = {
   roundS: ROUND_SECONDS,

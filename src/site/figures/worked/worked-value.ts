@@ -9,8 +9,6 @@ export interface WorkedValue {
   /** The unit symbol; empty for a bare number. */
   readonly unit: string;
   readonly decimals: number;
-  /** The notation for a byte. Without it, the value is a decimal number. */
-  readonly byteAs?: 'hex' | 'prefixed-hex' | 'bits';
 }
 
 /** Values by the name that lessons use. */
@@ -46,32 +44,8 @@ export function terabytes(valueBytes: number, decimals: number): WorkedValue {
   return { value: valueBytes / 1e12, unit: 'TB', decimals };
 }
 
-/** A byte between 0 and 255, shown as two hex digits: `0F`. */
-export function hexByte(value: number): WorkedValue {
-  return { value, unit: '', decimals: 0, byteAs: 'hex' };
-}
-
-/** A byte in hex with a prefix: `0x0F`. */
-export function prefixedHex(value: number): WorkedValue {
-  return { value, unit: '', decimals: 0, byteAs: 'prefixed-hex' };
-}
-
-/** A byte as eight bits, grouped in nibbles: `0000 1111`. */
-export function bits(value: number): WorkedValue {
-  return { value, unit: '', decimals: 0, byteAs: 'bits' };
-}
-
-function byteText(value: number, byteAs: 'hex' | 'prefixed-hex' | 'bits'): string {
-  if (byteAs === 'bits') {
-    const eight = value.toString(2).padStart(8, '0');
-    return `${eight.slice(0, 4)}${noBreakSpace}${eight.slice(4)}`;
-  }
-  return `${byteAs === 'hex' ? '' : '0x'}${value.toString(16).toUpperCase().padStart(2, '0')}`;
-}
-
 /** The text of a value, number and unit never separated by a line break: `99,9696 %`, `2.67 h`. */
-export function workedText(lang: Lang, { value, unit, decimals, byteAs }: WorkedValue): string {
-  if (byteAs) return byteText(value, byteAs);
+export function workedText(lang: Lang, { value, unit, decimals }: WorkedValue): string {
   const number = formatNumber(value, lang, fixedDecimals(decimals));
   if (unit === '') return number;
   return `${number}${unit === '%' ? narrowNoBreakSpace : noBreakSpace}${unit}`;

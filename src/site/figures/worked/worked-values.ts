@@ -1,21 +1,15 @@
 /** The registry of computed numbers that lessons refer to by name instead of hard-coding them. */
 import { cephValues } from './ceph-values.ts';
 import { chainValues } from './chain-values.ts';
-import { demoValues } from './demo-values.ts';
 import { dualNodeValues } from './dual-node-values.ts';
-import { examValues } from './exam-values.ts';
 import { formulaValues } from './formula-values.ts';
-import { layersValues } from './layers-values.ts';
 import { measuredValues } from './measured-values.ts';
 import { migrationValues } from './migration-values.ts';
 import { mttrValues } from './mttr-values.ts';
-import { quorumValues } from './quorum-values.ts';
 import { rebuildValues } from './rebuild-values.ts';
-import { silentValues } from './silent-values.ts';
 import { stagesValues } from './stages-values.ts';
 import { tableValues } from './table-values.ts';
 import type { WorkedValue, WorkedValues } from './worked-value.ts';
-import { writeHoleValues } from './write-hole-values.ts';
 import { zfsLimitsValues } from './zfs-limits-values.ts';
 import { zfsValues } from './zfs-values.ts';
 
@@ -25,18 +19,12 @@ const valuesByTopic: Readonly<Record<string, WorkedValues>> = {
   chain: chainValues,
   mttr: mttrValues,
   migration: migrationValues,
-  quorum: quorumValues,
-  silent: silentValues,
-  'write-hole': writeHoleValues,
   rebuild: rebuildValues,
-  layers: layersValues,
   zfs: zfsValues,
   'zfs-limits': zfsLimitsValues,
   stages: stagesValues,
   'dual-node': dualNodeValues,
-  demo: demoValues,
   ceph: cephValues,
-  exam: examValues,
   measured: measuredValues,
 };
 

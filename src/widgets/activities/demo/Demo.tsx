@@ -58,8 +58,6 @@ export interface DemoProps extends DemoSource {
    */
   readonly plan?: DemoPlan;
   readonly hosts: readonly string[];
-  /** Index of the first step in the short talk. */
-  readonly shortFrom?: number | undefined;
   /** Absent on a slide. */
   readonly times?: StepTimes | undefined;
   /** The step that the HTML shows, and its cluster picture, which stays until the demo has opened. */

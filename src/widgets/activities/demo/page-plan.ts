@@ -5,7 +5,7 @@ import { type DemoPlan, planOfDeck } from '../../../course/demo/plan.ts';
 /** The demo plan of a custom deck, set once that deck has been read. */
 export const customDemoPlan = signal<DemoPlan | undefined>(undefined);
 
-export function deckInUrl(): string {
+function deckInUrl(): string {
   return new URLSearchParams(globalThis.location?.search).get('deck') ?? '';
 }
 

@@ -14,14 +14,12 @@ import { initialInputMode, talkInputMode } from './demo-input-mode.ts';
 import type { DemoPlayback } from './demo-playback.ts';
 import { loadScript, type ScriptSource, stepFilesOf, useDemoStartup } from './loading.ts';
 import { isLoading } from './model.ts';
-import { deckInUrl } from './page-plan.ts';
 import { pageDemoPlaybacks } from './page-playbacks.ts';
 
 interface Options extends ScriptSource {
   readonly hosts: readonly string[];
-  /** The index of the first step. `shortFrom` replaces it in the short talk. */
+  /** The index of the first step. */
   readonly from: number;
-  readonly shortFrom?: number | undefined;
   readonly onSlide: boolean;
   /** The link that the page was opened with. */
   readonly linked?: Fields | undefined;
@@ -65,7 +63,6 @@ export function useDemoPlayback(
   useLayoutEffect(() => {
     if (!modules || !hasRun || !plan) return undefined;
     const [{ DemoPlayback: Player }, steps] = modules;
-    const shortFrom = deckInUrl() === 'short' ? options.shortFrom : undefined;
     const player = new Player(steps, scene, terminalControllerOf(scene, options.hosts), {
       lang: options.lang,
       files: stepFilesOf(options),
@@ -73,8 +70,8 @@ export function useDemoPlayback(
       // A speaker chooses the speed of the cluster's clock. Elsewhere it is fixed, so that the playing time is known.
       timeLapse: options.onSlide ? () => Number(speedOf(scene).peek()) : undefined,
       prefersReducedMotion: matchMedia('(prefers-reduced-motion: reduce)').matches,
-      from: shortFrom ?? options.from,
-      chosen: shortFrom === undefined ? plan.steps : undefined,
+      from: options.from,
+      chosen: plan.steps,
     });
     if (options.onSlide && player.canClick) player.screen.choose(talkInputMode());
     playback.value = player;

@@ -15,9 +15,7 @@ export async function loadIncident(
   lang: Lang,
   revision?: number,
 ): Promise<Incident> {
-  const module = await loadExerciseModule(ticket.id, lang, revision);
-  if (!('compiled' in module)) throw new RangeError(`'${ticket.id}' is not a ticket.`);
-  return incidentOf(module, cause, seed);
+  return incidentOf(await loadExerciseModule(ticket.id, lang, revision), cause, seed);
 }
 
 /**

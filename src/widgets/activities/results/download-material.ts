@@ -12,14 +12,10 @@ import { pagePath } from '../../ui/frame/page-path.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { loadExerciseModule } from '../../workbench/exercises.ts';
 
-/**
- * Loads an exercise for grading. Returns undefined if it is unknown or written in TypeScript, because code cannot be
- * posted to the worker.
- */
+/** Loads an exercise for grading. Returns undefined if it is unknown. */
 async function loadExercise(id: string, lang: Lang, revision: number) {
   try {
-    const module = await loadExerciseModule(id, lang, revision);
-    return 'compiled' in module && typeof module.code !== 'function' ? module : undefined;
+    return await loadExerciseModule(id, lang, revision);
   } catch (error) {
     if (error instanceof RangeError) return undefined;
     throw error;

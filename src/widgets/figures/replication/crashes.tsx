@@ -102,8 +102,6 @@ export const CRASH: Figure = {
   states: [stepTime('after'), stepTime('before', 3), stepTime('during', 3)].map(crashAt),
 };
 
-export const RUNS: Figure = { ...CRASH, states: [momentAt(stepTime('during', 3))] };
-
 /** The clock of the second figure. It runs from the cut until the crash. */
 const FAILING = {
   startS: 6.75 * MINUTE_S,

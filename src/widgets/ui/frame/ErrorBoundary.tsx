@@ -52,9 +52,3 @@ export function withErrorBoundary<Props extends { lang: Lang }>(
   );
   return Object.assign(Protected, { prepare });
 }
-
-/**
- * @deprecated Use `withErrorBoundary`.
- * @public
- */
-export { withErrorBoundary as guarded };

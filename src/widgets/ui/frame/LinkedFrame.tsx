@@ -8,12 +8,13 @@ import type { TextLookup } from '../../../i18n/texts.ts';
 import { Guess, type GuessProps } from './Guess.tsx';
 import { useDebouncedSentence } from './useDebouncedSentence.ts';
 import type { LinkedSettings } from './useLinkedSettings.ts';
-import { type SummaryProps, WidgetFrame, type WidgetFrameProps } from './WidgetFrame.tsx';
+import { WidgetFrame, type WidgetFrameProps } from './WidgetFrame.tsx';
 
 interface Props<Settings>
   extends Pick<
     WidgetFrameProps,
     | 'lang'
+    | 'summary'
     | 'controls'
     | 'terminal'
     | 'isCompact'
@@ -44,19 +45,9 @@ interface Props<Settings>
   readonly onReset?: () => void;
 }
 
-export function LinkedFrame<Settings>(props: Props<Settings> & SummaryProps) {
-  const {
-    linked,
-    text,
-    stageClass,
-    onReset,
-    guess,
-    children,
-    question = text('question'),
-    happened: _,
-    ...frame
-  } = props;
-  const summary = useDebouncedSentence(props.summary ?? props.happened);
+export function LinkedFrame<Settings>(props: Props<Settings>) {
+  const { linked, text, stageClass, onReset, guess, children, question = text('question'), ...frame } = props;
+  const summary = useDebouncedSentence(props.summary);
   const reset = () => {
     onReset?.();
     linked.reset();

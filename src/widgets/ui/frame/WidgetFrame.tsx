@@ -17,18 +17,6 @@ import { type TerminalLink, TryInTerminal } from './TryInTerminal.tsx';
 import type { SettingsPhase } from './useLinkedSettings.ts';
 import { WidgetMenu } from './WidgetMenu.tsx';
 
-export type SummaryProps =
-  | {
-      /** A one-sentence summary of the result, announced to screen readers when it changes. */
-      readonly summary: string;
-      readonly happened?: undefined;
-    }
-  | {
-      readonly summary?: undefined;
-      /** @deprecated Use `summary`. */
-      readonly happened: string;
-    };
-
 export interface WidgetFrameProps {
   readonly lang: Lang;
   /** Unique on the page; anchor of the frame and, usually, the widget's key in the fragment. */
@@ -40,6 +28,8 @@ export interface WidgetFrameProps {
   readonly guess?: ComponentChildren;
   readonly phase?: SettingsPhase | undefined;
   readonly stage: ComponentChildren;
+  /** A one-sentence summary of the result, announced to screen readers when it changes. */
+  readonly summary: string;
   /** Controls and presets that the opening question does not need. A lesson collapses them. */
   readonly more?: ComponentChildren;
   readonly controls?: ComponentChildren;
@@ -67,7 +57,7 @@ export interface WidgetFrameProps {
   readonly notice?: string | undefined;
 }
 
-export function WidgetFrame(props: WidgetFrameProps & SummaryProps) {
+export function WidgetFrame(props: WidgetFrameProps) {
   const text = frameTexts(props.lang);
   const heading = `${props.id}-title`;
   return (
@@ -96,7 +86,7 @@ export function WidgetFrame(props: WidgetFrameProps & SummaryProps) {
       <Content {...props} />
       <p class={`widget-happened${props.isCompact ? ' sr-only' : ''}`}>
         <span class="widget-happened-label">{text('happened')}</span>
-        <Summary text={props.summary ?? props.happened} />
+        <Summary text={props.summary} />
       </p>
       {props.more ? (
         <MoreControls id={`${props.id}-more`} label={text('more')} isFromLink={props.phase === 'linked'}>

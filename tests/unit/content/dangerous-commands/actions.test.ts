@@ -104,7 +104,10 @@ describe.each([
   it.each([
     ['another step plays it', `### Swap\n\n${sentence}\n\n### Later\n\n${PLAYED}`],
     ['the step plays something else', `### Swap\n\n${sentence}\n\n<Played step="check" />`],
-    ['only a Stop plays it', `### Swap\n\n${sentence}\n\n<Stop if="lost">\n\n${PLAYED}\n\n</Stop>`],
+    [
+      'only a Stop plays it',
+      `### Swap\n\n${sentence}\n\n<Stop if="lost" answer="No">\n\n${PLAYED}\n\n</Stop>`,
+    ],
     [
       'the step is not simulated',
       `### Swap\n\n${sentence}\n\n<NotSimulated>\n\n${PLAYED}\n\n</NotSimulated>`,

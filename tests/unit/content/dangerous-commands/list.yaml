@@ -195,8 +195,6 @@ simulatorOnly:
   labs/remove-vdev: [zpool import -d /root r1, pull a disk]
   labs/send-snapshots: [zfs destroy -r ztest/demo, zfs destroy tank/demo@one, zfs destroy tank/demo@two, delete data]
   labs/shrink-logs: [zfs destroy, delete data]
-  src/compat/drill: [mv]
-  src/compat/labs: [pvecm add, pvecm qdevice, zpool create]
   src/course/start: [zpool create]
   src/course/web-interface/actions: [pvesr delete]
   src/course/web-interface/actions/ceph: ['pveceph create${kind}', pveceph mon, pveceph osd, pveceph pool]

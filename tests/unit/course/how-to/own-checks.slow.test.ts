@@ -8,8 +8,8 @@ import { loadExercise } from '../../../../src/site/exercises/index.ts';
 
 const GUIDE = 'labs/how-to/unlock-guest';
 
-const CHECKS = `import { runsOn } from '../../../src/authoring.ts';
-export const checks = { runs: (world) => runsOn(world, 'PMX1', '100') };`;
+const CHECKS = `import { isUp } from '../../../src/authoring.ts';
+export const checks = { runs: (world) => isUp(world, 'PMX1') && '100' in world.guests.running.PMX1 };`;
 
 const SCRIPT = `import { checkExercise } from './src/cli/exercise/check.ts';
 import { loadGuide } from './src/site/how-to/files.ts';

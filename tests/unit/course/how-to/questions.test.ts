@@ -8,7 +8,7 @@ import { lintGuide } from '../../../../tools/exercise/lint-guide.ts';
 import { playMistakes, playVariant } from '../../../../tools/exercise/matrix.ts';
 import { guideWith, STOP } from './sample-guide.ts';
 
-const ASK = '<Overview ask="qdevice" />';
+const ASK = '<Ask question="qdevice" />';
 const branch = (is: string, ...parts: string[]) => [`<If is="${is}">`, ...parts, '</If>'];
 
 describe('an answer', () => {
@@ -36,7 +36,10 @@ describe('an answer', () => {
     ['release-8-4', { release: '8' }],
     ['container', { type: 'ct' }],
   ])('is read from the cluster %s', (cluster, answers) => {
-    const guide = guideWith('<Overview ask="release size qdevice ceph type" />', 'tag');
+    const guide = guideWith(
+      ...['release', 'size', 'qdevice', 'ceph', 'type'].map((id) => `<Ask question="${id}" />`),
+      'tag',
+    );
     expect(playVariant(guide, cluster).answers).toMatchObject(answers);
   });
 });
@@ -78,7 +81,7 @@ describe('the matrix', () => {
   });
 
   it('reports a check whose output a wrong answer changes', () => {
-    const guide = guideWith('<Overview ask="type" />', 'search', STOP.replace('running', 'found'), 'note');
+    const guide = guideWith('<Ask question="type" />', 'search', STOP.replace('running', 'found'), 'note');
     expect(playMistakes(guide, 'container', playVariant(guide, 'container'))).toEqual([
       "container/type=vm: The reader gets past the check 'found'.",
     ]);

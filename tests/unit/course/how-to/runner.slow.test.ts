@@ -79,7 +79,7 @@ it('reports a branch and a link that no variant takes', () => {
 });
 
 it('refuses a check without a link', () => {
-  expect(() => readPage('<Stop if="running">Stop here.</Stop>')).toThrow('needs a link');
+  expect(() => readPage('<Stop if="running" answer="No">Stop here.</Stop>')).toThrow('needs a link');
 });
 
 it.each([

@@ -11,7 +11,9 @@ export const STEPS = {
   note: '{node}# touch /root/done',
   literal: '{node}# qm stop 100',
 };
-export const STOP = '<Stop if="running">See [the other guide](/en/how-to/other/).</Stop>';
+export const STOP = `<Ask id="state" title="Has it stopped?" pass="Yes" />
+
+<Stop if="running" answer="No">See [the other guide](/en/how-to/other/).</Stop>`;
 
 /** A guide whose goal is a tagged guest. Each part of its page is a step's id or MDX. */
 export function guideWith(...parts: string[]) {

@@ -78,13 +78,6 @@ describe('a Stop', () => {
     const state = shown({ qdevice: 'no', 'check:a': 'x' }, setupOf('sample', mdx));
     expect([...state.parts.values()]).toEqual(['done', 'stopped', 'confirmed', 'confirmed']);
   });
-
-  it('of 0.6.0 stays in view, and leaves the steps in view', () => {
-    const mdx = `<Overview ask="qdevice" />\n\n<If is="qdevice">\n\n<Stop if="x" expect="…">[a](/b)</Stop>\n\n</If>\n\n### One`;
-    const old = setupOf('sample', mdx);
-    expect(shown({ qdevice: 'no' }, old).checks).toEqual(['1']);
-    expect(shown({ qdevice: 'no', 'check:1': 'x' }, old)).toMatchObject({ verdicts: ['x'], steps: ['0'] });
-  });
 });
 
 it('resumes at a later step, and asks only what the remaining steps depend on', () => {

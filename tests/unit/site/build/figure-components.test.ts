@@ -14,7 +14,7 @@ it('serves a component under its released path, with the island and the anchor o
   expect(source).toMatch(/<FigureView topic="limit".*<Player client:visible/s);
 });
 
-it.each(['../figures/DualNodeFigure.astro', '../figures/UnknownFigure.astro', './LimitFigure.astro'])(
+it.each(['../figures/QuorumFigure.astro', '../figures/UnknownFigure.astro', './LimitFigure.astro'])(
   'leaves %s to the bundler',
   (source) => expect(resolveId.handler(source, IMPORTER)).toBeUndefined(),
 );

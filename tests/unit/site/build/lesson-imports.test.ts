@@ -1,9 +1,6 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { lessonComponents, lessonImports, withImports } from '../../../../src/site/build/lesson-imports.ts';
-import { SLIDE_COMPONENTS } from '../../../../src/site/build/slides.ts';
-import { releasedLines } from '../../../released/samples.ts';
+import { withImports } from '../../../../src/site/build/lesson-imports.ts';
 
 const known = new Map([
   ['Hook', '/c/Hook.astro'],
@@ -28,32 +25,6 @@ describe('imports for lessons', () => {
     expect(withImports('<Slideshow />', known)).toBe('<Slideshow />');
   });
 
-  it.each(['QuorumSplits', 'RaidMirrorRead', 'ReadErrorCurves', 'StripeStates'])(
-    'find %s, with or without its released import',
-    (name) => {
-      const released = `import ${name} from '../../../../src/site/figures/${name}.astro';\n\n`;
-      for (const head of ['', released]) {
-        const { code } = lessonImports().transform.handler(`${head}<${name} />\n`);
-        expect(code.match(/^import .*/gm)).toEqual([
-          expect.stringContaining(`src/compat/components/${name}.astro`),
-        ]);
-      }
-    },
-  );
-
-  it.each(readFileSync('tests/released/lesson-imports.txt', 'utf8').trim().split('\n'))(
-    'keep the released %s',
-    (line) => {
-      const name = line.split(' ')[1];
-      const { code } = lessonImports().transform.handler(`${line}\n\n<${name} />\n`);
-      const files = [...code.matchAll(/^import \w+ from ['"](.*)['"]/gm)].map(([, file]) =>
-        resolve('content/docs/module', file),
-      );
-      expect(files).toEqual([expect.stringContaining(`${name}${line.includes('.tsx') ? '.tsx' : '.astro'}`)]);
-      expect(existsSync(files[0])).toBe(true);
-    },
-  );
-
   it('are not written by hand in any page of the course', () => {
     const pages = readdirSync('content/docs', { recursive: true, encoding: 'utf8' }).filter((name) =>
       name.endsWith('.mdx'),
@@ -61,11 +32,5 @@ describe('imports for lessons', () => {
     const hasImport = (name: string) =>
       /^import .* from /m.test(readFileSync(`content/docs/${name}`, 'utf8'));
     expect(pages.filter(hasImport)).toEqual([]);
-  });
-
-  it('know every component that a release used or offered', () => {
-    const names = releasedLines('lesson-components');
-    const components = new Map([...lessonComponents(), ...SLIDE_COMPONENTS]);
-    expect(names.filter((name) => !components.has(name))).toEqual([]);
   });
 });

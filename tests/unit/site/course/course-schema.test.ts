@@ -67,7 +67,6 @@ describe('the course file', () => {
   });
 });
 
-it('takes the placement questions from the topics of an earlier course file', () => {
-  const topics = 'topics:\n  - { id: a, title: { de: A, en: A }, lessons: [L0.1], placement: [M0-Q1] }\n';
-  expect(parsePlacement(topics + COURSE)).toEqual(['M0-Q1']);
+it('refuses an unknown list', () => {
+  expect(() => parsePlacement(`topics: []\n${COURSE}`)).toThrow('topics');
 });

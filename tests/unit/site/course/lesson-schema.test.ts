@@ -6,8 +6,6 @@ const complete = {
   id: 'L2.1',
   module: 'M2',
   slide: 6,
-  minutes: 10,
-  objectives: ['compute'],
   summary: 'One sentence.',
   sources: [{ title: 'The talk, slide 6' }],
 };
@@ -37,8 +35,8 @@ describe('the front matter of a lesson', () => {
     [{ id: '2.1' }, 'id: A lesson id looks like L2.1'],
     [{ slide: 17 }, 'slide: Slides look like 6 or "1–4"'],
     [{ slide: '1-4' }, 'slide: Slides look like 6 or "1–4"'],
-    [{ minutes: 90 }, 'minutes: A lesson takes 3 to 40 minutes'],
-    [{ objectives: [] }, 'objectives: List at least one objective, or leave the field out'],
+    [{ minutes: 10 }, 'minutes: Remove minutes: the reading time is estimated'],
+    [{ objectives: ['compute'] }, 'objectives: Remove objectives: no page shows them'],
     [
       { sources: [{ title: 'x', url: 'www' }] },
       'sources.0.url: The url of a source must be a full address with https://',

@@ -6,6 +6,7 @@ import { isQuorate } from '../../../../src/simulator/quorum/views.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
 import { BOOT_SECONDS, HA_TIMEOUTS } from '../../../../src/site/figures/worked/failover-plan.ts';
 import { FIGURES } from '../../../../src/widgets/figures/failover/FailoverFigures.tsx';
+import { MASTER } from '../../../../src/widgets/figures/failover/master.tsx';
 import { frameOf, stopsFrom, textsIn, withAction } from './frames.ts';
 import { haShopOn, simulatedCluster } from './simulated-cluster.ts';
 
@@ -116,7 +117,7 @@ it.each([
 });
 
 it('takes as long as the simulator with either master, and at most the planned time', () => {
-  const shown = FIGURES.master.stills.map((moment) => secondsIn(frameOf(FIGURES.master, moment).result));
+  const shown = MASTER.stills.map((moment) => secondsIn(frameOf(MASTER, moment).result));
   for (const [at, victim] of ['other', 'master'].entries()) {
     const startedS = measureFailover(presets['pair-qdevice'], 1, victim).startedMs / 1000;
     expect(Math.abs(startedS + BOOT_SECONDS - shown[at])).toBeLessThanOrEqual(HA_TIMEOUTS.roundS);

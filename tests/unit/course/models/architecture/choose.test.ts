@@ -34,6 +34,7 @@ it('uses the figures of the lessons', () => {
   const dual = assess('dual-node', CASES.factory);
   expect([intervalFor(15), intervalFor(10)]).toEqual([10, 5]);
   expect(dual.downtimeMinutes).toBeCloseTo(mttrValues['planned.minutes'].value);
-  expect(dual.lossMinutes).toBeCloseTo(stagesValues['loss.ten.worst'].value);
+  const transferMinutes = stagesValues['loss.fifteen.worst'].value - 15;
+  expect(dual.lossMinutes).toBeCloseTo(10 + transferMinutes);
   expect([dual.usableBytes, assess('ceph', CASES.shop).usableBytes]).toEqual([7.68e12, 15.36e12]);
 });

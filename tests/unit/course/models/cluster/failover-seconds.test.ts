@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { FAILOVER_SECONDS } from '../../../../../src/course/models/cluster/failover-seconds.ts';
-import { failoverRuns, medianS } from '../../../../../src/site/figures/failover-runs.ts';
 import { startSeconds } from '../../../../../src/site/figures/worked/failover-plan.ts';
+import { failoverRuns, medianS } from '../../../support/failover-runs.ts';
 
 const STEP = 10;
 

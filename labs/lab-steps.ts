@@ -1,2 +1,0 @@
-/** @deprecated Write an `exercise.yaml`; see `docs/authoring/labs.md`. */
-export * from '../src/compat/labs/lab-steps.ts';

@@ -1,2 +1,0 @@
-/** @deprecated Write an `exercise.yaml`; see `docs/authoring/labs.md`. */
-export { addGuests } from '../../src/compat/labs/demo-steps.ts';

@@ -1,3 +1,0 @@
-apt update
-apt full-upgrade
-reboot

@@ -1,2 +1,0 @@
-/** @deprecated Use `src/course/web-interface/command-line.ts`. */
-export { changedOptions, commandLine, readArguments } from '../web-interface/command-line.ts';

@@ -1,2 +1,0 @@
-/** @deprecated Write an `exercise.yaml`; see `docs/authoring/labs.md`. */
-export type * from '../../compat/labs/screenplay.ts';

@@ -1,2 +1,0 @@
-/** @deprecated Use a named check, or the facts in `src/authoring.ts`. */
-export * from '../exercise/facts/pools.ts';

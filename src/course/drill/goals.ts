@@ -1,2 +1,0 @@
-/** @deprecated Write an `exercise.yaml`; see `docs/authoring/drills.md`. */
-export * from '../../compat/drill/goals.ts';

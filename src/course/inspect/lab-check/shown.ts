@@ -1,2 +1,0 @@
-/** @deprecated Use `src/my-cluster/lab-check/observable-checks.ts`. */
-export { SHOWN_CHECKS } from '../../../my-cluster/lab-check/observable-checks.ts';

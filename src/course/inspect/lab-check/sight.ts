@@ -1,2 +1,0 @@
-/** @deprecated Use `src/my-cluster/lab-check/observation.ts`. */
-export type { Blind } from '../../../my-cluster/lab-check/observation.ts';

@@ -1,2 +1,0 @@
-/** @deprecated Use `src/my-cluster/parse/paste.ts`. */
-export type { Format, Paste } from '../../../my-cluster/parse/paste.ts';

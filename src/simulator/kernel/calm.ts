@@ -1,2 +1,0 @@
-/** @deprecated Use `cacheByTopology` from `src/simulator/kernel/topology-cache.ts`. */
-export { cacheByTopology as whileCalm } from './topology-cache.ts';

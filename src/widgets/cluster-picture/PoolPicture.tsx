@@ -1,2 +1,0 @@
-/** @deprecated Use `src/widgets/workbench/picture/PoolPicture.tsx`. */
-export { PoolPicture } from '../workbench/picture/PoolPicture.tsx';

@@ -1,2 +1,0 @@
-/** @deprecated Use `src/widgets/ui/controls/Slider.tsx`. */
-export { Slider } from '../ui/controls/Slider.tsx';

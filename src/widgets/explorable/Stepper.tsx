@@ -1,2 +1,0 @@
-/** @deprecated Use `src/widgets/ui/controls/Stepper.tsx`. */
-export { Stepper } from '../ui/controls/Stepper.tsx';

@@ -1,2 +1,0 @@
-/** @deprecated Use `src/widgets/ui/controls/DurationField.tsx`. */
-export { DurationField } from '../ui/controls/DurationField.tsx';

@@ -1,2 +1,0 @@
-/** @deprecated Use `src/widgets/ui/controls/NumberField.tsx`. */
-export { NumberField } from '../ui/controls/NumberField.tsx';

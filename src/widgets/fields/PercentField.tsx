@@ -1,2 +1,0 @@
-/** @deprecated Use `src/widgets/ui/controls/PercentField.tsx`. */
-export { PercentField } from '../ui/controls/PercentField.tsx';

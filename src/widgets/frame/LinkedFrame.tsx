@@ -1,2 +1,0 @@
-/** @deprecated Use `src/widgets/ui/frame/LinkedFrame.tsx`, and pass `stage` as its children. */
-export { LinkedFrame } from '../../compat/widgets/LinkedFrame.tsx';

@@ -1,2 +1,0 @@
-/** @deprecated Use `importWithRetry` from `src/widgets/ui/frame/import-with-retry.ts`. */
-export { importWithRetry as download } from '../ui/frame/import-with-retry.ts';

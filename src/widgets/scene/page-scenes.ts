@@ -1,2 +1,0 @@
-/** @deprecated Use `src/widgets/workbench/scene/page-scenes.ts`. */
-export { type ClusterScene, openScene } from '../workbench/scene/page-scenes.ts';

@@ -1,2 +1,0 @@
-/** @deprecated Use `Disclosure` from `src/widgets/ui/frame/Disclosure.tsx`. */
-export { Disclosure as Fold } from './Disclosure.tsx';

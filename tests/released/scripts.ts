@@ -1,1 +1,0 @@
-export * from '../../labs/drills/scripts.ts';

@@ -1,0 +1,39 @@
+/** The ids that users' records, decks and assignments hold still resolve. */
+import { expect, test } from 'vitest';
+import { LANGUAGES } from '../../../src/i18n/language.ts';
+import { slidesOfParts, totalSeconds } from '../../../src/presenter/slides.ts';
+import { slideSources } from '../../../src/site/build/slides.ts';
+import { findLesson } from '../../../src/site/course/course-map.ts';
+import { currentLessonPage } from '../../../src/site/course/merged-lessons.ts';
+import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
+import { localBank, retiredBank } from '../../../src/site/quizzes/bank.ts';
+import { workshopSlots } from '../../../src/site/workshop/plan.ts';
+import { checkTimetableSlides } from '../../../src/site/workshop/timetable.ts';
+import { releasedIds } from '../../released/samples.ts';
+
+test('each lesson is in the course, or has a successor', () => {
+  expect(releasedIds('lesson').filter((page) => !findLesson(currentLessonPage(page)))).toEqual([]);
+});
+
+test('each question is in the bank, or among the retired ones', () => {
+  const known = new Set([...localBank('en'), ...retiredBank('en')].map(({ id }) => id));
+  expect(releasedIds('question').filter((id) => !known.has(id))).toEqual([]);
+});
+
+test.each(LANGUAGES)('a timetable can show each slide, for the whole time of its slot (%s)', (lang) => {
+  const slides = slideSources(lang).map(plannedSlide);
+  const names = releasedIds('slide');
+  expect(() => checkTimetableSlides([{ slides: names }], slides)).not.toThrow();
+  const parts = names
+    .filter((name) => name !== 'workshop')
+    .map((name) => ({ slides: [`slide-${name}`], seconds: 60 }));
+  const shown = slidesOfParts(slides, parts);
+  expect([shown.length, totalSeconds(shown)]).toEqual([parts.length, parts.length * 60]);
+});
+
+test('a timetable can hold each lab and drill', async () => {
+  const slots = ['lab', 'drill'].flatMap((kind) =>
+    releasedIds(kind).map((id) => ({ minutes: 1, [kind]: id })),
+  );
+  expect(await workshopSlots('en', { start: '09:00', slots })).toHaveLength(slots.length);
+});
