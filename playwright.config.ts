@@ -1,11 +1,14 @@
 import { defineConfig } from '@playwright/test';
 import {
+  FONTS_ENV,
   findChromium,
   INTRANET_HOST,
   NO_PIXELS_FLAGS,
   SHARED_PROCESS_FLAGS,
   TEST_FLAGS,
 } from './tools/browser/chromium.ts';
+
+Object.assign(process.env, FONTS_ENV);
 
 const port = Number(process.env.QUORATE_PORT ?? 4329);
 /** Set it to test a site that is served already; otherwise the built `dist` is served. */

@@ -1,6 +1,8 @@
 /** The release tests. They use what the earlier steps of their suite wrote to `build/`. */
 import { defineConfig } from '@playwright/test';
-import { findChromium, TEST_FLAGS } from './tools/browser/chromium.ts';
+import { FONTS_ENV, findChromium, TEST_FLAGS } from './tools/browser/chromium.ts';
+
+Object.assign(process.env, FONTS_ENV);
 
 export default defineConfig({
   testDir: 'tests/release',

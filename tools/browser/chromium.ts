@@ -84,6 +84,9 @@ export const NO_PIXELS_FLAGS: readonly string[] = process.env.QUORATE_PIXELS
 /** A new tab joins the process of its context's other tabs, which has compiled the site's scripts already. */
 export const SHARED_PROCESS_FLAGS: readonly string[] = ['--process-per-site', '--renderer-process-limit=1'];
 
+/** Makes browsers on Linux use only the fonts that `tests/fonts.conf` names. */
+export const FONTS_ENV = { FONTCONFIG_FILE: path.resolve(import.meta.dirname, '../../tests/fonts.conf') };
+
 /** In the browser tests, this name leads to the test server. Unlike localhost, it is not a secure context. */
 export const INTRANET_HOST = 'intranet.test';
 

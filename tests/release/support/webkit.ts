@@ -6,6 +6,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
+import { FONTS_ENV } from '../../../tools/browser/chromium.ts';
 import { findWebKit } from '../../../tools/browser/programs.ts';
 import { test as base, waitForServer } from './servers.ts';
 
@@ -122,6 +123,7 @@ export const test = base.extend<{ webkit: WebKit; defer: (cleanup: Cleanup) => v
     const env = {
       PATH: process.env.PATH,
       HOME: home,
+      ...FONTS_ENV,
       // Without a GPU, WebKit would emulate one, which takes longer than drawing directly.
       WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1',
       WEBKIT_DISABLE_COMPOSITING_MODE: '1',
