@@ -282,7 +282,7 @@ test('a click on a demo that is still loading takes effect afterwards', async ({
   const release = await network.hold('**/*.js');
   await page.getByRole('button', { name: 'Demo abspielen' }).click();
   release();
-  await expect(page.locator('.demo')).toHaveAttribute('data-phase', 'done', { timeout: 60_000 });
+  await expect(page.locator('.demo-player')).toHaveAttribute('data-state', 'playing', { timeout: 60_000 });
 });
 
 test('failed downloads of the simulator and of programs keep the run and the typed line', async ({

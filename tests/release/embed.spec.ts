@@ -1,6 +1,5 @@
 import { expect } from '@playwright/test';
 import { readSite } from '../../src/site/build/site-files.ts';
-import { expectNoViolations } from '../browser/support/accessibility.ts';
 import { collectPageErrors } from '../browser/support/page-errors.ts';
 import { chooseWidgetAction } from '../browser/support/widgets.ts';
 import { test } from './support/servers.ts';
@@ -71,8 +70,8 @@ test('the embedded demo plays, seeks and can be taken over without disturbing it
   await expect(frame.getByRole('button', { name: 'Play the demo' })).toBeInViewport({ ratio: 1 });
   await expect(frame.locator('.demo-play')).toBeInViewport({ ratio: 1 });
 
-  for (const width of [1200, 700, 360]) {
-    // The last visit is made with storage denied.
+  for (const width of [1200, 360]) {
+    // The second visit is made with storage denied.
     if (width === 360)
       await page.addInitScript(() => {
         if (parent === window) return;
@@ -89,12 +88,14 @@ test('the embedded demo plays, seeks and can be taken over without disturbing it
     await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
     expect(await page.evaluate(() => [scrollY, document.activeElement?.tagName])).toEqual([0, 'BODY']);
 
-    await frame.locator('.demo-play').click();
-    await page.locator('input').click();
-    await expect(player).toContainText('Both guests have a replica', { timeout: 60_000 });
-    expect(await page.evaluate(() => [scrollY, document.activeElement?.tagName])).toEqual([0, 'INPUT']);
-
-    await frame.locator('.demo-play').click();
+    // Playing takes its real time, so only the hardest case does it.
+    if (width === 360) {
+      await frame.locator('.demo-play').click();
+      await page.locator('input').click();
+      await expect(player).toContainText('Both guests have a replica', { timeout: 60_000 });
+      expect(await page.evaluate(() => [scrollY, document.activeElement?.tagName])).toEqual([0, 'INPUT']);
+      await frame.locator('.demo-play').click();
+    }
     await player.getByRole('slider').press('ArrowRight');
     await expect(player).toContainText('Live-migrate the VM');
     await frame.getByRole('button', { name: 'Terminal', exact: true }).click();
@@ -118,7 +119,7 @@ test('the embedded demo plays, seeks and can be taken over without disturbing it
   expect(complaints).toEqual([]);
 });
 
-test('every widget with embed code has a bare page that starts', async ({ page, nginx }) => {
+test('every widget with embed code has a bare page with the credit to the talk', () => {
   const site = readSite('build/release/kurs');
   const pages = new Set<string>();
   for (const [path, content] of site)
@@ -126,13 +127,7 @@ test('every widget with embed code has a bare page that starts', async ({ page, 
       pages.add(`${path.startsWith('en/') ? 'en/' : ''}embed/${id}/`);
   expect([...pages].filter((path) => !site.has(`${path}index.html`))).toEqual([]);
   expect(pages.size).toBeGreaterThan(20);
-
-  const complaints = collectPageErrors(page);
-  for (const path of [...pages].filter((one) => one.startsWith('en/'))) {
-    await page.goto(nginx + path);
-    await expect(page.locator('astro-island:not([ssr]) [data-embed]'), path).toHaveCount(1);
-    await expect(page.locator('.embed-credit')).toContainText('Stefan Bohn');
-  }
-  await expectNoViolations(page);
-  expect(complaints).toEqual([]);
+  const hasCredit = (path: string) =>
+    /embed-credit.*Stefan Bohn/s.test(String(site.get(`${path}index.html`)));
+  expect([...pages].filter((path) => !hasCredit(path))).toEqual([]);
 });

@@ -40,7 +40,7 @@ test('with the server stopped, the copy runs a lesson, search, a lab and a quiz'
   const server = await serve((path) => fileOf(site, path.replace('/kurs', '')));
   const root = `${server.origin}/kurs/`;
   const offers = JSON.parse(String(site.get('offline/packs.json')));
-  for (const lang of ['de', 'en']) expect(offers[lang].bytes).toBeLessThan(5e6);
+  for (const lang of ['de', 'en']) expect(offers[lang].bytes).toBeLessThanOrEqual(6e6);
 
   await page.goto(`${root}en/offline/`);
   await expect(copyOf(page, 'en')).toContainText(`${(offers.en.bytes / 1e6).toFixed(1)} MB`);

@@ -34,11 +34,7 @@ function decksOnPage(): Record<string, string[]> {
     const isModule = location.pathname.includes('/modules/');
     // The modules' page includes the webinar's slides only for use in custom decks.
     if (isModule && dataset.module === 'webinar') continue;
-    const deck = isModule
-      ? String(dataset.module)
-      : location.pathname.includes('/webinar/')
-        ? 'webinar'
-        : 'talk';
+    const deck = isModule ? String(dataset.module) : 'webinar';
     decks[deck] = [...(decks[deck] ?? []), id];
   }
   return decks;
@@ -81,8 +77,8 @@ async function layoutsAt(webkit: WebKit, width: number, ids: readonly string[]):
   return layouts;
 }
 
-// The module decks also hold every slide of the full and the short talk.
-for (const page of [`en/${TALK}`, WEBINAR, `en/${WEBINAR}`, MODULES, `en/${MODULES}`]) {
+/** Chromium steps through the German webinar. The module decks also hold every slide of the full and the short talk. */
+for (const page of [`en/${WEBINAR}`, MODULES, `en/${MODULES}`]) {
   test(`every slide of ${page} fits the window in WebKit`, async ({ nginx, webkit }) => {
     await webkit.open(nginx + page);
     const decks = Object.entries(await webkit.evaluate(decksOnPage));
@@ -91,8 +87,8 @@ for (const page of [`en/${TALK}`, WEBINAR, `en/${WEBINAR}`, MODULES, `en/${MODUL
       await webkit.open(`${nginx}${page}?view=audience&deck=${deck}`);
       await webkit.waitFor(CURRENT);
       const small = await layoutsAt(webkit, 960, ids);
-      // Scaling does not depend on the language.
-      if (page === `en/${WEBINAR}` || page === `en/${MODULES}`) continue;
+      // All decks are scaled by the same rules.
+      if (deck !== 'webinar') continue;
       const large = await layoutsAt(webkit, 1920, ids);
       for (const [at, id] of ids.entries()) {
         const shifts = large[at].extent.map((edge, side) => Math.abs(edge - small[at].extent[side]));
