@@ -11,7 +11,7 @@ export type Expression =
   | BinomialSum
   | { readonly kind: 'at-least'; readonly required: number; readonly of: readonly Expression[] };
 
-export type QuantityUnit = 'ratio' | 'hours' | 'count' | 'perYear' | 'perHour';
+export type QuantityUnit = 'ratio' | 'hours' | 'count';
 
 /** A number with a symbol such as MTTF. `of` is the display name of its block or group. */
 export interface Quantity {

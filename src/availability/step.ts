@@ -15,8 +15,7 @@ type FormulaId =
   | 'k-of-n'
   | 'k-of-n-mixed'
   | 'common-cause'
-  | 'common-cause-k-of-n'
-  | 'unavailability-sum';
+  | 'common-cause-k-of-n';
 
 /** One line of a calculation: the formula, its values and the result. */
 export interface CalculationStep {

@@ -10,8 +10,8 @@ import { type Setting, settingOf, standardHarms } from './layout.ts';
 /** A troubleshooting exercise in one language, with a cluster layout and one variant per possible cause. */
 export interface Ticket {
   readonly compiled: CompiledExercise;
-  /** The ticket's custom checks, or a function that builds them from the case's generated names. */
-  readonly code: ExerciseCode | ((setting: Setting) => ExerciseCode);
+  /** The ticket's custom checks. */
+  readonly code: ExerciseCode;
 }
 
 export interface Harm extends Goal {
@@ -79,13 +79,12 @@ function replacedById<Item extends { readonly id: string }>(
  * @throws ExerciseError for a script that cannot be parsed.
  */
 export function incidentOf(ticket: Ticket, cause: number, seed: number): Incident {
-  const { compiled } = ticket;
+  const { compiled, code } = ticket;
   const written = compiled.variants?.[cause];
   if (!written || !compiled.layout) throw new RangeError(`The ticket has no cause ${cause + 1}.`);
   const { nodes = compiled.layout.nodes } = written.layout ?? {};
   const setting = settingOf({ ...compiled.layout, ...written.layout, nodes }, written.setup ?? '', seed);
   const { names, start } = setting;
-  const code = typeof ticket.code === 'function' ? ticket.code(setting) : ticket.code;
   const { variant, texts, harms } = fillStrings(
     { variant: written, texts: compiled.texts, harms: compiled.harms ?? [] },
     names,

@@ -83,8 +83,6 @@ export interface Step {
   /** Whether the step changes the cluster, so that its goals show whether it has been played. */
   readonly isMilestone?: boolean | undefined;
   readonly showsOutage?: boolean | undefined;
-  /** Hides details of the cluster picture. Only labs written in TypeScript set it. */
-  readonly conceal?: boolean | 'while-asking' | 'guests' | undefined;
 }
 
 /**

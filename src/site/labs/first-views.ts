@@ -24,7 +24,7 @@ async function renderFirstStep(mode: InputMode, props: LabProps, packedWorld: st
   const guide = started.current.peek()?.guide;
   if (!world || !guide)
     throw new Error(`The lab '${props.id}' does not start: ${JSON.stringify(notice.peek())}`);
-  const firstPicture = clusterView(world, props.lang, guide.hidesGuests ? 'guests' : guide.isConcealed);
+  const firstPicture = clusterView(world, props.lang);
   const html = renderIn(mode, { ...props, started, firstPicture });
   started.stop();
   return { html, firstPicture };

@@ -144,7 +144,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
           lang={lang}
           scene={scene}
           hasDetails={hasDetails}
-          conceal={Boolean(conceal)}
+          conceal={conceal}
           selectPhases={props.selectPhases}
           onToggle={() => panes.setDetails(!hasDetails)}
         />
@@ -199,7 +199,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
             scene={scene}
             nodes={nodes}
             front={front}
-            hideStates={Boolean(conceal)}
+            hideStates={conceal}
             firstTabs={
               <PaneTabs lang={lang} panes={panes} picture={props.picture} isActive={front === undefined} />
             }

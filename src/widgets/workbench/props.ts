@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import type { Lang } from '../../i18n/language.ts';
-import type { ClusterView, Conceal } from './picture/view.ts';
+import type { ClusterView } from './picture/view.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import type { Phase } from './timeline/phases.ts';
 import type { AskBeforeReset, ResetTexts } from './useResetConfirmation.tsx';
@@ -39,7 +39,7 @@ export interface WorkbenchProps {
    */
   readonly offersInputMode?: boolean;
   /** Hides counters, explanations and timeline labels that would answer an open question. */
-  readonly conceal?: Conceal;
+  readonly conceal?: boolean;
   /** Replaces the cluster picture, and hides the pool view and the states in the terminal's tabs. */
   readonly picture?: ComponentChildren;
   /** The cluster picture computed at build time, shown until the simulator has loaded. */

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { withInterruptions } from '../../../src/availability/budget.ts';
 import { downtimeIn } from '../../../src/availability/downtime.ts';
 import { evaluateExpression } from '../../../src/availability/expression.ts';
 import { availabilityFromRepair } from '../../../src/availability/repair.ts';
@@ -12,7 +11,7 @@ const ratio = fc.double({ min: 0.001, max: 0.999_999, noNaN: true });
 
 it('every step shows the arithmetic that gives its value', () => {
   fc.assert(
-    fc.property(hours, hours, ratio, fc.nat(20), (a, b, goal, n) => {
+    fc.property(hours, hours, ratio, (a, b, goal) => {
       const longer = a + b;
       const steps: CalculationStep[] = [
         ...availabilityFromRepair({ convention: 'uptime', mtbfHours: a, mttrHours: b }).steps,
@@ -22,7 +21,6 @@ it('every step shows the arithmetic that gives its value', () => {
         ...requiredMttr('uptime', goal, b).steps,
         ...requiredMttr('cycle', goal, b).steps,
         downtimeIn('year', goal).step,
-        ...withInterruptions(goal, [{ symbol: 'x', perYear: n, lengthHours: b / 1e4 }]).steps,
       ];
       for (const step of steps)
         expect(evaluateExpression(step.expression) / step.value, step.formula).toBeCloseTo(1, 6);

@@ -7,8 +7,8 @@ import { elementsOf, lessonSlugs, readPage } from '../../../tools/content/lesson
 const DRAWN = ['chain/chain.a', 'chain/chain-two-switches.a'];
 
 describe('computed numbers of the lessons', () => {
-  it('are each used by a lesson, or by the page /simulation/', () => {
-    const named = [...lessonSlugs(), 'simulation'].flatMap((slug) =>
+  it('are each used by a lesson, or by the page /simulation/ or /errata/', () => {
+    const named = [...lessonSlugs(), 'simulation', 'errata'].flatMap((slug) =>
       elementsOf(readPage('de', slug).tree).flatMap(({ name, attributes }) =>
         name === 'Value' ? attributes.of : [],
       ),

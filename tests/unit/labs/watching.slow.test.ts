@@ -21,7 +21,6 @@ function watchAndAnswer(learner: Learner): void {
   pressButtons(learner);
   guide.clock.wait();
   learner.untilPaused();
-  expect(guide.isConcealed).toBe(false);
   learner.answer();
 }
 
@@ -70,7 +69,7 @@ it('L1.4 asks for a prediction in a step without goals, then follows the restart
   const learner = await openLab('L1.4');
   const { guide, stage, scene } = learner;
   const story = () => storyView(stage.world, 'en', scene.startMs.peek());
-  expect([guide.isPredicting, guide.isConcealed, story()]).toEqual([true, false, undefined]);
+  expect([guide.isPredicting, story()]).toEqual([true, undefined]);
   guide.predict('both');
   expect(guide.isPredicting).toBe(false);
   expect(clusterView(stage.world, 'en').nodes[1]?.guests).toMatchObject([{ status: 'running' }]);

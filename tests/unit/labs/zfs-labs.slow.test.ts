@@ -177,9 +177,9 @@ it.each(MISTAKES)(
 describe.each([...new Set(MISTAKES.map(([id]) => id))])('%s', (id) => {
   it('prints every line that a step keeps in view', async () => {
     const { lab, stage, attempt, answer, printedSince } = await open(id);
-    for (const { show, conceal } of lab.steps) {
+    for (const { show } of lab.steps) {
       const from = stage.world.output.length;
-      expect([attempt.solve(), conceal]).toEqual([undefined, undefined]);
+      expect(attempt.solve()).toBeUndefined();
       for (const pattern of show) expect(printedSince(from)).toMatch(pattern);
       answer();
     }

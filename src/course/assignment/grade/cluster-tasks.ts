@@ -153,10 +153,7 @@ function* replaySteps(
 export function ticketGoals({ compiled, code }: Ticket, incident: Incident): readonly Goal[] {
   const named = fillStrings(compiled, incident.names);
   const { remains = [] } = named.variants?.find(({ id }) => id === incident.cause.id) ?? {};
-  const scope = scopeOf(
-    { ...named, sentences: compiled.sentences },
-    typeof code === 'function' ? code(incident) : code,
-  );
+  const scope = scopeOf({ ...named, sentences: compiled.sentences }, code);
   const gone = remains.map((check, index) => ({ id: `remains.${index + 1}`, not: check }));
   return [...incident.step.goals, ...bindGoals(gone, {}, scope)];
 }

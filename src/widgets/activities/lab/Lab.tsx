@@ -91,7 +91,6 @@ function Lab(props: LabProps) {
       firstPicture={started && guide?.view.value.stepIndex === 0 ? props.firstPicture : undefined}
       back={lesson}
       link={link}
-      conceal={guide?.hidesGuests ? 'guests' : guide?.isConcealed}
       highlight={step?.show}
       requestsFrom={requestsFrom}
       marksHighlight={step?.questions.length === 0}

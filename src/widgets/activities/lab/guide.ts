@@ -118,19 +118,6 @@ export class Guide {
     );
   }
 
-  /** Whether the cluster picture and the timeline must hide their details in the current step. */
-  get isConcealed(): boolean {
-    const { isReady, stepIndex, aside, questions } = this.view.value;
-    const conceal = aside || !isReady ? false : this.lab.steps[stepIndex]?.conceal;
-    return conceal === 'while-asking' ? questions.length > 0 : Boolean(conceal);
-  }
-
-  /** Whether the cluster picture must hide the guests as well. */
-  get hidesGuests(): boolean {
-    const { stepIndex, aside } = this.view.value;
-    return !aside && this.lab.steps[stepIndex]?.conceal === 'guests';
-  }
-
   get history(): History {
     return this.#run.history;
   }

@@ -15,8 +15,6 @@ export function quantityText({ value, unit }: Measured, lang: Lang): string {
     case 'ratio':
       return value > 0.9 ? shareText(value, lang) : formatNumber(value, lang, significant(4));
     case 'count':
-    case 'perYear':
-    case 'perHour':
       return formatNumber(value, lang, significant(4));
   }
 }

@@ -83,9 +83,7 @@ export function NodeBox({ controls, node, children }: Props) {
         {node.tokens && <VoteTokens tokens={node.tokens} />}
       </div>
       <div class="pic-guests">
-        {node.guests.length === 0 && (
-          <span class="pic-no-guests">{controls.text(node.hidesGuests ? 'guest.hidden' : 'guest.none')}</span>
-        )}
+        {node.guests.length === 0 && <span class="pic-no-guests">{controls.text('guest.none')}</span>}
         {node.guests.map((guest) => (
           <Guest key={guest.key} controls={controls} guest={guest} />
         ))}

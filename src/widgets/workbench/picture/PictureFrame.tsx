@@ -11,14 +11,13 @@ import './picture.css';
 import { pictureTexts } from './texts.ts';
 import { usePartFocus } from './usePartFocus.ts';
 import type { Picture, PictureScene } from './usePicture.ts';
-import type { Conceal } from './view.ts';
 
 export interface PictureProps {
   readonly lang: Lang;
   readonly scene: PictureScene;
   /** Whether the user can inject and repair faults by clicking the picture's parts. Default: true. */
   readonly canFault?: boolean | undefined;
-  readonly conceal?: Conceal | undefined;
+  readonly conceal?: boolean | undefined;
 }
 
 interface Props<View> {

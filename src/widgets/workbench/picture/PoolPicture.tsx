@@ -72,7 +72,7 @@ export function PoolPicture(props: PictureProps & { readonly host: string }) {
     scene,
     lang,
     loadPoolModel,
-    (model, world) => model.poolView(world, host, lang, Boolean(conceal)),
+    (model, world) => model.poolView(world, host, lang, conceal),
     [host, conceal],
   );
   return (

@@ -7,12 +7,6 @@ import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
 
 export type { Tone };
 
-/**
- * Whether the picture hides details that would give away the answer to a question that the learner is being asked.
- * `'guests'` also hides which guest is on which node.
- */
-export type Conceal = boolean | 'guests';
-
 /** A part of a picture that has a status, such as a node, guest, cable or disk. */
 export interface Item {
   /** Identifies the part in the fault model (`keyOf`). */
@@ -54,8 +48,6 @@ export interface NodeItem extends HostItem {
   readonly tokens?: readonly VoteToken[];
   readonly warnings: readonly string[];
   readonly guests: readonly GuestItem[];
-  /** Set if `guests` is empty only because the guests are concealed. */
-  readonly hidesGuests?: true;
   readonly storage: readonly DiskGroup[];
 }
 

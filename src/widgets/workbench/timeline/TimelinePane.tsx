@@ -17,8 +17,8 @@ interface Props {
   readonly conceal?: boolean;
   readonly selectPhases?: ((phases: readonly Phase[]) => readonly Phase[]) | undefined;
   readonly hasDetails: boolean;
-  /** Opens or closes the event list. If omitted, the button for that is hidden. */
-  readonly onToggle?: () => void;
+  /** Opens or closes the event list. */
+  readonly onToggle: () => void;
 }
 
 export function TimelinePane({ lang, scene, conceal, selectPhases, hasDetails, onToggle }: Props) {
@@ -40,7 +40,7 @@ export function TimelinePane({ lang, scene, conceal, selectPhases, hasDetails, o
             {text('toPresent')}
           </button>
         ) : null}
-        {onToggle && (story || hasDetails) ? (
+        {story || hasDetails ? (
           <button type="button" class="button-link tl-toggle" aria-expanded={hasDetails} onClick={onToggle}>
             {text(hasDetails ? 'hideDetails' : 'showDetails')}
           </button>

@@ -76,8 +76,10 @@ describe('the matrix', () => {
     expect(mistakesIn('no-ha', ...branch('qdevice', 'tag'))).toEqual([]);
   });
 
-  it('keeps a check in a branch that a wrong answer contradicts', () => {
-    expect(mistakesIn('no-ha', ...branch('qdevice', 'look', STOP), 'halt')).toEqual([]);
+  it('reports the harm when a wrong answer hides a check', () => {
+    expect(mistakesIn('no-ha', ...branch('qdevice', 'look', STOP), 'halt')).toEqual([
+      expect.stringContaining("qdevice=no: Harm 'outage'"),
+    ]);
   });
 
   it('reports a check whose output a wrong answer changes', () => {

@@ -107,7 +107,6 @@ it.each([
     [/loses power/, /notices/, /PMX2 waits/, /starts the shop from its replica/, /open again.*about 4\smin/],
   ],
   ['timers', [/never runs twice.*safety margin of 50\ss/, /^The shop runs twice/]],
-  ['return', [/exist only on the failed PMX1/, /lost for good/]],
 ])('keeps the meaning of the released states of the view %s', (view, meanings) => {
   const figure = FIGURES[view];
   for (const [at, meaning] of meanings.entries()) {

@@ -13,7 +13,7 @@ import type { World } from '#simulator/cluster.ts';
 import { storedManagerStatus } from '#simulator/ha/live/files.ts';
 import { canReach } from '#simulator/hardware/reachability.ts';
 import { corosyncConfig, quorumView } from '#simulator/quorum/views.ts';
-import type { ClusterView, Conceal, NodeItem, Tone, VoteToken, WitnessItem } from '../view.ts';
+import type { ClusterView, NodeItem, Tone, VoteToken, WitnessItem } from '../view.ts';
 import { type Context, countdown, createContext, isPowered, itemOf } from './context.ts';
 import { counters, latestOutages } from './counters.ts';
 import { diskGroups } from './disks.ts';
@@ -165,14 +165,14 @@ function replicationArrow(
  * Builds the view of the cluster's nodes, witnesses and networks. `conceal` omits what would answer a lab's question:
  * counters, status sentence, quorum, HA states, disk health and replica ages.
  */
-export function clusterView(world: World, lang: Lang, conceal: Conceal = false): ClusterView {
+export function clusterView(world: World, lang: Lang, conceal = false): ClusterView {
   const rack = rackOf(world);
   const facts = factsOf(world, rack);
   const hosts = rack.filter(isHostUnit);
   const units = hosts.filter(({ kind }) => kind === 'host');
   const outages = latestOutages(world, units);
   const ha = storedManagerStatus(world, referenceNodeOf(world) ?? '');
-  const context = { ...createContext(world, lang, Boolean(conceal)), ha, outages };
+  const context = { ...createContext(world, lang, conceal), ha, outages };
   const nodes = units.map((unit) => nodeItem(context, facts, unit));
   const witnesses = hosts
     .filter(({ kind }) => kind === 'witness')
@@ -185,8 +185,6 @@ export function clusterView(world: World, lang: Lang, conceal: Conceal = false):
     .filter(({ kind }) => kind === 'switch')
     .map(({ part }) => networkItem(context, part, units));
   const view = { nodes, witnesses, networks, ...replicationArrow(context, units) };
-  if (conceal === 'guests')
-    return { ...view, nodes: nodes.map((node) => ({ ...node, guests: [], hidesGuests: true })) };
   if (conceal) return view;
   const disks = nodes.flatMap(({ storage }) => storage).flatMap((group) => group.disks);
   const parts = [...networks, ...networks.flatMap(({ cables }) => cables), ...witnesses, ...disks];
