@@ -73,3 +73,20 @@ it('congratulates on the last challenge, and lets the reader play them again', (
   press('Next challenge');
   expect(asked()).toMatch(/^Challenge 2 solved/);
 });
+
+it('starts a new game for the next challenge, with all safeguards and cables', () => {
+  open('#?shop=moves:link0.link1,challenge:sellTwice');
+  fireEvent.click(page().getByLabelText('Majority rule'));
+  finishRound();
+  expect(document.body.textContent).toContain('both sell the last bicycle');
+  press('Next challenge');
+  expect(asked()).toMatch(/^Challenge 1 of 5/);
+  expect(page().getByLabelText('Majority rule').checked).toBe(true);
+  expect(location.hash).not.toMatch(/moves|without/);
+  expect(document.body.textContent).toContain('The shop is open on PMX1');
+});
+
+it('says that a damaged link cannot be read, and opens a new game', () => {
+  open('#?shop=moves:pmx3');
+  expect(document.body.textContent).toMatch(/The shop is open on PMX1.*cannot be read/);
+});

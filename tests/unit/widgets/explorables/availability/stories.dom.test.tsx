@@ -1,0 +1,175 @@
+/** What a reader finds out with the explorables about availability. */
+import { fireEvent } from '@testing-library/preact/pure';
+import { describe, expect, it } from 'vitest';
+import ArchitectureChooser from '../../../../../src/widgets/explorables/availability/architecture-chooser/ArchitectureChooser.tsx';
+import BlockBuilder from '../../../../../src/widgets/explorables/availability/block-builder/BlockBuilder.tsx';
+import Calculator from '../../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
+import FailurePoints from '../../../../../src/widgets/explorables/availability/failure-points/FailurePoints.tsx';
+import NinesRuler from '../../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
+import TimelineScale from '../../../../../src/widgets/explorables/availability/timeline-scale/TimelineScale.tsx';
+import {
+  choose,
+  expectLinkRestores,
+  expectShown,
+  field,
+  leave,
+  list,
+  open,
+  press,
+  reset,
+  shown,
+  slide,
+  slider,
+  tick,
+  unfold,
+  write,
+} from '../widget-page.ts';
+
+describe('the calculator', () => {
+  it('gives the MTTR for a target, keeps it in the link, and is reset', () => {
+    open(<Calculator lang="de" />);
+    write(/^Verfügbarkeit$/, '99.95');
+    expectShown(/Die MTBF bleibt, die MTTR folgt.*höchstens 13,1 Stunden/);
+    expectLinkRestores();
+    expect(field(/MTTR/).value).toBe('13,1');
+    reset();
+    expectShown('99,9696 %');
+  });
+
+  it.each(['99,95 %', '99.95%', '0,9995'])('reads %s as an availability', (typed) => {
+    open(<Calculator lang="en" />);
+    write(/^Availability$/, typed);
+    expect(field('Downtime per month').value).toMatch(/^21\.9.min$/);
+  });
+
+  it('gives the MTBF that a class needs, and the figures of an architecture', () => {
+    open(<Calculator lang="en" />);
+    write(/MTTR/, '4');
+    press(/^Cluster ?99/);
+    expectShown('at least 4.57 years');
+    press('Ceph');
+    expectShown('all nodes for 8 hours');
+    expectLinkRestores();
+  });
+
+  it('refuses an MTTR that is longer than the time from failure to failure', () => {
+    open(<Calculator lang="en" />);
+    write(/MTTR/, '4 a');
+    unfold();
+    tick(/failure to failure/);
+    expectShown('MTTR must be shorter than 3 yr');
+    expectLinkRestores();
+  });
+
+  it('shows the previous value after a button, an entry and a move of the scale', () => {
+    const downtimes = () =>
+      `${field('Downtime per year').value} ${shown('.calc-year .calc-before')}`.replace(/\s/g, ' ');
+    open(<Calculator lang="en" />);
+    for (const name of ['Double the MTBF', 'Halve the MTTR']) {
+      press(name);
+      expect(downtimes()).toBe('1.33 h before: 2.67 h');
+    }
+    write(/MTTR/, '1 h 30 min');
+    expect(downtimes()).toBe('30 min before: 1.33 h');
+    leave();
+    fireEvent.focus(slider(/./));
+    slide(/./, 'min');
+    slide(/./, 3);
+    expect(slider(/./).getAttribute('aria-valuetext')).toMatch(/^99\.5.%, 43\.8.h/);
+    expect(downtimes()).toBe('43.8 h before: 30 min');
+  });
+
+  it('keeps an invalid entry in its field when the unit is changed', () => {
+    open(<Calculator lang="de" />);
+    write(/MTTR/, 'acht');
+    choose(/MTTR.*Einheit/, 'min');
+    expect([field(/MTTR/).value, field(/MTTR/).getAttribute('aria-invalid')]).toEqual(['acht', 'true']);
+    expectShown('gilt weiter 8 min');
+    write(/MTTR/, '30');
+    expectShown('MTTR 30 min');
+    write(/MTTR/, '1,2 Mio. h');
+    choose(/MTTR.*Einheit/, 'a');
+    expectShown(/größte mögliche Wert.*gilt weiter 1\.200\.000 h/);
+  });
+});
+
+it('the ruler gives the downtime for a period and a class, and refuses 100 %', () => {
+  open(<NinesRuler lang="en" />);
+  tick(/month/i);
+  expectShown('43.8 min of downtime');
+  tick(/week/i);
+  expectShown('10.1 min of downtime');
+  expectLinkRestores();
+  reset();
+  press(/99\.5/);
+  expectShown('43.8 h of downtime');
+  write(/^Availability$/, '100');
+  expectShown('less than 100 %');
+});
+
+it('outages are added to the timeline, edited and removed', () => {
+  open(<TimelineScale lang="de" />);
+  press('Ausfall hinzufügen');
+  expect(field('Ausfall 2: Dauer').value).toBe('4');
+  write('Ausfall 2: Dauer', '0');
+  expectShown('größer sein als 0 s');
+  write('Ausfall 2: Dauer', '90 min');
+  expectShown('2 Ausfälle: A = 89,55 %');
+  leave();
+  expect([field('Ausfall 2: Dauer').value, list('Ausfall 2: Dauer: Einheit').value]).toEqual(['90', 'min']);
+  expectLinkRestores('.widget-stage');
+  press('Ausfall 2 entfernen');
+  expectShown('1 Ausfall: A = 90,91 %');
+  press('Ausfall 1 entfernen');
+  expectShown('kein Ausfall. A = 100 %');
+  expectLinkRestores();
+});
+
+describe('the block diagram', () => {
+  it('gets a second switch, which is moved out of its group and removed', () => {
+    open(<BlockBuilder lang="de" />);
+    press(/^Switch ?99/, '„Switch“ verdoppeln');
+    expectShown('Der Dienst ist zu 99,84 % verfügbar und steht 14 h im Jahr');
+    press('Nach vorn');
+    expectShown('„Switch“ ist ausgewählt und steht an Stelle 2 von 6');
+    expect(shown('.widget-stage')).not.toContain('parallel');
+    press('Entfernen');
+    expectShown('zu 99,79 % verfügbar');
+  });
+
+  it('loads an example, and keeps it in the link', () => {
+    open(<BlockBuilder lang="en" />);
+    press(/Dual node/);
+    expectShown('99.887 %');
+    expectLinkRestores();
+  });
+
+  it('lets a block fail, takes its mean times, and asks for its name', () => {
+    open(<BlockBuilder lang="en" />);
+    press('Fail it');
+    expectShown('Service is down');
+    tick(/MTTF/);
+    expect(field(/MTTR/).value).not.toBe('');
+    write(/^Name$/, ' ');
+    expectShown('Enter a name');
+  });
+});
+
+it('three single points of failure are found and removed', () => {
+  open(<FailurePoints lang="en" topic="stages" />);
+  press('Fail Switch', 'Fail UPS', 'Fail PMX1');
+  expectShown('SPoFs found: 3 of 3');
+  tick('Second switch');
+  tick('Second UPS');
+  choose('QDevice', 'external');
+  expectShown('No SPoF left');
+  expectShown('VM 100 restarts on PMX2');
+  expectLinkRestores();
+});
+
+it('the link restores the targets for an architecture', () => {
+  open(<ArchitectureChooser lang="en" topic="stages" />);
+  slide('Data loss (RPO)', 'min');
+  expectShown('meets the targets but needs 3 servers');
+  expectLinkRestores();
+});

@@ -1,0 +1,78 @@
+/** What a reader finds out with the explorables about clusters. */
+import { expect, it } from 'vitest';
+import { HA_TIMEOUTS } from '../../../../../src/site/figures/worked/failover-plan.ts';
+import CephExplorer from '../../../../../src/widgets/explorables/cluster/ceph/CephExplorer.tsx';
+import FailoverExplorer from '../../../../../src/widgets/explorables/cluster/failover/FailoverExplorer.tsx';
+import MigrationExplorer from '../../../../../src/widgets/explorables/cluster/migration/MigrationExplorer.tsx';
+import QuorumExplorer from '../../../../../src/widgets/explorables/cluster/quorum/QuorumExplorer.tsx';
+import ReplicationExplorer from '../../../../../src/widgets/explorables/cluster/replication/ReplicationExplorer.tsx';
+import { expectLinkRestores, expectShown, open, press, shown, slide, tick } from '../widget-page.ts';
+import { preparePage } from '../zfs/pool-tool/tool-page.ts';
+
+preparePage();
+
+it('a split cluster has no quorum until a QDevice breaks the tie', () => {
+  open(<QuorumExplorer lang="en" topic="majority" />);
+  press('Both sides', 'Cut link: PMX2 – PMX3');
+  expectShown('Not quite. Answer: Neither side');
+  expectShown('No partition has the 3 votes it needs.');
+  tick('QDevice');
+  tick('HA resources');
+  press('Cut link: PMX1 – QDevice', 'Repair link: PMX1 – QDevice');
+  expectShown('PMX3 and PMX4 have quorum. PMX1 and PMX2 are reset');
+  expectLinkRestores();
+});
+
+it('a migration over a slow network ends only with throttling', () => {
+  open(<MigrationExplorer lang="en" />);
+  slide('Network', 'min');
+  expectShown('The migration never ends');
+  tick('Throttle the VM');
+  slide('Progress', 'max');
+  slide('Progress', -1);
+  expectShown('VM paused');
+  press('Play');
+  expectShown('VM migrated');
+  expectShown('QEMU takes away up to');
+  expectLinkRestores();
+});
+
+it('a short lock timeout lets the VM run twice', () => {
+  open(<FailoverExplorer lang="en" topic="fencing" timeouts={HA_TIMEOUTS} bootS={40} />);
+  expectShown('Ready to take over');
+  press('1 minute', 'Cut off PMX1');
+  expectShown('You guessed right.');
+  slide('Lock timeout', 'min');
+  expectShown('For 30 s, two copies write conflicting data');
+  expectLinkRestores();
+});
+
+it('failed runs add to what replication loses', () => {
+  open(<ReplicationExplorer lang="en" />);
+  press('Crash PMX1 during a run');
+  const withoutFailures = shown('.widget-happened');
+  slide('Failed runs', 3);
+  expect(shown('.widget-happened')).not.toBe(withoutFailures);
+  slide('Crash at', 'max');
+  expectShown('from 08:55:00, so 5 min of writes are lost');
+  expectLinkRestores();
+});
+
+it('a Ceph write is acknowledged after four steps, also with a fourth node', () => {
+  open(<CephExplorer lang="en" topic="write" />);
+  tick('Fourth node');
+  press('Next', 'Next', 'Next');
+  expect(shown()).not.toContain('VM 100: saved');
+  press('Next');
+  expectShown('VM 100: saved');
+  expectLinkRestores();
+});
+
+it('min_size 2 keeps the data that min_size 1 loses', () => {
+  open(<CephExplorer lang="en" topic="failure" />);
+  press('Last copy fails');
+  expectShown('8 PGs down');
+  tick('min_size 1');
+  expectShown('Ceph carries on with two copies');
+  expectLinkRestores();
+});

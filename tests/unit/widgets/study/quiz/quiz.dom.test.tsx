@@ -1,0 +1,61 @@
+import { act, fireEvent } from '@testing-library/preact/pure';
+import { expect, it, vi } from 'vitest';
+import { CORE_QUIZ } from '../../../../../src/course/record/core-progress.ts';
+import { localBank } from '../../../../../src/site/quizzes/bank.ts';
+import Quiz from '../../../../../src/widgets/study/quiz/Quiz.tsx';
+import { recordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { open, press, shown } from '../../explorables/widget-page.ts';
+import { prepareRecord } from '../record.ts';
+
+prepareRecord();
+
+const MATCH = localBank('en', 'M3').find(({ id }) => id === 'M3-Q1');
+const settle = () => act(() => vi.advanceTimersByTimeAsync(100));
+
+/** Opens a quiz of one question. Downloads are cached for the whole process, so each test makes up its own module. */
+function openQuiz(module: string, props = {}) {
+  const file = JSON.parse(JSON.stringify([MATCH]).replaceAll('M3-Q1', `${module}-Q1`));
+  const download = vi.fn(async () => ({ ok: true, json: async () => file }));
+  vi.stubGlobal('fetch', download);
+  open(<Quiz lang="en" quiz="stages" modules={[module]} size={1} pool={1} {...props} />);
+  return download;
+}
+
+async function answerWrongly(): Promise<void> {
+  press('Start');
+  await settle();
+  await settle();
+  for (const list of document.querySelectorAll('select')) fireEvent.change(list, { target: { value: '0' } });
+  press('Check answer');
+}
+
+it('reports a failed download, and tries it again', async () => {
+  openQuiz('M90').mockRejectedValueOnce(new TypeError('Failed to fetch'));
+  press('Start');
+  await settle();
+  expect(shown('.quiz-notice')).toContain('could not be loaded');
+  press('Try again');
+  await settle();
+  await settle();
+  expect(shown('.question-label')).toBe('Question 1 of 1');
+});
+
+it('shows a wrong match beside the correct entry', async () => {
+  openQuiz('M91');
+  await answerWrongly();
+  expect(shown('.question')).toMatch(
+    /Your choice, incorrect: Down until repaired.*Correct answer: Down for minutes, latest data missing/,
+  );
+});
+
+it('offers only a retry while the closing quiz is not passed', async () => {
+  const lessons = [MATCH.variants[0].lesson];
+  recordStore.set('lessons', lessons[0], true);
+  openQuiz('M92', { quiz: CORE_QUIZ, lessons });
+  await answerWrongly();
+  press('Show result');
+  expect(shown('.quiz-result-title')).toBe('Not passed yet');
+  expect(shown('.quiz-result')).toContain('To pass');
+  expect(shown('.button-primary')).toMatch(/^Retry/);
+  expect(document.querySelector('.quiz-actions a')).toBeNull();
+});
