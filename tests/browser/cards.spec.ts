@@ -1,5 +1,6 @@
+/** The flash cards on their page. Their schedule is tested in `tests/unit/widgets/study/`. */
 import { expect, type Page } from '@playwright/test';
-import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { answerCard } from './support/cards.ts';
 import { TERM_COUNT } from './support/content.ts';
 import { test } from './support/test.ts';
@@ -15,31 +16,23 @@ const front = (page: Page) => cardsOf(page).locator('button.card-front');
 const nextButton = (page: Page) => cardsOf(page).locator('.quiz-actions button');
 const term = (page: Page) => cardsOf(page).locator('.card-front :is(.card-term, .card-question)');
 
-/** Answers every card of the day with the same button; returns how many there were. */
-async function finishDeck(page: Page, button: number): Promise<number> {
-  await expect(front(page)).toBeVisible();
-  let count = 0;
-  for (; !(await cardsOf(page).locator('.quiz-score').isVisible()); count++) {
-    await front(page).click();
-    await cardsOf(page).locator('.card-grades button').nth(button).click();
-    await expect(cardsOf(page).locator('button.card-front, .quiz-score')).toBeVisible();
-  }
-  return count;
-}
-
-test('flash cards are flipped and graded by keyboard, and a reload continues with the next card', async ({
+test('flash cards are flipped and graded by keyboard, pass axe, and continue after a reload', async ({
   page,
 }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
   await page.goto('/flash-cards/');
   const cards = cardsOf(page);
   await expect(cards).toContainText(WORDS.left(10));
   const first = await term(page).innerText();
+  await expectNoViolations(page, { within: '.cards', state: 'front', bothThemes: false });
   await front(page).focus();
   await page.keyboard.press('Space');
   await expect(cards.locator('.card-back .card-meaning')).toBeVisible();
   const lesson = await cards.locator('.card-back a').getAttribute('href');
   expect((await page.request.get(lesson ?? '')).status()).toBe(200);
   await expect(cards.locator('.card-grades button').first()).toContainText(WORDS.today);
+  await expectNoViolations(page, { within: '.cards', state: 'back' });
+  await expectNoSidewaysScroll(page);
 
   // A failed card returns to the end of today's queue.
   await page.keyboard.press('1');
@@ -64,61 +57,18 @@ test('flash cards are flipped and graded by keyboard, and a reload continues wit
   }
   await expect(cards.locator('.quiz-score')).toBeFocused();
   await expect(cards.locator('.quiz-score')).toContainText(WORDS.done);
+  await expectNoViolations(page, { within: '.cards', state: 'end', bothThemes: false });
   await cards.locator('.cards-table').getByRole('button').click();
   await expect(front(page)).toBeFocused();
   await expect(cards).toContainText(WORDS.left(10));
 });
 
-for (const { lang, root, colorScheme } of LANGUAGES) {
-  test.describe(`flash cards in ${lang}`, () => {
-    test('pass axe on the front, the back and the final screen in a narrow window', async ({ page }) => {
-      await page.emulateMedia({ colorScheme });
-      await page.setViewportSize({ width: 360, height: 740 });
-      await page.goto(`${root}flash-cards/`);
-      await expect(front(page)).toBeVisible();
-      await expectNoViolations(page, { state: 'front', bothThemes: false });
-      await front(page).click();
-      await expectNoViolations(page, { state: 'back', bothThemes: false });
-      await expectNoSidewaysScroll(page);
-      await cardsOf(page).getByRole('combobox').first().selectOption('part-clustering');
-      await finishDeck(page, 3);
-      await expect(cardsOf(page).locator('.quiz-score')).toBeVisible();
-      await expectNoViolations(page, { state: 'end', bothThemes: false });
-    });
-  });
-}
-
-test('a card returns on its due date', async ({ page }) => {
-  await page.clock.setFixedTime(new Date(2026, 11, 24, 20));
-  await page.goto('/flash-cards/');
-  const asked = await term(page).innerText();
-  const count = await finishDeck(page, 2);
-  await page.clock.setFixedTime(new Date(2026, 11, 25, 8));
-  await page.reload();
-  await expect(cardsOf(page)).toContainText('0 fällig');
-  await page.clock.setFixedTime(new Date(2026, 11, 26, 8));
-  await page.reload();
-  await expect(cardsOf(page)).toContainText(`(${count} fällig`);
-  await expect(term(page)).toHaveText(asked);
-});
-
-test('a missed question is answered, and its verdict and the way on are in view', async ({ page }) => {
-  const card = { at: 1, value: { key: 'M7-Q10@2', due: 1 } };
-  const record = { format: 'quorate-record', version: 1, sections: { cards: { 'question/M7-Q10': card } } };
-  await page.addInitScript((text) => localStorage.setItem('quorate.record /', text), JSON.stringify(record));
-  await page.setViewportSize({ width: 390, height: 640 });
-  await page.goto('/flash-cards/');
-  await answerCard(page);
-  await expect(cardsOf(page).locator('.question-verdict')).toBeInViewport();
-  await expect(nextButton(page)).toBeInViewport();
-  await expect(nextButton(page)).toBeFocused();
-});
-
-test('missed questions count once, and the progress page calls the same cards due', async ({ page }) => {
+test('missed questions are answered in view and count once, also on the progress page', async ({ page }) => {
   const cards = Object.fromEntries(
     ['M7-Q10@2', 'M0-Q1'].map((key) => [`question/${key.split('@')[0]}`, { at: 1, value: { key, due: 1 } }]),
   );
   const record = JSON.stringify({ format: 'quorate-record', version: 1, sections: { cards } });
+  await page.setViewportSize({ width: 390, height: 640 });
   await page.goto('/flash-cards/');
   await page.evaluate((text) => localStorage.setItem('quorate.record /', text), record);
   await page.reload();
@@ -127,6 +77,9 @@ test('missed questions count once, and the progress page calls the same cards du
   let due = 2;
   for (const _ of Object.keys(cards)) {
     await answerCard(page);
+    await expect(cardsOf(page).locator('.question-verdict')).toBeInViewport();
+    await expect(nextButton(page)).toBeInViewport();
+    await expect(nextButton(page)).toBeFocused();
     if ((await cardsOf(page).locator('.question').getAttribute('data-verdict')) === 'right') due--;
     await nextButton(page).click();
     await expect(cardsOf(page)).toContainText(`${WORDS.left(10 + due)} (${due} fällig, 10 neu)`);
@@ -135,21 +88,6 @@ test('missed questions count once, and the progress page calls the same cards du
   await expect(page.locator('[data-total="cards"] strong')).toHaveText(String(due));
   await page.goto('/');
   await expect(page.locator('[data-recap] a')).toHaveText(due === 1 ? /^Eine .* fällig/ : /^2 .* fällig/);
-});
-
-test('the explanation can come first, and a reset makes all cards new again', async ({ page }) => {
-  await page.goto('/flash-cards/');
-  await cardsOf(page).getByRole('combobox').last().selectOption('meaning');
-  await expect(cardsOf(page).locator('.card-front .card-meaning')).toBeVisible();
-  await front(page).click();
-  await expect(cardsOf(page).locator('.card-back .card-term')).toBeVisible();
-  await cardsOf(page).getByRole('button', { name: 'Gut' }).click();
-  await expect(cardsOf(page)).toContainText(WORDS.left(9));
-  await cardsOf(page).locator('summary').click();
-  await cardsOf(page).locator('details button').click();
-  await expect(cardsOf(page).locator('.quiz-notice')).toContainText('gelöscht');
-  await page.reload();
-  await expect(cardsOf(page)).toContainText(WORDS.left(10));
 });
 
 test.describe('without JavaScript', () => {

@@ -19,24 +19,17 @@ async function openUnhydrated(page: Page, network: Network, path: string): Promi
   return release;
 }
 
-test('settings changed before hydration are applied', async ({ page, network }) => {
+test('settings changed and a button pressed before hydration take effect', async ({ page, network }) => {
   const hydrate = await openUnhydrated(page, network, '/en/tools/availability-calculator/');
   const calculator = page.locator('#calculator');
   await calculator.scrollIntoViewIfNeeded();
   await calculator.getByLabel('Time between failures (MTBF)', { exact: true }).fill('5');
   await expandSection(calculator, /^Definitions/);
   await calculator.getByRole('radio', { name: '8,784 h' }).check();
+  await calculator.getByRole('button', { name: 'Halve the MTTR' }).click();
   hydrate();
-  await expect(calculator.locator('.widget-happened')).toContainText('MTBF 5');
+  await expect(calculator.locator('.widget-happened')).toContainText(/MTBF 5.*MTTR 4/);
   await expect(calculator.getByRole('radio', { name: '8,784 h' })).toBeChecked();
-});
-
-test('a button pressed before hydration takes effect', async ({ page, network }) => {
-  const hydrate = await openUnhydrated(page, network, '/en/tools/availability-calculator/');
-  const calculator = page.locator('#calculator');
-  await calculator.getByRole('button', { name: 'Double the MTBF' }).click();
-  hydrate();
-  await expect(calculator.locator('.widget-happened')).toContainText('MTBF 6');
 });
 
 test('lines entered before the terminal hydrates run in order', async ({ page, network }) => {

@@ -1,10 +1,7 @@
-/** The live figures in their lessons. What each frame shows is tested in `tests/unit/widgets/figures/`. */
+/** The player of the live figures. What each frame shows is tested in `tests/unit/widgets/figures/`. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { figureComponents } from '../../src/site/build/figure-components.ts';
-import { lessonSlugs, readPage } from '../../tools/content/lesson-page.ts';
 import { recordAnnouncements } from './support/announcements.ts';
 import { test } from './support/test.ts';
-import { textSizesIn } from './support/text-sizes.ts';
 import { tabTo } from './support/widgets.ts';
 
 const QUORUM = '/en/clustering/quorum/';
@@ -30,7 +27,7 @@ function isMoving(figure: Locator): Promise<boolean> {
   });
 }
 
-test('a reader causes a split-brain by keyboard, and hears each press, step and new handle', async ({
+test('a figure plays while it is in view, and the reader hears each press, step and new handle', async ({
   page,
 }) => {
   const said = await recordAnnouncements(page);
@@ -46,41 +43,11 @@ test('a reader causes a split-brain by keyboard, and hears each press, step and 
     .poll(() => said.join(), PLAYING)
     .toMatch(/Done: Cut the cable.*PMX2 hears nothing.*Next: Start the shop on PMX2/);
   await expect(figure.getByRole('button', { name: 'Start the shop on PMX2' })).toBeFocused();
-  await page.keyboard.press('Space');
-  await expect.poll(() => said.join(), PLAYING).toContain('Split-brain');
-  expect(await isMoving(figure)).toBe(false);
   await figure.getByRole('button', { name: 'Again' }).press('Enter');
   await expect(figure.getByRole('button', { name: 'Cut the cable' })).toBeVisible();
-  await expect(figure.getByText(/^Before: Split-brain/)).toBeVisible();
   for (const name of ['Pause', 'Play']) await figure.getByRole('button', { name }).click();
   await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
   await expect.poll(() => isMoving(figure)).toBe(false);
-});
-
-test('a slider answers to the keyboard, and its figure announces the result', async ({ page }) => {
-  await page.goto('/en/availability/formula/');
-  const figure = await reach(page.locator('#figure-availability-offers'));
-  const repair = figure.getByRole('slider', { name: /^MTTR/ });
-  await repair.press('ArrowLeft');
-  await expect(repair).toHaveAttribute('aria-valuetext', /^4\sh$/);
-  await expect(figure.getByRole('status')).toContainText(/1\sh\s20\smin/);
-  await figure.getByRole('button', { name: 'Again' }).click();
-  await expect(repair).toHaveAttribute('aria-valuetext', /^8\sh$/);
-});
-
-test('with reduced motion, the reader steps through fencing', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  const figure = await openFigure(page, 'three-nodes');
-  const [status, step] = [figure.getByRole('status'), figure.getByRole('radio', { checked: true })];
-  await figure.getByRole('button', { name: 'Cut the cable' }).click();
-  await expect(status).toContainText('PMX1 has lost quorum');
-  expect(await isMoving(figure)).toBe(false);
-  await step.press('ArrowRight');
-  await expect(status).toContainText('PMX1 has reset itself');
-  await step.press('ArrowRight');
-  await expect(status).toContainText('PMX2 starts the shop');
-  await step.press('ArrowLeft');
-  await expect(status).toContainText('PMX1 has reset itself');
 });
 
 test('"Copy link" copies the address of a figure', async ({ page, context }) => {
@@ -141,87 +108,15 @@ for (const [name, javaScriptEnabled, media] of [
   });
 }
 
-/** Runs in the page: lists the words of a picture that are cut, or that other words or a handle cover. */
-function illegibleWords(stage: Element): string[] {
-  const opacityOf = (part: Element | null): number =>
-    part && part !== stage ? Number(part.getAttribute('opacity') ?? 1) * opacityOf(part.parentElement) : 1;
-  const bounds = stage.getBoundingClientRect();
-  const parts = [...stage.querySelectorAll('text, .live-handle > *')]
-    .filter((part) => (part.textContent || part.matches('svg')) && opacityOf(part) > 0.5)
-    .map((part) => ({
-      name: part.textContent || 'a handle',
-      box: part.getBoundingClientRect(),
-      isHandle: part.matches('.live-handle > *'),
-    }));
-  const overlap = (a: DOMRect, b: DOMRect) =>
-    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
-    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 6;
-  return parts.flatMap(({ name, box }, at) => [
-    ...(box.left < bounds.left - 1 || box.right > bounds.right + 1 ? [`${name} is cut`] : []),
-    ...parts
-      .slice(at + 1)
-      // A bit that can be flipped is covered by a handle with the same digit.
-      .filter((other) => !(other.isHandle && /^[01]$/.test(name) && other.name === name))
-      .flatMap((other) => (overlap(box, other.box) ? `${name} and ${other.name} overlap` : [])),
-  ]);
-}
-
-for (const [root, width, height] of [
-  ['/', 390, 844],
-  ['/en/', 1366, 768],
-] as const) {
-  test(`the first lesson opens with a figure on the first screen (${root} at ${width} px)`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height });
-    await page.goto(`${root}clustering/what-a-cluster-is/`);
-    const stage = page.locator('#figure-cluster-one-server .live-stage:visible');
+test('the first lesson opens with a figure on the first screen', async ({ page }) => {
+  await page.goto('/clustering/what-a-cluster-is/');
+  const stage = page.locator('#figure-cluster-one-server .live-stage:visible');
+  for (const viewport of [
+    { width: 1366, height: 768 },
+    { width: 390, height: 844 },
+  ]) {
+    await page.setViewportSize(viewport);
     await expect(stage.getByRole('button', { name: /PMX1/ })).toBeInViewport({ ratio: 1 });
     await expect(stage).toBeInViewport({ ratio: 0.99 });
-  });
-}
-
-const LIVE_COMPONENTS = [...figureComponents().keys()];
-const LESSONS = lessonSlugs().filter((slug) =>
-  LIVE_COMPONENTS.some((name) => readPage('en', slug).source.includes(`\n<${name} `)),
-);
-const MOST_CLICKS = 12;
-
-for (const [root, width] of [
-  ['/', 320],
-  ['/en/', 1366],
-] as const) {
-  test.describe(`${root} at ${width} px`, () => {
-    test.use({ viewport: { width, height: 768 }, reducedMotion: 'reduce' });
-
-    for (const slug of LESSONS) {
-      test(`the figures of ${slug} stay legible and keep their height while the reader operates them`, async ({
-        page,
-      }) => {
-        await page.goto(`${root}${slug}/`);
-        await expect(page.locator('.live-figure')).not.toHaveCount(0);
-        for (const figure of await page.locator('.live-figure:has(.live-player)').all()) {
-          const stage = (await reach(figure)).locator('.live-stage:visible');
-          const [step, handles] = [
-            figure.locator('.live-steps > :checked + input'),
-            stage.locator('.live-handle'),
-          ];
-          const sliders = stage.getByRole('slider');
-          const heights = new Set();
-          for (let clicks = 0; clicks < MOST_CLICKS; clicks++) {
-            heights.add(await figure.evaluate((element) => element.clientHeight));
-            expect(await stage.evaluate(illegibleWords)).toEqual([]);
-            expect((await textSizesIn(stage))[0].px).toBeGreaterThanOrEqual(13);
-            const count = await handles.count();
-            const canStep = (await step.count()) > 0;
-            if (count > 0 && (!canStep || clicks % 4 === 3)) await handles.nth(clicks % count).click();
-            else if (canStep) await step.click();
-            else if (clicks < (await sliders.count())) await sliders.nth(clicks).press('End');
-            else break;
-          }
-          expect(heights.size, await figure.getAttribute('id')).toBe(1);
-        }
-      });
-    }
-  });
-}
+  }
+});

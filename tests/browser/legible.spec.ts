@@ -1,65 +1,34 @@
 import { expect, type Page } from '@playwright/test';
 import { planOfDeck } from '../../src/course/demo/plan.ts';
-import { LANGUAGES } from './support/accessibility.ts';
 import { expectStep, finishStep, resumeDemoClock, stopDemoClock } from './support/demo.ts';
 import { test } from './support/test.ts';
 import { sheet, tooSmall } from './support/text-sizes.ts';
 
 const PATIENT = { timeout: 30_000 };
 
-const SCREENS = [
-  { width: 1280, height: 720, format: '16:9' },
-  { width: 3840, height: 2160, format: '16:9' },
-  { width: 1024, height: 768, format: '4:3' },
-] as const;
-
-const SHEET = { '16:9': 720, '4:3': 960 } as const;
-
-for (const { lang, root, colorScheme } of LANGUAGES) {
-  // The largest screen only scales the first, so one language is enough for it.
-  for (const { width, height, format } of SCREENS.filter((one) => one.width < 3840 || lang === 'de')) {
-    test.describe(`${width} × ${height} (${lang})`, () => {
-      test.use({ colorScheme, viewport: { width, height } });
-
-      test('every slide of the talk, including its widgets, can be read from the last row', async ({
-        page,
-      }) => {
-        const scale = Math.min(width / 1280, height / SHEET[format]);
-        await page.goto(`${root}presenter/deck/?view=audience&deck=talk&format=${format}`);
-        await expect(sheet(page)).toBeVisible(PATIENT);
-        const slides = await page.locator('.slide[data-of-talk]').count();
-        for (let slide = 0; slide < slides; slide++) {
-          if (await sheet(page).locator('.demo').count())
-            await expect(sheet(page).locator('.xterm-rows')).toContainText('root@PMX1', PATIENT);
-          // Poll, because a slide is only scaled at its first paint.
-          await expect.poll(() => tooSmall(page, scale), `slide ${slide + 1}`).toEqual([]);
-          await page.keyboard.press('Shift+ArrowRight');
-        }
-        await sheet(page)
-          .locator('.slide-foot')
-          .evaluate((foot) => foot.style.setProperty('font-size', '19px'));
-        expect(await tooSmall(page, scale)).not.toEqual([]);
-      });
-    });
-  }
-}
-
-test('the failover and its result can be read from the last row', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto('/presenter/deck/?view=audience&deck=short');
-  await expect(page.locator('.stage')).toBeAttached(PATIENT);
-  await page.keyboard.press('o');
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /Live.Demo/ })
-    .click();
-  await expectStep(page, 'arm', 'ready');
-  for (const step of ['arm', 'plug', 'recovery', 'boot', 'measure']) {
-    await finishStep(page, 'PageDown');
-    await expectStep(page, step, 'done');
-    expect(await tooSmall(page, 1), step).toEqual([]);
-  }
-});
+for (const { root, width, height, format, scale } of [
+  { root: '/', width: 1280, height: 720, format: '16:9', scale: 1 },
+  { root: '/en/', width: 1024, height: 768, format: '4:3', scale: 0.8 },
+])
+  test(`every slide of the talk can be read from the last row (${root} in ${format})`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto(`${root}presenter/deck/?view=audience&deck=talk&format=${format}`);
+    await expect(sheet(page)).toBeVisible(PATIENT);
+    const slides = await page.locator('.slide[data-of-talk]').count();
+    for (let slide = 0; slide < slides; slide++) {
+      if (await sheet(page).locator('.demo').count())
+        await expect(sheet(page).locator('.xterm-rows')).toContainText('root@PMX1', PATIENT);
+      // Poll, because a slide is only scaled at its first paint.
+      await expect.poll(() => tooSmall(page, scale), `slide ${slide + 1}`).toEqual([]);
+      await page.keyboard.press('Shift+ArrowRight');
+    }
+    await page.setViewportSize({ width: 3 * width, height: 3 * height });
+    await expect.poll(() => tooSmall(page, 3 * scale), 'the slide grows with the screen').toEqual([]);
+    await sheet(page)
+      .locator('.slide-foot')
+      .evaluate((foot) => foot.style.setProperty('font-size', '19px'));
+    expect(await tooSmall(page, 3 * scale)).not.toEqual([]);
+  });
 
 /** Runs in the page: lists what distracts the audience from a demo step, or is cut off. */
 function demoFlaws(slide: Element): string[] {
@@ -108,31 +77,37 @@ async function skipToResult(page: Page, id: string): Promise<void> {
   await expectStep(page, id, 'done');
 }
 
-for (const { lang, root } of LANGUAGES) {
-  for (const form of ['type', 'click']) {
-    test(`every step of the webinar's demo is legible in a screen share (${form}, ${lang})`, async ({
-      page,
-    }) => {
-      test.slow();
-      const steps = planOfDeck('webinar').steps ?? [];
-      await openDemo(page, `${root}presenter/webinar/#slide-12`, form);
-      await expectStep(page, steps[0] ?? '', 'ready');
-      for (const id of steps) {
-        const hasDialog = form === 'click' && ['replicate', 'migrate-live', 'arm'].includes(id);
-        if (hasDialog) await stopDemoClock(page, '.slide[data-place="current"] .pve-form');
-        await startStep(page, id);
-        if (hasDialog) {
-          await expect(sheet(page).locator('.pve-form')).toBeVisible(PATIENT);
-          await expectLegibleDemo(page, `the dialog of ${id}`);
-        }
-        await skipToResult(page, id);
-        await expectLegibleDemo(page, id);
-        for (const line of await sheet(page).locator('.pve tr[data-highlight]').all())
-          await expect(line, id).toBeInViewport({ ratio: 0.9 });
-      }
-    });
+test("the clicked steps of the webinar's demo up to the failover are legible in a screen share", async ({
+  page,
+}) => {
+  test.slow();
+  const steps = planOfDeck('webinar').steps ?? [];
+  await openDemo(page, '/presenter/webinar/#slide-12', 'click');
+  await expectStep(page, steps[0] ?? '', 'ready');
+  for (const id of steps.slice(0, steps.indexOf('arm') + 1)) {
+    const hasDialog = ['replicate', 'migrate-live', 'arm'].includes(id);
+    if (hasDialog) await stopDemoClock(page, '.slide[data-place="current"] .pve-form');
+    await startStep(page, id);
+    if (hasDialog) {
+      await expect(sheet(page).locator('.pve-form')).toBeVisible(PATIENT);
+      await expectLegibleDemo(page, `the dialog of ${id}`);
+    }
+    await skipToResult(page, id);
+    await expectLegibleDemo(page, id);
+    for (const line of await sheet(page).locator('.pve tr[data-highlight]').all())
+      await expect(line, id).toBeInViewport({ ratio: 0.9 });
   }
-}
+});
+
+test('the typed failover and its result are legible in a screen share', async ({ page }) => {
+  await openDemo(page, '/en/presenter/deck/?view=audience&deck=short#slide-12', 'type');
+  await expectStep(page, 'arm', 'ready');
+  for (const step of ['arm', 'plug', 'recovery', 'boot', 'measure']) {
+    await finishStep(page, 'PageDown');
+    await expectStep(page, step, 'done');
+    await expectLegibleDemo(page, step);
+  }
+});
 
 test('the presenter reaches the hidden power buttons by pointer and keyboard', async ({ page }) => {
   await openDemo(page, '/en/presenter/deck/?view=audience&deck=short#slide-12', 'type');

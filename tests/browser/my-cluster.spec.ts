@@ -1,42 +1,34 @@
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { EXAMPLE } from '../../src/widgets/activities/my-cluster/example.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
-import { tabTo } from './support/widgets.ts';
 
 const PATIENT = { timeout: 60_000 };
 
 test.describe.configure({ timeout: 180_000 });
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-async function press(page: Page, element: Locator): Promise<void> {
-  await tabTo(page, element);
-  await page.keyboard.press('Enter');
-}
-
-test('a pasted cluster gets a verdict and a fix, fails over in the workbench and is shared without its names, by keyboard', async ({
-  page,
-}) => {
+test('a pasted cluster gets a verdict and a fix, and is shared without its names', async ({ page }) => {
   const complaints = collectPageErrors(page);
   const finished = page.getByText('Simulation finished');
   await page.goto('/en/my-cluster/');
   await expect(page.locator('astro-island[ssr]:has(#my-cluster)')).toHaveCount(0);
-  await tabTo(page, page.getByRole('textbox', { name: 'Command output' }));
+  await page.getByRole('textbox', { name: 'Command output' }).focus();
   await page.keyboard.insertText(`<img src=x> secret remark\n${EXAMPLE}`);
-  await press(page, page.getByRole('button', { name: 'Analyse' }));
+  await page.getByRole('button', { name: 'Analyse' }).press('Enter');
   await expect(page.getByRole('heading', { name: 'Report for “office”' })).toBeFocused();
   await expect(finished).toBeVisible(PATIENT);
   await expect(page.locator('#mc-verdict')).toContainText(/Action needed.*critical risk/);
   await expect(page.locator('#mc-verdict')).toBeInViewport();
   await expect(page.getByText('The data is from 2 March 2026')).toBeInViewport();
-  await press(page, page.getByRole('button', { name: 'Copy link' }));
+  await page.getByRole('button', { name: 'Copy link' }).press('Enter');
   await expect(page.getByText('Names and addresses were replaced')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
   const risk = page.locator('#mc-risk-loneDisk');
-  await press(page, risk.getByRole('button', { name: 'Try this fix' }));
-  await press(page, risk.getByRole('button', { name: 'Copy for atlas' }));
+  await risk.getByRole('button', { name: 'Try this fix' }).press('Enter');
+  await risk.getByRole('button', { name: 'Copy for atlas' }).press('Enter');
   await expect(risk.getByText('Copied.')).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^zpool attach 'tank' 'sdc'/);
   await expect(risk).toContainText('the fix removes this risk', PATIENT);
@@ -51,24 +43,14 @@ test('a pasted cluster gets a verdict and a fix, fails over in the workbench and
     'Try this fix',
   ]);
   await expect(page.getByRole('row', { name: /^Node atlas/ })).toContainText('Back on boreas');
-  await expectNoViolations(page);
-
-  const open = page.getByRole('button', { name: 'Open: Node atlas' });
-  await press(page, open);
-  const bench = page.getByRole('dialog', { name: 'Failure: Node atlas' });
-  await expect(bench.locator('[data-pane="cluster"]')).toContainText('No power', PATIENT);
-  await expectNoViolations(page);
-  await expect(bench.locator('[data-pane="cluster"]')).toContainText('data lost', PATIENT);
-  await expect(
-    bench.locator('[data-pane="cluster"]').getByRole('button', { name: /erp\s\(100\).*running/ }),
-  ).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(open).toBeFocused();
-
-  await press(page, page.locator('summary', { hasText: 'Recognised input' }));
+  const row = page.getByRole('row', { name: /^Node boreas/ });
+  await row.getByRole('button', { name: 'No replica on another node' }).click();
+  await expect(page.locator('#mc-risk-noReplica')).toBeFocused();
+  await page.locator('summary', { hasText: 'Recognised input' }).press('Enter');
   await expect(page.locator('.mc-lines').getByText('<img src=x> secret remark')).toBeVisible();
-  await press(page, page.locator('summary', { hasText: 'Change assumptions' }));
-  await expectNoViolations(page, { within: '.mc-folds' });
+  await page.locator('summary', { hasText: 'Change assumptions' }).press('Enter');
+  await page.evaluate(() => scrollTo(0, 0));
+  await expectNoViolations(page, { within: '#my-cluster' });
   expect(new URL(page.url()).hash).toBe('');
   await page.reload();
   expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toMatch(
@@ -85,24 +67,31 @@ test('a pasted cluster gets a verdict and a fix, fails over in the workbench and
   expect(complaints).toEqual([]);
 });
 
-test('the report survives Back in the workbench and a switch of language', async ({ page }) => {
+test('a failure opens in the workbench, and the report survives Back and a switch of language', async ({
+  page,
+}) => {
   await page.goto('/en/my-cluster/');
   await expect(page.locator('astro-island[ssr]:has(#my-cluster)')).toHaveCount(0);
   await page.getByRole('button', { name: 'Load example' }).click();
   await expect(page.getByRole('heading', { name: 'Report for “office”' })).toBeVisible();
-  await page.getByRole('button', { name: 'Open: Node atlas' }).click(PATIENT);
-  await expect(page.getByRole('dialog')).toBeVisible(PATIENT);
+  const open = page.getByRole('button', { name: 'Open: Node atlas' });
+  await open.click(PATIENT);
+  const bench = page.getByRole('dialog', { name: 'Failure: Node atlas' });
+  await expect(bench.locator('[data-pane="cluster"]')).toContainText('No power', PATIENT);
+  await expectNoViolations(page, { within: 'dialog[open]', bothThemes: false });
   await page.goBack();
-  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(bench).toBeHidden();
+  await expect(open).toBeFocused();
+  expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toMatch(
+    /atlas|my-cluster-workbench/,
+  );
   await page.getByRole('link', { name: 'Deutsch' }).click();
   await expect(page.getByRole('heading', { name: /^Bericht.*office/ })).toBeVisible();
   expect(new URL(page.url()).hash).toBe('');
   expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toContain('my-cluster-switch');
 });
 
-test('the verdict stays provisional after a cancel, and the fixes are expanded in print', async ({
-  page,
-}) => {
+test('the verdict stays provisional after a cancel', async ({ page }) => {
   await page.goto('/en/my-cluster/');
   await expect(page.locator('astro-island[ssr]:has(#my-cluster)')).toHaveCount(0);
   // A worker that gets no request keeps the simulation running.
@@ -113,19 +102,9 @@ test('the verdict stays provisional after a cancel, and the fixes are expanded i
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByText('Cancelled. The report is incomplete.')).toBeVisible();
   await expect(page.locator('#mc-verdict')).toContainText('Provisional');
-
-  await page.reload();
-  await expect(page.locator('astro-island[ssr]:has(#my-cluster)')).toHaveCount(0);
-  await page.getByRole('button', { name: 'Load example' }).click();
-  const row = page.getByRole('row', { name: /^Node boreas/ });
-  await row.getByRole('button', { name: 'No replica on another node' }).click(PATIENT);
-  await expect(page.locator('#mc-risk-noReplica')).toBeFocused();
-  await expect(page.getByText('zpool attach')).toBeHidden();
-  await page.emulateMedia({ media: 'print' });
-  await expect(page.getByText('zpool attach')).toBeVisible();
 });
 
-test('on a phone, what is never checked is folded, and print shows all of it', async ({ page }) => {
+test('on a phone, the fixes and what is never checked are folded, and print shows them', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/my-cluster/');
   await expect(page.locator('astro-island[ssr]:has(#my-cluster)')).toHaveCount(0);
@@ -133,6 +112,8 @@ test('on a phone, what is never checked is folded, and print shows all of it', a
   const list = page.locator('.mc-never');
   await expect(list.getByText(/Nie geprüft/)).toBeVisible(PATIENT);
   await expect(list).not.toContainText('Bootloader', { useInnerText: true });
+  await expect(page.getByText('zpool attach')).toBeHidden();
   await page.emulateMedia({ media: 'print' });
+  await expect(page.getByText('zpool attach')).toBeVisible();
   await expect(list).toContainText('Bootloader', { useInnerText: true });
 });

@@ -30,7 +30,7 @@ async function keysOf(page: Page): Promise<string[]> {
 }
 
 async function expectAccessible(page: Page): Promise<void> {
-  await expectNoViolations(page);
+  await expectNoViolations(page, { within: 'main' });
   await expectNoSidewaysScroll(page);
 }
 
@@ -43,7 +43,6 @@ test('the placement test works by keyboard, survives a reload and moves the star
   await page.locator('.path-next').getByRole('link', { name: 'Take the placement test' }).press('Enter');
   const start = page.getByRole('button', { name: 'Start the test' });
   await expect(start).toBeEnabled();
-  await expectAccessible(page);
   await start.press('Enter');
   const legend = page.locator('.placement legend');
   await expect(legend).toBeFocused();

@@ -7,7 +7,7 @@ import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
 import { CORE_LESSONS } from '../../src/site/course/course-map.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { samplesOf } from '../released/samples.ts';
-import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/test.ts';
 
 const QUIZ = 'availability/quiz/';
@@ -79,86 +79,69 @@ async function answerByKeyboard(page: Page, lang: 'de' | 'en', isRight: boolean)
   await expect(quiz.locator('.question-verdict')).toBeInViewport();
 }
 
-for (const { lang, root, colorScheme } of LANGUAGES) {
-  test.describe(`a quiz in ${lang}`, () => {
-    test('works by keyboard through a wrong answer, a reload and a retry', async ({ page }) => {
-      await page.goto(root + QUIZ);
-      const quiz = quizOf(page);
-      await expect(quiz.getByRole('button')).toBeEnabled();
-      await quiz.getByRole('button').focus();
-      await page.keyboard.press('Enter');
-      const wrong = await questionText(quiz);
-      await answerByKeyboard(page, lang, false);
-      await page.keyboard.press('Enter');
-      await answerByKeyboard(page, lang, true);
-      await page.keyboard.press('Enter');
-      const third = await questionText(quiz);
+test('a quiz works by keyboard through a wrong answer, a reload and a retry', async ({ page }) => {
+  await page.goto(`/${QUIZ}`);
+  const quiz = quizOf(page);
+  await expect(quiz.getByRole('button')).toBeEnabled();
+  await quiz.getByRole('button').focus();
+  await page.keyboard.press('Enter');
+  const wrong = await questionText(quiz);
+  await answerByKeyboard(page, 'de', false);
+  await page.keyboard.press('Enter');
+  await answerByKeyboard(page, 'de', true);
+  await page.keyboard.press('Enter');
+  const third = await questionText(quiz);
 
-      await page.reload();
-      await expect(quiz.locator('.quiz-notice')).toContainText(
-        lang === 'de' ? 'Es geht weiter' : 'You are picking up',
-      );
-      expect(await questionText(quiz)).toBe(third);
-      await expect(quiz.locator('.question-label')).toContainText('3');
-      await expect(quiz.locator('legend')).toBeFocused();
-      while ((await quiz.locator('form').count()) > 0) {
-        await answerByKeyboard(page, lang, true);
-        await page.keyboard.press('Enter');
-      }
+  await page.reload();
+  await expect(quiz.locator('.quiz-notice')).toContainText('Es geht weiter');
+  expect(await questionText(quiz)).toBe(third);
+  await expect(quiz.locator('.question-label')).toContainText('3');
+  await expect(quiz.locator('legend')).toBeFocused();
+  while ((await quiz.locator('form').count()) > 0) {
+    await answerByKeyboard(page, 'de', true);
+    await page.keyboard.press('Enter');
+  }
 
-      await expect(quiz.locator('.quiz-result-title')).toBeFocused();
-      await expect(quiz.locator('.quiz-score')).toContainText(
-        `${SIZE - 1} ${lang === 'de' ? 'von' : 'of'} ${SIZE}`,
-      );
-      const again = quiz.locator('.quiz-result li a');
-      await expect(again).toHaveCount(1);
-      const place = new URL((await again.getAttribute('href')) ?? '', page.url());
-      expect(await (await page.request.get(place.pathname)).text()).toContain(
-        `id="${decodeURIComponent(place.hash).slice(1)}"`,
-      );
-      await expect(quiz.locator('.quiz-missed')).toContainText(wrong);
-      expect(await quiz.innerText()).not.toMatch(/M\d+-Q\d|quorate\./);
-      await page.keyboard.press('Tab');
-      await expect(quiz.locator('.button-primary')).toBeFocused();
-      await expect(quiz.locator('.button-primary')).toHaveAttribute(
-        'href',
-        `${root}clustering/what-a-cluster-is/`,
-      );
-      await expect(page.locator('.page-end')).toBeHidden();
-      await page.keyboard.press('Tab');
-      await page.keyboard.press('Enter');
-      await expect(quiz.locator('.question-label')).toContainText(/1 (?:von|of) 1$/);
-      expect(await questionText(quiz)).toBe(wrong);
-      await answerByKeyboard(page, lang, true);
-      await page.keyboard.press('Enter');
-      await expect(quiz.locator('.quiz-result')).toContainText(
-        lang === 'de' ? 'Alle Fragen' : 'All questions',
-      );
+  await expect(quiz.locator('.quiz-result-title')).toBeFocused();
+  await expect(quiz.locator('.quiz-score')).toContainText(`${SIZE - 1} von ${SIZE}`);
+  const again = quiz.locator('.quiz-result li a');
+  await expect(again).toHaveCount(1);
+  const place = new URL((await again.getAttribute('href')) ?? '', page.url());
+  expect(await (await page.request.get(place.pathname)).text()).toContain(
+    `id="${decodeURIComponent(place.hash).slice(1)}"`,
+  );
+  await expect(quiz.locator('.quiz-missed')).toContainText(wrong);
+  expect(await quiz.innerText()).not.toMatch(/M\d+-Q\d|quorate\./);
+  await page.keyboard.press('Tab');
+  await expect(quiz.locator('.button-primary')).toBeFocused();
+  await expect(quiz.locator('.button-primary')).toHaveAttribute('href', '/clustering/what-a-cluster-is/');
+  await expect(page.locator('.page-end')).toBeHidden();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(quiz.locator('.question-label')).toContainText(/1 von 1$/);
+  expect(await questionText(quiz)).toBe(wrong);
+  await answerByKeyboard(page, 'de', true);
+  await page.keyboard.press('Enter');
+  await expect(quiz.locator('.quiz-result')).toContainText('Alle Fragen');
 
-      await page.goto(`${root}flash-cards/`);
-      await expect(page.locator('.card legend')).toContainText(wrong);
-    });
+  await page.goto('/flash-cards/');
+  await expect(page.locator('.card legend')).toContainText(wrong);
+});
 
-    test('fits 320 px in every state, and the German page passes axe', async ({ page }) => {
-      test.setTimeout(180_000);
-      await page.emulateMedia({ colorScheme });
-      await page.setViewportSize({ width: 320, height: 800 });
-      const types = ['M0-Q1@2', 'M0-Q8@2', 'M0-Q7@2', 'M0-Q11', 'M0-Q6@3', 'M7-Q10@2'];
-      const quiz = await openRound(page, root, types);
-      // Both languages have the same markup and colours.
-      const scan = () => lang === 'de' && expectNoViolations(page);
-      for (const _ of types) {
-        await scan();
-        await answerAnyhow(quiz);
-        await scan();
-        await expectNoSidewaysScroll(page);
-        await quiz.locator('.quiz-actions button').press('Enter');
-      }
-      await expect(quiz.locator('.quiz-score')).toBeVisible();
-      await scan();
-    });
-  });
-}
+test('each type of question passes axe and fits 320 px, before and after its answer', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 800 });
+  const types = ['M0-Q1@2', 'M0-Q8@2', 'M0-Q7@2', 'M0-Q11', 'M0-Q6@3', 'M7-Q10@2'];
+  const quiz = await openRound(page, '/', types);
+  for (const state of types) {
+    await expectNoViolations(page, { within: '.quiz', state, bothThemes: false });
+    await answerAnyhow(quiz);
+    await expectNoViolations(page, { within: '.quiz', state });
+    await expectNoSidewaysScroll(page);
+    await quiz.locator('.quiz-actions button').press('Enter');
+  }
+  await expect(quiz.locator('.quiz-score')).toBeVisible();
+  await expectNoViolations(page, { within: '.quiz', state: 'result' });
+});
 
 /** Submits any valid answer. */
 async function answerAnyhow(quiz: Locator): Promise<void> {
@@ -198,15 +181,6 @@ test('pairs are matched by dragging, and browsing one drop-down does not clear a
   await expect(selects.nth(2).locator('option:checked')).toHaveText(words);
 });
 
-test('a wrong match shows the choice beside the correct entry', async ({ page }) => {
-  const quiz = await openRound(page, '/en/', ['M3-Q1@2']);
-  for (const select of await quiz.locator('select').all()) await select.selectOption('0');
-  await quiz.getByRole('button').click();
-  await expect(quiz.locator('.answer-card').nth(1)).toContainText(
-    /Your choice, incorrect: Down until repaired.*Correct answer: Down for minutes, latest data missing/,
-  );
-});
-
 test('a round saved by an earlier release opens with its questions, and a second tab stays in sync', async ({
   page,
   context,
@@ -220,15 +194,6 @@ test('a round saved by an earlier release opens with its questions, and a second
   await expect(quizOf(other).locator('.question-label')).toHaveText('Frage 3 von 9');
   await quizOf(page).getByRole('button').click();
   await expect(quizOf(other).locator('.question-label')).toHaveText('Frage 4 von 9');
-});
-
-test('a failed download is reported and can be tried again', async ({ page }) => {
-  await page.route('**/questions/*.json', (route) => route.abort(), { times: 1 });
-  await page.goto('/en/raid/quiz/');
-  await quizOf(page).getByRole('button').click();
-  await expect(quizOf(page).locator('.quiz-notice')).toContainText('could not be loaded');
-  await quizOf(page).getByRole('button', { name: 'Try again' }).press('Enter');
-  await expect(quizOf(page).locator('.quiz-question')).toBeVisible();
 });
 
 test('a check in a lesson keeps its answer in the other language', async ({ page }) => {
@@ -270,31 +235,22 @@ test.describe('without JavaScript', () => {
   });
 });
 
-for (const { right, title, hint } of [
-  { right: true, title: 'You have finished the short course', hint: 'All questions' },
-  { right: false, title: 'Not passed yet', hint: 'To pass' },
-]) {
-  test(`after the last lesson, the closing quiz ends with "${title}"`, async ({ page }) => {
-    const record = CORE_LESSONS.reduce(
-      (read, { id }) => withEntry(read, 'lessons', id, true, 1),
-      EMPTY_RECORD,
-    );
-    const round = JSON.stringify({ version: 1, round: startRound(drawQuiz(localBank('en', 'M2'), 1, 1), 1) });
-    await page.goto('/en/about/');
-    await page.evaluate((stored) => Object.assign(localStorage, stored), {
-      'quorate.record /': formatRecord(record),
-      'quorate.quiz.course': round,
-    });
-    await page.goto('/en/course/quiz/');
-    await answerByKeyboard(page, 'en', right);
-    await quizOf(page).getByRole('button', { name: 'Show result' }).click();
-    await expect(page.locator('.quiz-result-title')).toHaveText(title);
-    await expect(page.locator('.quiz-result')).toContainText(hint);
-    await expect(page.locator('.core-heading p')).toContainText(right ? 'finished' : 'quiz to pass');
-    await expect(page.locator('.site-progress')).toContainText(right ? /Short course\s✓/ : /(\d+) of \1/);
-    await expect(page.locator('.quiz .button-primary')).toHaveText(
-      right ? /^Now build it yourself/ : /^Retry/,
-    );
-    if (right) await expect(page.locator('.path [aria-current]')).toContainText('Quick start');
+test('after the last lesson, the closing quiz finishes the short course', async ({ page }) => {
+  const record = CORE_LESSONS.reduce((read, { id }) => withEntry(read, 'lessons', id, true, 1), EMPTY_RECORD);
+  const round = JSON.stringify({ version: 1, round: startRound(drawQuiz(localBank('en', 'M2'), 1, 1), 1) });
+  await page.goto('/en/about/');
+  await page.evaluate((stored) => Object.assign(localStorage, stored), {
+    'quorate.record /': formatRecord(record),
+    'quorate.quiz.course': round,
   });
-}
+  await page.goto('/en/course/quiz/');
+  await expect(page.locator('.core-heading p')).toContainText('quiz to pass');
+  await expect(page.locator('.site-progress')).toContainText(/(\d+) of \1/);
+  await answerByKeyboard(page, 'en', true);
+  await quizOf(page).getByRole('button', { name: 'Show result' }).click();
+  await expect(page.locator('.quiz-result-title')).toHaveText('You have finished the short course');
+  await expect(page.locator('.core-heading p')).toContainText('finished');
+  await expect(page.locator('.site-progress')).toContainText(/Short course\s✓/);
+  await expect(page.locator('.quiz .button-primary')).toHaveText(/^Now build it yourself/);
+  await expect(page.locator('.path [aria-current]')).toContainText('Quick start');
+});

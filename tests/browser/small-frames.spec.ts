@@ -22,28 +22,30 @@ async function openFirstHour(page: Page): Promise<void> {
   await expect(page.locator('.pve-tree')).toBeVisible(PATIENT);
 }
 
-for (const size of [MOODLE, ZOOMED]) {
-  test(`a task stays in view beside its controls at ${size.width}×${size.height}`, async ({ page }) => {
-    const button = (name: string) => page.getByRole('button', { name, exact: true });
-    await page.setViewportSize(size);
-    await openFirstHour(page);
-    await expectUsable(page.locator('.pve-tree'));
-    await page.getByRole('treeitem', { name: /^Datacenter/ }).click();
-    await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
-    for (const pane of ['.pve-menu', '.pve-page']) await expectUsable(page.locator(pane));
-    await button('Create Cluster').click();
-    await page.getByLabel('Cluster Name').fill('demo');
-    for (const part of [page.locator('.lab-where'), button('Create'), page.locator('.guide-actions')])
-      await expect(part).toBeInViewport(WHOLE);
-    await button('Create').click();
-    await goToNextStep(page);
-    await button('Type').click();
-    await expectUsable(page.locator('.term-log'));
-    await button('Cluster').click();
-    await expectUsable(page.locator('[data-pane="cluster"]'));
-    await expectNoSidewaysScroll(page);
-  });
-}
+test('a task stays in view beside its controls', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await page.setViewportSize(ZOOMED);
+  await openFirstHour(page);
+  await expectUsable(page.locator('.pve-tree'));
+  await page.getByRole('treeitem', { name: /^Datacenter/ }).click();
+  await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
+  for (const pane of ['.pve-menu', '.pve-page']) await expectUsable(page.locator(pane));
+  await button('Create Cluster').click();
+  await page.getByLabel('Cluster Name').fill('demo');
+  for (const part of [page.locator('.lab-where'), button('Create'), page.locator('.guide-actions')])
+    await expect(part).toBeInViewport(WHOLE);
+  await button('Create').click();
+  await goToNextStep(page);
+  await button('Type').click();
+  await expectUsable(page.locator('.term-log'));
+  await button('Cluster').click();
+  await expectUsable(page.locator('[data-pane="cluster"]'));
+  await expectNoSidewaysScroll(page);
+  await page.setViewportSize(MOODLE);
+  await expectUsable(page.locator('[data-pane="cluster"]'));
+  await expect(page.locator('.guide-actions')).toBeInViewport(WHOLE);
+  await expectNoSidewaysScroll(page);
+});
 
 test('a wrong answer stays in view with its verdict', async ({ page }) => {
   await page.setViewportSize(ZOOMED);

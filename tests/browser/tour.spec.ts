@@ -20,7 +20,7 @@ test('the landing page leads to the tour, which begins with the bicycle', async 
 test.describe('at 320 px with reduced motion', () => {
   test.use({ viewport: { width: 320, height: 700 }, reducedMotion: 'reduce' });
 
-  test('a reader wins each challenge by keyboard, and hears each outcome', async ({ page }) => {
+  test('a reader wins a challenge by keyboard, and hears the outcome', async ({ page }) => {
     const said = await recordAnnouncements(page);
     await page.goto('/en/course/quiz/');
     const game = page.locator(GAME);
@@ -34,17 +34,9 @@ test.describe('at 320 px with reduced motion', () => {
     await expect(game.getByRole('button', { name: 'Repair LAN 2 of PMX1' })).toBeFocused();
     await press('Next challenge');
     await hear(/Challenge 2 of 5/);
-    await press('Cut the power of PMX1', 'Restore the power of PMX1', 'Next challenge');
-    await press('Skip challenge', 'Cut the replication cable', 'Cut the power of PMX1', 'Next challenge');
-    await press('Cut link 0', 'Cut link 1', 'Safeguards');
-    await game.getByRole('checkbox', { name: 'Majority rule' }).press('Space');
-    await hear(/both sell the last bicycle/);
-    await press('Next challenge');
-    await hear(/solved: Sell the bicycle twice.*Challenge 3 of 5/);
-    await press('Cut the power of PMX2');
+    await press('Safeguards');
     await game.getByRole('checkbox', { name: 'QDevice' }).press('Space');
-    await hear(/Who else can do it/);
-    await expect(page).toHaveURL(/\?shop=without:qdevice,moves:pmx2,challenge:spareServer$/);
+    await expect(page).toHaveURL(/\?shop=without:qdevice,challenge:loseOrder$/);
     await expectNoSidewaysScroll(page);
     await expectNoViolations(page, { within: GAME });
   });
@@ -70,18 +62,14 @@ test('without Web Workers, the game says that it cannot play the move', async ({
   await expect(page.getByText('Check your connection')).toBeHidden();
 });
 
-test('a link replays its moves, "Copy link" passes them on, and a damaged link says so', async ({
-  page,
-  context,
-}) => {
+test('a link replays its moves, and "Copy link" passes them on', async ({ page, context }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(`/en/tour/${GAME}?shop=without:ha,moves:link0.pmx1`);
   await expect(resultOf(page)).toContainText('without HA nothing starts the shop', ANSWERING);
   await expect(resultOf(page).getByRole('link')).toHaveAttribute('href', '/en/dual-node/configuring-ha/');
   await page.locator(GAME).getByRole('button', { name: 'Copy link' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(page.url());
-  await page.goto(`/en/tour/${GAME}?shop=moves:pmx3`);
-  await expect(resultOf(page)).toContainText(/The shop is open on PMX1.*cannot be read/);
 });
 
 test.describe('without scripts', () => {

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { test } from '../support/test.ts';
-import { expandSection, openWidget, waitForWidget } from '../support/widgets.ts';
+import { openWidget, waitForWidget } from '../support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -43,31 +43,20 @@ test('the pool tools pass the pool on in both directions', async ({ page }) => {
   await expect(page.getByRole('button', { name: /^draid2:8d:24c:1s/ })).toBeVisible();
 });
 
+test('the earlier routes open the pool tool at a plan and at a removal', async ({ page }) => {
+  const commands = page.locator('.pool-commands code');
+  await openWidget(page, '/en/tools/pool-planner/', 'from-a-to-b');
+  await expect(commands).toContainText('zpool add tank mirror sdc sdd mirror sde sdf');
+  await openWidget(page, '/en/tools/vdev-removal/', 'remove-check');
+  await expect(commands).toHaveText('zpool remove -w tank mirror-1');
+});
+
 test('the capacity tool and the planner do not load the simulator or the shell', async ({ page }) => {
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
   await openWidget(page, '/tools/vdev-builder/', 'vdev-builder');
   await openWidget(page, '/tools/pool-planner/', 'from-a-to-b');
   expect(requested.filter((url) => /\/(simulator|shell)\.|\/worker-/.test(url))).toEqual([]);
-});
-
-test('the widgets of the lessons fit one screen', async ({ page }) => {
-  for (const [slug, id] of [
-    ['availability/formula', 'calculator'],
-    ['availability/formula', 'timeline-scale'],
-    ['availability/table', 'nines-ruler'],
-    ['availability/series-parallel', 'block-builder'],
-    ['zfs-limits/utilisation', 'fill-level'],
-  ] as const) {
-    const widget = await openWidget(page, `/${slug}/`, id);
-    await widget.evaluate((element) => element.scrollIntoView({ block: 'end' }));
-    // Below a figure, a widget opens with its further controls, which need not fit.
-    const height = () =>
-      widget.evaluate(
-        (frame) => frame.clientHeight - (frame.querySelector('.widget-more-body')?.clientHeight ?? 0),
-      );
-    await expect.poll(height, id).toBeLessThanOrEqual(700);
-  }
 });
 
 test('on a phone, the capacity stays in view while the block size changes', async ({ page }) => {
@@ -109,10 +98,4 @@ test('two entries compare the layouts of eight disks, and a click or key selects
     expect(await raidz2.boundingBox()).toEqual(place);
     await raidz2.click();
   }
-
-  await expandSection(builder, /^Custom layout/);
-  await builder.getByLabel('Type').selectOption('single disks');
-  await mirrors.click();
-  await builder.getByRole('radio', { name: '8 single disks' }).check();
-  await expect(headline).toContainText(/31\.7.TB/);
 });

@@ -50,7 +50,7 @@ function takesPointer(control: Element): boolean {
 }
 
 /** Moves the focus to a control with the keyboard alone. */
-export async function reach(target: Locator): Promise<void> {
+async function reach(target: Locator): Promise<void> {
   await expect(target).toBeVisible();
   const nextKeys = await probe(target, keysTowards);
   for (let presses = 0; presses < PRESSES_MAX; presses++) {

@@ -11,7 +11,7 @@ export interface TextSize {
 }
 
 /** Runs in the page: measures every visible text node below `root`. */
-function measure(root: Element): TextSize[] {
+export function measureTexts(root: Element): TextSize[] {
   const isHidden = (element: Element) =>
     element.closest('.katex-mathml, .sr-only') !== null ||
     !element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) ||
@@ -46,7 +46,7 @@ function measure(root: Element): TextSize[] {
 
 /** Returns every visible text in an element with its font size, smallest first. */
 export async function textSizesIn(element: Locator): Promise<readonly TextSize[]> {
-  return (await element.evaluate(measure)).sort((one, other) => one.px - other.px);
+  return (await element.evaluate(measureTexts)).sort((one, other) => one.px - other.px);
 }
 
 /**

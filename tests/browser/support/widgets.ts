@@ -68,36 +68,8 @@ export async function expandSection(widget: Locator, title: RegExp): Promise<voi
   await widget.locator('details:not([open]) > summary').filter({ hasText: title }).press('Enter');
 }
 
-/** Expands the widget's "More controls" section, if it is collapsed. */
-export async function showMore(widget: Locator): Promise<void> {
-  for (const button of await widget.locator('.widget-more > button[aria-expanded="false"]').all())
-    await button.press('Enter');
-}
-
 /** Chooses an action from the widget's menu, by keyboard. */
 export async function chooseWidgetAction(widget: Locator, name: string | RegExp): Promise<void> {
   await widget.locator('.widget-menu > button').press('Enter');
   await widget.locator('.widget-menu .menu-items').getByRole('button', { name }).press('Enter');
-}
-
-export const resetWidget = (widget: Locator) => chooseWidgetAction(widget, /^(Zurücksetzen|Reset)$/);
-
-/** Checks a widget on a page without JavaScript. */
-export async function expectStill(page: Page, url: string, id: string, result: RegExp): Promise<void> {
-  await page.goto(url);
-  for (const fold of await page.locator(`details:not([open]):has(#${id}) > summary`).all())
-    await fold.click();
-  await expect(page.locator(`#${id}`)).toContainText(result);
-  await expect(page.locator(`#${id} noscript p`)).toBeVisible();
-}
-
-/** Resets the widget, opens the link that it had, and expects the same content as before. */
-export async function expectLinkRestores(widget: Locator): Promise<void> {
-  // One button names the selected block, and a link does not hold the selection.
-  const content = async () =>
-    (await widget.locator('.widget-stage').textContent()).replace(/„[^“]+“ verdoppeln/, '');
-  const [before, hash] = [await content(), await widget.page().evaluate(() => location.hash)];
-  await resetWidget(widget);
-  if (hash) await widget.page().evaluate((link) => location.assign(link), hash);
-  await expect.poll(content, hash).toBe(before);
 }

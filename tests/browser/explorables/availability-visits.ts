@@ -1,0 +1,76 @@
+import { expect, type Locator } from '@playwright/test';
+import { choose, embedded, inLesson, key, press, type Visit, write } from './visit.ts';
+
+/** Start and Cancel are the same button, so the focus stays on it. */
+async function cancelAfterFirstYears(widget: Locator): Promise<void> {
+  const progress = widget.getByRole('progressbar');
+  await expect
+    .poll(() => progress.evaluate(({ value }: HTMLProgressElement) => value), { timeout: 45_000 })
+    .toBeGreaterThan(0);
+  await expect(widget.getByRole('button', { name: 'Cancel' })).toBeFocused();
+  await widget.page().keyboard.press('Enter');
+  await expect(progress).toHaveCount(0);
+}
+
+export const AVAILABILITY_VISITS: Record<string, Visit> = {
+  'calculator-offers': {
+    lang: 'de',
+    states: [
+      { by: [write(/^Verfügbarkeit$/, '99,99')], says: /höchstens 2,62.Stunden.*0,53.h/s },
+      { by: [press(/^Ceph/)], says: /alle Nodes für 8.Stunden/ },
+      { by: [write(/MTTR/, 'acht')], says: /„acht“ ist keine Zahl/, isScanned: true },
+    ],
+  },
+  calculator: embedded([press('Double the MTBF')], 'MTBF 6'),
+  'nines-ruler': {
+    lang: 'de',
+    states: [
+      { by: [key('slider', /./, 'ArrowRight')], says: /99,902.%.*8,58.h/ },
+      { by: [key('radio', 'Monat'), press(/99,999/)], says: /im Monat 26,3.s Ausfall/ },
+    ],
+  },
+  'timeline-scale': {
+    lang: 'de',
+    states: [
+      { by: [press(/teilen/)], says: /2 Ausfälle: A.=.90,91.%, MTTF 50.h/ },
+      { by: Array(10).fill(press(/teilen/)), says: /Mehr als 12 Ausfälle/ },
+      { by: [press(/3 Jahren/)], says: /2,92.s im Jahr/ },
+    ],
+  },
+  'block-builder': {
+    lang: 'de',
+    states: [
+      { by: [press(/^Switch 99/), press('„Switch“ verdoppeln')], says: /zu 99,84.% verfügbar/ },
+      {
+        by: [press(/Dual Node/), press(/^parallel.*β/), press(/Ausfallen lassen/)],
+        says: /Anteil der Ausfälle, der alle/,
+        isScanned: true,
+      },
+    ],
+  },
+  wager: {
+    address: '/getting-started/arriving/',
+    states: [
+      { by: [press('Wette abgeben')], says: /fehlen noch 2 Schätzungen/ },
+      {
+        by: [write(/Ausfallzeit/, '3 min'), write(/Datenverlust/, '0'), press('Wette abgeben')],
+        says: /3.min.42.s.*Ihre Wette: 3.min/,
+        isScanned: true,
+      },
+    ],
+  },
+  'spof-stages': inLesson([press('Fail Switch'), key('checkbox', 'Second UPS')], 'SPoFs found: 1 of 2'),
+  'spof-dual-node': embedded([press('Fail PMX1')], 'restarts on PMX2'),
+  'choose-stages': inLesson(
+    [key('slider', 'Data loss (RPO)', 'Home')],
+    'meets the targets but needs 3 servers',
+  ),
+  'choose-storage': embedded([key('slider', 'Data loss (RPO)', 'Home')], 'needs 3 servers'),
+  arena: {
+    lang: 'de',
+    isTall: true,
+    states: [{ by: [choose('Szenario', 'F4')], says: /3.min.42.s/ }],
+  },
+  'arena-faults': embedded([press('Add a fault')], 'Fault 2'),
+  years: embedded([press('Simulate 1,000 years'), cancelAfterFirstYears], 'Cancelled.'),
+};

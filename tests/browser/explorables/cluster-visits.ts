@@ -1,0 +1,32 @@
+import { embedded, inLesson, key, press, showMore, type Visit } from './visit.ts';
+
+export const CLUSTER_VISITS: Record<string, Visit> = {
+  'votes-majority': inLesson(
+    [
+      press('Both sides'),
+      press('Cut link: PMX2 – PMX3'),
+      showMore,
+      key('checkbox', 'QDevice'),
+      key('checkbox', 'HA resources'),
+    ],
+    /have quorum\. .* are reset/,
+  ),
+  'votes-files': embedded([press('Edit file: PMX1')], 'Version 2 is on 3 of 3 nodes'),
+  'votes-override': embedded([press('pvecm expected 1: PMX1')], 'PMX1 has quorum'),
+  'votes-qdevice': embedded([press('Cut power: QDevice')], 'No partition has the 2 votes'),
+  migration: inLesson(
+    [key('slider', 'Network', 'Home'), key('checkbox', 'Throttle the VM'), key('slider', 'Progress', 'End')],
+    /QEMU takes away up to/,
+  ),
+  'failover-fencing': inLesson(
+    [press('1 minute'), press('Cut off PMX1'), key('slider', 'Lock timeout', 'Home')],
+    /For 30\ss, two copies write conflicting data/,
+  ),
+  'failover-mttr': embedded([key('checkbox', 'PMX1 is the master')], /Use 230\ss in the calculator/),
+  replication: inLesson(
+    [press('Crash PMX1 during a run'), key('slider', 'Failed runs', 'End'), key('slider', 'Crash at', 'End')],
+    /of writes are lost/,
+  ),
+  'ceph-write': inLesson(Array(4).fill(press('Next')), 'VM 100: saved'),
+  'ceph-failure': inLesson([showMore, press('Last copy fails')], '8 PGs down'),
+};
