@@ -30,7 +30,7 @@ const RELOADING = ['tests/unit/widgets/workbench/scene/on-demand.slow.test.ts'];
 /** This test needs a made-up release of Proxmox VE, which only the project `newer release` has. */
 const NEWER_RELEASE = 'tests/unit/released/newer-release.slow.test.ts';
 
-/** This file has a quarter of the sweeps' work. If it began late, it would end long after all others. */
+/** This file has over a third of the sweeps' work. If it began late, it would end long after all others. */
 const LONGEST = 'tests/unit/labs/how-to-matrix.slow.test.ts';
 
 class LongestFirst extends BaseSequencer {
@@ -80,7 +80,13 @@ export default defineConfig(({ mode }) => ({
     projects: projectsOf(mode).map((test) => ({ extends: true, test })),
     // A shared server would hand modules that one project has transformed to another that needs Node to load them.
     sharedViteServer: mode === 'main',
-    setupFiles: ['tests/seed.ts', 'tests/unit/support/settle-imports.ts'],
+    setupFiles: [
+      'tests/seed.ts',
+      'tests/unit/support/settle-imports.ts',
+      'tests/unit/support/share-results.ts',
+    ],
+    // Plain `vitest` watches the files, so its results would go stale.
+    globalSetup: ['main', 'slow'].includes(mode) ? 'tests/unit/support/results-folder.ts' : [],
     sequence: { sequencer: LongestFirst },
     testTimeout: 60_000,
     // One core is left out otherwise, and on a machine with two of them that is half of the time.
