@@ -5,6 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import type { QuorumRecording, QuorumStep } from '../../tools/conformance/recording.ts';
 import { compareQuorum, type ReplayedStep, replayQuorum } from '../../tools/conformance/replay-quorum.ts';
+import { quota } from '../unit/support/quota.ts';
 import { quorumRecordings } from './quorum-recordings.ts';
 
 /** Lines that may differ between two runs. A change in any other line must be detected. */
@@ -128,6 +129,9 @@ function isNoticed(change: Change, shown: readonly ReplayedStep[], passed: Reado
 
 describe('a changed value in a recording', () => {
   const recordings = quorumRecordings();
+  // Most recordings have the same lines with other numbers.
+  const isNeeded = quota(2);
+  const kindOf = ({ what }: Change): string => what.replace(/^.*? step /, '').replace(/\d+/g, '0');
 
   it.each(recordings.map((recording) => [recording.name, recording] as const))(
     'is noticed: %s',
@@ -137,7 +141,7 @@ describe('a changed value in a recording', () => {
       const changes = changesOf(recording, passed);
       expect(changes.length).toBeGreaterThan(0);
       const unnoticed = changes
-        .filter((change) => !isNoticed(change, shown, passed))
+        .filter((change) => isNeeded([kindOf(change)]) && !isNoticed(change, shown, passed))
         .map((change) => change.what);
       expect(unnoticed).toEqual([]);
     },

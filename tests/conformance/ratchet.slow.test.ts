@@ -48,6 +48,20 @@ describe('all recordings, replayed', () => {
     expect(new Set(differing)).toEqual(new Set(listed));
   });
 
+  it('match every observed state of a quorum, and more than 95 % of its command outputs', () => {
+    // According to its note, this recording shows a state that never settles.
+    const settled = families.quorum.filter(({ scenario }) => scenario !== 'l3-crossed-links');
+    const states = settled
+      .flatMap(({ steps }) => steps)
+      .filter(({ command }) => command.startsWith('observed'));
+    expect(states.filter(({ isEqual }) => !isEqual)).toEqual([]);
+    const outputs = families.quorum
+      .flatMap(({ steps }) => steps)
+      .filter(({ command }) => !/^(observed|log) /.test(command));
+    expect(outputs.length).toBeGreaterThan(3000);
+    expect(outputs.filter(({ isEqual }) => isEqual).length / outputs.length).toBeGreaterThan(0.95);
+  });
+
   it('give the figures that the page /simulation/ shows', () => {
     const published = readPageData();
     const current = pageData(families, knownDifferences(), published);

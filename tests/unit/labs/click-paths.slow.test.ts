@@ -38,20 +38,17 @@ const ERRORS = {
   'unlock-guest': [expect.stringContaining('VM is locked')],
 };
 
-describe('by its click paths', () => {
-  it.each(clusterLabs)('$id is solved', async (lab) => {
-    expect(await solveByClicking(lab)).toEqual(ERRORS[lab.id] ?? []);
-  });
+/** `click-help` clicks through every lab with the newest release, so those that allow older ones take turns with them. */
+function releaseFor({ start, needsNewest }: Exercise, at: number): string | undefined {
+  return !needsNewest && supportsEveryRelease(specOf(start.cluster)) ? ['8.4', '7.3'][at % 2] : undefined;
+}
 
-  const offered = clusterLabs.filter(
-    ({ start, needsNewest }) => !needsNewest && supportsEveryRelease(specOf(start.cluster)),
-  );
-  describe.each(['8.4', '7.3'])('with Proxmox VE %s', (release) => {
-    it.each(offered)('$id is solved', async (lab) => {
-      expect(await solveByClicking(lab, release)).toEqual(ERRORS[lab.id] ?? []);
-    });
-  });
-});
+it.each(clusterLabs.map((lab, at) => ({ id: lab.id, lab, release: releaseFor(lab, at) })))(
+  '$id is solved by its click paths (release: $release)',
+  async ({ id, lab, release }) => {
+    expect(await solveByClicking(lab, release)).toEqual(ERRORS[id] ?? []);
+  },
+);
 
 async function shellSteps({ start }: Exercise, steps: readonly Step[]) {
   const { world } = await loadSimulation({ cluster: start.cluster }, loadSetup);

@@ -5,6 +5,7 @@ import type { Step } from '../../../src/course/exercise/exercise.ts';
 import { isLrmActive } from '../../../src/course/exercise/facts/cluster.ts';
 import { type Command, commandsOf } from '../../../src/course/script/script.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
+import { expectGradedAsShown, recorder } from '../course/assignment/grading.ts';
 import { allLabs, clusterLabs as labs } from './all-labs.ts';
 import { type Learner, openLab } from './learner.ts';
 import { expectValidQuestion } from './valid-question.ts';
@@ -62,16 +63,21 @@ function isUpToDate({ guide, view, stage }: Learner): boolean {
 }
 
 describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
-  it('is finished from its hints, notices each goal at once, and reopens finished', async () => {
+  it('is finished from its hints, notices each goal at once, is graded as shown, and reopens finished', async () => {
     const learner: Learner = await openLab(lab, undefined, () => expect(isUpToDate(learner)).toBe(true));
+    const { answer, work } = recorder(learner);
+    const handedIn = [{ work: work(), shown: 0 }];
     for (const [index, step] of lab.steps.entries()) {
       expect(learner.warnings(), step.id).toEqual([]);
       followHint(learner, step, (await loadExercise(lab.id, 'de')).steps[index]);
       for (const question of learner.view().questions) expectValidQuestion(question, 'en');
       // The next step may ask its questions at once.
-      if (step.questions.length > 0) learner.answer();
+      if (step.questions.length > 0) answer();
+      learner.goOn();
       expect(learner.view().stepIndex, step.id).toBe(index + 1);
+      handedIn.push({ work: work(), shown: index + 1 });
     }
+    await expectGradedAsShown(lab, handedIn);
     const { guide } = await openLab(lab, learner.link());
     expect([guide.history, guide.taken]).toEqual([learner.guide.history, learner.guide.taken]);
   });

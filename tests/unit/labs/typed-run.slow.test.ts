@@ -11,6 +11,7 @@ import { definitionOf } from '../../../src/shell/on-demand.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { Simulation } from '../../../src/simulator/kernel/simulation.ts';
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
+import { quota } from '../support/quota.ts';
 import { allLabs } from './all-labs.ts';
 import { expectValidQuestion } from './valid-question.ts';
 
@@ -27,6 +28,9 @@ function describeGraph(world: unknown): string {
   });
 }
 
+/** Equal Worlds could still run differently because of state outside them, which one run on each cluster shows. */
+const needsSecondRun = quota(1);
+
 /** A page's prepared World must give the same run as the setup that it replaces. */
 async function playBothWays(
   start: Start,
@@ -37,11 +41,13 @@ async function playBothWays(
   const prepared = new Simulation(definitionOf(unpackWorld(packWorld(fromSetup.world))));
   expect(describeGraph(prepared.world)).toBe(describeGraph(fromSetup.world));
 
-  for (const run of [fromSetup, prepared]) {
+  const runs = needsSecondRun([JSON.stringify(start.cluster)]) ? [fromSetup, prepared] : [fromSetup];
+  for (const run of runs) {
     for (const [index, step] of steps.entries()) {
       expect(playStep(step, run)).toBeUndefined();
       if (run === fromSetup) afterStep?.(index, run.world);
     }
+    if (!runs.includes(prepared)) return;
     run.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX1' } });
     run.apply({ kind: 'advance', ms: 200_000 });
   }
@@ -76,7 +82,7 @@ describe.each(allLabs)('$id', async ({ id, start, steps }) => {
     expect(Object.values(world.shell.sessions).flatMap(({ history }) => history)).toEqual([]);
   });
 
-  test('grades right and wrong answers, and runs identically from its prepared World', () =>
+  test('grades right and wrong answers, and has an equal prepared World', () =>
     playBothWays(start, steps, expectValidQuestions));
 });
 

@@ -56,12 +56,13 @@ const COPIES: Record<string, Copy> = {
   Markdown: (text) => text.replace(/root@\w+/g, '[$&](mailto:$&)'),
 };
 
-describe.each(['lostLinks', 'osdDown'])('the cluster "%s"', (name) => {
-  const text = PASTES[name] ?? '';
-
+describe.each([
+  ['with its markers', PASTES.lostLinks],
+  ['without markers', PASTES.osdDown.replace(/^====.*\n/gm, '')],
+])('an output %s', (_name, text) => {
+  const facts = factsIn(text);
   it.each(Object.entries(COPIES))('reads the same after %s', (_, copy) => {
-    for (const clean of [text, text.replace(/^====.*\n/gm, '')])
-      expect(factsIn(copy(clean))).toEqual(factsIn(clean));
+    expect(factsIn(copy(text))).toEqual(facts);
   });
 });
 

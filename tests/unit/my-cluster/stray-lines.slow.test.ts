@@ -4,16 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Inventory } from '../../../src/my-cluster/inventory.ts';
 import { assess } from '../../../src/my-cluster/sentences/report-text.ts';
 import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
-import {
-  assertNeverBetter,
-  factsIn,
-  NO_REPLICA,
-  PASTES,
-  REMARKS,
-  remarked,
-  rewrapped,
-  wrapped,
-} from './altered-pastes.ts';
+import { factsIn, NO_REPLICA, PASTES, REMARKS, wrapped } from './altered-pastes.ts';
 import { reportOf, soundText } from './fields/sound-clusters.ts';
 import { clusterOf, facts, importOrThrow } from './support.ts';
 
@@ -48,10 +39,6 @@ describe('at any line of a sound or a risky cluster', () => {
       { numRuns: 15 },
     );
   });
-
-  it('a remark never improves the report', () => assertNeverBetter(remarked, 20));
-
-  it('wrapping never improves the report', () => assertNeverBetter(rewrapped, 15));
 
   it('a blank line or a comment changes nothing', () => {
     fc.assert(

@@ -1,22 +1,31 @@
 import { spawnSync } from 'node:child_process';
-import { describe, expect, it } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { outOfOrder } from '../../../tools/spelling/words.ts';
 
-/** Returns the words that cspell rejects when it checks `text` as the content of `file`. */
-function unknownWords(lang: 'de' | 'en', file: string, text: string): readonly string[] {
-  const config = `tools/spelling/${lang}.json`;
+/** Returns the words that cspell rejects in a page and in a quiz. One call checks both, because its start takes seconds. */
+function unknownWords(lang: 'de' | 'en', page: string, quiz: string) {
+  const cwd = mkdtempSync(join(tmpdir(), 'quorate-spelling-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  writeFileSync(join(cwd, 'page.mdx'), page);
+  writeFileSync(join(cwd, 'quiz.yaml'), quiz);
   const args = [
-    'cspell',
     'lint',
     '--config',
-    config,
-    '--no-progress',
-    '--no-summary',
-    '--words-only',
-    `stdin://${file}`,
+    resolve(`tools/spelling/${lang}.json`),
+    '--no-gitignore',
+    'page.mdx',
+    'quiz.yaml',
   ];
-  const { stdout } = spawnSync('npx', args, { input: text, encoding: 'utf8' });
-  return stdout.split('\n').filter((word) => word !== '');
+  const { stdout } = spawnSync(process.execPath, [resolve('node_modules/cspell/bin.mjs'), ...args], {
+    cwd,
+    encoding: 'utf8',
+  });
+  const wordsIn = (file: string) =>
+    [...stdout.matchAll(new RegExp(`${file}:.*? word \\((.+?)\\)`, 'g'))].map(([, word]) => word);
+  return { page: wordsIn('page.mdx'), quiz: wordsIn('quiz.yaml') };
 }
 
 const QUIZ = `- id: M9-Q9
@@ -46,8 +55,13 @@ Mit \`zfs xyzzy\` oder $\\mathrm{xyzzy}$, siehe [Beleg](/xyzzy/) und /etc/xyzzy.
 <Terminal scenario="xyzzy" question="Was giebt es?" />
 `;
 
+const WRONG_QUIZ = QUIZ.replace('Dienste', 'Dinste')
+  .replace('Reliabilität', 'Reliabiltät')
+  .replace('outages', 'outtages')
+  .replace('a share', 'a shaer');
+
 describe('the spelling check', () => {
-  it('catches German typos, in compounds, short words and attributes, and reads no code', () => {
+  it('catches German typos, in compounds, short words and attributes, and reads no code and no English half', () => {
     const typos = [
       'Verfügberkeit',
       'Ausfalzeit',
@@ -58,28 +72,16 @@ describe('the spelling check', () => {
       'verfügbarkeit',
     ];
     const text = `Die ${typos.join(', ')} und Ausfallzeit, Prüfsumme, Netzwerkkarte, Nichtverfügbarkeit, Quorum.\n`;
-    expect(unknownWords('de', 'content/docs/probe/probe.mdx', text + SENTENCES)).toEqual([
-      ...typos,
-      'flasch',
-      'giebt',
-    ]);
+    expect(unknownWords('de', text + SENTENCES, WRONG_QUIZ)).toEqual({
+      page: [...typos, 'flasch', 'giebt'],
+      quiz: ['Dinste', 'Reliabiltät'],
+    });
   });
 
-  it('catches English typos and American spelling', () => {
+  it('catches English typos and American spelling, and reads no German half', () => {
     const typos = ['availabilty', 'teh', 'seperate', 'reslivered', 'behavior'];
     const text = `The ${typos.join(' and ')}, but availability, resilvered, behaviour, quorate and failover.\n`;
-    expect(unknownWords('en', 'content/docs/en/probe/probe.mdx', text)).toEqual(typos);
-  });
-
-  it.each([
-    ['de', ['Dinste', 'Reliabiltät']],
-    ['en', ['outtages', 'shaer']],
-  ] as const)('reads the %s half of a file that holds both languages', (lang, typos) => {
-    const wrong = QUIZ.replace('Dienste', 'Dinste')
-      .replace('Reliabilität', 'Reliabiltät')
-      .replace('outages', 'outtages')
-      .replace('a share', 'a shaer');
-    expect(unknownWords(lang, 'content/quizzes/probe.yaml', wrong)).toEqual(typos);
+    expect(unknownWords('en', text, WRONG_QUIZ)).toEqual({ page: typos, quiz: ['outtages', 'shaer'] });
   });
 });
 

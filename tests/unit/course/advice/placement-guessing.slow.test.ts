@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { DONT_KNOW } from '../../../../src/course/advice/placement.ts';
 import { shownOrder, shuffledIndexes } from '../../../../src/course/quiz/shuffle.ts';
+import { LANGUAGES } from '../../../../src/i18n/language.ts';
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
 import { testSeeds } from '../../../seed.ts';
@@ -9,10 +10,15 @@ import { moduleOf, takePlacement } from './learners.ts';
 
 const choose = (option: number) => ({ kind: 'choice', chosen: [option] });
 
-describe.each(['de', 'en'] as const)('blind guessing (%s)', (lang) => {
-  const local = new Map(localBank(lang).flatMap(({ variants }) => variants.map((one) => [one.id, one])));
-  const byLength = ({ id }) => {
-    const { options = [] } = local.get(id);
+describe('blind guessing', () => {
+  const banks = Object.fromEntries(
+    LANGUAGES.map((lang) => [
+      lang,
+      new Map(localBank(lang).flatMap(({ variants }) => variants.map((one) => [one.id, one]))),
+    ]),
+  );
+  const byLength = (lang, { id }) => {
+    const { options = [] } = banks[lang].get(id);
     return options.map((_, at) => at).toSorted((a, b) => options[a].text.length - options[b].text.length);
   };
   const atRandom = ({ id }, seed) => shuffledIndexes(4, textSeed(`guess ${id} ${seed}`))[0];
@@ -24,8 +30,10 @@ describe.each(['de', 'en'] as const)('blind guessing (%s)', (lang) => {
   it.each([
     ['at random', atRandom],
     ['the first option', (question, seed) => (question.options ? shownOrder(question, seed)[0] : 0)],
-    ['the longest option', (question) => byLength(question).at(-1)],
-    ['the shortest option', (question) => byLength(question)[0]],
+    ...LANGUAGES.flatMap((lang) => [
+      [`the longest option (${lang})`, (question) => byLength(lang, question).at(-1)],
+      [`the shortest option (${lang})`, (question) => byLength(lang, question)[0]],
+    ]),
   ])('%s skips anything in at most 1 of 100 tests', (_, pick) => {
     expect(rateOf((question, seed) => choose(pick(question, seed)))).toBeLessThanOrEqual(0.01);
   });

@@ -1,9 +1,18 @@
-/** Checks for every built-in lab and drill that grading gives the verdict that the learner's page showed. */
-import { describe, expect, it } from 'vitest';
-import { clusterLabs } from '../../labs/all-labs.ts';
+/** Grading gives the page's verdict for every drill, and for clicked labs. `labs/from-hints` grades every typed lab. */
+import { expect, it } from 'vitest';
 import { openClickLab } from '../../labs/click-learner.ts';
 import { openLab } from '../../labs/learner.ts';
-import { grade, labTask, openDrill, play, recorder, statuses, tickets, truncateJournal } from './grading.ts';
+import {
+  expectGradedAsShown,
+  grade,
+  labTask,
+  openDrill,
+  play,
+  recorder,
+  statuses,
+  tickets,
+  truncateJournal,
+} from './grading.ts';
 
 const isFinished = ({ guide, view }) => view().stepIndex === guide.lab.steps.length;
 
@@ -21,24 +30,8 @@ async function expectAgreement(learner, takeStep: () => void) {
     handedIn.push({ work: work(), shown: learner.view().stepIndex });
   }
   expect(isFinished(learner)).toBe(true);
-  const chosen = [...new Set([0, handedIn.length >> 1, handedIn.length - 1])].map((index) => handedIn[index]);
-  const results = await grade(labTask(lab), ...chosen.map((one) => one.work));
-  const firstOpen = results.map(({ items }) => items.find(({ isMet }) => !isMet)?.id.split('/')[0]);
-  expect(firstOpen).toEqual(chosen.map(({ shown }) => lab.steps[shown]?.id));
-  expect(statuses(results)).toEqual(chosen.map(({ shown }) => (lab.steps[shown] ? 'not-passed' : 'passed')));
-  expect(results.flatMap(({ note }) => note ?? [])).toEqual([]);
+  await expectGradedAsShown(lab, handedIn);
 }
-
-describe.each(clusterLabs)('$id', (lab) => {
-  it('agrees with the page for typed work', async () => {
-    const learner = await openLab(lab);
-    await expectAgreement(learner, learner.solve);
-    const { journal } = recorder(learner).work();
-    expect(statuses(await grade(labTask(lab), { journal: truncateJournal(journal, 0) }))).toEqual([
-      'not-passed',
-    ]);
-  });
-});
 
 it('credits a copy that was handed in at once, when zfs send took no time', async () => {
   const learner = await openLab('LAB-11');
@@ -57,16 +50,13 @@ it('credits a copy that was handed in at once, when zfs send took no time', asyn
   expect(items.find(({ id }) => id === 'rescue/saved')?.isMet).toBe(true);
 });
 
-it.each(['first-hour', 'LAB-01', 'LAB-09', 'LAB-11'])(
-  '%s agrees with the page for clicked work',
-  async (id) => {
-    const learner = await openClickLab(id);
-    await expectAgreement(learner, learner.follow);
-  },
-);
-
-it.each(['first-hour', 'LAB-01'])('%s agrees with the page after "Do it for me"', async (id) => {
+it.each(['first-hour', 'LAB-09'])('%s agrees with the page for clicked work', async (id) => {
   const learner = await openClickLab(id);
+  await expectAgreement(learner, learner.follow);
+});
+
+it('agrees with the page after "Do it for me"', async () => {
+  const learner = await openClickLab('LAB-01');
   await expectAgreement(learner, () => learner.doIt());
 });
 

@@ -2,7 +2,7 @@
  * Test helpers that grade hand-ins as the results page does, by loading the material and running the worker's grading
  * function.
  */
-import { vi } from 'vitest';
+import { expect, vi } from 'vitest';
 import type { Journal, TaskWork } from '../../../../src/course/assignment/hand-in.ts';
 import { journalOf } from '../../../../src/course/assignment/journal.ts';
 import type { TaskResult } from '../../../../src/course/assignment/result.ts';
@@ -88,6 +88,19 @@ export async function play(start: Start, ...scripts: readonly (string | readonly
 /** Truncates a journal after its first `count` entries. */
 export function truncateJournal({ entries }: Journal, count: number): Journal {
   return { entries: entries.slice(0, count), endMs: entries[count - 1]?.atMs ?? 0 };
+}
+
+/** Compares the graded steps of each hand-in with the number of steps that the page had `shown` as finished. */
+export async function expectGradedAsShown(
+  lab: Exercise,
+  handedIn: readonly { work: TaskWork; shown: number }[],
+) {
+  const chosen = [...new Set([0, handedIn.length >> 1, handedIn.length - 1])].map((index) => handedIn[index]);
+  const results = await grade(labTask(lab), ...chosen.map((one) => one.work));
+  const firstOpen = results.map(({ items }) => items.find(({ isMet }) => !isMet)?.id.split('/')[0]);
+  expect(firstOpen).toEqual(chosen.map(({ shown }) => lab.steps[shown]?.id));
+  expect(statuses(results)).toEqual(chosen.map(({ shown }) => (lab.steps[shown] ? 'not-passed' : 'passed')));
+  expect(results.flatMap(({ note }) => note ?? [])).toEqual([]);
 }
 
 /** Records the answers that a learner gives on the lab's page. `work` returns them with the journal. */

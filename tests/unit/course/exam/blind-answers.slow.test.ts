@@ -5,7 +5,7 @@ import { shownOrder, shuffledIndexes } from '../../../../src/course/quiz/shuffle
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
 import { EXAM_SEEDS, takeExam } from './drawn-exams.ts';
 
-describe.each(['de', 'en'] as const)('a blind strategy in %s', (lang) => {
+describe('a blind strategy', () => {
   const byLength = (sign: number) => (question) => [
     question.options.indexOf(question.options.toSorted((a, b) => sign * (b.text.length - a.text.length))[0]),
   ];
@@ -13,12 +13,18 @@ describe.each(['de', 'en'] as const)('a blind strategy in %s', (lang) => {
     shuffledIndexes(count, textSeed(`guess ${id} ${seed}`));
 
   it.each([
-    ['longest', byLength(1)],
-    ['shortest', byLength(-1)],
-    ['first', (question, seed) => shownOrder(question, seed).slice(0, 1)],
-    ['tick all', (question, seed) => shownOrder(question, seed).slice(question.type === 'multiple' ? 0 : -1)],
-    ['random', (question, seed) => random(question.options.length, question, seed).slice(0, 1)],
-  ])('passes none of 1,000 exams: %s', (_, choose) => {
+    ['longest', 'de', byLength(1)],
+    ['longest', 'en', byLength(1)],
+    ['shortest', 'de', byLength(-1)],
+    ['shortest', 'en', byLength(-1)],
+    ['first', 'en', (question, seed) => shownOrder(question, seed).slice(0, 1)],
+    [
+      'tick all',
+      'en',
+      (question, seed) => shownOrder(question, seed).slice(question.type === 'multiple' ? 0 : -1),
+    ],
+    ['random', 'en', (question, seed) => random(question.options.length, question, seed).slice(0, 1)],
+  ])('passes none of 1,000 exams: %s (%s)', (_, lang, choose) => {
     const answerTo = (question, seed: number) => {
       if (question.type === 'numeric')
         return { kind: 'number', typed: String(random(10, question, seed)[0]) };

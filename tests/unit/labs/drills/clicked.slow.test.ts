@@ -17,10 +17,15 @@ function verdictOf(incident: Incident, { simulation }) {
   return { isRestored, remains: remains.map(({ text }) => text), harms: harms.map(({ id }) => id) };
 }
 
-async function playBothWays(incident: Incident, script, goals) {
+async function typedVerdict(incident: Incident, script) {
+  const typist = await openClicker(incident.start);
+  expect(runAtOnce(script, typist.stage, { timeoutMs: incident.step.timeoutMs })).toBeUndefined();
+  return verdictOf(incident, typist);
+}
+
+async function clickedVerdict(incident: Incident, script, goals) {
   const options = { timeoutMs: incident.step.timeoutMs, goals };
-  const [typist, clicker] = [await openClicker(incident.start), await openClicker(incident.start)];
-  expect(runAtOnce(script, typist.stage, options)).toBeUndefined();
+  const clicker = await openClicker(incident.start);
   const moves = clickPath(script, clicker.stage.world);
   const cut = moves.at(-1)?.click?.action === 'guest.start' ? moves.length - 1 : moves.length;
   clicker.play(moves.slice(0, cut), { ...options, goals: [] });
@@ -28,7 +33,7 @@ async function playBothWays(incident: Incident, script, goals) {
   const start = moves[cut]?.click;
   const isBack = start && clicker.context(start, start.host).selected?.status === 'running';
   clicker.play(isBack ? [] : moves.slice(cut), options);
-  return { typed: verdictOf(incident, typist), clicked: verdictOf(incident, clicker) };
+  return verdictOf(incident, clicker);
 }
 
 /** The drills whose ticket does not announce a command. */
@@ -50,7 +55,7 @@ describe.each(TICKETS.flatMap(({ drills }) => drills))('%s', (id) => {
   const incident = incidentFor(id);
 
   it('is solved without harm', async () => {
-    const { clicked } = await playBothWays(incident, incident.step.solution, incident.step.goals);
+    const clicked = await clickedVerdict(incident, incident.step.solution, incident.step.goals);
     expect(clicked).toEqual({ isRestored: true, remains: [], harms: [] });
   });
 
@@ -65,8 +70,8 @@ describe.each(TICKETS.flatMap(({ drills }) => drills))('%s', (id) => {
   });
 
   it('reports the harm of its trap', async () => {
-    const { typed, clicked } = await playBothWays(incident, incident.trap.script, []);
+    const clicked = await clickedVerdict(incident, incident.trap.script, []);
     expect(clicked.harms).toContain(incident.trap.harm);
-    expect(clicked).toEqual(typed);
+    expect(clicked).toEqual(await typedVerdict(incident, incident.trap.script));
   });
 });

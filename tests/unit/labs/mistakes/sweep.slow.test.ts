@@ -9,6 +9,7 @@ import { stepPath } from '../../../../src/course/exercise/step-path.ts';
 import { loadSimulation } from '../../../../src/course/start/simulation.ts';
 import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
 import { loadExercise, loadSetup } from '../../../../src/site/exercises/index.ts';
+import { endStateOf } from '../../../../tools/exercise/end-state.ts';
 import { clusterLabs } from '../all-labs.ts';
 import { type Slip, slipsOf } from './generate.ts';
 import { passesStep, stageWithWorldCopy, typedMoves } from './play.ts';
@@ -33,24 +34,58 @@ function firstBlocked(steps: readonly Step[], stage: ClickTarget, slip: Slip): S
   });
 }
 
+/** What later steps can depend on: the cluster's state with its pools and the learner's files, and what has happened. */
+function stateOf(world: World): string {
+  const pools = Object.values(world.zfs)
+    .flatMap((host) => Object.values(host.pools))
+    .map(({ topLevels, spares, caches, properties, content }) => [
+      JSON.stringify(
+        [topLevels, spares, caches],
+        ['vdev', 'leaf', 'children', 'type', 'allocationClass', 'ashift', 'parity', 'path', 'state'],
+      ),
+      properties,
+      Object.values(content.datasets).map((one) => [
+        one.properties,
+        Object.keys(one.head.objects),
+        one.snapshots.map(({ name }) => name).filter((name) => !name.startsWith('__replicate')),
+      ]),
+    ]);
+  const files = Object.values(world.os).map((os) =>
+    Object.entries(os.files).flatMap(([path, { content }]) =>
+      /^\/(root|tmp)\//.test(path) ? [path, content] : [],
+    ),
+  );
+  const happened = new Set(
+    world.events.map(({ type, host }) => (type.startsWith('shell.') ? '' : `${type} ${host}`)),
+  );
+  return JSON.stringify([endStateOf(world), pools, files, [...happened].sort()]);
+}
+
+/** How much longer than the solution takes a learner waits for the goals before trying again. */
+const PATIENCE_MS = 60_000;
+
 async function findTraps({ start, steps }: Exercise): Promise<string[]> {
   const right = stageWithWorldCopy((await loadSimulation(start, loadSetup)).world);
   const traps: string[] = [];
   for (const [index, step] of steps.slice(0, -1).entries()) {
     playSetup(step, right);
-    for (const slip of slipsOf(step, right.world)) {
-      const stage = stageWithWorldCopy(right.world);
+    const before = stageWithWorldCopy(right.world).world;
+    expect(passesStep(step, typedMoves(step.solution), right), step.id).toBe(true);
+    const solvedMs = right.world.kernel.nowMs - before.kernel.nowMs;
+    const hurried = { ...step, timeoutMs: Math.min(step.timeoutMs, solvedMs + PATIENCE_MS) };
+    const harmless = new Set<string>();
+    for (const slip of slipsOf(step, before)) {
+      const stage = stageWithWorldCopy(before);
+      const hasPassed = passesStep(hurried, slip.moves, stage);
+      // Most slips are refused or change nothing that lasts, so they leave one of a few states.
+      const state = `${hasPassed} ${slip.kind === 'field'} ${stateOf(stage.world)}`;
+      if (harmless.has(state)) continue;
       // A learner whose slip does not pass often tries again without a reset.
-      const isPassed =
-        (passesStep(step, slip.moves, stage) || solves(step, stage, slip)) && canAnswer(step, stage.world);
+      const isPassed = (hasPassed || solves(hurried, stage, slip)) && canAnswer(step, stage.world);
       const blocked = isPassed && firstBlocked(steps.slice(index + 1), stage, slip);
       if (blocked) traps.push(`${step.id}: ${slip.name} blocks ${blocked.id}`);
+      else harmless.add(state);
     }
-    expect(
-      passesStep(step, stepPath(step, right.world), stageWithWorldCopy(right.world)),
-      `${step.id}, clicked`,
-    ).toBe(true);
-    expect(passesStep(step, typedMoves(step.solution), right), step.id).toBe(true);
   }
   return traps;
 }

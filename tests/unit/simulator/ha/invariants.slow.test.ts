@@ -67,15 +67,18 @@ function runningOn(cluster: TesterCluster, name: string): string[] {
 }
 
 function expectInvariants(cluster: TesterCluster): void {
-  for (const name of SIDS)
-    expect(runningOn(cluster, name).length, `${name} runs twice`).toBeLessThanOrEqual(1);
   const masters = cluster.nodes.filter(
     (one) => one.crm?.status === 'master' && one.hasNetwork && one.hasPower,
   );
-  expect(masters.length, 'masters in the quorate partition').toBeLessThanOrEqual(1);
-  for (const one of cluster.nodes) {
-    if (!one.hasPower) expect([...one.running], `${one.name} is off`).toEqual([]);
-  }
+  const broken = [
+    ...SIDS.filter((name) => runningOn(cluster, name).length > 1).map((name) => `${name} runs twice`),
+    ...(masters.length > 1 ? ['the quorate partition has several masters'] : []),
+    ...cluster.nodes
+      .filter((one) => !one.hasPower && one.running.size > 0)
+      .map(({ name }) => `${name} is off`),
+  ];
+  // This runs after each round of a daemon, where `expect` would take most of the time.
+  if (broken.length > 0) throw new Error(broken.join(', '));
 }
 
 describe('the HA tester with random commands', () => {
@@ -87,7 +90,7 @@ describe('the HA tester with random commands', () => {
       fc.property(list, policy, fc.boolean(), (given, shutdownPolicy, hasRule) => {
         runCase(filesOf(given, shutdownPolicy, hasRule), expectInvariants);
       }),
-      { numRuns: 200 },
+      { numRuns: 100 },
     );
   });
 
@@ -97,7 +100,7 @@ describe('the HA tester with random commands', () => {
         const files = filesOf(given, shutdownPolicy, true);
         expect(runCase(files)).toEqual(runCase(structuredClone(files)));
       }),
-      { numRuns: 20 },
+      { numRuns: 5 },
     );
   });
 

@@ -1,11 +1,12 @@
 /**
- * Checks every partition of a cluster of up to seven nodes against an independent implementation of the quorum rules.
+ * Checks the partitions of clusters of up to seven nodes against an independent implementation of the quorum rules.
  */
 import { describe, expect, test } from 'vitest';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { createWorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import { quota } from '../../support/quota.ts';
 import { type ClusterOptions, clusterSpec, inject, memberIds, nodeName, viewOf, wait } from './cluster.ts';
 
 /** Returns every partition of {1..n}: each node joins an earlier group or starts a new one. */
@@ -18,6 +19,15 @@ function partitionsOf(n: number): number[][][] {
     ]);
   }
   return all;
+}
+
+/** From six nodes on, two partitions stand for all with the same sizes of groups and of the lowest node's group. */
+function distinctPartitionsOf(n: number): number[][][] {
+  const isNeeded = quota(2);
+  const sizes = (groups: number[][]) => groups.map(({ length }) => length);
+  return partitionsOf(n).filter(
+    (groups) => n < 6 || isNeeded([`${sizes(groups)[0]} ${sizes(groups).sort()}`]),
+  );
 }
 
 function isQuorateAlone(group: readonly number[], n: number): boolean {
@@ -72,7 +82,7 @@ const SETTLED_MS = 45_000;
 function checkAll(n: number, device?: ClusterOptions['device']): number {
   const whole = createWorld(clusterSpec(n, { device }), n);
   let checked = 0;
-  for (const groups of partitionsOf(n)) {
+  for (const groups of distinctPartitionsOf(n)) {
     const actor = createWorldDriver(cloneWorld(whole, ['events']));
     // Every group can reach qnetd.
     const sides = groups.map((group) => [...group.map(nodeName), 'w']);
@@ -96,22 +106,22 @@ function checkAll(n: number, device?: ClusterOptions['device']): number {
   return checked;
 }
 
-describe('every partition', () => {
+describe('every kind of partition', () => {
   for (const n of [1, 2, 3, 4, 5, 6, 7]) {
     test(`of ${n} nodes`, () => {
-      expect(checkAll(n)).toBe(partitionsOf(n).length * n);
+      expect(checkAll(n)).toBe(distinctPartitionsOf(n).length * n);
     });
   }
 
   for (const n of [2, 4, 6]) {
     test(`of ${n} nodes with a QDevice (ffsplit)`, () => {
-      expect(checkAll(n, 'ffsplit')).toBe(partitionsOf(n).length * n);
+      expect(checkAll(n, 'ffsplit')).toBe(distinctPartitionsOf(n).length * n);
     });
   }
 
   for (const n of [3, 5, 7]) {
     test(`of ${n} nodes with a QDevice (lms)`, () => {
-      expect(checkAll(n, 'lms')).toBe(partitionsOf(n).length * n);
+      expect(checkAll(n, 'lms')).toBe(distinctPartitionsOf(n).length * n);
     });
   }
 

@@ -38,6 +38,18 @@ describe.each(FIGURES)('%s', (_, figure) => {
   const reached = isLive ? reachableMoments(figure) : [];
   const moments = [...figure.stills, ...(figure.states ?? []), ...reached];
   const cases = LANGUAGES.flatMap((lang) => Object.keys(WIDTHS).map((layout) => [lang, layout]));
+  const handlesByCase = new Map();
+
+  /** The handles of each moment that is reached. */
+  function handlesIn(lang, layout) {
+    const key = `${lang} ${layout}`;
+    if (!handlesByCase.has(key))
+      handlesByCase.set(
+        key,
+        reached.map((moment) => frameOf(figure, moment, lang, layout).handles ?? []),
+      );
+    return handlesByCase.get(key);
+  }
 
   it.each(cases)('draws every frame and says what it shows (%s, %s)', (lang, layout) => {
     for (const moment of moments) {
@@ -51,8 +63,7 @@ describe.each(FIGURES)('%s', (_, figure) => {
   it.each(cases)(
     'has handles that lie in the picture, apart, and are named by their label (%s, %s)',
     (lang, layout) => {
-      const problems = reached.flatMap((moment) => {
-        const { handles = [] } = frameOf(figure, moment, lang, layout);
+      const problems = handlesIn(lang, layout).flatMap((handles) => {
         const isInside = ({ x, y }) => Math.min(x, y, WIDTHS[layout] - x, figure.heights[layout] - y) >= 16;
         const isApart = (one) =>
           handles.every(
@@ -83,11 +94,10 @@ describe.each(FIGURES)('%s', (_, figure) => {
 
   it.runIf(isLive).each(LANGUAGES)('has no prompt that is longer than its first (%s)', (lang) => {
     const { ask } = figure.texts(lang);
-    const prompts = [...reached, ...figure.stills].flatMap((moment) =>
-      [true, false].map(
-        (isPlaying) => promptOf(lang, ask, { moment, frame: frameOf(figure, moment, lang), isPlaying }).text,
-      ),
-    );
+    const prompts = [...reached, ...figure.stills].flatMap((moment) => {
+      const frame = frameOf(figure, moment, lang);
+      return [true, false].map((isPlaying) => promptOf(lang, ask, { moment, frame, isPlaying }).text);
+    });
     expect([...new Set(prompts)].filter(({ length }) => length > ask.length)).toEqual([]);
   });
 
@@ -101,7 +111,7 @@ describe.each(FIGURES)('%s', (_, figure) => {
   });
 
   it.runIf(isLive).each(cases)('has a word on every handle (%s, %s)', (lang, layout) => {
-    const handles = reached.flatMap((moment) => frameOf(figure, moment, lang, layout).handles ?? []);
+    const handles = handlesIn(lang, layout).flat();
     // A row of bits shares one word in the picture.
     const bare = handles.filter(({ label, icon }) => !label && typeof icon !== 'string');
     expect([...new Set(bare.map(({ name }) => name))]).toEqual([]);
@@ -125,7 +135,7 @@ describe.each(FIGURES)('%s', (_, figure) => {
       });
     }
     const actionsIn = (layout) =>
-      reached.map((moment) => frameOf(figure, moment, 'en', layout).handles?.map(({ action }) => action));
+      handlesIn('en', layout).map((handles) => handles.map(({ action }) => action));
     expect(actionsIn('narrow')).toEqual(actionsIn('wide'));
   });
 });

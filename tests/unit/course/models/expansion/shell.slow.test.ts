@@ -28,6 +28,7 @@ import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/t
 import { poolSetupCommands } from '../../../../../src/widgets/workbench/terminal/pool-commands.ts';
 import { testSeed } from '../../../../seed.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
+import { quota } from '../../../support/quota.ts';
 import { possibleMoves } from './moves.ts';
 import { GAME_VERSIONS, games, gestures, playGestures } from './random-play.ts';
 import { SOLUTIONS } from './solutions.ts';
@@ -75,8 +76,18 @@ function expectSamePool(shell: Console, { vdevs }: Pool): void {
   expect(usableBytes(vdevs)).toBeLessThanOrEqual(rewrittenBytes(vdevs));
 }
 
-/** Pulls disks one by one, and compares the pool's state and the spares that step in. Returns what it saw. */
-function expectSameFailure(shell: Console, pool: Pool, failed: readonly string[]): string[] {
+/** What the widget says happens when these disks fail. */
+function outcomesOf(pool: Pool, failed: readonly string[]): string[] {
+  const lost = fatalLoss(pool.vdevs, failed);
+  if (lost) return [`${purposeOf(lost)} loses the pool`];
+  return [
+    ...failed.map((name) => `${purposeOf(vdevOfDisk(pool, name))} fails`),
+    ...takeoversOf(pool, failed).map(() => 'spare steps in'),
+  ];
+}
+
+/** Pulls disks one by one, and compares the pool's state and the spares that step in. */
+function expectSameFailure(shell: Console, pool: Pool, failed: readonly string[]): void {
   for (const disk of failed) {
     shell.fault({ kind: 'pull-disk', host: HOST, disk });
     shell.advance(10);
@@ -87,44 +98,53 @@ function expectSameFailure(shell: Console, pool: Pool, failed: readonly string[]
   const state = lost ? 'SUSPENDED' : hit.every(isAuxiliary) ? 'ONLINE' : 'DEGRADED';
   const { text } = shell.run(HOST, 'zpool status tank');
   expect(text).toContain(`state: ${state}`);
-  if (lost) return [`${purposeOf(lost)} loses the pool`];
+  if (lost) return;
   const spares = takeoversOf(pool, failed).map(({ spare }) => spare);
   expect([...text.matchAll(/(\w+) +INUSE/g)].map(([, name]) => name).sort(), text).toEqual(spares.sort());
-  return [...hit.map((vdev) => `${purposeOf(vdev)} fails`), ...spares.map(() => 'spare steps in')];
 }
 
 it('agrees with zpool on layouts, refusals, capacities and failures', () => {
   const seen = new Set<string>();
   const roles = new Set<string>();
+  const isNeeded = quota(2);
   fc.assert(
     fc.property(
       games,
       gestures,
       fc.array(fc.nat(), { minLength: 1, maxLength: 3 }),
       (game, played, victims) => {
-        const shell = shellWith(game);
+        const attempts = [...playGestures(game, played)];
         let { pool } = replayGame(game);
-        for (const attempt of playGestures(game, played)) {
-          const { move, result } = attempt;
-          const commands = planScript({ pool: POOL, version: game.version }, stepsOf(attempt));
+        const traits = attempts.map(({ move, result }) => {
           const vdev = move.verb === 'add' ? move : vdevNamed(pool, move.target);
-          seen.add(result.ok ? result.effect : result.rule);
+          const outcome = result.ok ? result.effect : result.rule;
+          seen.add(outcome);
           roles.add(`${purposeOf(vdev)} ${move.verb} ${result.ok ? 'runs' : 'refused'}`);
+          if (result.ok) pool = result.pool;
+          return `${game.version} ${purposeOf(vdev)} ${move.verb} ${outcome}`;
+        });
+        const members = pool.vdevs.flatMap(({ disks }) => disks);
+        const failed = [...new Set(victims.map((at) => members[at % members.length].name))];
+        const outcomes = outcomesOf(pool, failed);
+        for (const outcome of outcomes) roles.add(outcome);
+        if (!isNeeded([...traits, ...outcomes])) return;
+
+        const shell = shellWith(game);
+        for (const attempt of attempts) {
+          const { result } = attempt;
+          const commands = planScript({ pool: POOL, version: game.version }, stepsOf(attempt));
           expect(shell.run(HOST, commands).text.trim(), commands.join('; ')).toBe(
             result.ok ? '' : result.message,
           );
           if (!result.ok) continue;
           shell.run(HOST, 'zpool wait tank');
           shell.advance(10_000);
-          pool = result.pool;
-          expectSamePool(shell, pool);
+          expectSamePool(shell, result.pool);
         }
-        const members = pool.vdevs.flatMap(({ disks }) => disks);
-        const failed = [...new Set(victims.map((at) => members[at % members.length].name))];
-        for (const outcome of expectSameFailure(shell, pool, failed)) roles.add(outcome);
+        expectSameFailure(shell, pool, failed);
       },
     ),
-    { seed: testSeed(63), numRuns: 400 },
+    { seed: testSeed(63), numRuns: 400, endOnFailure: true },
   );
   const effects =
     'add add-single add-support attach expand replace replace-larger use-spare grow detach remove remove-special release';

@@ -1,4 +1,4 @@
-/** Types every way and wish that the pool tool lists into the simulated shell, for random pools on both versions. */
+/** Types each kind of way and wish that the pool tool lists into the simulated shell, for random pools on both versions. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { usableBytes } from '../../../../../src/course/models/expansion/capacity.ts';
@@ -17,6 +17,7 @@ import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandb
 import { listedBytes } from '../../../../../src/simulator/zfs/planner/space.ts';
 import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';
 import { Console } from '../../../shell/programs/system/console.ts';
+import { quota } from '../../../support/quota.ts';
 
 const HOST = 'PMX1';
 type Shape = Omit<VdevRow, 'sizes'>;
@@ -128,6 +129,7 @@ function expectWay(game: Game, way): void {
 }
 
 it('gives the stated space, fault tolerance and way back for every way, also after an earlier one', () => {
+  const isNeeded = quota(3);
   const seen = new Set<string>();
   fc.assert(
     fc.property(games, fc.option(fc.nat(), { freq: 2 }), (start, earlier) => {
@@ -136,11 +138,20 @@ it('gives the stated space, fault tolerance and way back for every way, also aft
       const ways = waysOf(game);
       expect(ways.map(({ kind }) => kind)).toContain('larger');
       for (const way of ways) {
+        const { kind, vdev } = way;
+        const traits = [
+          game.version,
+          vdev.layout.type,
+          `parity ${vdev.layout.parity}`,
+          vdev.purpose,
+          earlier === null,
+        ].map((trait) => `${kind} ${trait}`);
+        if (!isNeeded(traits)) continue;
         expectWay(game, way);
-        seen.add(`${way.kind} ${game.version}`).add(`${way.kind} ${way.vdev.layout.type}`);
+        for (const trait of traits) seen.add(trait);
       }
     }),
-    { numRuns: 60 },
+    { numRuns: 60, endOnFailure: true },
   );
   const wanted = [
     // Only a pasted pool has space to claim, which `pool-facts.test.ts` plays.
@@ -155,6 +166,7 @@ it('gives the stated space, fault tolerance and way back for every way, also aft
 }, 240_000);
 
 it('quotes the simulator for every wish', () => {
+  const isNeeded = quota(5);
   const seen = new Set<string>();
   fc.assert(
     fc.property(games, (game) => {
@@ -167,6 +179,7 @@ it('quotes the simulator for every wish', () => {
           expect(plan.answer.obstacles[0].rule).toMatch(/parity|vdev-stays/);
           continue;
         }
+        if (!isNeeded([`${kind} ${game.version} ${attempt.result.rule}`])) continue;
         const shell = shellWith(game, next);
         const command = formatMove(attempt.move);
         if (kind === 'single')
@@ -174,7 +187,7 @@ it('quotes the simulator for every wish', () => {
         expect(shell.run(HOST, command).text.trim(), command).toBe(attempt.result.message ?? '');
       }
     }),
-    { numRuns: 60 },
+    { numRuns: 60, endOnFailure: true },
   );
   expect([...seen].sort()).toEqual([
     'copy runs',

@@ -1,10 +1,11 @@
 /** Compares the game's verdicts with the simulator's own client, on a cluster that gets its faults from this file. */
 import { describe, expect, it } from 'vitest';
 import { startEngine } from '../../../../../src/course/models/shop-game/cluster.ts';
-import { partsIn, SAFEGUARDS } from '../../../../../src/course/models/shop-game/game.ts';
+import { partsIn } from '../../../../../src/course/models/shop-game/game.ts';
 import { playGame } from '../../../../../src/course/models/shop-game/play.ts';
 import { openNodeOf, ROUND_S } from '../../../../../src/course/models/shop-game/rounds.ts';
 import { clientView, missingRecords } from '../../../../../src/simulator/experiments/client-view.ts';
+import { mirrorsAnother, SETS } from './equivalents.ts';
 
 const unplug = (host, nic) => ({ kind: 'unplug', host, nic });
 const pull = (host, disk) => ({ kind: 'pull-disk', host, disk });
@@ -63,19 +64,20 @@ function expectAgreement(game) {
 }
 
 // The simulator's client follows only one of two shops, so the majority rule stays on.
-const SWITCHED = SAFEGUARDS.filter((one) => one !== 'majority');
-const SETS = Array.from({ length: 2 ** SWITCHED.length }, (_, bits) =>
-  SWITCHED.filter((_one, at) => bits & (1 << at)),
-);
+const WITH_MAJORITY = SETS.filter((without) => !without.includes('majority'));
 const ALL_PARTS = partsIn({ without: [] });
 
 describe('the game agrees with the simulator', () => {
-  it.each(SETS.map((without) => [without]))('on each single fault without %j', (without) => {
+  it.each(WITH_MAJORITY.map((without) => [without]))('on each single fault without %j', (without) => {
     for (const part of partsIn({ without })) expectAgreement({ without, moves: [part] });
   });
 
-  it.each(ALL_PARTS)('on each second fault after %s, with all safeguards', (first) => {
-    for (const second of ALL_PARTS)
-      if (second !== first) expectAgreement({ without: [], moves: [first, second] });
-  });
+  it.each(ALL_PARTS.filter((first) => !mirrorsAnother(first, '')))(
+    'on each second fault after %s, with all safeguards',
+    (first) => {
+      for (const second of ALL_PARTS)
+        if (second !== first && !mirrorsAnother(first, second))
+          expectAgreement({ without: [], moves: [first, second] });
+    },
+  );
 });

@@ -1,24 +1,18 @@
 /**
- * Plays each pair of faults and both orders of their repair, with each set of safeguards, and compares the game's losses
+ * Plays each pair of faults and both orders of their repair, with several sets of safeguards, and compares the game's losses
  * with a ledger of the disks. The game reads ZFS labels and job states; the ledger reads only moves and events.
- * `ALL_GAMES=1` also plays the games that mirror others or repeat their states.
+ * `ALL_GAMES=1` plays every set, and the games that mirror others or repeat their states.
  */
 import { expect, it } from 'vitest';
 import { newestDataMs } from '../../../../../src/course/models/faults/copies.ts';
-import {
-  brokenParts,
-  NODES,
-  partOf,
-  partsIn,
-  SAFEGUARDS,
-} from '../../../../../src/course/models/shop-game/game.ts';
+import { brokenParts, NODES, partOf, partsIn } from '../../../../../src/course/models/shop-game/game.ts';
 import { afterMove, newSession } from '../../../../../src/course/models/shop-game/play.ts';
 import { createShellEngine } from '../../../../../src/course/worlds/start.ts';
 import { masterOf } from '../../../../../src/simulator/experiments/failover.ts';
 import { cloneWorld } from '../../../../../src/simulator/kernel/simulation.ts';
 import { obstacleOf } from '../../../../../src/simulator/story/outages.ts';
+import { mirrorsAnother, PLAYS_ALL, SETS, TWINS } from './equivalents.ts';
 
-const PLAYS_ALL = process.env.ALL_GAMES === '1';
 /** The failover in the tour's figure, whose failed node is not the HA master. */
 const QUICK_FAILOVER_S = 175;
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
@@ -103,13 +97,10 @@ function step(before, move) {
   return { session, ledger };
 }
 
-/** Two disks of a mirror, two links and two cables of a bond are alike, so the second breaks only after the first. */
-const TWINS = { disk1b: 'disk1a', disk2b: 'disk2a', lan1b: 'lan1a', lan2b: 'lan2a', link1: 'link0' };
-
 function isNeeded(without, first, second) {
   // With a bond, the simulator gets the same inputs as without one unless a LAN cable is cut.
   if (PLAYS_ALL) return without.includes('bond') || `${first}${second}`.includes('lan');
-  if (first in TWINS || (second in TWINS && TWINS[second] !== first)) return false;
+  if (mirrorsAnother(first, second)) return false;
   // The simulator has no bond and never learns of one cut cable, so all other games are also played without the bond.
   return without.includes('bond') || (second.startsWith('lan') && second in TWINS);
 }
@@ -133,10 +124,6 @@ function repairInEachOrder(played, seen: Set<string>) {
   seen.add(state);
   for (const part of brokenParts(played.session.game)) repairInEachOrder(step(played, part), seen);
 }
-
-const SETS = upTo(2 ** SAFEGUARDS.length)
-  .map((bits) => SAFEGUARDS.filter((_, at) => (bits - 1) & (1 << at)))
-  .filter((without) => without.includes('qdevice') || !without.includes('majority'));
 
 it.each(SETS.map((without) => [without]))(
   'loses just the orders that no disk holds, without %j',

@@ -20,6 +20,7 @@ import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-to
 import { testSeed } from '../../../../seed.ts';
 import { type Planned, planOf } from '../../../course/models/pool-planner/planned.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
+import { quota } from '../../../support/quota.ts';
 import { requests } from './random-requests.ts';
 
 const HOST = 'PMX1';
@@ -80,11 +81,16 @@ function expectTarget({ task }: Planned, vdevs: readonly ReachedVdev[]): void {
 }
 
 /** Types the plan, or creates the new pool in place of the old one, and returns what was tried. */
-function replay(request: PlanRequest): string[] {
+function replay(request: PlanRequest, isNeeded = (_traits: string[]) => true): string[] {
   const view = planOf(request);
   if ('rule' in view) return [];
   const { answer, task } = view;
   if (!answer.ok && answer.rebuild.missingDisks > 0) return [];
+  const tried = answer.ok
+    ? answer.steps.map(({ kind, purpose, forced }) => (forced.length > 0 ? 'forced' : `${kind} ${purpose}`))
+    : ['rebuild'];
+  const layouts = task.wanted.map(({ layout }) => `${answer.ok} ${layoutKeyword(layout)}`);
+  if (!isNeeded([...tried, ...layouts])) return [];
   const shell = shellWith(view);
   if (answer.ok) {
     expectTarget(view, answer.vdevs);
@@ -99,10 +105,7 @@ function replay(request: PlanRequest): string[] {
   const shown = answer.ok ? replayGame(view.next).pool.vdevs : answer.rebuild.vdevs;
   expect(actualLayout(shell), commands.join('; ')).toEqual(promisedLayout(shown));
   expect(listedBytes(shell)).toBe(shownBytes(shown));
-  if (!answer.ok) return ['rebuild'];
-  return answer.steps.map(({ kind, purpose, forced }) =>
-    forced.length > 0 ? 'forced' : `${kind} ${purpose}`,
-  );
+  return tried;
 }
 
 it.each(puzzleNames)('the plan for the puzzle %s works', (name) => {
@@ -119,11 +122,12 @@ it('a RAIDZ2 is widened with disks of two sizes', () => {
 
 it('random plans give the promised layout, and the promised capacity to the byte', () => {
   const seen = new Set<string>();
+  const isNeeded = quota(8);
   fc.assert(
     fc.property(requests, (request) => {
-      for (const step of replay(request)) seen.add(step);
+      for (const step of replay(request, isNeeded)) seen.add(step);
     }),
-    { numRuns: 600, seed: testSeed(4) },
+    { numRuns: 600, seed: testSeed(4), endOnFailure: true },
   );
   const steps = (kinds: string, purposes: string): string[] =>
     kinds.split(' ').flatMap((kind) => purposes.split(' ').map((purpose) => `${kind} ${purpose}`));

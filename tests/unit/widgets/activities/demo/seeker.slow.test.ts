@@ -68,7 +68,8 @@ const played = { type: await playAll('type'), click: await playAll('click') };
 describe.each(['type', 'click'] as const)('seeking gives the same World as playing (%s)', (form) => {
   const states = played[form];
 
-  it.each(VERSIONS)(
+  // Both modes choose the steps of a version in the same way.
+  it.each(form === 'type' ? VERSIONS : (['whole'] as const))(
     'forwards and backwards in the %s version, and continues identically',
     async (version) => {
       const { playback, scene, state, playStep, takeOver } = await setUp(form, fromBuild, version);
