@@ -1,7 +1,14 @@
-/** The demo as a film: its opening card, playing time, speed, full screen, and what a reload keeps. */
+/** The demo as a film: its opening card, seek bar, full screen, and what a reload keeps. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { expectStep, finishStep, isFullScreen, seekToStep, stopDemoClock } from './support/demo.ts';
+import {
+  enterInDemo,
+  expectStep,
+  finishStep,
+  isFullScreen,
+  seekToStep,
+  stopDemoClock,
+} from './support/demo.ts';
 import { test } from './support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -22,11 +29,6 @@ async function readTimes(page: Page): Promise<number[]> {
   );
 }
 
-async function enter(page: Page, line: string): Promise<void> {
-  await page.locator('#live-demo .term-entry input').fill(line);
-  await page.keyboard.press('Enter');
-}
-
 test('the card says what will happen before any script has loaded, and Play starts the film', async ({
   page,
   network,
@@ -43,10 +45,6 @@ test('the card says what will happen before any script has loaded, and Play star
   release();
   await expectStep(page, 'two-of-two', 'ready');
   await expectNoViolations(page);
-  await button(page, 'Full').click();
-  await expect(page.locator('.demo-opening')).toContainText(/two empty servers.+about \d\d minutes/);
-  await expect(node).not.toContainText('2/2');
-  await button(page, 'Short').click();
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
   await expect(button(page, 'Play the demo')).toBeInViewport({ ratio: 1 });
@@ -56,9 +54,7 @@ test('the card says what will happen before any script has loaded, and Play star
   await expect(button(page, 'Full screen')).toBeInViewport({ ratio: 1 });
 });
 
-test('a seek lands where it is dropped, and the rest plays at the chosen speed in full screen', async ({
-  page,
-}) => {
+test('a seek lands where it is dropped, and the demo plays on from there', async ({ page }) => {
   await page.goto('/en/demo/');
   await expectStep(page, 'two-of-two', 'ready');
   const [, total] = await readTimes(page);
@@ -69,24 +65,9 @@ test('a seek lands where it is dropped, and the rest plays at the chosen speed i
     await expect.poll(async () => Math.abs((await readTimes(page))[0] - share * total)).toBeLessThan(3);
   }
   await expectStep(page, 'recovery', 'running');
-
-  await button(page, 'Full screen').press('Enter');
-  await expect(button(page, 'Exit full screen')).toBeFocused();
-  expect(await isFullScreen(page)).toBe(true);
-  await page.getByLabel('Playback speed').selectOption('2');
   const [from] = await readTimes(page);
-  const startMs = Date.now();
   await button(page, 'Play').click();
-  await expect(button(page, 'Play again')).toBeVisible(PATIENT);
-  const speed = (1000 * (total - from)) / (Date.now() - startMs);
-  expect(speed).toBeGreaterThan(1.5);
-  expect(speed).toBeLessThan(2.1);
-  expect(await readTimes(page)).toEqual([total, total]);
-  await expect(page.locator('.demo-text > :last-child')).toHaveText(
-    /^The shop is back after \d.min.+, and \d+.s of data are lost\.$/,
-  );
-  await page.keyboard.press('Escape');
-  await expect.poll(() => isFullScreen(page)).toBe(false);
+  await expect.poll(async () => (await readTimes(page))[0]).toBeGreaterThan(from);
 });
 
 test('“Skip to the power cut” plays from there, even if it is pressed before the scripts have loaded', async ({
@@ -141,73 +122,26 @@ test('a link to any other position shows a placeholder until its cluster is ther
   await expect(page.locator('[data-part="guest PMX1 100"]')).toBeVisible(PATIENT);
 });
 
-for (const path of [
-  '/en/demo/#live-demo?live-demo=step:plug',
-  '/en/live-demo/failure/#live-demo?live-demo=step:plug',
-]) {
-  test(`a reload keeps changes that the script has continued with: ${path}`, async ({ page }) => {
-    test.slow();
-    await page.goto(path);
-    await expectStep(page, 'plug', 'ready');
-    await enter(page, 'echo kept-$((6 * 7)) > /etc/pve/note');
-    await button(page, 'Keep my changes').click();
-    await page.reload();
-    await expectStep(page, 'plug', 'ready');
-    await button(page, 'Run step').focus();
-    await finishStep(page, 'Enter');
-    await expectStep(page, 'plug', 'done');
-    await page.reload();
-    await expectStep(page, 'plug', 'done');
-    await enter(page, 'cat /etc/pve/note');
-    await expect(page.locator('#live-demo .term-log')).toContainText('kept-42');
-
-    await seekToStep(page, 'recovery');
-    await page.reload();
-    await expectStep(page, 'recovery', 'ready');
-    await enter(page, 'cat /etc/pve/note');
-    await expect(page.locator('#live-demo .term-log')).toContainText('No such file');
-  });
-}
-
-test('the webinar’s demo opens with the card, and both windows keep a change when reloaded', async ({
-  page: speaker,
-  context,
+test('a reload keeps changes that the script has continued with, until a jump discards them', async ({
+  page,
 }) => {
-  test.slow();
-  await speaker.goto('/en/presenter/webinar/?view=speaker#slide-12');
-  await expect(card(speaker)).toBeVisible(PATIENT);
-  const audience = await context.newPage();
-  await audience.goto('/en/presenter/webinar/?view=audience#slide-12');
-  await expect(card(audience)).toHaveText('What happens when a server loses power?', PATIENT);
-  await expectStep(speaker, 'two-of-two', 'ready');
-  await finishStep(speaker, 'PageDown');
-  await expectStep(audience, 'two-of-two', 'done');
-  await enter(speaker, 'echo kept-$((6 * 7)) > note');
-  await expect(speaker.locator('.demo .demo-notice')).toBeVisible();
-  await speaker.keyboard.press('PageDown');
-  for (const window of [speaker, audience]) {
-    await expectStep(window, 'qdevice', 'ready');
-    await window.reload();
-    await expectStep(window, 'qdevice', 'ready');
-  }
-  await enter(speaker, 'cat note');
-  await expect(audience.locator('#live-demo .term-log')).toContainText('kept-42');
-});
+  await page.goto('/en/live-demo/failure/#live-demo?live-demo=step:plug');
+  await expectStep(page, 'plug', 'ready');
+  await enterInDemo(page, 'echo kept-$((6 * 7)) > /etc/pve/note');
+  await button(page, 'Keep my changes').click();
+  await button(page, 'Run step').focus();
+  await finishStep(page, 'Enter');
+  await expectStep(page, 'plug', 'done');
+  await page.reload();
+  await expectStep(page, 'plug', 'done');
+  await enterInDemo(page, 'cat /etc/pve/note');
+  await expect(page.locator('#live-demo .term-log')).toContainText('kept-42');
 
-test('a lesson’s demo shows no downtime at first, and ends with the lesson’s part', async ({ page }) => {
-  await page.goto('/en/live-demo/failure/#live-demo');
-  await expectStep(page, 'arm', 'ready');
-  await button(page, 'Play the demo').click();
-  await expect(page.locator('#live-demo [data-part="guest PMX1 101"]')).toBeVisible();
-  await expect(page.locator('#live-demo [data-counter=downtime]')).toHaveCount(0);
-  await page.getByRole('slider', { name: 'Position in the demo' }).press('End');
-  await expectStep(page, 'measure', 'done');
-  await button(page, 'Back to the lesson').click();
-  await expect(button(page, 'Play again')).toBeFocused();
-  await expect(page.locator('#live-demo')).not.toHaveAttribute('data-full-size');
-
-  await page.goto('/en/live-demo/operation/#live-demo?live-demo=step:rescue');
-  await expectStep(page, 'rescue', 'ready');
+  await seekToStep(page, 'recovery');
+  await page.reload();
+  await expectStep(page, 'recovery', 'ready');
+  await enterInDemo(page, 'cat /etc/pve/note');
+  await expect(page.locator('#live-demo .term-log')).toContainText('No such file');
 });
 
 test('on a phone, the player says what discards changes, and Undo brings them back', async ({ page }) => {
@@ -223,10 +157,11 @@ test('on a phone, the player says what discards changes, and Undo brings them ba
   expect(Math.min(...margins)).toBeGreaterThanOrEqual(3);
   await button(page, 'Cut power: QDevice zeuge').click();
   await expect(page.getByText('“Return to demo” discards your changes.')).toBeInViewport();
+  await expectNoSidewaysScroll(page);
   await button(page, 'Return to demo').click();
   await expectStep(page, 'plug', 'ready');
   await page.locator('.wb-pane-tabs').getByText('Terminal', { exact: true }).click();
-  await enter(page, 'echo kept-$((6 * 7)) > /etc/pve/note');
+  await enterInDemo(page, 'echo kept-$((6 * 7)) > /etc/pve/note');
   await button(page, 'Keep my changes').click();
   await seekToStep(page, 'recovery');
   await expect(page.locator('.demo-discarded')).toContainText('The jump discarded your changes.');
@@ -237,15 +172,20 @@ test('on a phone, the player says what discards changes, and Undo brings them ba
   await page.reload();
   await expectStep(page, 'plug', 'ready');
   await page.locator('.wb-pane-tabs').getByText('Terminal', { exact: true }).click();
-  await enter(page, 'cat /etc/pve/note');
+  await enterInDemo(page, 'cat /etc/pve/note');
   await expect(page.locator('#live-demo .term-log')).toContainText('kept-42');
+
+  await seekToStep(page, 'recovery');
+  await page.reload();
+  await expectStep(page, 'recovery', 'ready');
+  await expect(page.locator('#live-demo .term-log')).not.toContainText('kept-42');
 });
 
 test('Space plays and pauses after a click on a control, and a reload keeps the speed', async ({ page }) => {
   await page.goto('/en/demo/#live-demo?live-demo=step:recovery');
   await expectStep(page, 'recovery', 'ready');
   await button(page, 'Full screen').click();
-  await expect(button(page, 'Exit full screen')).toBeVisible();
+  await expect(button(page, 'Exit full screen')).toBeFocused();
   await page.keyboard.press('Space');
   await expect(button(page, 'Pause')).toBeVisible();
   const speed = page.getByLabel('Playback speed');

@@ -1,14 +1,13 @@
 import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { recordAnnouncements } from './support/announcements.ts';
 import {
+  enterInDemo,
   expectResultOnScreen,
   expectStep,
   finishStep,
   isFullScreen,
   jumpToStep,
-  seekToStep,
 } from './support/demo.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
@@ -54,47 +53,23 @@ test('the whole demo plays by keyboard on one screen, and ends with its result b
   expect(complaints).toEqual([]);
 });
 
-test("the failover plays automatically, and the run survives the user's commands and a reload", async ({
+test('a run that the viewer has taken over survives a reload, and the transcript leads to its steps', async ({
   page,
 }) => {
-  await page.emulateMedia({ colorScheme: 'dark' });
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
-  const spoken = await recordAnnouncements(page);
-  await page.goto('/en/demo/#live-demo?live-demo=step:arm');
-  await expectStep(page, 'arm', 'ready');
+  await page.goto('/en/demo/#live-demo?live-demo=step:qdevice');
+  await expectStep(page, 'qdevice', 'ready');
   const log = demo(page).locator('.term-log');
-  await expect(log).not.toContainText('migrat');
-  await expect(page.locator('.demo-result')).toHaveCount(0);
-
-  await seekToStep(page, 'plug');
-  await page.keyboard.press('ArrowRight');
-  await expect(page.getByRole('slider')).toHaveAttribute(
-    'aria-valuetext',
-    'Step 8 of 10, Failover, Fencing and recovery',
-  );
-  await expect(page).toHaveURL(/step:recovery,form:type,version:short$/);
-  await expectStep(page, 'recovery', 'ready');
-  await demo(page).getByLabel('Playback speed').selectOption('2');
-  await button(page, 'Run step').click();
-  await button(page, 'Pause').click();
-  await button(page, 'Play').click();
-  // Play continues past the end of the step.
-  await expect(demo(page).locator('.demo')).not.toHaveAttribute('data-step', 'recovery', { timeout: 60_000 });
-  expect(spoken.join()).toMatch(/About \d+ seconds until the result/);
-  expect(spoken.join()).not.toMatch(/ha-ma|exit code/);
-  const field = demo(page).locator('.term-entry input');
-  await field.fill('echo my-own-line');
-  await field.press('Enter');
+  await enterInDemo(page, 'echo my-own-line');
 
   await page.reload();
   await expect(log).toContainText('my-own-line', { timeout: 60_000 });
   await expect(page.locator('.demo-notice')).toContainText('manual control');
-  await expectNoViolations(page);
+  await expectNoViolations(page, { within: '.demo-player' });
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
   await button(page, 'Return to demo').click();
   await expect(log).not.toContainText('my-own-line');
-  await expect(demo(page).locator('[data-part="guest PMX2 100"]')).toBeVisible();
 
   await demo(page).locator('.wb-menu > button').click();
   await page.getByRole('link', { name: 'Transcript' }).click();
@@ -166,7 +141,8 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await expect(button(page, 'Click')).toHaveAttribute('aria-pressed', 'true');
   await jumpToStep(page, '4. The guests boot on PMX2');
   await expectStep(page, 'boot', 'ready');
-  await button(page, 'Run step').click();
+  await button(page, 'Run step').focus();
+  await finishStep(page, 'Enter');
   await expectStep(page, 'boot', 'done');
   await page.reload();
   await expectStep(page, 'boot', 'done');

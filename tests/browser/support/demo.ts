@@ -37,6 +37,12 @@ export function resumeDemoClock(page: Page): Promise<void> {
   });
 }
 
+/** Runs a command in the demo's plain terminal. */
+export async function enterInDemo(page: Page, line: string): Promise<void> {
+  await page.locator('#live-demo .term-entry input').fill(line);
+  await page.keyboard.press('Enter');
+}
+
 /** Jumps to a step of the demo. `name` is the step's number and title. */
 export async function jumpToStep(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Jump to step' }).click();

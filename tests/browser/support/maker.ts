@@ -15,7 +15,7 @@ export const DRILL = {
 
 export const guideOf = (page: Page) => page.locator('.maker-guide');
 
-export async function pressInGuide(page: Page, name: string): Promise<void> {
+async function pressInGuide(page: Page, name: string): Promise<void> {
   await guideOf(page).getByRole('button', { name, exact: true }).click(LONG_TIMEOUT);
 }
 

@@ -132,3 +132,9 @@ export const ORIGINAL_POINTS = {
     en: ['Round-up', 'Introduction to Ceph', 'ZFS and Ceph compared', 'Setup', 'High availability with Ceph'],
   },
 };
+
+const letters = (text: string) => text.replace(/\s/g, '').toLowerCase();
+
+/** The points that a text makes. Spaces are ignored, because HTML has none between the cells of a table. */
+export const pointsIn = (text: string, points: readonly string[]): string[] =>
+  points.filter((point) => letters(text).includes(letters(point)));

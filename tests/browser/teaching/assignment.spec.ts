@@ -38,7 +38,9 @@ test('an assignment is composed, worked through and handed in by keyboard', asyn
   await page.reload();
   await expect(page.locator('form.question')).toHaveAttribute('data-verdict', 'wrong');
   await button('Next question').press('Enter');
-  await answerQuiz(page, others);
+  await answerQuiz(page, others, others.length - 1);
+  await expect(tasksOf(page).nth(1)).toHaveText(/1 of \d+ correct\. To pass.*Not passed$/);
+  await expect(page.getByText('You have not passed task 2.')).toBeVisible();
   await expect(page.getByText('Task 3 is unfinished')).toBeVisible();
 
   await page.getByRole('link', { name: 'Start: Written exam' }).press('Enter');

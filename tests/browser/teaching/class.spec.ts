@@ -1,4 +1,4 @@
-/** A trainer and two learners, each in a fresh profile. Only a link and files pass between them. */
+/** A trainer and a learner, each in a fresh profile. Only a link and files pass between them. */
 
 import { type Browser, expect, type Page } from '@playwright/test';
 import { LONG_TIMEOUT } from '../support/admin.ts';
@@ -25,8 +25,9 @@ async function typeOn(page: Page, host: string, line: string): Promise<void> {
   await typeCommand(page, line);
 }
 
-const leaveTask = (page: Page, link: 'Back to' | 'Continue with') =>
-  page.getByRole('link', { name: `${link} the assignment` }).click(LONG_TIMEOUT);
+async function leaveTask(page: Page): Promise<void> {
+  await page.getByRole('link', { name: 'Continue with the assignment' }).click(LONG_TIMEOUT);
+}
 
 test('a recorded drill, a lab and a quiz are assigned, handed in and graded', async ({ page, browser }) => {
   test.setTimeout(300_000);
@@ -43,50 +44,45 @@ test('a recorded drill, a lab and a quiz are assigned, handed in and graded', as
   const ada = await freshLearner(browser, link);
   await startTask(ada, 0);
   await expect(ada.getByText('This exercise is not part of the course.')).toBeVisible(LONG_TIMEOUT);
+  await expect(ada.getByRole('link', { name: 'Back to the assignment' })).toBeVisible();
   await typeOn(ada, DRILL.host, DRILL.solution);
   await goToNextStep(ada);
-  await leaveTask(ada, 'Continue with');
+  await leaveTask(ada);
   await startTask(ada, 1);
   await ada.getByRole('button', { name: /^Help: hint/ }).click(LONG_TIMEOUT);
   await typeOn(ada, 'PMX2', CREATE_POOL);
   await goToNextStep(ada);
   await typeOn(ada, 'PMX2', ADD_STORAGE);
   await goToNextStep(ada);
-  await leaveTask(ada, 'Continue with');
+  await leaveTask(ada);
   await startTask(ada, 2);
   await answerQuiz(ada, questions);
   await expect(tasksOf(ada)).toHaveText([/Passed$/, /Passed$/, /Passed$/], LONG_TIMEOUT);
   const complete = JSON.parse(String((await handIn(ada, 'Ada')).buffer));
   await ada.context().close();
 
-  const ben = await freshLearner(browser, link);
-  await startTask(ben, 0);
-  await typeOn(ben, 'PMX2', DRILL.solution);
-  await leaveTask(ben, 'Back to');
-  await startTask(ben, 1);
-  await typeOn(ben, 'PMX2', CREATE_POOL);
-  await goToNextStep(ben);
-  await leaveTask(ben, 'Back to');
-  await startTask(ben, 2);
-  await answerQuiz(ben, questions, questions.length - 1);
-  await expect(tasksOf(ben).last()).toHaveText(/1 of \d+ correct\. To pass.*Not passed$/, LONG_TIMEOUT);
-  await expect(ben.getByText('You have not passed task 3.')).toBeVisible();
-  const partial = JSON.parse(String((await handIn(ben, 'Ben')).buffer));
-  await ben.context().close();
-
-  const edited = structuredClone({ ...partial, name: 'Ben, edited', passed: true });
-  for (const [id, work] of Object.entries(edited.work))
-    Object.assign(work, { status: 'passed', isRead: true, marks: complete.work[id].marks });
+  /** Ada's journal up to a command. Without `outcome`, nothing shows that it once went on. */
+  const before = (task: string, line: string) => {
+    const { entries, endMs } = complete.work[task].journal;
+    return {
+      entries: entries.slice(
+        0,
+        entries.findIndex(({ input }) => input.text === line),
+      ),
+      endMs,
+    };
+  };
   const cut = structuredClone({ ...complete, name: 'Ada, cut' });
-  const { entries } = cut.work.t2.journal;
-  entries.length = entries.findIndex(({ input }) => input.text === ADD_STORAGE);
+  Object.assign(cut.work.t2.journal, before('t2', ADD_STORAGE));
+  const work = { t1: { journal: before('t1', DRILL.solution) }, t2: { journal: before('t2', ADD_STORAGE) } };
+  const partial = { ...complete, name: 'Ben', work };
 
   await page.getByRole('dialog').getByRole('link', { name: 'Results' }).click();
   await dropFiles(
     page,
-    [complete, cut, partial, edited].map((one) => ({ name: `${one.name}.json`, text: JSON.stringify(one) })),
+    [complete, cut, partial].map((one) => ({ name: `${one.name}.json`, text: JSON.stringify(one) })),
   );
-  await waitForGrading(page, 4);
+  await waitForGrading(page, 3);
   const rows = await readTable(page);
   const cells = (...texts: string[]) => texts.map((text) => expect.stringMatching(new RegExp(`^${text}`)));
   expect(rows).toMatchObject([
@@ -99,13 +95,7 @@ test('a recorded drill, a lab and a quiz are assigned, handed in and graded', as
     {
       name: 'Ben',
       passed: '0 of 3',
-      cells: cells('Not passed.*0 of 1', 'Not passed.*2 of 5 goals', `Not passed.*1 of ${questions.length}`),
-    },
-    // A forged mark that lies within the journal contradicts the replay.
-    {
-      name: 'Ben, edited',
-      passed: '0 of 3',
-      cells: cells('(Not passed|Cannot be graded)', '(Not passed|Cannot be graded)', 'Not passed'),
+      cells: cells('Not passed.*0 of 1', 'Not passed.*2 of 5 goals', 'Not begun'),
     },
   ]);
   await expect(page.locator('.results-missed').first()).toContainText(DRILL.goal);

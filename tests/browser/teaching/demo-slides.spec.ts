@@ -1,87 +1,121 @@
-/** A presenter fits the demos to the talk: steps, layouts, a highlighted line, the printed script and the address. */
-import { expect, type Page } from '@playwright/test';
-import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
-import { expectStep, finishStep } from '../support/demo.ts';
-import { printedIds } from '../support/print-view.ts';
+/** The live demo in a talk, in the speaker's and the audience's window. */
+import { expect } from '@playwright/test';
+import { loadExercise } from '../../../src/site/exercises/index.ts';
+import { expectNoViolations } from '../support/accessibility.ts';
+import { currentSlide, openBothViews, PATIENT } from '../support/deck.ts';
+import { enterInDemo, expectResultOnScreen, expectStep, finishStep, jumpToStep } from '../support/demo.ts';
+import { collectPageErrors } from '../support/page-errors.ts';
 import { test } from '../support/test.ts';
-import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
 
-test.use({ viewport: { width: 1366, height: 768 } });
-
-const OWN_DECK = '/en/presenter/modules/?deck=own';
-const button = (page: Page, name: string) => page.getByRole('button', { name });
-const pane = (page: Page, name: string) => page.locator(`.slide[data-place="current"] [data-pane="${name}"]`);
-
-test('a custom deck shows and prints the chosen steps of the live demo', async ({ page }) => {
+test('the short talk starts at its cue, lets the speaker experiment and return, and ends with the measured result', async ({
+  page: speaker,
+}) => {
   test.slow();
-  await page.goto('/en/presenter/builder/');
-  await page.locator('.builder-library li').first().waitFor();
-  await button(page, 'Start from the short talk').click();
-  await page.locator('.builder-slides > li', { hasText: '12:15' }).locator('.builder-open').click();
-  const steps = page.getByRole('group', { name: 'Steps of the demo' });
-  await expect(steps.getByRole('checkbox', { checked: true })).toHaveCount(11);
-  await steps.getByRole('checkbox').last().uncheck();
-  await expect(page.locator('.builder-slides > [data-selected]')).toContainText('11:08');
-  await steps.getByRole('combobox').first().selectOption('Large terminal');
-  await expectNoViolations(page);
-  await page.setViewportSize({ width: 320, height: 640 });
-  await expectNoSidewaysScroll(page);
-  await page.setViewportSize({ width: 1366, height: 768 });
+  const complaints = collectPageErrors(speaker);
+  const audience = await openBothViews(speaker, '/en/presenter/deck/?deck=short#slide-12');
+  for (const window of [speaker, audience]) await expectStep(window, 'arm', 'ready');
+  await jumpToStep(speaker, '2. Cut the power to PMX1');
+  await expectStep(audience, 'plug', 'ready');
+  await expect(currentSlide(speaker).locator('[data-pane="terminal"]')).toBeHidden();
+  await finishStep(speaker, 'PageDown');
+  const result = audience.locator('.demo-result');
+  await expect(result).toContainText('PMX2 keeps quorum');
+  await expect(speaker.locator('.slide-demo-next')).toContainText('Up next: Fencing and recovery');
+  await expectNoViolations(speaker, { within: '.slide[data-place="current"]' });
 
-  await page.goto(`${OWN_DECK}&view=audience#slide-12`);
-  await expectStep(page, 'arm', 'ready');
-  await expect(page.locator('.demo-progress')).toContainText(/1\D+10/);
-  await expect(pane(page, 'cluster')).toBeHidden();
-  await finishStep(page, 'PageDown');
-  await expectStep(page, 'arm', 'done');
-  await expect(page.locator('.xterm-rows')).toHaveCSS('font-size', '25px');
-  await finishStep(page, 'PageDown');
-  await expectStep(page, 'plug', 'done');
-  await expect(page.locator('.xterm-rows')).not.toHaveCSS('font-size', '25px');
-  await expect(pane(page, 'cluster')).toBeVisible();
+  const screen = currentSlide(audience).locator('.xterm-rows');
+  await currentSlide(speaker).locator('.xterm-helper-textarea').focus();
+  await speaker.keyboard.type('echo what-if\n');
+  await expect(screen).toContainText('what-if');
+  await speaker.getByRole('button', { name: /^Cut power: .*(zeuge|QDevice)/ }).click();
+  const survivor = audience.locator('.wb [data-node=PMX2]');
+  await expect(survivor).toHaveAttribute('data-tone', 'blocked', PATIENT);
+  await expect(result).toHaveCount(0);
+  await speaker.keyboard.press('PageDown');
+  await expect(speaker.locator('.demo .demo-notice')).toContainText('Turn on zeuge');
+  await speaker.getByRole('button', { name: 'Return to demo' }).click();
+  await expect(survivor).toHaveAttribute('data-tone', 'healthy');
+  await expect(screen).not.toContainText('what-if');
+  await expect(screen).toContainText(/Total votes:\s+2/);
 
-  await page.goto(`${OWN_DECK}&view=print`);
-  expect((await printedIds(page)).filter((id) => id.includes('still'))).toHaveLength(6);
-  await expect(page.locator('.still-terminal').first()).toContainText('# ha-manager add');
-  await expect(page.locator('.still-step')).toHaveCount(10);
-  await expect(page.locator('.still-step').first()).toBeHidden();
-  await page.getByLabel('With notes').check();
-  await expect(page.locator('.still-step').first()).toBeVisible();
+  const { steps } = await loadExercise('live-demo');
+  for (const step of steps.filter(({ id }) => ['recovery', 'boot', 'measure'].includes(id))) {
+    await finishStep(speaker, 'PageDown');
+    await expectStep(speaker, step.id, 'done');
+    await expectResultOnScreen(audience, step);
+  }
+  await expect(speaker.locator('.slide-demo-notes')).toBeInViewport({ ratio: 0.5 });
+  const measured = await audience.locator('.demo-measured').allTextContents();
+  expect(measured).toHaveLength(2);
+  await speaker.getByRole('button', { name: 'Next', exact: true }).focus();
+  await speaker.keyboard.press('End');
+  await expect(currentSlide(audience)).toHaveId('slide-16');
+  await audience.reload();
+  for (const window of [speaker, audience])
+    await expect(window.locator('.bet-table tbody tr').nth(1).locator('strong')).toHaveText(measured);
+  expect(complaints).toEqual([]);
 });
 
-test('a recorded step scrolls to its highlighted line and states its result', async ({ page }) => {
+test('both windows show the clicked demo and the speaker’s own clicks, and only the clicker leaves the interface', async ({
+  page: speaker,
+  context,
+}) => {
   test.slow();
-  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
-  await page.goto('/en/sandbox/');
-  await expectPictureReady(page);
-  const terminal = page.locator('[data-pane="terminal"]');
-  await terminal.getByRole('textbox').fill('pvecm status');
-  await page.keyboard.press('Enter');
-  await expect(terminal).toContainText('Total votes');
-  await chooseInMenu(page, 'Add to my deck as a demo');
-  await page.getByLabel('Highlighted line').selectOption('Transport: knet', { timeout: 60_000 });
-  await page.getByRole('textbox', { name: 'Result' }).fill('Corosync uses knet.');
+  await context.addInitScript(() => localStorage.setItem('quorate-demo-form', 'click'));
+  const audience = await openBothViews(speaker, '/en/presenter/deck/?deck=talk#slide-12');
+  await expectStep(speaker, 'look-around', 'ready');
+  await jumpToStep(speaker, '4. Add PMX2');
+  await expectStep(audience, 'join', 'ready');
+  await speaker.keyboard.press('PageDown');
+  await expect(audience.locator('.pve-pointer')).toBeVisible();
+  await expect(audience.getByRole('dialog')).toBeVisible(PATIENT);
+  await speaker.keyboard.press('F8');
+  await expect(audience.getByRole('dialog')).toHaveCount(0);
 
-  await page.goto(`${OWN_DECK}&view=audience`);
-  await expectStep(page, 'step-0', 'ready');
-  await finishStep(page, 'PageDown');
-  await expect(page.locator('.demo-result')).toHaveText('Corosync uses knet.');
-  await expect(pane(page, 'terminal').getByText(/Transport:\s+knet/)).toBeInViewport();
-  await page.mouse.move(0, 0);
-  await expect(button(page, 'Cut power: PMX1')).toHaveCSS('opacity', '0');
+  const control = (name: string) => speaker.locator(`.pve [data-control="${name}"]`);
+  await control('page:replication').click();
+  await control('tree:datacenter').click();
+  for (const key of ['ArrowDown', 'End', 'Home', 'n']) await speaker.keyboard.press(key);
+  await expectStep(audience, 'join', 'ready');
+  await control('button:guest.create-vm').click();
+  await control('field:name').pressSequentially('own-vm');
+  await expect(audience.locator('[data-control="field:name"]')).toHaveValue('own-vm');
+  await finishStep(speaker, 'PageDown');
+  await expectStep(audience, 'join', 'done');
+  await expect(audience.getByRole('dialog')).toHaveCount(0);
+  await expect(audience.locator('[data-control="tree:node/PMX2"]')).toBeInViewport();
+  await expectNoViolations(speaker, { bothThemes: false });
 
-  await page.goto(`${OWN_DECK}&view=print`);
-  await printedIds(page);
-  await expect(page.locator('.still')).toContainText(/Corosync uses knet.*PMX1.*pvecm status/);
-  await expect(page.locator('.still [data-kind="highlight"]')).toHaveText(/Transport:\s+knet/);
+  await speaker.getByRole('button', { name: 'Type', exact: true }).click();
+  await expect(currentSlide(audience).locator('.xterm-rows')).toContainText('PMX2 (local)');
 });
 
-test('the pre-flight check warns of an address that the audience cannot open', async ({ page }) => {
-  await page.goto('/en/presenter/');
-  const check = page.locator('.prep-check', { hasText: 'QR codes' });
-  await expect(check).toContainText('The audience cannot open');
-  await page.getByLabel('Public address').fill('192.168.1.9:4321');
-  await expect(check).toContainText('only inside your network');
-  await page.getByLabel('Public address').fill('example.org/course');
-  await expect(check).toHaveAttribute('data-mark', 'yes');
+test('the webinar’s demo opens with the card, and a reload keeps the speaker’s change', async ({
+  page: speaker,
+  context,
+}) => {
+  test.slow();
+  await context.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+  const audience = await openBothViews(speaker, '/en/presenter/webinar/?deck=webinar#slide-12');
+  for (const window of [speaker, audience])
+    await expect(window.locator('.demo-opening-title')).toHaveText(
+      'What happens when a server loses power?',
+      PATIENT,
+    );
+  await expectStep(speaker, 'two-of-two', 'ready');
+  await finishStep(speaker, 'PageDown');
+  await expectStep(audience, 'two-of-two', 'done');
+  await enterInDemo(speaker, 'echo kept-$((6 * 7)) > note');
+  await expect(speaker.locator('.demo .demo-notice')).toBeVisible();
+  await speaker.keyboard.press('PageDown');
+  for (const window of [speaker, audience]) await expectStep(window, 'qdevice', 'ready');
+  await audience.reload();
+  await expectStep(audience, 'qdevice', 'ready');
+
+  // Without a second window, the talk comes back from the tab's storage.
+  await audience.close();
+  await speaker.reload();
+  await expectStep(speaker, 'qdevice', 'ready');
+  await enterInDemo(speaker, 'cat note');
+  await expect(speaker.locator('#live-demo .term-log')).toContainText('kept-42');
 });

@@ -1,166 +1,171 @@
-/** A presenter builds a deck, takes it to another browser and presents it on an intranet address without TLS. */
-import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+/** A presenter edits a custom deck, records a demo for it, and presents it on an intranet address without TLS. */
+import { expect, type Page } from '@playwright/test';
+import { packFile } from '../../../src/course/files/packed.ts';
 import { INTRANET_HOST } from '../../../tools/browser/chromium.ts';
+import { SHARED_DRILL } from '../../unit/course/exercise/shared-files.ts';
+import { MARKUP, PICTURE, SHORT_DECK } from '../../unit/presenter/short-deck.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
+import { currentSlide, OWN_DECK, openBothViews, PATIENT, saveDeck } from '../support/deck.ts';
 import { expectStep, finishStep } from '../support/demo.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
-import { printedIds } from '../support/print-view.ts';
+import { test } from '../support/test.ts';
 import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
 
-const MARKUP = '<img src=x onerror="document.title=1"><b>bold</b>';
-const LOGO = `<svg xmlns="http://www.w3.org/2000/svg" width="80" height="40" onload="top.document.title=1"><rect width="80" height="40"/></svg>`;
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 
-test.use({
-  actionTimeout: 30_000,
-  viewport: { width: 1280, height: 720 },
+test('the builder fits a text to its slide, takes images, and is accessible on any screen', async ({
+  page,
+  context,
+}) => {
+  const complaints = collectPageErrors(page);
+  const edit = (title: string) => page.locator('.builder-open', { hasText: title }).click();
+  await saveDeck(context, SHORT_DECK);
+  await page.goto('/en/presenter/builder/');
+  await expect(page.locator('.builder-library .thumb .slide-sheet').first()).toBeVisible();
+  await page.getByLabel('Move up: Welcome').press('Enter');
+  await expect(page.locator('.builder-open').first()).toContainText('Welcome');
+  await expect(page.getByLabel('Move up: Welcome')).toBeFocused();
+
+  await edit('Welcome');
+  const body = page.getByLabel('Text', { exact: true });
+  const preview = page.locator('.builder-preview');
+  await expect(preview).toContainText('Slides load no images from an address');
+  await body.fill('Far too much text. '.repeat(200));
+  await expect(preview).toContainText('This slide is too full');
+  await body.fill(Array.from({ length: 16 }, (_, at) => `- Agenda item ${at + 1}`).join('\n'));
+  await expect(preview.locator('.own-body')).toHaveAttribute('data-columns', '2');
+  await expect(preview).not.toContainText('This slide is too full');
+  await page.locator('.builder-panel [type=file]').setInputFiles({
+    name: 'Rack.svg',
+    mimeType: 'image/svg+xml',
+    buffer: Buffer.from(PICTURE.replaceAll('40', '50')),
+  });
+  await page.getByLabel('Description of “rack”').fill('Two servers');
+  await expect(preview.getByAltText('Two servers')).toBeVisible();
+  await expectNoViolations(page, { state: 'text' });
+
+  await page.setViewportSize({ width: 320, height: 640 });
+  for (const title of ['Your turn', 'Live demo']) {
+    await edit(title);
+    await expect(
+      page
+        .locator('.builder-panel')
+        .getByText(/Only this computer can open|Large terminal/)
+        .first(),
+    ).toBeAttached();
+    await expectNoSidewaysScroll(page);
+    await expectNoViolations(page, { within: '.builder-panel', state: title, bothThemes: false });
+  }
+  await page.locator('.builder-tabs').getByText('Quiz questions').click();
+  await page.locator('.builder-questions input:not(:checked)').first().click();
+  await expect(page.locator('.builder-summary')).toContainText('9 slides');
+  expect(complaints).toEqual([]);
 });
 
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
-const current = (page: Page) => page.locator('.slide[data-place="current"]');
-
-async function recordFailover(page: Page) {
-  await button(page, 'Record a demo').click();
-  await page.getByRole('link', { name: 'Open the sandbox' }).click();
-  const terminal = page.locator('[data-pane="terminal"]');
+test('a run in the sandbox becomes a demo slide, which passes the pre-flight check', async ({ page }) => {
+  test.slow();
+  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+  await page.goto('/en/sandbox/');
   await expectPictureReady(page);
-  await terminal.getByRole('tab', { name: 'PMX2' }).click();
-  await terminal.getByRole('textbox').fill('qm lsit');
+  const terminal = page.locator('[data-pane="terminal"]');
+  await terminal.getByRole('textbox').fill('pvecm status');
   await page.keyboard.press('Enter');
-  await expect(terminal).toContainText('unknown command');
-  await page.getByLabel('Speed').selectOption('60');
-  await button(page, 'Cut power: PMX1').click();
-  await expect(button(page, 'PMX2, VM 100: running')).toBeVisible({ timeout: 45_000 });
-  await terminal.getByRole('textbox').fill('qm status 100');
-  await page.keyboard.press('Enter');
-  await expect(terminal).toContainText('status: running');
+  await expect(terminal).toContainText('Total votes');
   await chooseInMenu(page, 'Add to my deck as a demo');
-}
+  await page.getByLabel('Highlighted line').selectOption('Transport: knet', { timeout: 60_000 });
+  await expectNoViolations(page, { within: '.builder-panel', bothThemes: false });
 
-async function buildDeck(page: Page): Promise<Buffer> {
-  await page.goto('/en/presenter/builder/');
-  await page.getByRole('checkbox', { name: /^Quorum: more than half/ }).check();
-  await page.locator('.builder-open').click();
-  await page.getByRole('textbox', { name: 'Notes' }).fill('My own notes');
-  await button(page, 'New text slide').click();
-  await page.keyboard.type('Welcome');
-  await page.getByRole('textbox', { name: 'Text' }).fill(`- First\n- ${MARKUP}`);
-  await page.getByLabel('Reveal the list').check();
-  await button(page, 'Move up: Welcome').press('Enter');
-  await expect(button(page, 'Move up: Welcome')).toBeFocused();
-  await expect(page.locator('.builder-summary')).toContainText('2 slides');
-  await expectNoViolations(page);
+  await page.locator('.builder-summary').getByRole('link', { name: 'Present' }).click();
+  await button(page, 'Check your demos').click();
+  await expect(page.getByText('Every step ends as recorded.')).toBeVisible(PATIENT);
+});
 
-  await recordFailover(page);
-  await button(page, /^Remove: Step 1/).click({ timeout: 45_000 });
-  await page.getByLabel('Caption').first().fill(MARKUP);
-  await page.getByLabel('Then wait').first().fill('5 s');
-  await button(page, 'Check the demo').click();
-  await expect(page.locator('.builder-check')).toContainText('Step 2 (“qm status 100”) ends with exit code');
-  await expectNoViolations(page);
-  await page.getByLabel('Then wait').first().fill('5:00');
-
-  await button(page, 'Quiz questions').click();
-  await page.locator('.builder-questions').getByRole('checkbox').first().check();
-  await button(page, 'Logo and file').click();
-  const download = page.waitForEvent('download');
-  await button(page, 'Export as a file').click();
-  await page.setViewportSize({ width: 320, height: 640 });
-  await expectNoSidewaysScroll(page);
-  return readFileSync(await (await download).path());
-}
-
-test('a custom deck is built, exported, imported and presented with a clicker on plain http', async ({
-  page,
-  browser,
+test('a custom deck with each kind of slide is presented with a clicker on plain http', async ({
+  page: speaker,
+  context,
   baseURL,
 }) => {
   test.slow();
-  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
-  const file = await buildDeck(page);
-  await page.close();
-
-  const context = await browser.newContext({
-    baseURL: baseURL?.replace(/localhost|127\.0\.0\.1/, INTRANET_HOST),
+  await saveDeck(context, SHORT_DECK);
+  await context.addInitScript(() => localStorage.setItem('quorate.presenter.address', 'example.org/course'));
+  const requested: string[] = [];
+  await context.route(/example\.org/, (route) => {
+    requested.push(route.request().url());
+    return route.abort();
   });
-  const preparation = await context.newPage();
-  await preparation.goto('/en/presenter/builder/');
-  await preparation.locator('.builder-library li').first().waitFor();
-  await button(preparation, 'Logo and file').click();
-  await preparation
-    .locator('[type=file][accept*=json]')
-    .setInputFiles({ name: 'deck.json', mimeType: 'application/json', buffer: file });
-  await expect(preparation.locator('.builder-summary')).toContainText('4 slides');
-  await preparation.getByRole('link', { name: 'Present', exact: true }).click();
-  await button(preparation, 'Check your demos').click();
-  await expect(preparation.getByText('Every step ends as recorded.')).toBeVisible({ timeout: 45_000 });
-  const chooser = preparation.waitForEvent('filechooser');
-  await button(preparation, 'Choose a logo').click();
-  await (await chooser).setFiles({ name: 'logo.svg', mimeType: 'image/svg+xml', buffer: Buffer.from(LOGO) });
-  await expect(preparation.getByAltText('Your logo')).toBeVisible();
-  await preparation.getByLabel('Public address').fill('example.org/course');
-  const open = async (name: string) => {
-    const opened = context.waitForEvent('page');
-    await preparation.getByRole('link', { name }).click();
-    await expect(current(await opened)).toContainText('Welcome');
-    return opened;
-  };
-  const speaker = await open('Open the speaker view');
-  const audience = await open('Open the audience view');
-  await expect(speaker).toHaveTitle(/^Speaker, with notes: Welcome/);
-  await expect(audience).toHaveTitle(/^Audience: Welcome/);
+  const site = baseURL?.replace(/localhost|127\.0\.0\.1/, INTRANET_HOST);
+  const audience = await openBothViews(speaker, `${site}/en/${OWN_DECK}`);
   const complaints = collectPageErrors(audience);
+  const slide = currentSlide(audience);
+  const next = () => speaker.keyboard.press('PageDown');
   expect(await audience.evaluate(() => isSecureContext)).toBe(false);
+  await expect(slide.locator('h2')).toHaveText('Our cluster');
 
-  await expect(current(audience).getByText(MARKUP)).toBeHidden();
-  await speaker.keyboard.press('PageDown');
-  await expect(current(audience).getByText(MARKUP)).toBeVisible();
-  await expect(current(audience).locator('.slide-logo')).toBeInViewport({ ratio: 1 });
-  await speaker.keyboard.press('PageDown');
-  await expect(current(speaker).locator('.slide-notes')).toHaveText('My own notes');
-  await expect(current(audience).locator('.slide-foot')).toContainText('2 / 4');
-  await expect(audience).toHaveURL(/#slide-l1-3/);
+  await next();
+  await expect(slide.locator('li code')).toHaveText('pvecm status');
+  await expect(slide.locator('li li strong')).toHaveText('each');
+  await expect(slide.getByAltText('Two switches')).toBeInViewport({ ratio: 0.99 });
+  await expect(slide.getByText(MARKUP)).toBeHidden();
+  await next();
+  await expect(slide.getByText(MARKUP)).toBeVisible();
+  await expect(slide.locator('.slide-logo')).toBeInViewport({ ratio: 1 });
 
-  // Skips the steps of the slide's widget.
-  await speaker.keyboard.press('Shift+ArrowRight');
-  await expectStep(speaker, 'step-1', 'ready');
-  await expectStep(audience, 'step-1', 'ready');
-  await expect(current(audience).locator('.demo-caption')).toHaveText(MARKUP);
-  await expect(current(audience).locator('.slide-logo')).toBeInViewport({ ratio: 1 });
+  await next();
+  await expect(currentSlide(speaker).locator('.slide-notes')).toHaveText('My own notes');
+  await expect(slide.locator('.slide-foot')).toContainText('3 / 8');
+  await expect(audience).toHaveURL(/#slide-6/);
+
+  await next();
+  for (const window of [speaker, audience]) await expectStep(window, 'step-0', 'ready');
+  await expect(slide.locator('.demo-caption')).toHaveText(MARKUP);
+  await expect(slide.locator('.slide-logo')).toBeInViewport({ ratio: 1 });
   await finishStep(speaker, 'PageDown');
-  await expect(button(audience, 'PMX2, VM 100: running')).toBeVisible();
-  await expect(speaker.locator('.slide-demo-next')).toContainText('qm status 100');
-  await button(speaker, 'Cut power: PMX2').click();
-  await expect(button(audience, 'Turn on: PMX2')).toBeVisible();
+  await expect(slide.locator('.demo-result')).toHaveText('Corosync uses knet.');
+  await expect(slide.locator('.xterm-rows > div', { hasText: /Transport:\s+knet/ })).toBeInViewport();
+  await expect(button(audience, 'Cut power: PMX1')).toHaveCSS('opacity', '0');
+  await expect(speaker.locator('.slide-demo-next')).toContainText('Pull the plug');
+  await button(speaker, 'Cut power: PMX1').click();
+  await expect(slide.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'off');
   await speaker.keyboard.press('F8');
-  await expectStep(speaker, 'step-1', 'done');
+  await expect(slide.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'on');
   await finishStep(speaker, 'PageDown');
-  await expect(current(audience).locator('.xterm-rows')).toContainText('status: running');
+  await expectStep(speaker, 'step-1', 'done');
+  await expect(slide.locator('[data-node=PMX2]')).toHaveAttribute('data-power', 'off');
   await button(speaker, 'Copy link for the audience').click();
-  await preparation.getByLabel('Your contact').press('ControlOrMeta+v');
-  await expect(preparation.getByLabel('Your contact')).toHaveValue(
-    /^https:\/\/example\.org\/course\/en\/sandbox\/#.*run:/,
+  const notepad = await context.newPage();
+  await notepad.setContent('<input>');
+  await notepad.locator('input').press('ControlOrMeta+v');
+  await expect(notepad.locator('input')).toHaveValue(/^https:\/\/example\.org\/course\/en\/sandbox\/#.*run:/);
+
+  await next();
+  await expect(slide.locator('.own-question')).toBeVisible();
+  await expect(slide.locator('.own-answer')).toBeHidden();
+  await next();
+  await expect(slide.locator('.own-answer')).toBeInViewport({ ratio: 1 });
+  await expectNoViolations(speaker, { bothThemes: false });
+
+  await next();
+  await expect(slide.getByRole('img', { name: /^QR code/ })).toBeInViewport({ ratio: 0.99 });
+  await expect(slide.locator('.own-address a')).toHaveAttribute(
+    'href',
+    `https://example.org/course/en/exercise/#exercise?exercise=file:${packFile(SHARED_DRILL)}`,
   );
 
-  await speaker.keyboard.press('PageDown');
-  await expect(current(audience).locator('.own-question')).toBeVisible();
-  await expect(current(audience).locator('.own-answer')).toBeHidden();
-  await speaker.keyboard.press('PageDown');
-  await expect(current(audience).locator('.own-answer')).toBeInViewport({ ratio: 1 });
-  await expectNoViolations(speaker);
+  await next();
+  for (const window of [speaker, audience]) await expectStep(window, 'look-around', 'ready');
+  await expect(slide.locator('.demo-progress')).toContainText(/1\D+2/);
+  await expect(slide.locator('[data-pane=cluster]')).toBeHidden();
+  await expect(slide.locator('.xterm-rows')).toHaveCSS('font-size', '25px');
+  await finishStep(speaker, 'PageDown');
+  await expectStep(speaker, 'look-around', 'done');
+  await next();
+  await expectStep(speaker, 'alone', 'ready');
+  await finishStep(speaker, 'PageDown');
+  await expectStep(audience, 'alone', 'done');
+  await expect(slide.locator('[data-pane=cluster]')).toBeVisible();
+  await expect(slide.locator('.xterm-rows')).not.toHaveCSS('font-size', '25px');
+  await next();
+  await expect(slide).toHaveId('slide-takeaways');
   expect(await audience.title()).not.toBe('1');
-  expect(complaints).toEqual([]);
-  await context.close();
-});
-
-test('the chosen deck prints one slide a page', async ({ page }) => {
-  await page.goto('/en/presenter/deck/?view=print&deck=short');
-  const slides = (await printedIds(page)).length;
-  const stills = await page.locator('[data-still]').count();
-  // The stills take the place of the demo's slide.
-  expect(slides).toBe(
-    (await page.locator('.slide[data-short-seconds]:not([data-still])').count()) - 1 + stills,
-  );
-  const pdf = await page.pdf({ preferCSSPageSize: true });
-  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(slides);
+  expect([requested, complaints]).toEqual([[], []]);
 });

@@ -1,8 +1,13 @@
 import { expect } from '@playwright/test';
+import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
+import { deckOf, OWN_DECK, printedIds, saveDeck } from '../support/deck.ts';
 import { test } from '../support/test.ts';
 
 const LOGO =
   '<svg xmlns="http://www.w3.org/2000/svg" width="900" height="60"><rect width="900" height="60"/></svg>';
+
+/** The slides that show details, and two that show only the logo. */
+const SLIDES = ['1', '2-3', 'part-cluster', '7', '15', '16', 'takeaways'].map((name) => `slide-${name}`);
 
 const DETAILS = [
   [
@@ -41,8 +46,11 @@ function misplaced(): string[] {
   });
 }
 
-test('name, company, contact and logo are entered once, and no deck cuts them', async ({ page, context }) => {
-  test.slow();
+test('name, company, contact and logo are entered once, and no slide cuts them', async ({
+  page,
+  context,
+}) => {
+  await saveDeck(context, deckOf(SLIDES));
   await page.goto('/presenter/');
   await page.locator('astro-island:not([ssr]) .prep').waitFor();
   const picker = page.locator('.prep [type=file]');
@@ -51,33 +59,28 @@ test('name, company, contact and logo are entered once, and no deck cuts them', 
   await picker.setInputFiles({ name: 'logo.svg', mimeType: 'image/svg+xml', buffer: Buffer.from(LOGO) });
   await expect(page.getByAltText('Ihr Logo')).toBeVisible();
 
-  for (const path of ['webinar', 'deck']) {
-    const deck = await context.newPage();
-    await deck.goto(`/presenter/${path}/?view=print`);
-    await deck.locator('.print-bar .button:enabled').waitFor({ timeout: 90_000 });
-    const slides = deck.locator('.slide[data-place="page"]');
-    await expect(slides.locator('.slide-logo')).toHaveCount(await slides.count());
-    for (const [name, company, contact] of DETAILS) {
-      await page.getByLabel('Ihr Name').fill(name);
-      await page.getByLabel('Ihre Firma').fill(company);
-      await page.getByLabel('Ihr Kontakt').fill(contact);
-      await expect(deck.locator('#slide-1 [data-presenter] > span')).toHaveText([name, company]);
-      await expect(slides.locator('[data-presenter="contact"] > span')).toHaveText(contact.split(' · '));
-      expect(await deck.evaluate(misplaced), path).toEqual([]);
-    }
-    await page.getByLabel('Ihr Name').clear();
-    await page.getByLabel('Ihre Firma').clear();
-    await expect(deck.locator('#slide-1 [data-presenter]')).toBeEmpty();
-    await deck.close();
-  }
-});
+  await expectNoViolations(page);
+  await page.setViewportSize({ width: 320, height: 640 });
+  await expectNoSidewaysScroll(page);
 
-test('the module decks stand behind one entry, which a link selects', async ({ page }) => {
-  await page.goto('/en/presenter/?deck=M7');
-  await expect(page.getByLabel('Deck', { exact: true })).toHaveValue('module');
-  await expect(page.getByLabel('Module', { exact: true })).toHaveValue('M7');
-  await page.getByLabel('Module', { exact: true }).selectOption('M2');
-  await expect(page.locator('.prep-go a').first()).toHaveAttribute('href', /modules\/.*deck=M2&/);
-  await page.getByLabel('Deck', { exact: true }).selectOption('webinar');
-  await expect(page.getByLabel('Module', { exact: true })).toBeHidden();
+  const deck = await context.newPage();
+  await deck.goto(`/${OWN_DECK}&view=print`);
+  expect(await printedIds(deck)).toEqual(SLIDES);
+  const slides = deck.locator('.slide[data-place="page"]');
+  await expect(slides.locator('.slide-logo')).toHaveCount(SLIDES.length);
+  for (const [name, company, contact] of DETAILS) {
+    await page.getByLabel('Ihr Name').fill(name);
+    await page.getByLabel('Ihre Firma').fill(company);
+    await page.getByLabel('Ihr Kontakt').fill(contact);
+    await expect(deck.locator('#slide-1 [data-presenter] > span')).toHaveText([name, company]);
+    await expect(deck.locator('#slide-takeaways [data-presenter="contact"] > span')).toHaveText(
+      contact.split(' · '),
+    );
+    await expect(deck.locator('#slide-15')).toContainText(contact.split(' · ')[0]);
+    await expect(deck.locator('#slide-2-3')).toContainText(name);
+    expect(await deck.evaluate(misplaced)).toEqual([]);
+  }
+  await page.getByLabel('Ihr Name').clear();
+  await page.getByLabel('Ihre Firma').clear();
+  await expect(deck.locator('#slide-1 [data-presenter]')).toBeEmpty();
 });

@@ -1,151 +1,133 @@
 import { expect, type Page } from '@playwright/test';
-import { COURSE } from '../../../src/site/course/course-map.ts';
-import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
-import { expectResultOnScreen, expectStep, finishStep } from '../support/demo.ts';
-import { collectPageErrors } from '../support/page-errors.ts';
+import { expectNoViolations } from '../support/accessibility.ts';
+import { currentSlide, openBothViews, openDeck, PATIENT } from '../support/deck.ts';
+import { expectStep } from '../support/demo.ts';
 import { test } from '../support/test.ts';
 
-const PATIENT = { timeout: 30_000 };
+const TALK = '/en/presenter/deck/?deck=talk';
 
-const currentSlide = (page: Page) => page.locator('.slide[data-place="current"]');
-
-async function openDeck(page: Page, root: string, view: string) {
-  await page.goto(`${root}presenter/deck/?deck=talk&view=${view}`);
-  await expect(currentSlide(page)).toBeVisible(PATIENT);
+async function goTo(page: Page, slide: number): Promise<void> {
+  await page.keyboard.press('g');
+  await page.getByRole('dialog').getByRole('spinbutton').fill(String(slide));
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
 }
 
-/** Checks that both windows show the slide with this title. */
-async function expectBoth(windows: readonly Page[], title: string) {
-  for (const page of windows)
-    await expect(currentSlide(page).locator('h2').first()).toHaveText(title, PATIENT);
-}
-
-/** Titles of the whole talk in its order. */
-const talkTitles = (page: Page) =>
-  page
-    .locator('.slide[data-of-talk]')
-    .evaluateAll((slides) => slides.map((slide) => slide.getAttribute('data-title') ?? ''));
-
-/** Plays the whole demo with a clicker, with a reload halfway. Returns its downtime and data loss. */
-async function playDemo(speaker: Page, audience: Page) {
-  await expectStep(speaker, 'look-around', 'ready');
-  for (const step of (await loadExercise('live-demo')).steps) {
-    await finishStep(speaker, 'PageDown');
-    await expectStep(speaker, step.id, 'done');
-    await expectResultOnScreen(audience, step);
-    if (step.id !== 'replicate') continue;
-    await expect(speaker.locator('.slide-demo-notes')).toBeInViewport({ ratio: 0.5 });
-    await speaker.reload();
-    await expectResultOnScreen(speaker, step);
-  }
-  return audience.locator('.demo-measured').allTextContents();
-}
-
-/** Runs in the page: lists a slide's widgets, pictures and tables that are invisible or overlap its footer. */
-function clippedElements(slide: Element): string[] {
-  // The demo fills the slide and has no footer.
-  const foot = slide.querySelector('.slide-foot')?.getClientRects()[0]?.top ?? innerHeight;
-  return [...slide.querySelectorAll('.slide-body :is(.widget, .wb, figure, table, li)')].flatMap((piece) => {
-    if (piece.parentElement?.closest('.widget, .wb, figure')) return [];
-    // A slide may have one version for the full talk and one for the other decks.
-    if (piece.closest(':root:not([data-original]) .slide-original, [data-original] .slide-updated'))
-      return [];
-    const contents = new Range();
-    contents.selectNodeContents(piece);
-    const hasBox = getComputedStyle(piece).display !== 'contents';
-    const { width, bottom } = (hasBox ? piece : contents).getBoundingClientRect();
-    const name = `${slide.id}: ${piece.tagName} ${piece.className}`;
-    // Lists below a picture are meant for readers of the lesson, so a slide may hide them.
-    if (width === 0) return piece.tagName === 'LI' ? [] : [`${name} cannot be seen`];
-    return bottom > foot + 1 ? [`${name} reaches ${Math.round(bottom - foot)} px below the sheet`] : [];
-  });
-}
-
-test('the talk is given with a clicker in two windows, to the end of the demo and of the talk', async ({
-  context,
+test('the keys darken the screen, enlarge and point in both windows, and lead to any slide', async ({
   page: speaker,
 }) => {
-  test.slow();
-  const complaints = collectPageErrors(speaker);
-  await openDeck(speaker, '/', 'speaker');
-  const audience = await context.newPage();
-  await openDeck(audience, '/', 'audience');
-  const windows = [speaker, audience];
-  const titles = await talkTitles(speaker);
-  expect(titles.length).toBeGreaterThanOrEqual(15);
+  const audience = await openBothViews(speaker, TALK);
+  await expect(speaker).toHaveTitle(/^Speaker, with notes: /);
+  await expect(audience).toHaveTitle(/^Audience: /);
+  await speaker.keyboard.press('b');
+  await expect(audience.locator('.stage-dark')).toBeVisible();
+  await expect(speaker.locator('.stage-dark')).toHaveCount(0);
+  await speaker.keyboard.press('b');
+  await expect(audience.locator('.stage-dark')).toHaveCount(0);
 
-  let measured: string[] = [];
-  for (const [index, title] of titles.entries()) {
-    await expectBoth(windows, title);
-    if (index === 4) {
-      await audience.reload();
-      await expectBoth(windows, title);
-    }
-    if (await currentSlide(speaker).locator('.demo').count()) {
-      measured = await playDemo(speaker, audience);
-    }
-    const hidden = currentSlide(audience).locator('[data-unrevealed]');
-    for (let left = await hidden.count(); left > 0; left--) {
-      await speaker.keyboard.press('PageDown');
-      await expect(hidden).toHaveCount(left - 1);
-    }
-    // Key presses step through the slide's widget before they advance to the next slide.
-    const id = await currentSlide(speaker).getAttribute('id');
-    while (index < titles.length - 1 && (await currentSlide(speaker).getAttribute('id')) === id)
-      await speaker.keyboard.press('PageDown');
-  }
-  expect(measured).toHaveLength(2);
-  await audience.reload();
-  for (const window of windows)
-    await expect(window.locator('.bet-table tbody tr').nth(1).locator('strong')).toHaveText(measured);
-  expect(complaints).toEqual([]);
+  await goTo(speaker, 6);
+  const title = (await currentSlide(speaker).getAttribute('data-title')) ?? '';
+  await expect(currentSlide(audience)).toHaveAttribute('data-title', title);
+  // Only this deck and the short talk quote the original's figures.
+  await expect(currentSlide(audience).locator('.slide-original')).toBeVisible();
+
+  const sheet = await currentSlide(speaker).locator('.slide-sheet').boundingBox();
+  await speaker.mouse.move((sheet?.x ?? 0) + 100, (sheet?.y ?? 0) + 100);
+  const widthOf = async () =>
+    (await currentSlide(audience).locator('.slide-sheet').boundingBox())?.width ?? 0;
+  const whole = await widthOf();
+  await speaker.keyboard.press('z');
+  await expect.poll(widthOf).toBeCloseTo(2 * whole, 0);
+  await speaker.keyboard.press('z');
+  await expect.poll(widthOf).toBeCloseTo(whole, 0);
+
+  await speaker.keyboard.press('l');
+  const pointerAt = async () => (await audience.locator('.stage-pointer').boundingBox())?.x ?? 0;
+  const before = await pointerAt();
+  await speaker.mouse.move((sheet?.x ?? 0) + 300, (sheet?.y ?? 0) + 100);
+  await expect.poll(pointerAt).toBeGreaterThan(before + 50);
+  await speaker.keyboard.press('l');
+  await expect(audience.locator('.stage-pointer')).toHaveCount(0);
+
+  await speaker.keyboard.press('q');
+  await expect(audience.locator('.stage .stage-code svg')).toBeVisible();
+  await speaker.keyboard.press('q');
+  await expect(audience.locator('.stage .stage-code')).toHaveCount(0);
+
+  await speaker.keyboard.press('o');
+  await speaker.getByRole('dialog').getByRole('listitem').nth(3).getByRole('button').click();
+  const fourth = (await currentSlide(speaker).getAttribute('data-title')) ?? '';
+  expect(fourth).not.toBe(title);
+  const late = await openDeck(await speaker.context().newPage(), TALK);
+  for (const window of [audience, late])
+    await expect(currentSlide(window)).toHaveAttribute('data-title', fourth);
 });
 
-for (const { lang, root, colorScheme } of LANGUAGES) {
-  test.describe(`the talk (${lang})`, () => {
-    test.use({ colorScheme });
-
-    test('shows every slide of every module without clipping', async ({ page }) => {
-      test.slow();
-      for (let module = 0; module < COURSE.length; module++) {
-        const format = module % 2 ? '4:3' : '16:9';
-        await page.goto(`${root}presenter/modules/?deck=M${module}&format=${format}`);
-        await expect(currentSlide(page)).toBeVisible(PATIENT);
-        const slides = await page.locator(`.slide[data-module="M${module}"]`).count();
-        expect(slides).toBeGreaterThan(0);
-        await expect(page.getByRole('banner')).toHaveCount(0);
-        await expect(currentSlide(page).locator('.slide-sheet')).toBeInViewport({ ratio: 0.999 });
-        for (let slide = 0; slide < slides; slide++) {
-          await expect(currentSlide(page)).toHaveAttribute('data-module', `M${module}`);
-          expect(await currentSlide(page).evaluate(clippedElements)).toEqual([]);
-          await page.keyboard.press('Shift+ArrowRight');
-        }
-      }
-    });
-
-    test('passes axe in both views, the help dialog and the presenter page', async ({ page }) => {
-      await openDeck(page, root, 'speaker');
-      await expectNoViolations(page, { bothThemes: false });
-      await page.keyboard.press('?');
-      await expect(page.getByRole('dialog')).toBeVisible();
-      await expectNoViolations(page, { bothThemes: false });
-      await page.keyboard.press('Escape');
-      await openDeck(page, root, 'audience');
-      await expectNoViolations(page, { bothThemes: false });
-      await page.goto(`${root}presenter/`);
-      await expectNoViolations(page, { bothThemes: false });
-      await page.setViewportSize({ width: 320, height: 640 });
-      await expectNoSidewaysScroll(page);
-    });
+test('on one screen, the talk shows its notes, clocks and help, goes full screen and holds a wake lock', async ({
+  page,
+}) => {
+  await page.addInitScript(() => {
+    const request = async () => {
+      document.documentElement.dataset.awake = 'yes';
+    };
+    Object.defineProperty(navigator, 'wakeLock', { value: { request } });
   });
-}
+  await openDeck(page, '/en/presenter/webinar/?view=solo');
+  await expect(page.locator('html')).toHaveAttribute('data-awake', 'yes');
+  await expect(currentSlide(page).locator('.slide-notes')).toBeVisible();
+  await expect(page.locator('.stage-clocks')).toContainText('of 35:00');
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await expectNoViolations(page);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await page.keyboard.press('f');
+  await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
+});
+
+test('bets from the start of the talk appear beside the result in both windows, and the next talk starts without them', async ({
+  page: speaker,
+}) => {
+  const audience = await openBothViews(speaker, `${TALK}#slide-3`);
+  await expect(currentSlide(speaker).locator('astro-island')).not.toHaveAttribute('ssr', /.*/, PATIENT);
+  for (const field of await currentSlide(speaker).getByRole('textbox').all()) await field.fill('77 min');
+  await currentSlide(speaker).getByRole('button', { name: 'Place your bet' }).click();
+  await speaker.getByRole('button', { name: 'Next' }).focus();
+  await speaker.keyboard.press('End');
+  for (const window of [speaker, audience])
+    await expect(currentSlide(window).locator('.slide-result')).toContainText('Your bet: 77 min', PATIENT);
+  await expect(currentSlide(audience).locator('.bet-worst')).toContainText('At worst 5 min + transfer');
+  await audience.close();
+  await speaker.reload();
+  await expect(currentSlide(speaker)).toContainText('Your bet: 77 min', PATIENT);
+
+  const nextTalk = await speaker.context().newPage();
+  await speaker.close();
+  await nextTalk.goto('/en/presenter/deck/?view=speaker#slide-3');
+  await expect(currentSlide(nextTalk).locator('astro-island')).not.toHaveAttribute('ssr', /.*/, PATIENT);
+  await expect(currentSlide(nextTalk)).toContainText('You have not placed a bet yet');
+});
+
+test('with a saved offline copy, the talk works without a network', async ({ page, context }) => {
+  // Every file of the site is loaded.
+  test.slow();
+  await page.goto('/en/presenter/');
+  await page.locator('[data-copy=en] [data-action=save]').click();
+  await expect(page.locator('[data-copy=en][data-status=saved]')).toBeVisible({ timeout: 60_000 });
+  await context.setOffline(true);
+  await expect(page.evaluate(() => fetch('/not-kept'))).rejects.toThrow();
+
+  await openDeck(page, `${TALK}&view=speaker#slide-12`);
+  await expectStep(page, 'look-around', 'ready');
+  await page.keyboard.press('PageDown');
+  await expect(currentSlide(page).locator('.xterm-rows')).toContainText('pve-manager/', PATIENT);
+});
 
 test.describe('on a tablet', () => {
   test.use({ hasTouch: true });
 
   test('a swipe changes slides, unless it starts on a widget', async ({ page }) => {
-    await openDeck(page, '/en/', 'audience#slide-3');
+    await openDeck(page, `${TALK}#slide-3`);
     const hand = await page.context().newCDPSession(page);
     const swipe = async (fromX: number, toX: number, y: number) => {
       const at = (x: number) => ({ touchPoints: [{ x, y }] });

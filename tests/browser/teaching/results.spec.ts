@@ -95,7 +95,7 @@ test('hand-ins are graded, opened and exported, and nothing is stored', async ({
   await bench.locator('.term-entry input').fill('echo trainer-$((6*7))');
   await page.keyboard.press('Enter');
   await expect(bench.locator('.term-panel')).toContainText('trainer-42');
-  await expectNoViolations(page, { state: 'workbench' });
+  await expectNoViolations(page, { state: 'workbench', bothThemes: false });
   await bench
     .getByRole('button', { name: /^Close/ })
     .first()

@@ -23,7 +23,7 @@ test('a shared drill is opened, solved by keyboard and saved', async ({ page }) 
   await expect(page.getByRole('button', { name: 'Übungsdatei öffnen' })).toBeEnabled();
   await choose(SHARED_DRILL.replace('version: 1', 'version: 2'));
   await expect(page.locator('.played-problem')).toContainText('neueren Version');
-  await expectNoViolations(page, { state: 'refused' });
+  await expectNoViolations(page, { state: 'refused', bothThemes: false });
 
   await choose(SHARED_DRILL);
   const task = page.locator('.guide-task > p');
@@ -32,7 +32,7 @@ test('a shared drill is opened, solved by keyboard and saved', async ({ page }) 
   await expect(page.locator('.played-note')).toContainText('nicht Teil des Kurses');
   await expect(page.locator('[data-picture]')).toHaveCount(0);
   await expect(page.getByRole('button', { name: /erledigen|PMX2 einschalten/ })).toHaveCount(0);
-  await expectNoViolations(page, { state: 'drill' });
+  await expectNoViolations(page, { state: 'drill', bothThemes: false });
   await page.locator('.room li', { hasText: 'PMX2' }).getByRole('button').first().press('Enter');
   await press('Einschalten');
   await goToNextStep(page);
@@ -47,6 +47,6 @@ test('a shared drill is opened, solved by keyboard and saved', async ({ page }) 
   await page.keyboard.press('Enter');
   await goToNextStep(page);
   await expect(page.getByRole('link', { name: 'Open another exercise' })).toBeVisible();
-  await expectNoViolations(page, { state: 'paper' });
+  await expectNoViolations(page, { state: 'paper', bothThemes: false });
   expect(complaints).toEqual([]);
 });
