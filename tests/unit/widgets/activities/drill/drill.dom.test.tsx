@@ -1,0 +1,59 @@
+/** A drill's ticket, help and debrief, in a whole workbench. */
+import { fireEvent } from '@testing-library/preact/pure';
+import { afterEach, expect, it } from 'vitest';
+import { caseNumberOf, parseCase } from '../../../../../src/course/drill/case-number.ts';
+import { namesOf } from '../../../../../src/course/exercise/ticket-names.ts';
+import { ticketSummaries } from '../../../../../src/site/exercises/tickets.ts';
+import Drill from '../../../../../src/widgets/activities/drill/Drill.tsx';
+import {
+  chooseInMenu,
+  closePage,
+  enter,
+  find,
+  findAll,
+  openPage,
+  press,
+  until,
+  untilText,
+} from '../../workbench/page.tsx';
+
+afterEach(closePage);
+
+const TICKETS = await ticketSummaries('en');
+
+async function openCase(number: number): Promise<void> {
+  openPage(<Drill lang="en" tickets={TICKETS} lessons={{}} />, { hash: `#?drill=case:${number}` });
+  await until(() => expect(find('.guide-help, .drill-help')).not.toBeNull());
+}
+
+async function answer(cause: string): Promise<void> {
+  await press(cause, '.guide form label');
+  await press('Answer and show the debrief');
+}
+
+it('a solution that was shown counts as help after a reset and a reload', async () => {
+  const number = caseNumberOf(TICKETS, 'space-2', 3);
+  const { a, pool } = namesOf(parseCase(TICKETS, String(number)).seed);
+  const reload = () => {
+    fireEvent.blur(window);
+    return openCase(number);
+  };
+  await openCase(number);
+  await press('Close ticket');
+  await press('Give up and close');
+  await answer('I do not know.');
+  await untilText('.guide h2:focus', 'Not resolved');
+  await chooseInMenu('Reset');
+  await untilText('.drill-ticket', 'Close ticket');
+  await reload();
+  await press(a, '.term-tabs [role=tab]');
+  await enter(`zfs list -o space; zfs destroy ${pool}/import`);
+  await until(() => expect(findAll('.guide-goals [data-met=false]')).toEqual([]));
+  await press('Close ticket');
+  await answer('A quota was limiting the whole pool.');
+  await reload();
+  await untilText('.drill-help', '1× solution shown');
+  await untilText('.drill-answer', 'Not quite.');
+  await press('Next: Clues');
+  expect(findAll('.drill-clues [data-status=found]')).toHaveLength(1);
+});
