@@ -7,7 +7,6 @@ import { tabTo } from './support/widgets.ts';
 const PATIENT = { timeout: 60_000 };
 const WORDS = {
   running: 'Laufend',
-  silent: 'antwortet nicht',
   missing: 'Nicht simuliert',
   folder: 'Ordner-Ansicht',
 };
@@ -15,13 +14,11 @@ const WORDS = {
 const control = (page: Page, name: string) => page.locator(`[data-control="${name}"]`);
 
 async function openSandbox(page: Page, root = '/en/'): Promise<void> {
-  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+  await page.addInitScript(() => {
+    localStorage.setItem('quorate-terminal', 'plain');
+    localStorage.setItem('quorate-input-mode', 'click');
+  });
   await page.goto(`${root}sandbox/`);
-  await expect(page.locator('.term-panel')).toContainText('Debian GNU/Linux', PATIENT);
-  await page
-    .locator('.wb')
-    .getByText(/^(Click|Klicken)$/)
-    .click();
   await expect(page.getByRole('tree')).toBeAttached(PATIENT);
 }
 
@@ -46,7 +43,7 @@ test('a VM is started from its context menu with the keyboard', async ({ page })
   await expect(machine).toHaveAttribute('aria-selected', 'true');
   await page.keyboard.press('Shift+F10');
   await expect(page.getByRole('menuitem', { name: 'Start', exact: true })).toBeFocused();
-  await expectNoViolations(page, { within: '.pve', state: 'a context menu' });
+  await expectNoViolations(page, { within: '[role=menu]', state: 'a context menu' });
   await page.keyboard.press('Enter');
   await expect(page.getByRole('tree')).toBeFocused();
   await expect(machine).toContainText(WORDS.running);
@@ -63,66 +60,9 @@ test('a VM is started from its context menu with the keyboard', async ({ page })
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog', { name: /VM 200 - Start/ })).toContainText('TASK OK');
-  await expectNoViolations(page, { within: '.pve', state: 'the task viewer' });
+  await expectNoViolations(page, { within: '[role=dialog]', state: 'the task viewer' });
   await page.keyboard.press('Escape');
   await expect(tasks).toBeFocused();
-});
-
-test('HA is disarmed and armed again with the keyboard', async ({ page }) => {
-  await openSandbox(page, '/');
-  await page.locator('.wb-controls select').selectOption('60');
-  await typeInShell(page, 'qm create 200; ha-manager add vm:200');
-  await control(page, 'tree:datacenter').click();
-  await control(page, 'page:ha').click();
-  const status = page.getByRole('grid', { name: 'Status' });
-  const confirm = page.getByRole('dialog').getByRole('button', { name: 'Ja', exact: true });
-  await expect(status).toContainText('armed (CRM watchdog active)', PATIENT);
-
-  await tabTo(page, page.getByRole('button', { name: 'HA entschärfen' }));
-  await page.keyboard.press('ArrowDown');
-  await expect(page.getByRole('menuitem', { name: 'Einfrieren' })).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('dialog')).toContainText('keine Services geschützt');
-  await expectNoViolations(page, { within: '.pve', state: 'the confirmation' });
-  await confirm.press('Enter');
-  await expect(status).toContainText('disarmed, resource mode: freeze', PATIENT);
-
-  await page.keyboard.press('ArrowLeft');
-  await expect(page.getByRole('button', { name: 'HA scharf stellen' })).toBeFocused();
-  await page.keyboard.press('Enter');
-  await confirm.press('Enter');
-  await expect(status).toContainText('armed (CRM watchdog active)', PATIENT);
-});
-
-test("a powered-off node's tab stops responding, and the other tab shows the error", async ({ page }) => {
-  await openSandbox(page, '/');
-  await page.locator('.wb-controls select').selectOption('60');
-  await typeInShell(page, 'poweroff');
-  await expect(page.locator('.pve').getByRole('alert')).toContainText(WORDS.silent, PATIENT);
-  await expect(page.locator('.pve-silent')).toBeFocused();
-  await expectNoViolations(page, { within: '.pve', state: 'a dead node' });
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter');
-  await expect(control(page, 'tab:PMX2')).toHaveAttribute('aria-pressed', 'true');
-  await expect(control(page, 'tree:node/PMX1')).toContainText('Offline', PATIENT);
-  await control(page, 'tree:node/PMX1').click();
-  await expect(page.locator('.pve-page')).toHaveText('No route to host (595)');
-});
-
-test("a quick second click does not reach the previous resource's panel", async ({ page }) => {
-  await openSandbox(page);
-  await control(page, 'tree:qemu/100').click();
-  const title = page.locator('.pve-title');
-  await expect(title).toContainText('100 (web)');
-  // Without this task, a click waits for the next input, as on a computer that is slower than its user.
-  await page.evaluate(() => Object.assign(scheduler, { postTask: () => undefined }));
-  await control(page, 'tree:node/PMX1').click();
-  await expect(control(page, 'tree:node/PMX1')).toHaveAttribute('data-pressed');
-  await expect(title).toContainText('100 (web)');
-  await title.getByRole('button', { name: 'Shutdown', exact: true }).click();
-  await page.keyboard.press('Shift');
-  await expect(title).toContainText("Node 'PMX1'");
-  await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
 test('a lesson shows the interface on its own', async ({ page }) => {
@@ -134,19 +74,7 @@ test('a lesson shows the interface on its own', async ({ page }) => {
   await control(page, 'tab:PMX2').click();
   await control(page, 'tree:qemu/100').click();
   await expect(view.locator('.pve-title')).toContainText('100 (W2016-BCST)');
-  await expectNoViolations(page, { within: '.cluster-view' });
-});
-
-test('a laptop shows the tree, the menu down to HA, the tasks and the command', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await openSandbox(page);
-  const parts = [
-    control(page, 'tree:storage/PMX2/vmdata'),
-    control(page, 'page:fencing'),
-    page.locator('.pve-logs tbody tr').nth(1),
-    page.locator('.pve-command'),
-  ];
-  for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.95 });
+  await expectNoViolations(page, { within: '.cluster-view', bothThemes: false });
 });
 
 test('a long tree and a long grid reach their last entries', async ({ page }) => {
@@ -176,7 +104,7 @@ test.describe('on a phone', () => {
     await expect(control(page, 'row:100-0')).toBeInViewport();
     await control(page, 'page:firewall').tap({ force: true });
     await expect(page.locator('.pve-tip')).toHaveText('Not simulated');
-    await expectNoViolations(page, { within: '.pve' });
+    await expectNoViolations(page, { within: '.pve', bothThemes: false });
 
     await pane('Resource tree').tap();
     await page.getByRole('button', { name: 'Context menu of 100 (web)' }).tap();

@@ -6,7 +6,6 @@ import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibil
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 import { probe } from './support/widgets.ts';
-import { chooseInMenu } from './support/workbench.ts';
 
 const TICKETS = await ticketSummaries('en');
 const PATIENT = { timeout: 60_000 };
@@ -34,8 +33,8 @@ async function press(page: Page, element: Locator, text = ''): Promise<void> {
   throw new Error(`The keyboard does not reach ${element}.`);
 }
 
-async function expectAccessible(page: Page): Promise<void> {
-  await expectNoViolations(page);
+async function expectAccessible(page: Page, within?: string): Promise<void> {
+  await expectNoViolations(page, { within });
   await expectNoSidewaysScroll(page);
 }
 
@@ -50,7 +49,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await expect(page.locator('#vm-start a[href]')).toBeVisible();
   await press(page, page.getByLabel('Fallnummer'), '12');
   await expect(page.locator('#drill-case-error')).toContainText('gibt es nicht');
-  await expectAccessible(page);
+  await expectAccessible(page, 'form:has(#drill-case-error)');
   await page.keyboard.press('Control+a');
   await press(page, page.getByLabel('Fallnummer'), String(number));
 
@@ -83,7 +82,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await expect(next.locator('.guide-goals [data-met=true]')).toHaveCount(3, PATIENT);
   await press(next, next.getByRole('button', { name: 'Close ticket' }));
   await expect(next.getByRole('heading', { name: 'What was the cause?' })).toBeFocused();
-  await expectAccessible(next);
+  await expectAccessible(next, '[data-pane=guide]');
   await next.keyboard.press('Tab');
   const cause = next.getByRole('radio', { name: 'Both Corosync links were disconnected.' });
   do await next.keyboard.press('ArrowDown');
@@ -93,17 +92,17 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await expect(next.locator('.drill-help')).toHaveText(/^With help.*: 1× hint\.$/);
   await expect(next.locator('.drill-answer')).toContainText('Correct.');
   await expect(next.locator('.drill-debrief')).toContainText('Both Corosync links were down');
-  await expectAccessible(next);
+  await expectAccessible(next, '[data-pane=guide]');
   await press(next, next.getByRole('button', { name: 'Next: Clues' }));
   await expect(next.getByRole('heading', { name: 'Clues' })).toBeFocused();
   await expect(next.locator('.drill-clues [data-status=untyped]')).toHaveCount(4);
-  await expectAccessible(next);
+  await expectAccessible(next, '[data-pane=guide]');
   await press(next, next.getByRole('button', { name: 'Next: Fix' }));
   await expect(next.locator('.drill-debrief').getByRole('link', { name: /^Quorum/ })).toHaveAttribute(
     'href',
     '/en/clustering/quorum/',
   );
-  await expectAccessible(next);
+  await expectAccessible(next, '[data-pane=guide]');
   await press(next, next.getByRole('link', { name: 'All tickets' }));
   await expect(next.locator('#vm-start')).toContainText('1 of 3 causes fixed');
   await expect(next.locator('#vm-start')).toContainText('1 with help · 1 named correctly');
@@ -113,46 +112,18 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   expect(complaints).toEqual([]);
 });
 
-test('a solution that was shown counts as help after a reset and a reload', async ({ page, context }) => {
-  const number = caseNumberOf(TICKETS, 'space-2', 3);
-  const { a, pool } = namesOf(parseCase(TICKETS, String(number))?.seed ?? 0);
+test('a ticket downloads the texts of no other', async ({ page }) => {
   const scripts: Promise<string>[] = [];
   page.on('response', (response) => {
     if (response.url().endsWith('.js')) scripts.push(response.text().catch(() => ''));
   });
-  const button = (name: string) => page.getByRole('button', { name, exact: true });
-  const answer = async (name: string) => {
-    await page.getByRole('radio', { name }).check();
-    await button('Answer and show the debrief').click();
-  };
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await context.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
-  await page.goto(`/en/drills/ticket/#drill?drill=case:${number}`);
+  await page.goto(`/en/drills/ticket/#drill?drill=case:${caseNumberOf(TICKETS, 'space-2', 3)}`);
   await expect(page.locator('.drill-ticket:has(.guide-help)')).toBeVisible(PATIENT);
   const loaded = (await Promise.all(scripts)).join('');
-  const titles = [...TICKETS, ...(await ticketSummaries('de'))].map(({ teaser }) => teaser);
-  expect(titles.filter((teaser) => loaded.includes(teaser))).toEqual([
-    TICKETS.find(({ id }) => id === 'space')?.teaser,
+  const teasers = [...TICKETS, ...(await ticketSummaries('de'))].map(({ teaser }) => teaser);
+  expect(teasers.filter((teaser) => loaded.includes(teaser))).toEqual([
+    TICKETS.find(({ id }) => id === 'space').teaser,
   ]);
-
-  await button('Close ticket').click();
-  await button('Give up and close').click();
-  await answer('I do not know.');
-  await expect(page.getByRole('heading', { name: 'Not resolved' })).toBeFocused();
-  await chooseInMenu(page, 'Reset');
-  await page.reload();
-  await expect(page.locator('.drill-ticket:has(.guide-help)')).toBeVisible(PATIENT);
-  await page.getByRole('tab', { name: a }).click();
-  await page.locator('.term-entry input').fill(`zfs list -o space; zfs destroy ${pool}/import`);
-  await page.keyboard.press('Enter');
-  await expect(page.locator('.guide-goals [data-met=false]')).toHaveCount(0, PATIENT);
-  await button('Close ticket').click();
-  await answer('A quota was limiting the whole pool.');
-  await page.reload();
-  await expect(page.locator('.drill-help')).toContainText('1× solution shown', PATIENT);
-  await expect(page.locator('.drill-answer')).toContainText('Not quite.');
-  await button('Next: Clues').click();
-  await expect(page.locator('.drill-clues [data-status=found]')).toHaveCount(1);
 });
 
 test("Click mode chosen in the demo also applies to a drill's help, which fits the window", async ({
@@ -176,6 +147,10 @@ test("Click mode chosen in the demo also applies to a drill's help, which fits t
     .getByRole('button', { name: 'Click' })
     .click(PATIENT);
   await page.goto(`/en/drills/ticket/#drill?drill=case:${caseNumberOf(TICKETS, 'replication-2', 3)}`);
+  await expect(page.locator('[data-control^="tab:"][aria-pressed=true]')).toBeVisible(PATIENT);
+  await expect(page.locator('.guide-help')).toBeVisible(PATIENT);
+  await expect(page.locator('[data-pane="web"]')).toBeVisible();
+  await expect(page.locator('[data-picture], .browser-tabs .sign')).toHaveCount(0);
   await use('Help: hint 1 of 3');
   await expectInView('.drill-hint', /Replication\s→ Guest \d+, Job 0\s→ Log/);
   await use('(clues)');

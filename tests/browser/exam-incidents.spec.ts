@@ -5,8 +5,6 @@ import { examBeforeLastIncident } from './support/exam.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
-test.use({ sharesContext: false });
-
 const PATIENT = { timeout: 60_000 };
 test.describe.configure({ timeout: 240_000 });
 
@@ -18,8 +16,8 @@ async function enter(page: Page, line: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-async function expectAccessible(page: Page): Promise<void> {
-  await expectNoViolations(page);
+async function expectAccessible(page: Page, within: string): Promise<void> {
+  await expectNoViolations(page, { within });
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
   await page.setViewportSize({ width: 1366, height: 768 });
@@ -31,6 +29,11 @@ async function submit(page: Page, cause: string): Promise<void> {
   await expect(page.getByRole('heading', { name: 'What was the cause?' })).toBeFocused();
   await page.getByRole('radio', { name: cause }).press('Space');
   await press(page, 'Answer and show the debrief');
+}
+
+async function printedPages(page: Page): Promise<number> {
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  return pdf.toString('latin1').match(/\/Type\s*\/Page\b/g).length;
 }
 
 async function open(page: Page, file: string): Promise<void> {
@@ -55,9 +58,8 @@ test('an incident cannot be undone, and a retry after failing gets a different o
   ).toHaveCount(0);
   await expect(page.locator('.term-report, [type=range]')).toHaveCount(0);
   await page.keyboard.press('Escape');
-  await expectAccessible(page);
+  await expectAccessible(page, '.wb-toolbar, [data-pane=guide]');
   await enter(page, 'echo first-$((6*7))');
-  await page.reload();
   await expect(page.locator('.term-panel')).toContainText('first-42', PATIENT);
 
   const other = await context.newPage();
@@ -76,37 +78,39 @@ test('an incident cannot be undone, and a retry after failing gets a different o
   await expect(page.getByText('Not passed. You can repeat')).toBeVisible(PATIENT);
   await press(page, 'Continue to the overview');
   await expect(page.locator('.exam-incidents')).toContainText('1 of 2 passed');
-  await expectAccessible(page);
+  await expectAccessible(page, 'main');
   await press(page, 'Repeat with a new incident');
   await expect(page.locator('.drill-ticket h2')).toBeFocused(PATIENT);
   await expect(page.locator('.drill-ticket h2')).not.toHaveText(title);
 });
 
-test('the second incident ends in a certificate of one page', async ({ page }) => {
-  const complaints = collectPageErrors(page);
-  const { file, fix, cause } = examBeforeLastIncident();
-  await open(page, file);
-  await press(page, 'Start incident 2');
-  await expect(page.locator('.drill-ticket h2')).toBeFocused(PATIENT);
-  await page.getByRole('tab', { name: fix.host }).press('Enter', PATIENT);
-  await enter(page, fix.text);
-  await press(page, 'Wait 60 s');
-  await expect(page.locator('.guide-goals [data-met=false]')).toHaveCount(0, PATIENT);
-  await submit(page, cause);
-  await expect(page.getByText('You have passed this incident')).toBeVisible();
-  await expectAccessible(page);
-  await press(page, 'Continue to the overview');
-  await expect(page.getByRole('heading', { name: 'You have passed the exam' })).toBeFocused();
-  await page.getByLabel('Name on the certificate').fill('W'.repeat(80));
-  await expect(page.locator('.certificate').getByText('fixed', { exact: true })).toHaveCount(2);
-  await expectAccessible(page);
-  await page.emulateMedia({ media: 'print' });
-  expect(await page.locator('body').innerText()).toBe(await page.locator('.certificate').innerText());
-  for (const path of ['/en/exam/final/', '/exam/final/']) {
-    await page.goto(path);
+test.describe('with print', () => {
+  test.use({ sharesContext: false });
+
+  test('the second incident ends in a certificate of one page', async ({ page }) => {
+    const complaints = collectPageErrors(page);
+    const { file, fix, cause } = examBeforeLastIncident();
+    await open(page, file);
+    await press(page, 'Start incident 2');
+    await expect(page.locator('.drill-ticket h2')).toBeFocused(PATIENT);
+    await page.getByRole('tab', { name: fix.host }).press('Enter', PATIENT);
+    await enter(page, fix.text);
+    await press(page, 'Wait 60 s');
+    await expect(page.locator('.guide-goals [data-met=false]')).toHaveCount(0, PATIENT);
+    await submit(page, cause);
+    await expect(page.getByText('You have passed this incident')).toBeVisible();
+    await expectNoViolations(page, { within: '[data-pane=guide]' });
+    await press(page, 'Continue to the overview');
+    await expect(page.getByRole('heading', { name: 'You have passed the exam' })).toBeFocused();
+    await page.getByLabel('Name on the certificate').fill('W'.repeat(80));
+    await expect(page.locator('.certificate').getByText('fixed', { exact: true })).toHaveCount(2);
+    await expectAccessible(page, 'main');
+    await page.emulateMedia({ media: 'print' });
+    expect(await page.locator('body').innerText()).toBe(await page.locator('.certificate').innerText());
+    expect(await printedPages(page)).toBe(1);
+    await page.goto('/exam/final/');
     await expect(page.locator('.certificate')).toBeVisible();
-    const pdf = await page.pdf({ preferCSSPageSize: true });
-    expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(1);
-  }
-  expect(complaints).toEqual([]);
+    expect(await printedPages(page)).toBe(1);
+    expect(complaints).toEqual([]);
+  });
 });

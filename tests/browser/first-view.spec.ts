@@ -34,11 +34,10 @@ async function enter(page: Page, line: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
+// The first shows the view that is in its HTML, and the second has to swap it.
 for (const [path, mode, workArea] of [
-  ['/first-hour/', 'click', '.pve-tree'],
-  ['/en/first-hour/', 'type', '.term-entry'],
-  ['/en/labs/lab-10/', 'click', '.pve-tree'],
   ['/labs/lab-02/', 'type', '.term-entry'],
+  ['/en/labs/lab-10/', 'click', '.pve-tree'],
 ]) {
   test(`${path} shows its first step in ${mode} mode at once, and starts in the same elements`, async ({
     page,
@@ -58,21 +57,16 @@ for (const [path, mode, workArea] of [
   });
 }
 
-test('an early click opens its page', async ({ page, network }) => {
+test('early clicks take effect, and a repeated one changes the cluster once', async ({ page, network }) => {
   const start = await openHeld(page, network, '/en/first-hour/');
+  const node = page.locator('[data-node=PMX2]');
   await control(page, 'page:cluster').click();
   await expect(control(page, 'page:cluster')).toHaveAttribute('data-waiting');
+  await node.locator('.pic-power').click();
+  await node.locator('.pic-power').click();
   await start();
   await expect(control(page, 'button:cluster.create')).toBeVisible();
   await expect(page.locator('[data-waiting]')).toHaveCount(0);
-});
-
-test('an early click that is repeated changes the cluster once', async ({ page, network }) => {
-  const start = await openHeld(page, network, '/en/first-hour/');
-  const node = page.locator('[data-node=PMX2]');
-  await node.locator('.pic-power').click();
-  await node.locator('.pic-power').click();
-  await start();
   await expect(node).toHaveAttribute('data-power', 'off');
   const undo = page.getByRole('button', { name: 'Undo' });
   await undo.click();

@@ -43,7 +43,7 @@ test('pasted output is checked with its own node names, and only the verdicts ar
   await expect(page.locator('.lc-tasks .click-path')).toHaveCount(6);
   await page.getByText('How to do it').first().press('Enter');
   await expect(page.locator('.lc-tasks .click-path b').first()).toBeVisible();
-  await expectNoViolations(page);
+  await expectNoViolations(page, { within: '#lab-check' });
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
 

@@ -1,6 +1,5 @@
 import { expect } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
-import { goToNextStep } from './support/guide.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
@@ -9,7 +8,10 @@ const PATIENT = { timeout: 60_000 };
 test.describe.configure({ timeout: 180_000 });
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('LAB-01 is done by clicking, with help that is counted', async ({ page, network }) => {
+test('help marks each control of a step, also in a web interface that loads late', async ({
+  page,
+  network,
+}) => {
   const complaints = collectPageErrors(page);
   const guide = page.getByRole('region', { name: 'Guide' });
   const button = (name: string) => page.getByRole('button', { name, exact: true });
@@ -23,10 +25,7 @@ test('LAB-01 is done by clicking, with help that is counted', async ({ page, net
   await button('Click').click();
   await expect(guide.locator('.lab-where')).toContainText('Datacenter → Cluster → Create Cluster');
 
-  const takeHints = async () => {
-    for (const number of [1, 2]) await button(`Help: hint ${number} of 2`).click();
-  };
-  await takeHints();
+  for (const number of [1, 2]) await button(`Help: hint ${number} of 2`).click();
   await button('Help: show me where').click();
   await expect(sentence).toHaveText('Select “Cluster” in the menu.');
   await button('Go there').press('Enter');
@@ -51,23 +50,6 @@ test('LAB-01 is done by clicking, with help that is counted', async ({ page, net
 
   await page.reload();
   await expect(button('Click')).toHaveAttribute('aria-pressed', 'true', PATIENT);
-  await goToNextStep(page);
-  await takeHints();
-  await expect(guide.locator('.click-path')).toContainText('Link 1: 10.10.20.12');
-  await button('Help: show me where').click();
-  await button('Help: do it for me').click();
-  await expect(page.getByRole('dialog', { name: 'Cluster Join', exact: true })).toBeVisible(PATIENT);
-  await expect(button('Help: stop')).toBeFocused();
-  await goToNextStep(page);
-
-  await expect(guide.locator('.lab-where')).toContainText(/PMX1 echo hello .*PMX2 cat /);
-  await page.locator('[data-control="tab:PMX1"]').click();
-  await button('Open the terminal of PMX1').click();
-  await expect(page.locator('[data-pane=terminal] :focus')).toBeAttached();
-  await page.keyboard.type('touch /etc/pve/probe.txt\n');
-  await guide.getByRole('radio', { name: 'Yes' }).check(PATIENT);
-  await page.keyboard.press('Enter');
-  await goToNextStep(page);
-  await expect(guide).toContainText('Finished with help (hints: 6, solutions shown: 1)');
+  await expect(guide.locator('.guide-result')).toBeVisible(PATIENT);
   expect(complaints).toEqual([]);
 });

@@ -5,42 +5,36 @@ import { test } from './support/test.ts';
 
 const PATIENT = { timeout: 60_000 };
 
-for (const viewport of [
-  { width: 1366, height: 768 },
-  { width: 390, height: 844 },
-]) {
-  test(`a slip is corrected and a command inserted at ${viewport.width} px`, async ({ page }) => {
-    test.setTimeout(180_000);
-    await page.setViewportSize(viewport);
-    await page.addInitScript(() => {
-      localStorage.setItem('quorate-input-mode', 'type');
-      localStorage.setItem('quorate-terminal', 'plain');
-    });
-    await page.goto('/en/first-hour/');
-    const guide = page.locator('[data-pane=guide]');
-    const prompt = (host: string) => page.getByLabel(`Command line on ${host}`);
-    const create = 'pvecm create demo --link0 10.10.10.11';
-
-    await expect(page.locator('astro-island:not([ssr]) [data-workbench]')).toBeVisible(PATIENT);
-    await prompt('PMX1').fill(create.replace('create', 'craete'));
-    await page.keyboard.press('Enter');
-    const warning = guide.locator('.guide-warning');
-    await expect(warning).toContainText('You typed craete. Did you mean create?', PATIENT);
-    await expect(guide.getByRole('button', { name: /time/i })).toHaveCount(0);
-    await expectNoViolations(page, { state: 'suggestion' });
-
-    await prompt('PMX1').fill('ls -');
-    await warning.getByRole('button').click();
-    await expect(prompt('PMX1')).toBeFocused();
-    await expect(prompt('PMX1')).toHaveValue(create);
-    await expect(page.locator('[data-pane=terminal]')).toContainText('has replaced your line “ls -”');
-    await page.keyboard.press('Enter');
-    await goToNextStep(page);
-
-    await page.locator('[data-control="tab:PMX1"]').click();
-    await guide.getByRole('button', { name: /^PMX2 pvecm add/ }).press('Enter');
-    await expect(prompt('PMX2')).toBeFocused();
-    await expect(prompt('PMX2')).toBeInViewport();
-    await expect(prompt('PMX2')).toHaveValue('pvecm add 192.0.2.11 --link0 10.10.10.12');
+test('on a phone, a slip is corrected and a command inserted', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.addInitScript(() => {
+    localStorage.setItem('quorate-input-mode', 'type');
+    localStorage.setItem('quorate-terminal', 'plain');
   });
-}
+  await page.goto('/en/first-hour/');
+  const guide = page.locator('[data-pane=guide]');
+  const prompt = (host: string) => page.getByLabel(`Command line on ${host}`);
+  const create = 'pvecm create demo --link0 10.10.10.11';
+
+  await expect(page.locator('astro-island:not([ssr]) [data-workbench]')).toBeVisible(PATIENT);
+  await prompt('PMX1').fill(create.replace('create', 'craete'));
+  await page.keyboard.press('Enter');
+  const warning = guide.locator('.guide-warning');
+  await expect(warning).toContainText('You typed craete. Did you mean create?', PATIENT);
+  await expect(guide.getByRole('button', { name: /time/i })).toHaveCount(0);
+  await expectNoViolations(page, { within: '[data-pane=guide]', state: 'suggestion' });
+
+  await prompt('PMX1').fill('ls -');
+  await warning.getByRole('button').click();
+  await expect(prompt('PMX1')).toBeFocused();
+  await expect(prompt('PMX1')).toHaveValue(create);
+  await expect(page.locator('[data-pane=terminal]')).toContainText('has replaced your line “ls -”');
+  await page.keyboard.press('Enter');
+  await goToNextStep(page);
+
+  await page.locator('[data-control="tab:PMX1"]').click();
+  await guide.getByRole('button', { name: /^PMX2 pvecm add/ }).press('Enter');
+  await expect(prompt('PMX2')).toBeFocused();
+  await expect(prompt('PMX2')).toBeInViewport();
+  await expect(prompt('PMX2')).toHaveValue('pvecm add 192.0.2.11 --link0 10.10.10.12');
+});

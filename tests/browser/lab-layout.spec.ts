@@ -1,17 +1,20 @@
-/** The layout of the first hour, the labs and the dock. Each state is reached once and measured at both sizes. */
+/** The layout of the first hour, and of one lab of each kind. `first-step.test.ts` limits the texts of all labs. */
 import { expect, type Page } from '@playwright/test';
 import { FIRST_HOUR_ID, labSlug } from '../../src/site/exercises/catalog.ts';
 import { loadExercise } from '../../src/site/exercises/index.ts';
-import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { linesOf, openingTexts } from '../unit/widgets/activities/lab/guide-lines.ts';
+import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { textAt } from './support/built-site.ts';
 import { goToNextStep } from './support/guide.ts';
+import { hardestOfEachKind, largest, loadLabs } from './support/lab-kinds.ts';
 import { expectWorkbenchInView, firstHourCheck, LAPTOP, layoutCheck } from './support/lab-layout.ts';
-import { expectNothingClipped, findLayoutFlaws } from './support/layout.ts';
+import { findLayoutFlaws } from './support/layout.ts';
 import { collectPageErrors } from './support/page-errors.ts';
-import { LABS, scannedRootOf } from './support/pages.ts';
 import { test } from './support/test.ts';
+import { changeLanguage } from './support/workbench.ts';
 
+const LABS = { de: await loadLabs('de'), en: await loadLabs('en') };
 const PATIENT = { timeout: 60_000 };
-const MODES = ['Klicken', 'Tippen'];
 
 test.use({ viewport: LAPTOP, reducedMotion: 'reduce' });
 
@@ -22,8 +25,7 @@ async function helpUntil(page: Page, offer: RegExp): Promise<void> {
   await help.click();
 }
 
-const chooseMode = (page: Page, mode: 'click' | 'type') =>
-  page.addInitScript((value) => localStorage.setItem('quorate-input-mode', value), mode);
+const switchTo = (page: Page, mode: string) => page.locator('.input-mode').getByText(mode).click();
 
 test('the layout check reports a clipped name and overlapping controls', async ({ page }) => {
   await page.goto('about:blank');
@@ -38,105 +40,111 @@ test('the layout check reports a clipped name and overlapping controls', async (
   ]);
 });
 
-// `first-hour.spec.ts` checks the English pages on its way.
-test('first-hour fits the screen in German, at each step and its result and in both modes', async ({
+// German has the longer texts, and Click mode leaves the guide less room.
+test('help leads to the result of the first hour; each step fits a laptop, and the fullest also a phone', async ({
   page,
 }) => {
-  test.setTimeout(600_000);
+  test.setTimeout(300_000);
   const complaints = collectPageErrors(page);
   const { steps } = await loadExercise(FIRST_HOUR_ID, 'de');
+  const fullestTask = largest(steps, (step) => linesOf(openingTexts({ ...step, prediction: undefined })));
+  const fullestPrediction = largest(steps, (step) => (step.prediction ? linesOf(openingTexts(step)) : 0));
+  const fullestResult = largest(steps, ({ done, goals }) =>
+    linesOf([done, ...goals.map(({ text }) => text)]),
+  );
   const expectModeFits = firstHourCheck(page);
-  let stepIndex = 0;
-  // The mode that is checked last stays chosen, so help is given in each mode in turn.
-  const expectFits = async (state: string) => {
-    for (const mode of stepIndex % 2 === 0 ? MODES.toReversed() : MODES) {
-      await page.locator('.input-mode').getByText(mode).click();
+  const expectFits = async (state: string, isFullest: boolean) => {
+    if (!isFullest) return expectModeFits(state, [LAPTOP]);
+    for (const mode of ['Tippen', 'Klicken']) {
+      await switchTo(page, mode);
       await expectModeFits(`${state}, ${mode}`);
     }
   };
-  await chooseMode(page, 'click');
   await page.goto('/first-hour/');
   await expect(page.locator('astro-island:not([ssr]) .lab-where')).toBeVisible(PATIENT);
   for (const step of steps) {
     await expect(page.locator('.guide h2')).toHaveText(step.title);
     if (step.prediction) {
-      await expectFits(`${step.id} prediction`);
+      await expectFits(`${step.id} prediction`, step === fullestPrediction);
       await page.locator('.lab-predict input').first().check();
       await page.keyboard.press('Enter');
     }
     await expect(page.locator('.guide-goals > li')).toHaveCount(step.goals.length);
-    await expectFits(`${step.id} task`);
+    await expectFits(`${step.id} task`, step === fullestTask);
     await helpUntil(page, /für mich erledigen/);
+    if (step.id === 'plug') await expect(page.locator('[data-pane=timeline]')).toBeInViewport();
     for (const { id } of step.questions) {
       // The question may be there before the help has finished, and a change of mode would stop the help.
       await expect(page.locator('.guide-help')).toHaveText(/Antwort zeigen/, PATIENT);
       await expect(page.locator('form.question')).toBeVisible();
-      await expectFits(`${step.id} question ${id}`);
+      await expectModeFits(`${step.id} question ${id}`);
       await helpUntil(page, /Antwort zeigen/);
       const name = await page.locator('.lab-answered .answer-text').innerText();
       await page.getByRole('radio', { name }).check();
       await page.getByRole('radio', { name }).press('Enter');
     }
     await expect(page.locator('.lab-next')).toBeFocused(PATIENT);
-    await expectFits(`${step.id} result`);
+    await expectFits(`${step.id} result`, step === fullestResult);
     if (step.id === 'lose') {
       await page.locator('.guide-steps > button').press('Enter');
-      await expectNoViolations(page, { state: 'a result and the menu of steps' });
-      await page.getByRole('button', { name: steps[0].title }).press('Enter');
-      await expect(page.locator('.guide-result')).toContainText(steps[0].done);
-      await page.locator('.guide-actions button').press('Enter');
+      await expectNoViolations(page, {
+        within: '[data-pane=guide]',
+        state: 'a result and the menu of steps',
+      });
+      await page.keyboard.press('Escape');
     }
     await goToNextStep(page);
-    stepIndex++;
   }
-  await expect(page.locator('.tour-figure')).toHaveCount(2);
+  const figures = page.locator('.tour-figure');
+  await expect(figures).toHaveText([/^[2-5]\smin/, /\d\s(s|min)/], PATIENT);
+  const measured = await figures.allInnerTexts();
+  await expect(page.locator('.tour-end')).toContainText('Ihre Ausfallzeit');
+  await expect(page.getByRole('link', { name: 'Den Kurzkurs beginnen' })).toHaveAttribute(
+    'href',
+    '/clustering/what-a-cluster-is/',
+  );
   await expect(page.locator('.guide-actions :is(a, button)')).toHaveCount(1);
   await expect(page.locator('.guide-text a')).toHaveAttribute('href', '/how-to/build-cluster/');
-  await expectFits('the end');
+  await expectModeFits('the end');
+  await expectNoViolations(page, { within: '[data-pane=guide]', state: 'the end' });
+  await page.setViewportSize({ width: 320, height: 640 });
+  await expectNoSidewaysScroll(page);
+  await changeLanguage(page, 'English');
+  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+  await expect(figures, 'the result is kept').toHaveText(measured, PATIENT);
   expect(complaints).toEqual([]);
 });
 
-/** Every lab must have its buttons where this one has them. */
-const REFERENCE_LAB = 'LAB-01';
+test('the HTML of every lab has its first step and its buttons, in both languages', () => {
+  for (const { lang, root } of LANGUAGES)
+    for (const { id, steps } of LABS[lang]) {
+      const html = textAt(`${root}${labSlug(id)}/`);
+      const heading = /class="guide-text"[^>]*>.*?<h2[^>]*>(.*?)<\/h2>/s.exec(html)?.[1];
+      expect(heading, `${id} (${lang})`).toBe(
+        steps[0].title.replaceAll('&', '&amp;').replaceAll('"', '&quot;'),
+      );
+      expect(/class="guide-actions"><button/.test(html), `the buttons of ${id} (${lang})`).toBe(true);
+    }
+});
 
-for (const { lang, root } of LANGUAGES) {
-  const places = new Map<string, string>();
-  const expectFirstStepFits = async (page: Page, id: string) => {
-    await page.goto(`${root}${labSlug(id)}/`);
-    await expect(page.locator('astro-island:not([ssr]) .guide h2'), id).toBeVisible(PATIENT);
-    await layoutCheck(page, places)(id);
-  };
-  for (const { id } of LABS) {
-    const isScanned = scannedRootOf(`${labSlug(id)}/`) === root;
-    test(`${id} fits the screen at its first step${isScanned ? ' and breaks no rule' : ''} (${lang})`, async ({
-      page,
-    }) => {
-      const errors = collectPageErrors(page);
-      await chooseMode(page, lang === 'de' ? 'click' : 'type');
-      if (places.size === 0 && id !== REFERENCE_LAB) await expectFirstStepFits(page, REFERENCE_LAB);
-      await expectFirstStepFits(page, id);
-      const { start, guided } = await loadExercise(id, lang);
-      if (start && !guided) {
-        if (lang === 'de') await page.locator('.input-mode').getByText('Tippen').click();
-        await expectWorkbenchInView(page, id);
-      }
-      if (isScanned) await expectNoViolations(page, { bothThemes: false });
-      expect(errors).toEqual([]);
-    });
-  }
-}
-
-for (const lesson of ['getting-started/arriving', 'clustering/what-a-cluster-is']) {
-  test(`/${lesson}/ shows whole names in its dock`, async ({ page }) => {
-    await page.goto(`/${lesson}/`);
-    for (const fold of await page.locator(':is(.in-depth, .live-more):has(.command-run) > summary').all())
-      await fold.click();
-    await page
-      .getByRole('button', { name: /^Ausführen/ })
-      .first()
-      .click();
-    const dock = page.locator('.wb[data-layout="dock"]');
-    await expect(dock.getByRole('button', { name: /: PMX2$/ })).toBeVisible(PATIENT);
-    await expectNothingClipped(page, lesson, dock);
+// German has the longer texts.
+for (const [at, { lab, kinds }] of hardestOfEachKind(LABS.de).entries()) {
+  test(`${lab.id} (${kinds.join(', ')}) fits the screen at its first step and breaks no rule`, async ({
+    page,
+  }) => {
+    const errors = collectPageErrors(page);
+    const expectFits = layoutCheck(page);
+    await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
+    await page.emulateMedia({ colorScheme: at % 2 === 0 ? 'light' : 'dark' });
+    await page.goto(`/${labSlug(lab.id)}/`);
+    await expect(page.locator('astro-island:not([ssr]) .guide h2')).toBeVisible(PATIENT);
+    await expectFits(lab.id);
+    if (lab.start) {
+      await switchTo(page, 'Tippen');
+      await expectFits(`${lab.id} in Type mode`);
+      await expectWorkbenchInView(page, lab.id);
+    }
+    await expectNoViolations(page, { bothThemes: false });
+    expect(errors).toEqual([]);
   });
 }

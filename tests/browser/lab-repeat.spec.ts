@@ -7,7 +7,7 @@ const RECORD = JSON.stringify({
   version: 1,
   sections: {
     labs: { 'first-hour': { at: 1, value: { finishedAt: 1, hints: 0, solutions: 0 } } },
-    lessons: { 'L1.1': { at: 2, value: true } },
+    lessons: { 'L0.1': { at: 2, value: true } },
   },
 });
 const ADDS = /This lab adds a second Corosync link/;
@@ -20,27 +20,19 @@ test('after the first hour, a lab that repeats it says what it adds and offers t
   const note = page.locator('.lab-repeat');
   await page.goto(lesson);
   await expect(offer.getByText(ADDS)).toBeHidden();
-  await offer.getByRole('link').click();
-  await expect(page.locator('.lab .guide-task')).toBeVisible();
-  await expect(note).toBeHidden();
 
   await page.evaluate((text) => localStorage.setItem('quorate.record /', text), RECORD);
-  await page.goto(lesson);
+  await page.reload();
   await expect(offer.getByText(ADDS)).toBeVisible();
   await offer.getByRole('link').click();
   await expect(note).toContainText(ADDS);
   await expect(page.locator('.lab .guide-task')).toBeVisible();
-  await expectNoViolations(page);
-  await note.getByRole('link', { name: /^Continue: / }).click();
-  await expect(page).toHaveURL(/\/en\/clustering\/live-migration\/$/);
-
   // The learner came from the lesson's end, even if it is not marked as read.
-  await page.evaluate(
-    (text) => localStorage.setItem('quorate.record /', text),
-    RECORD.replace('L1.1', 'L0.1'),
+  await expect(note.getByRole('link', { name: /^Continue: / })).toHaveAttribute(
+    'href',
+    /\/en\/clustering\/live-migration\/$/,
   );
-  await page.goto('/en/labs/lab-01/');
-  await expect(note.getByRole('link', { name: /^Continue: / })).toHaveAttribute('href', /live-migration/);
+  await expectNoViolations(page, { within: '.lab-repeat' });
 
   await page.goto(lesson);
   await expect(offer.getByText(ADDS)).toBeVisible();

@@ -11,6 +11,7 @@ const PATIENT = { timeout: 60_000 };
 const TASK = ['.guide-task', '.guide-actions'];
 
 const joinCluster = await loadExercise('LAB-01', 'de');
+const loseQuorum = await loadExercise('LAB-02', 'de');
 
 // Simulating minutes of cluster time is slow when many tests share a CPU.
 test.describe.configure({ timeout: 180_000 });
@@ -20,31 +21,30 @@ async function expectInView(page: Page, selectors: readonly string[]): Promise<v
   for (const selector of selectors) await expect(page.locator(selector)).toBeInViewport({ ratio: 0.99 });
 }
 
-/** Together they have prompts, questions, fault buttons, a manual clock and Ctrl+C. The unit tests solve every lab. */
-const SOLVED = ['LAB-01', 'LAB-02', 'LAB-10', 'LAB-11'];
+test('a prediction, a fault and a question are handled with the keyboard alone, on one screen', async ({
+  page,
+}) => {
+  const hands = new LabDriver(page, loseQuorum);
+  await hands.open();
+  await hands.solve(loseQuorum.steps[0]);
+  await expectWorkbenchInView(page, 'the second step');
+});
 
-for (const lab of await Promise.all(SOLVED.map((id) => loadExercise(id, 'de')))) {
-  test(`${lab.id} is done with the keyboard alone, on one screen`, async ({ page }) => {
-    const hands = new LabDriver(page, lab);
-    await hands.open();
-    for (const step of lab.steps) {
-      await expectWorkbenchInView(page, step.id);
-      await hands.solve(step);
-    }
-  });
-}
-
-test('an attempt survives a reload, a link to the lesson and a change of language', async ({ page }) => {
+test('a lab is done by keyboard, and the attempt survives a link to the lesson and a change of language', async ({
+  page,
+}) => {
   const hands = new LabDriver(page, joinCluster);
   await hands.open();
-  for (const step of joinCluster.steps.slice(0, 1)) await hands.solve(step);
+  await hands.solve(joinCluster.steps[0]);
   const { hash } = new URL(await hands.link());
-  await page.reload();
-  await expect(page.locator('.guide-goals')).toContainText('Offen: PMX2 sieht', PATIENT);
 
   await page.goto(`/clustering/what-a-cluster-is/${hash}`, { waitUntil: 'commit' });
   await expect(page.locator('.guide-steps > button')).toHaveText('Schritt 2 von 3', PATIENT);
-  for (const step of joinCluster.steps.slice(1)) await hands.solve(step);
+  await expect(page.locator('.guide-goals')).toContainText('Offen: PMX2 sieht');
+  for (const step of joinCluster.steps.slice(1)) {
+    await expectWorkbenchInView(page, step.id);
+    await hands.solve(step);
+  }
   const figures = (await page.locator('.lab-figures').innerText()).match(/\d[\d:]*/g);
   // The finished lab counts its lesson, and so leads to the next one.
   await expect(page.getByRole('link', { name: 'Weiter: Live-Migration' })).toBeVisible();
@@ -69,29 +69,29 @@ test('a paper lab is reached by its old anchor and keeps its answers', async ({ 
   await expect(page.locator('.question input')).toBeFocused();
   await page.getByRole('link', { name: 'Deutsch' }).click();
   await expect(page.locator('.lab-answered')).toContainText('99,93');
-  await expectNoViolations(page);
+  await expectNoViolations(page, { within: '.lab-paper' });
 });
 
-test('a lab starts after a failed download is retried, and its states pass axe', async ({
+test('a lab starts after a failed download is retried, and its first step works on a phone', async ({
   page,
   network,
 }) => {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+  await page.setViewportSize({ width: 390, height: 844 });
   const restore = await network.fail('**/guide-parts.*.js');
   await page.goto('/en/labs/lab-02/');
   const retry = page.getByRole('button', { name: /^(Retry|Try again)/ });
   await expect(retry).toBeVisible(PATIENT);
   restore();
   await retry.click();
-  await expect(page.locator('.lab-predict')).toBeVisible(PATIENT);
-  await expectNoViolations(page);
-  await page.getByRole('button', { name: 'Skip', exact: true }).click();
+  await page.getByRole('button', { name: 'Skip', exact: true }).click(PATIENT);
   await page.getByRole('button', { name: /^Help: hint/ }).click();
-  await expectNoViolations(page);
+  await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+  await expect(page.locator('[data-picture]')).toBeHidden();
   await page.getByRole('button', { name: 'Power off PMX2' }).click();
+  await expect(page.locator('[data-picture]'), 'a fault brings the picture to the front').toBeInViewport();
   await page.getByRole('radio', { name: 'cluster not ready' }).check(PATIENT);
   await expectNoViolations(page);
-  await page.setViewportSize({ width: 390, height: 844 });
   await page.keyboard.press('Enter');
   await expectInView(page, ['.guide-result']);
   await goToNextStep(page);

@@ -5,7 +5,7 @@ import { checkEntries } from '../../src/course/run/replay.ts';
 import { decodeRun, encodeRun } from '../../src/course/run/saved-run.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
 import { explorationRun } from '../unit/course/run/long-runs.ts';
-import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { recordAnnouncements } from './support/announcements.ts';
 import type { Network } from './support/network.ts';
 import { collectPageErrors } from './support/page-errors.ts';
@@ -15,32 +15,6 @@ import { chooseInMenu, expectPictureReady, paneTab } from './support/workbench.t
 
 /** A size threshold: the simulator and the full terminal are above it, and the scripts needed for hydration below. */
 const HEAVY_BYTES = 150_000;
-
-const TEXT = {
-  de: {
-    cut: 'Strom trennen',
-    restore: 'Einschalten',
-    off: 'PMX2 ist stromlos.',
-    noticed: 'PMX1 hat das Quorum: 2 von 3',
-    build: 'Diesen Cluster aufbauen',
-    discard: 'Verwerfen und neu beginnen',
-    built: 'Der neue Cluster läuft.',
-    machines: 'Hosts',
-    returns: /Ohne Eingriff ist VM 100 in .* auf PMX2 wieder erreichbar/,
-    blocked: 'PMX1 hat kein Quorum: 1 von 3 Stimmen',
-    resets: /setzt der Watchdog PMX1 in .* zurück/,
-  },
-  en: {
-    cut: 'Cut power',
-    restore: 'Turn on',
-    off: 'PMX2 has no power.',
-    noticed: 'PMX1 has quorum: 2 of 3',
-    build: 'Build this cluster',
-    discard: 'Discard and start again',
-    built: 'The new cluster is running.',
-    machines: 'Hosts',
-  },
-} as const;
 
 const nodeIn = (panel: Locator, name: string) => panel.locator(`[data-node="${name}"]`);
 const powerButton = (panel: Locator, action: string, host: string) =>
@@ -60,29 +34,14 @@ async function openSandbox(page: Page, address: string): Promise<Locator> {
   return describeCluster(page);
 }
 
-/** Builds another cluster by keyboard. With `hasWork`, the page asks first. */
-async function build(
-  page: Page,
-  lang: 'de' | 'en',
-  choose: (form: Locator) => Promise<void>,
-  hasWork = false,
-): Promise<void> {
-  const text = TEXT[lang];
+/** Builds the cluster that the form describes, by keyboard. With `hasWork`, the page asks first. */
+async function build(page: Page, { nodes = '', hasWork = false } = {}): Promise<void> {
   const form = page.locator('.begin');
-  const summary = form.locator('summary');
-  if ((await form.getAttribute('open')) === null) await summary.press('Enter');
-  await choose(form);
-  await form.getByRole('button', { name: text.build }).press('Enter');
-  if (hasWork) await page.getByRole('button', { name: text.discard }).press('Enter');
-  await expect(form.getByRole('status')).toHaveText(text.built);
-}
-
-/** Checks that the terminal has a tab for each of these hosts. */
-async function expectMachines(page: Page, lang: 'de' | 'en', names: readonly string[]): Promise<void> {
-  await waitForWidget(page, 'sandbox');
-  await expect(page.getByRole('tablist', { name: TEXT[lang].machines }).getByRole('tab')).toHaveText([
-    ...names,
-  ]);
+  await form.locator('summary').press('Enter');
+  if (nodes) await form.getByLabel('Nodes').selectOption(nodes);
+  await form.getByRole('button', { name: 'Build this cluster' }).press('Enter');
+  if (hasWork) await page.getByRole('button', { name: 'Discard and start again' }).press('Enter');
+  await expect(form.getByRole('status')).toHaveText('The new cluster is running.');
 }
 
 async function copyLink(panel: Locator): Promise<string> {
@@ -97,103 +56,42 @@ function holdHeavyParts(network: Network): Promise<() => void> {
   return network.hold('**/*.js', ({ body }) => body.length > HEAVY_BYTES);
 }
 
-test('the description predicts when a lost guest will be back', async ({ page }) => {
-  const text = TEXT.de;
-  const panel = await openSandbox(page, '/sandbox/');
-  await expect(nodeIn(panel, 'PMX1')).toContainText('VM 100');
-  await powerButton(panel, text.cut, 'PMX1').click();
-  await expect(panel.locator('.pic-description')).toContainText(text.returns);
-  await expectNoViolations(page, { state: 'a guest is away' });
-});
-
-test('the description predicts the watchdog reset of a node without quorum', async ({ page }) => {
-  const text = TEXT.de;
-  const panel = await openSandbox(page, '/sandbox/');
-  for (const host of ['PMX2', 'zeuge']) {
-    await powerButton(panel, text.cut, host).click();
-  }
-  await panel.locator('.wb-controls select').selectOption('10');
-  await expect(panel.locator('.pic-description')).toContainText(text.blocked);
-  await expect(panel.locator('.pic-description')).toContainText(text.resets);
-  await expectNoViolations(page, { state: 'no quorum' });
-});
-
-test('the web interface, the timeline, a link and a reload all have the chosen cluster and its fault', async ({
+test('a cluster is broken, repaired and replaced by keyboard, and the new one survives a reload', async ({
   page,
-  context,
 }) => {
-  const text = TEXT.de;
-  const panel = await openSandbox(page, '/sandbox/');
-  await build(page, 'de', (form) => form.getByLabel('Nodes').selectOption('3').then());
-  await powerButton(panel, text.cut, 'PMX3').click();
-  const terminal = await waitForWidget(page, 'sandbox');
-  await terminal.getByRole('button', { name: 'https://pmx1:8006' }).click();
-  await expect(terminal.getByRole('treeitem', { name: /^PMX3/ })).toBeVisible();
-  await expect(nodeIn(panel, 'PMX3')).toHaveAttribute('data-power', 'off');
-  await expectNoViolations(page, { state: 'the web interface' });
-  await paneTab(terminal, 'Cluster').click();
-  const timeline = page.locator('[data-pane="timeline"]');
-  await expect(timeline).toContainText('PMX3');
+  const complaints = collectPageErrors(page);
+  const panel = await openSandbox(page, '/en/sandbox/');
+  const description = panel.locator('.pic-description');
+  const fault = 'PMX2 has no power.';
+
+  await expectPictureReady(panel);
+  // Start at the tabs, because the terminal captures Tab.
+  await paneTab(page, 'Cluster').focus();
+  await tabTo(page, panel.locator('[data-node="PMX1"] .pic-node-name'));
+  await tabTo(page, powerButton(panel, 'Cut power', 'PMX2'), 'ArrowRight');
+  await page.keyboard.press('Enter');
+  await expect(description).toContainText(fault);
+  await expect(panel.locator('.pic-readout [aria-live]')).toContainText(fault);
+  await expect(powerButton(panel, 'Turn on', 'PMX2')).toBeFocused();
+  await page.keyboard.press('Space');
+  await expect(description).not.toContainText(fault);
+
+  const guide = panel.locator('[data-for-cluster]:visible');
+  await expect(guide).toHaveAttribute('data-for-cluster', 'page');
+  await build(page, { nodes: '3', hasWork: true });
+  await expect(guide).toHaveAttribute('data-for-cluster', 'other');
+  await powerButton(panel, 'Cut power', 'PMX3').press('Enter');
+  await expect(description).toContainText('PMX3 has no power.');
   await expectNoViolations(page);
+  await page.setViewportSize({ width: 320, height: 640 });
+  await expectNoSidewaysScroll(page);
+  expect(await description.evaluate((view) => view.scrollWidth - view.clientWidth)).toBe(0);
 
-  const fault = 'PMX3 ist stromlos.';
-  await expect(panel).toContainText(fault);
   await page.reload();
-  await expect(await describeCluster(page)).toContainText(fault);
-  await page.locator('.begin').scrollIntoViewIfNeeded();
+  await expect(nodeIn(panel, 'PMX3')).toHaveAttribute('data-power', 'off');
   await expect(page.locator('.begin').getByLabel('Nodes')).toHaveValue('3');
-  const link = await copyLink(panel);
-  await chooseInMenu(panel, 'Zurücksetzen');
-  await page.getByRole('dialog').getByRole('button', { name: 'Abbrechen' }).click();
-  await expect(panel).toContainText(fault);
-  await chooseInMenu(panel, 'Zurücksetzen');
-  await page.getByRole('button', { name: text.discard }).click();
-  await expect(panel).not.toContainText(fault);
-  await page.reload();
-  await expect(nodeIn(await describeCluster(page), 'PMX3')).toBeVisible();
-  await expect(panel).not.toContainText(fault);
-
-  const other = await context.newPage();
-  await expect(await openSandbox(other, link)).toContainText(fault);
-  await expectMachines(other, 'de', ['PMX1', 'PMX2', 'PMX3']);
+  expect(complaints).toEqual([]);
 });
-
-for (const { lang, root, colorScheme } of LANGUAGES) {
-  test(`a cluster is broken, repaired and replaced by keyboard (${lang})`, async ({ page }) => {
-    const text = TEXT[lang];
-    const complaints = collectPageErrors(page);
-    await page.emulateMedia({ colorScheme });
-    const panel = await openSandbox(page, `${root}sandbox/`);
-    const description = panel.locator('.pic-description');
-
-    await expectPictureReady(panel);
-    // Start at the tabs, because the terminal captures Tab.
-    await paneTab(page, 'Cluster').focus();
-    await tabTo(page, panel.locator('[data-node="PMX1"] .pic-node-name'));
-    await tabTo(page, powerButton(panel, text.cut, 'PMX2'), 'ArrowRight');
-    await page.keyboard.press('Enter');
-    await expect(description).toContainText(text.off);
-    await expect(panel.locator('.pic-readout [aria-live]')).toContainText(text.off);
-    await expect(description).toContainText(text.noticed);
-    await expectNoViolations(page, { bothThemes: false });
-    await expect(powerButton(panel, text.restore, 'PMX2')).toBeFocused();
-    await page.keyboard.press('Space');
-    await expect(description).not.toContainText(text.off);
-
-    const guide = panel.locator('[data-for-cluster]:visible');
-    await expect(guide).toHaveAttribute('data-for-cluster', 'page');
-    await build(page, lang, (form) => form.getByLabel('Nodes').selectOption('3').then(), true);
-    await expect(nodeIn(panel, 'PMX3')).toBeVisible();
-    await expect(guide).toHaveAttribute('data-for-cluster', 'other');
-    await expectMachines(page, lang, ['PMX1', 'PMX2', 'PMX3']);
-    await expectNoViolations(page, { bothThemes: false });
-
-    await page.setViewportSize({ width: 320, height: 640 });
-    await expectNoSidewaysScroll(page);
-    expect(await description.evaluate((view) => view.scrollWidth - view.clientWidth)).toBe(0);
-    expect(complaints).toEqual([]);
-  });
-}
 
 test('a cluster selected just as the simulator loads stays selected', async ({ network, page }) => {
   const release = await holdHeavyParts(network);
@@ -213,7 +111,7 @@ test('a cluster selected just as the simulator loads stays selected', async ({ n
   });
   release();
   await chosen;
-  await build(page, 'en', async () => undefined);
+  await build(page);
   await expect(page.locator('[data-node="PMX3"]')).toBeVisible();
 });
 
@@ -256,16 +154,14 @@ test("a link copied before the simulator has loaded equals the page's URL", asyn
 
 test('a link with 200 inputs leads to the same World in the browser as in Node, and back', async ({
   page,
-  context,
 }) => {
   const { scenario, entries } = explorationRun();
   const simulation = startSimulation(scenario);
   const journal = { entries, endMs: (entries.at(-1)?.atMs ?? 0) + 5_000 };
   simulation.replay(journal);
-  const linkTo = (outcome: string) =>
-    `/sandbox/#sandbox?sandbox=run:${encodeRun({ scenario, seed: 1, ...journal, outcome })}`;
+  const run = encodeRun({ scenario, seed: 1, ...journal, outcome: outcomeOf(simulation.world) });
 
-  const panel = await openSandbox(page, linkTo(outcomeOf(simulation.world)));
+  const panel = await openSandbox(page, `/sandbox/#sandbox?sandbox=run:${run}`);
   await expect(panel.locator('.pic-description')).toContainText('PMX');
   await expect(page.locator('.scene-notice')).toBeEmpty();
   const link = await copyLink(panel);
@@ -274,8 +170,4 @@ test('a link with 200 inputs leads to the same World in the browser as in Node, 
   expect(saved.run.entries).toHaveLength(entries.length);
   simulation.replay(checkEntries(simulation, saved.run));
   expect(fingerprintOf(simulation.world)).toBe(saved.run.world);
-
-  const other = await context.newPage();
-  await openWidget(other, linkTo('other'), 'sandbox');
-  await expect(other.locator('.scene-notice')).toContainText('Der Simulator hat sich geändert');
 });

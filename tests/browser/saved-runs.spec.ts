@@ -53,7 +53,7 @@ test('a run of ten days shows its progress and can be cancelled by keyboard', as
   await notice.getByRole('button', { name: 'Cancel' }).press('Enter');
   await expect(notice).toContainText('You stopped loading the run at');
   await expect(notice.getByRole('button', { name: 'Load again' })).toBeFocused();
+  await expectNoViolations(page, { within: '.scene-notice' });
   await page.getByRole('button', { name: 'Cut power: PMX1' }).click();
   await expect(page.getByRole('button', { name: 'Turn on: PMX1' })).toBeVisible();
-  await expectNoViolations(page);
 });

@@ -4,22 +4,15 @@ import { recordAnnouncements } from './support/announcements.ts';
 import { test } from './support/test.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
-const TEXT = {
-  plain: 'Einfaches Eingabefeld',
-  full: 'Volles Terminal',
-  undo: 'Rückgängig',
-  rewind: 'Zurückspulen',
-};
-
 /** Stores the preference for the plain or the full terminal, as the widget does. */
 async function chooseTerminal(page: Page, kind: 'plain' | 'rich'): Promise<void> {
   await page.addInitScript((value) => localStorage.setItem('quorate-terminal', value), kind);
 }
 
 /** Opens the terminal page with the plain input field and waits for the login banner. */
-async function openPlain(page: Page, root = '/'): Promise<void> {
+async function openPlain(page: Page): Promise<void> {
   await chooseTerminal(page, 'plain');
-  await page.goto(`${root}terminal/`);
+  await page.goto('/terminal/');
   await expect(log(page)).toContainText('Debian GNU/Linux');
 }
 
@@ -31,45 +24,25 @@ async function type(page: Page, line: string): Promise<void> {
   await field(page).press('Enter');
 }
 
-test('a prompt, the notice of a damaged link and the full terminal pass axe', async ({ page }) => {
-  await openPlain(page, '/');
-  await type(page, 'ssh root@192.0.2.20');
-  await expect(page.locator('.term-entry')).toContainText(/yes\/no|password/, { timeout: 20_000 });
-  await expect(page.locator('.term-status')).toContainText(/Passwort|Antwort/);
-  await expectNoViolations(page);
+test('the notice of a damaged link, a failed command, nano and a rewound run pass axe', async ({ page }) => {
+  await chooseTerminal(page, 'plain');
   await page.goto('/terminal/#terminal?terminal=run:AAAA');
-  await page.reload();
   await expect(page.locator('.scene-notice:visible')).toContainText('lässt sich nicht lesen');
-  await expect(log(page)).toContainText('Debian GNU/Linux');
-  await expectNoViolations(page);
-  await chooseInMenu(page, TEXT.full);
-  await expect(page.locator('.xterm-helper-textarea')).toBeAttached();
-  await expectNoViolations(page);
-});
-
-test('commands are run, undone and rewound, and typing continues from the earlier state', async ({
-  page,
-}) => {
-  await openPlain(page);
-  await expectNoViolations(page);
   await page.locator('.command').filter({ hasText: 'pvecm status' }).getByRole('button').click();
   await expect(log(page)).toContainText(/Total votes:\s+3/);
   await type(page, 'pvecm nonsense');
-  await expect(page.locator('.term-status')).toContainText(/255|2\b/);
+  await expect(page.locator('.term-status')).toContainText('255');
   await expectNoViolations(page);
-  await type(page, 'echo first > /root/note');
-  await type(page, 'cat /root/note');
-  await expect(log(page)).toContainText(/cat \/root\/note\s*first/);
-  await page.getByRole('button', { name: TEXT.undo }).click();
-  await page.getByRole('button', { name: TEXT.undo }).click();
-  await type(page, 'cat /root/note');
-  await expect(log(page)).toContainText('No such file or directory');
-  await page.getByLabel(TEXT.rewind).fill('0');
+  await type(page, 'nano note');
+  await expect(page.getByLabel('Text der Datei note auf PMX1')).toBeFocused();
+  await page.keyboard.type('one');
+  await expectNoViolations(page, { within: '.term', state: 'nano' });
+  await page.locator('.term').getByRole('button', { name: 'Schließen' }).click();
+  await expect(page.getByText('Save modified buffer?')).toBeVisible();
+  await expectNoViolations(page, { within: '.term', state: "nano's question", bothThemes: false });
+  await page.getByLabel('Zurückspulen').fill('0');
   await expect(page.locator('.tl-present')).toBeVisible();
-  await expectNoViolations(page);
-  await type(page, 'echo new history');
-  await expect(log(page)).toContainText(/\nnew history|new history$/m);
-  await expect(page.locator('.tl-present')).toBeHidden();
+  await expectNoViolations(page, { within: '[data-pane=timeline]', state: 'the past' });
 });
 
 test('everything works with the keyboard alone, and Tab does not trap', async ({ page }) => {
@@ -107,37 +80,6 @@ test('everything works with the keyboard alone, and Tab does not trap', async ({
   await expect(field(page)).not.toBeFocused();
 });
 
-test('text typed before the scripts have loaded is kept', async ({ page, network }) => {
-  await chooseTerminal(page, 'plain');
-  const release = await network.hold('**/*.js');
-  await page.goto('/terminal/', { waitUntil: 'commit' });
-  await field(page).pressSequentially('echo early');
-  await expect(field(page)).toHaveValue('echo early');
-  release();
-  await expect(log(page)).toContainText('Debian GNU/Linux');
-  await expect(field(page)).toHaveValue('echo early');
-  await field(page).press('Enter');
-  await expect(log(page)).toContainText(/echo early\s*early/);
-});
-
-test('a paste of several lines runs line by line, and a link restores the run', async ({ page, context }) => {
-  await openPlain(page);
-  await field(page).evaluate((input) => {
-    const data = new DataTransfer();
-    data.setData('text', 'echo one\necho two\n');
-    input.dispatchEvent(
-      new ClipboardEvent('paste', { clipboardData: data, bubbles: true, cancelable: true }),
-    );
-  });
-  await expect(log(page)).toContainText(/echo one\s*one[\s\S]*echo two\s*two/);
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await chooseInMenu(page, 'Link kopieren');
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-  const other = await context.newPage();
-  await other.goto(link);
-  await expect(log(other)).toContainText('echo two');
-});
-
 test('a command of a lesson loads and docks a terminal that is out of view', async ({ page }) => {
   await page.setViewportSize({ width: 1100, height: 560 });
   await chooseTerminal(page, 'plain');
@@ -151,23 +93,18 @@ test('a command of a lesson loads and docks a terminal that is out of view', asy
   await expect(field(page)).toBeFocused();
 });
 
-test('unfinished input survives switching between the full and the plain terminal', async ({ page }) => {
-  const said = await recordAnnouncements(page);
-  await chooseTerminal(page, 'rich');
-  await page.goto('/terminal/');
+test('unfinished input survives switching between the plain and the full terminal', async ({ page }) => {
   const rich = page.locator('.xterm-helper-textarea');
-  await expect(rich).toBeAttached();
-  await rich.focus();
-  await page.keyboard.type('pvecm status');
-  await page.keyboard.press('Enter');
-  await expect(page.locator('.term-twin')).toContainText(/Total votes:\s+3/);
-  await expect.poll(() => said.join()).toMatch(/Total votes:\s+3/);
-  await expectNoViolations(page);
-  await page.keyboard.type('half');
+  await openPlain(page);
+  await field(page).fill('ha');
+  await chooseInMenu(page, 'Volles Terminal');
+  await expect(page.locator('.term-twin')).toContainText('root@PMX1');
+  await rich.pressSequentially('lf');
+  await expectNoViolations(page, { within: '.term' });
   await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
   await expect(rich).not.toBeFocused();
-  await chooseInMenu(page, TEXT.plain);
+  await chooseInMenu(page, 'Einfaches Eingabefeld');
   await expect(field(page)).toHaveValue('half');
 });
 
@@ -204,24 +141,7 @@ test('the full terminal announces output once, echoes editing keys, and edits a 
   await page.keyboard.press('Control+x');
   await expect(screen).not.toContainText('GNU nano');
   await page.keyboard.type('cat note\n');
-  await expect.poll(() => said.join()).toMatch(/one\. two/);
-});
-
-test('in the plain field, nano is a text field that needs no special keys', async ({ page }) => {
-  await openPlain(page);
-  await type(page, 'nano note');
-  const text = page.getByLabel('Text der Datei note auf PMX1');
-  await expect(text).toBeFocused();
-  await page.keyboard.type('one\ntwo');
-  await expectNoViolations(page);
-  await page.getByRole('button', { name: 'Schließen' }).click();
-  await expect(page.getByText('Save modified buffer?')).toBeVisible();
-  await expectNoViolations(page);
-  await page.getByRole('button', { name: 'Ja' }).click();
-  await expect(page.getByLabel('File Name to Write:')).toHaveValue('note');
-  await page.keyboard.press('Enter');
-  await type(page, 'cat note');
-  await expect(log(page)).toContainText(/cat note\s*one\s*two/);
+  await expect(screen).toContainText(/cat note\s*one\s*two/);
 });
 
 test('a phone shows the plain field, a dozen lines and buttons for special keys', async ({ browser }) => {

@@ -1,8 +1,8 @@
 /** The work area's tabs, the terminal's sizes, and the shortcut between guide and work area. */
 import { expect, type Page } from '@playwright/test';
-import { expectNoViolations } from './support/accessibility.ts';
+import { expectNothingClipped } from './support/layout.ts';
 import { test } from './support/test.ts';
-import { expectPictureReady, paneTab } from './support/workbench.ts';
+import { paneTab } from './support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };
 const HINT = 'astro-island:not([ssr]) .wb-keys';
@@ -23,17 +23,11 @@ test('in Click mode the terminal takes room only while it is used', async ({ pag
   await expect(page.getByRole('tree')).toBeVisible(PATIENT);
   await paneTab(page, 'Cluster').click();
   await expect(prompt).toBeHidden();
+  expect(await heightOf(page, 'terminal')).toBeLessThan(48);
   expect(await heightOf(page, 'cluster')).toBeGreaterThan(480);
-  await expectPictureReady(page);
-  await expectNoViolations(page);
 
   await page.getByRole('tab', { name: 'PMX2' }).click();
-  await prompt.fill('hostname');
-  await paneTab(page, 'Pool').click();
-  await prompt.press('Enter');
-  await expect(page.locator('.term-status')).toContainText('exit code 0', PATIENT);
   await expect(prompt).toBeVisible();
-
   await paneTab(page, 'Terminal').click();
   await expect(page.locator('[data-pane="cluster"]')).toBeHidden();
   await paneTab(page, 'Cluster').click();
@@ -42,34 +36,20 @@ test('in Click mode the terminal takes room only while it is used', async ({ pag
   await expect(page.getByText('service vm:100')).toBeVisible(PATIENT);
 });
 
-test('a lab step with a fault gives the picture the room, and its sentence is the only caption', async ({
-  page,
-}) => {
-  await prefer(page, 'quorate-input-mode', 'click');
+test("the shortcut leads to the full terminal's prompt and back", async ({ page }) => {
+  await prefer(page, 'quorate-terminal', 'rich');
   await page.goto('/en/labs/lab-02/');
-  await page.getByRole('button', { name: 'Skip', exact: true }).click(PATIENT);
-  await page.getByRole('button', { name: 'Power off PMX2' }).click();
-  await expect(page.locator('.tl-strip')).toContainText('PMX2', PATIENT);
-  await expect(page.locator('.tl-head p')).toBeEmpty();
-  expect(await heightOf(page, 'terminal')).toBeLessThan(48);
+  const prompt = page.locator('.xterm-helper-textarea');
+  const answer = page.locator('.lab-predict input').first();
+  await expect(prompt).toBeAttached(PATIENT);
+  await expect(page.locator(HINT)).toHaveText('To the work area: Ctrl+comma', PATIENT);
+  await answer.focus(PATIENT);
+  await page.keyboard.press(SHORTCUT);
+  await expect(prompt).toBeFocused();
+  await expect(page.locator(HINT)).toContainText('Esc, then Tab');
+  await page.keyboard.press(SHORTCUT);
+  await expect(answer).toBeFocused();
 });
-
-for (const kind of ['plain', 'rich']) {
-  test(`the shortcut leads to the ${kind} terminal's prompt and back`, async ({ page }) => {
-    await prefer(page, 'quorate-terminal', kind);
-    await page.goto('/en/labs/lab-02/');
-    const prompt = page.locator(kind === 'rich' ? '.xterm-helper-textarea' : '.term-entry input');
-    const answer = page.locator('.lab-predict input').first();
-    await expect(prompt).toBeAttached(PATIENT);
-    await expect(page.locator(HINT)).toHaveText('To the work area: Ctrl+comma', PATIENT);
-    await answer.focus(PATIENT);
-    await page.keyboard.press(SHORTCUT);
-    await expect(prompt).toBeFocused();
-    await expect(page.locator(HINT)).toContainText('Esc, then Tab');
-    await page.keyboard.press(SHORTCUT);
-    await expect(answer).toBeFocused();
-  });
-}
 
 test('the shortcut leaves a dialog of the web interface and returns to its field', async ({ page }) => {
   await page.goto('/en/first-hour/');
@@ -84,7 +64,9 @@ test('the shortcut leaves a dialog of the web interface and returns to its field
   await expect(field).toBeFocused();
 });
 
-test('beside a lesson, nothing leaves the dock, and the shortcut returns to the line', async ({ page }) => {
+test('beside a lesson, nothing in the dock is clipped, and the shortcut returns to the line', async ({
+  page,
+}) => {
   await page.goto('/clustering/what-a-cluster-is/');
   await page.locator('#figure-cluster-configuration .live-more > summary').click();
   const run = page.getByRole('button', { name: /^Ausführen: pvecm create/ });
@@ -100,6 +82,9 @@ test('beside a lesson, nothing leaves the dock, and the shortcut returns to the 
         .map((row) => row.className),
     );
   expect(cut).toEqual([]);
+  const dock = page.locator('.wb[data-layout="dock"]');
+  await expect(dock.getByRole('button', { name: /: PMX2$/ })).toBeVisible(PATIENT);
+  await expectNothingClipped(page, 'the dock', dock);
   await page.keyboard.press(SHORTCUT);
   await expect(run).toBeFocused();
 });

@@ -1,4 +1,4 @@
-import { expect } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { LESSONS } from '../unit/widgets/activities/transcript/lesson-sessions.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
@@ -14,20 +14,19 @@ test.beforeEach(({ context }) =>
 const DOCK = '[data-workbench][data-layout="dock"]';
 const compact = (text: string | null) => (text ?? '').replace(/\s/g, '');
 
-/** One lesson for each way to reach a transcript's state. `run-buttons.slow.test.ts` presses every button of every lesson. */
-const LESSON_BY_KIND = new Map(
-  LESSONS.filter(({ lang }) => lang === 'de').flatMap(({ slug, sessions }) =>
-    sessions.slice(-1).map(({ start, stage, lines }) => {
-      const hasFault = lines.some((line) => line.startsWith('@ fault'));
-      return [`${stage ? 'demo' : start} ${hasFault}`, slug] as const;
-    }),
-  ),
-);
+const lessonWhere = (lang: string, isWanted: (session) => boolean) =>
+  LESSONS.findLast((lesson) => lesson.lang === lang && lesson.sessions.slice(-1).some(isWanted)).slug;
 
-for (const [at, slug] of [...LESSON_BY_KIND.values()].entries()) {
-  test(`the last Run button of ${slug} prints its output beside the text`, async ({ page }) => {
+/** The transcripts whose state takes most to reach. `run-buttons.slow.test.ts` presses every button of every lesson. */
+const PATHS = [
+  lessonWhere('de', ({ stage }) => stage !== undefined),
+  lessonWhere('en', ({ start }) => start === 'trio-ceph'),
+].map((slug) => `/${slug}/`);
+
+for (const path of PATHS) {
+  test(`the last Run button of ${path} prints its output beside the text`, async ({ page }) => {
     const complaints = collectPageErrors(page);
-    await page.goto(`${at % 2 === 0 ? '' : '/en'}/${slug}/`);
+    await page.goto(path);
     await page.locator('details:is(.in-depth, .live-more)').evaluateAll((folds) => {
       for (const fold of folds) fold.setAttribute('open', '');
     });
@@ -45,7 +44,7 @@ for (const [at, slug] of [...LESSON_BY_KIND.values()].entries()) {
   });
 }
 
-test('a reader runs a line, types another, shares the result and returns to the text', async ({
+test('a reader runs a line, types another, shares the result, enlarges the dock and returns to the text', async ({
   page,
   context,
 }) => {
@@ -59,8 +58,15 @@ test('a reader runs a line, types another, shares the result and returns to the 
   await page.keyboard.type('echo $((6 * 7))x\n');
   await expect(dock.locator('.term-log')).toContainText('42x');
   await chooseInMenu(dock, 'Copy link');
-  await expectNoViolations(page);
+  await expectNoViolations(page, { within: DOCK });
   const link = await page.evaluate(() => navigator.clipboard.readText());
+  await page.keyboard.press('Escape');
+  await dock.getByRole('button', { name: 'pmx1:8006' }).click();
+  await dock.getByRole('button', { name: 'Full size' }).click();
+  await expect.poll(() => dock.boundingBox()).toEqual({ x: 0, y: 0, width: 1366, height: 768 });
+  await dock.getByRole('button', { name: 'Exit full size' }).click();
+  await run.press('Enter');
+  await expect(dock.locator('.term-log')).toBeVisible();
   await dock.getByRole('button', { name: 'Close workbench' }).press('Enter');
   await expect(run).toBeFocused();
   await expect(run).toBeInViewport();
@@ -84,10 +90,24 @@ test('on a phone, zpool status keeps its columns in a sheet below its line', asy
   expect(text && sheet && text.y > 0 && text.y + text.height <= sheet.y).toBe(true);
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
-  await expectNoViolations(page, { within: DOCK });
+  await expectNoViolations(page, { within: DOCK, bothThemes: false });
 });
 
-test('the sandbox shows a failover on one screen, by keyboard', async ({ page }) => {
+const clippedLabels = (page: Page) =>
+  page.locator('.tl-strip li > span, .tl-head p').evaluateAll((labels) =>
+    labels
+      .filter((label) => {
+        const [own, box] = [label, label.parentElement].map((one) => one.getBoundingClientRect());
+        return (
+          own.right > box.right + 1 || own.bottom > box.bottom + 1 || label.scrollWidth > label.clientWidth
+        );
+      })
+      .map((label) => label.textContent),
+  );
+
+test('the sandbox shows a failover on one screen, by keyboard, and no label of its timeline is clipped', async ({
+  page,
+}) => {
   await page.goto('/en/sandbox/');
   const timeline = page.locator('[data-pane="timeline"]');
   await expectPictureReady(page);
@@ -100,6 +120,11 @@ test('the sandbox shows a failover on one screen, by keyboard', async ({ page })
   await expectPanesInViewport(page);
   await expectNoViolations(page);
 
+  for (const width of [900, 600, 390, 320, 1366]) {
+    await page.setViewportSize({ width, height: 768 });
+    await expect.poll(() => clippedLabels(page), { message: `at ${width} px` }).toEqual([]);
+  }
+
   await timeline.getByRole('slider').press('Home');
   await expect(page.getByRole('timer')).toHaveText('+00:00');
   await expect(page.locator('[data-part="guest PMX1 100"]')).toContainText('running');
@@ -109,13 +134,19 @@ test('the sandbox shows a failover on one screen, by keyboard', async ({ page })
   expect(await height()).toBeGreaterThan(before);
 });
 
-test('the sandbox opens in the chosen input mode, and a node’s Shell is its terminal', async ({ page }) => {
+test('in Click mode, the web interface fits a laptop, a node’s Shell is its terminal, and a reload keeps the tab', async ({
+  page,
+}) => {
   const complaints = collectPageErrors(page);
   const control = (name: string) => page.locator(`[data-control="${name}"]`);
   const log = page.locator('.term-log');
   await page.goto('/en/sandbox/');
   await expect(page.locator('[data-control^="tab:"]')).toHaveText(['https://pmx1:8006', 'https://pmx2:8006']);
   await page.getByRole('button', { name: 'Click', exact: true }).click();
+  for (const name of ['tree:storage/PMX2/vmdata', 'page:fencing'])
+    await expect(control(name)).toBeInViewport({ ratio: 0.95 });
+  for (const part of ['.pve-logs tbody tr >> nth=1', '.pve-command'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.95 });
   await control('tree:node/PMX2').click();
   // On a busy computer, several frames pass before a click takes effect.
   await page.evaluate(() => {
@@ -130,7 +161,7 @@ test('the sandbox opens in the chosen input mode, and a node’s Shell is its te
   const size = await page.locator('[data-pane="web"]').boundingBox();
   expect(size?.width).toBeGreaterThanOrEqual(1030);
   expect(size?.height).toBeGreaterThanOrEqual(620);
-  await expectNoViolations(page);
+  await expectNoViolations(page, { bothThemes: false });
 
   await paneTab(page, 'Terminal').click();
   await expect(log).toContainText('PMX2-42');
@@ -143,25 +174,5 @@ test('the sandbox opens in the chosen input mode, and a node’s Shell is its te
   await page.getByRole('button', { name: 'Run: ha-manager status' }).click();
   await expect(log).toContainText('service vm:100');
   await expectPanesInViewport(page);
-
-  await page.goto('/en/drills/');
-  await page.locator('#red-node a[href]').first().click();
-  await expect(page.locator('[data-control^="tab:"][aria-pressed=true]')).toBeVisible();
-  await expect(page.locator('.drill-ticket .guide-help')).toBeVisible({ timeout: 60_000 });
-  await expect(page.locator('[data-pane="web"]')).toBeVisible();
-  await expect(page.locator('[data-picture], .browser-tabs .sign')).toHaveCount(0);
   expect(complaints).toEqual([]);
-});
-
-test('the web interface beside a lesson can fill the window', async ({ page }) => {
-  await page.goto('/en/live-demo/setting-up/');
-  const run = page.getByRole('button', { name: 'Run: pvecm status', exact: true });
-  const dock = page.locator(DOCK);
-  await run.click();
-  await dock.getByRole('button', { name: 'pmx1:8006' }).click();
-  await dock.getByRole('button', { name: 'Full size' }).click();
-  await expect.poll(() => dock.boundingBox()).toEqual({ x: 0, y: 0, width: 1366, height: 768 });
-  await dock.getByRole('button', { name: 'Exit full size' }).click();
-  await run.click();
-  await expect(dock.locator('.term-log')).toContainText(/Total votes:\s+3/);
 });

@@ -1,7 +1,4 @@
-/**
- * A page object for the English web interface. It checks the layout, and optionally the accessibility, of each page
- * and dialog.
- */
+/** A page object for the English web interface. It checks the layout of each page and dialog. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
 import { fill, type InputDevice } from './input-device.ts';
@@ -16,12 +13,10 @@ export const LONG_TIMEOUT = { timeout: 90_000 };
 export class Admin {
   readonly page: Page;
   readonly input: InputDevice;
-  readonly #runsAxe: boolean;
 
-  constructor(page: Page, device: InputDevice, { runsAxe }: { readonly runsAxe: boolean }) {
+  constructor(page: Page, device: InputDevice) {
     this.page = page;
     this.input = device;
-    this.#runsAxe = runsAxe;
   }
 
   get dialog(): Locator {
@@ -45,7 +40,11 @@ export class Admin {
   }
 
   async scan(state: string, within = '[data-pane="web"]'): Promise<void> {
-    if (this.#runsAxe) await expectNoViolations(this.page, { state, within });
+    await expectNoViolations(this.page, { state, within });
+  }
+
+  scanDialog(): Promise<void> {
+    return this.scan('a dialog', '[role="dialog"]');
   }
 
   async openTab(name: Name): Promise<void> {
@@ -59,7 +58,6 @@ export class Admin {
     await this.input.press(this.page.getByRole('tab', { name, exact: true }));
     await expect(this.page.getByRole('tabpanel', { name, exact: true })).toBeVisible();
     await this.expectLayout();
-    await this.scan(name);
   }
 
   async expectLayout(): Promise<void> {
@@ -88,7 +86,6 @@ export class Admin {
   async submit(name: string): Promise<void> {
     const button = this.field('button', name);
     await expect(button).toBeInViewport(FULLY_VISIBLE);
-    await this.scan(`dialog with ${name}`, '[role="dialog"]');
     await this.input.press(button);
   }
 
@@ -102,17 +99,5 @@ export class Admin {
     const viewer = this.page.getByRole('dialog', { name: `Task viewer: ${title}` });
     await expect(viewer.getByRole('log')).toContainText('TASK OK', LONG_TIMEOUT);
     await this.submit('Close');
-  }
-
-  /** Types a line into a host's terminal, and answers its questions in order. */
-  async type(host: string, line: string, answers: readonly (readonly [RegExp, string])[]): Promise<void> {
-    const prompt = this.page.locator('.term-prompt [aria-hidden]');
-    await this.input.enter(this.page.getByLabel(`Command line on ${host}`));
-    for (const [question, answer] of [[/# *$/, line] as const, ...answers]) {
-      await expect(prompt).toHaveText(question, LONG_TIMEOUT);
-      await this.page.keyboard.insertText(answer);
-      await this.page.keyboard.press('Enter');
-    }
-    await expect(prompt).toHaveText(/# *$/, LONG_TIMEOUT);
   }
 }

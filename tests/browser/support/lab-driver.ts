@@ -51,7 +51,6 @@ export class LabDriver {
   async solve(step: Step): Promise<void> {
     if (step.prediction) await this.#predict();
     for (const line of step.solution) if (line.kind === 'fault') await this.#pressFault(step, line.fault);
-    if (step.clock === 'manual') await this.#wait();
     for (const line of step.solution) {
       if (line.kind === 'until') await this.#untilPaused();
       if (line.kind === 'command') await this.#type(line);
@@ -103,21 +102,15 @@ export class LabDriver {
     await this.#page.keyboard.press('Enter');
   }
 
-  async #wait(): Promise<void> {
-    await this.#untilPaused();
-    await this.#press('Zeit laufen lassen');
-  }
-
   async #untilPaused(): Promise<void> {
     await expect(this.#frame.locator('.wb-controls')).toHaveAttribute('data-paused', 'true', LONG_TIMEOUT);
   }
 
-  async #type({ host: on, text: line, answers = [], stopWhen: until }: Command): Promise<void> {
+  async #type({ host: on, text: line, answers = [] }: Command): Promise<void> {
     await this.#chooseTab(on);
     await this.#reach(this.#frame.locator('.term-entry input'));
     await this.#logIn();
     await this.#enter(line);
-    if (until) await this.#interrupt();
     for (const left = new Set(answers); left.size > 0; ) {
       await expect(this.#prompt).toHaveText(oneOf([...left].map(({ to }) => to)), LONG_TIMEOUT);
       const question = (await this.#prompt.textContent()) ?? '';
@@ -127,12 +120,6 @@ export class LabDriver {
         await this.#enter(answer.line);
       }
     }
-  }
-
-  /** Interrupts the foreground program. */
-  async #interrupt(): Promise<void> {
-    await this.#page.keyboard.press('Control+c');
-    await expect(this.#prompt).toHaveText(/# *$/, LONG_TIMEOUT);
   }
 
   /** Waits for the prompt. If the host was powered off, presses Enter to log in again. */

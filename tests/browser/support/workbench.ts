@@ -16,7 +16,7 @@ export function paneTab(within: Page | Locator, name: 'Cluster' | 'Pool' | 'Term
 }
 
 /** Opens the clock's menu of a guided page. */
-export async function clockMenu(within: Page | Locator): Promise<Locator> {
+async function clockMenu(within: Page | Locator): Promise<Locator> {
   const button = within.locator('.wb-time > button');
   if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click();
   return within.locator('.wb-time .menu-items');
