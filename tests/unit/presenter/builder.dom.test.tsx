@@ -1,0 +1,185 @@
+import { describe, expect, it, vi } from 'vitest';
+import { planOfDeck } from '../../../src/course/demo/plan.ts';
+import { encodeRun } from '../../../src/course/run/saved-run.ts';
+import { DUAL_NODE } from '../../../src/course/start/presets.ts';
+import Builder from '../../../src/presenter/builder/Builder.tsx';
+import { loadDeck } from '../../../src/presenter/custom/saved-deck.ts';
+import { customDecks } from '../../../src/presenter/custom/storage.ts';
+import { ownExercises } from '../../../src/widgets/ui/files/document-store.ts';
+import { SHARED_DRILL } from '../course/exercise/shared-files.ts';
+import { chooseFiles } from '../support/choose-files.ts';
+import {
+  click,
+  fieldOf,
+  fill,
+  find,
+  findAll,
+  named,
+  openPage,
+  press,
+  textsOf,
+  until,
+  untilText,
+} from '../widgets/workbench/page.tsx';
+import { addCourseSlides } from './course-slides.ts';
+
+function openBuilder(tickets = []): void {
+  if (!find('.deck')) addCourseSlides();
+  openPage(<Builder lang="en" modules={[]} labs={[]} tickets={tickets} />);
+}
+
+const deckNames = () => textsOf('.builder-decks option');
+const savedSlides = () => loadDeck(customDecks.ids()[0]).slides;
+
+describe('the list of decks', () => {
+  it('names, copies and deletes decks, and each has its own address', async () => {
+    openBuilder();
+    await press('Start from the short talk');
+    await fill(fieldOf('Name'), 'Day 1');
+    const first = named('Preview', 'a').href;
+    await press('Duplicate');
+    expect(document.activeElement).toBe(fieldOf('Name'));
+    await fill(fieldOf('Name'), 'Day 2');
+    expect(deckNames()).toEqual(['Day 1', 'Day 2']);
+    expect(textsOf('.builder-open')).toEqual(['1 Live demo']);
+    expect(named('Preview', 'a').href).toBe(first.replace(/id=.*/, `id=${customDecks.ids()[1]}`));
+
+    await press('Delete');
+    await press('Delete the deck');
+    openBuilder();
+    await until(() => expect(deckNames()).toEqual(['Day 1']));
+  });
+
+  it('exports a deck, and imports only valid files that it does not have yet', async () => {
+    const blobs = vi.spyOn(URL, 'createObjectURL').mock.calls;
+    const links = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue().mock.contexts;
+    openBuilder();
+    await press('Start from the short talk');
+    await fill(fieldOf('Name'), 'Day 1');
+    await press('Logo and file');
+    await press('Export as a file');
+    expect(links[0].download).toBe('quorate-deck-day-1.json');
+    const saved = await blobs[0][0].text();
+
+    const files = [
+      [saved.slice(0, 80), 'damaged or incomplete'],
+      [saved.replace('"version":2', '"version":3'), 'newer version'],
+      ['{"slides":[]}', 'not a file of this course'],
+      [saved, 'already have this deck as “Day 1”'],
+      [saved.padEnd(3_000_001), 'larger than 3 MB'],
+      [saved.replace('Day 1', 'Day 3'), 'Imported as “Day 3”'],
+    ];
+    chooseFiles(find('[type=file]'), Object.fromEntries(files.map(([text], at) => [`${at}.json`, text])));
+    await untilText('.builder-messages', 'Imported');
+    expect(textsOf('.builder-messages > p')).toEqual(files.map(([, text]) => expect.stringContaining(text)));
+    expect(deckNames()).toEqual(['Day 1', 'Day 3']);
+    expect(fieldOf('Name').value).toBe('Day 3');
+  });
+
+  it('does not overwrite a saved deck of a newer version', async () => {
+    const newer = '{"format":"quorate-deck","version":3}';
+    localStorage.setItem('quorate.presenter.deck', newer);
+    openBuilder();
+    await untilText('[role=alert]', 'newer version');
+    await press('New deck');
+    expect(deckNames()).toHaveLength(2);
+    expect(localStorage.getItem('quorate.presenter.deck')).toBe(newer);
+  });
+});
+
+it('copies the webinar’s order, times, reveals and demo steps from its template', async () => {
+  openBuilder();
+  await press('Start from the webinar');
+  expect(savedSlides()).toMatchObject([
+    { id: 'slide-1', seconds: 60, reveal: false },
+    { id: 'slide-11', seconds: 90 },
+    { id: 'slide-12', demo: { steps: planOfDeck('webinar').steps } },
+    { id: 'slide-takeaways', reveal: true },
+  ]);
+  expect(textsOf('.builder-summary b')).toEqual(['4 slides · 04:30']);
+});
+
+it('adds, edits and orders slides', async () => {
+  openBuilder();
+  await press('Quorum', '.builder-library label');
+  await click('.builder-open');
+  expect(fieldOf('Notes').value).toBe('Notes on Quorum');
+  await fill(fieldOf('Notes'), 'My own notes');
+  await press('New text slide');
+  await fill(document.activeElement, 'Agenda');
+  await fill(fieldOf('Text'), '- First');
+  await press(/^Reveal the list/, 'label');
+  await press('Move up: Agenda');
+  await press('New title slide');
+  await fill(document.activeElement, 'Our cluster');
+  expect(savedSlides()).toMatchObject([
+    { kind: 'title', title: 'Our cluster' },
+    { kind: 'text', title: 'Agenda', body: '- First', reveal: true },
+    { kind: 'course', id: 'slide-l1-3', notes: 'My own notes' },
+  ]);
+});
+
+it('lists a former slide under its successor’s title, and offers only the successor', async () => {
+  const slides = ['slide-dual-node', 'slide-11'].map((id) => ({
+    kind: 'course',
+    id,
+    seconds: 60,
+    reveal: false,
+  }));
+  customDecks.write('1', JSON.stringify({ format: 'quorate-deck', version: 2, slides }));
+  openBuilder();
+  await until(() => expect(textsOf('.builder-open')).toEqual(['1 Dual node', '2 Dual node']));
+  expect(textsOf('.builder-library label').filter((title) => title === 'Dual node')).toHaveLength(1);
+});
+
+it('offers drills and the trainer’s own exercises as slides', async () => {
+  ownExercises.write('dark-node', SHARED_DRILL);
+  openBuilder([{ title: 'No quorum', teaser: '', drills: [] }]);
+  await press('Exercises');
+  await untilText('.builder-exercises', 'Nothing can be changed');
+  expect(textsOf('.builder-exercises small')[1]).toBe('20 min');
+  await press(/^Nothing can be changed/);
+  await untilText('.builder-panel', 'Only this computer can open');
+  expect(savedSlides()).toMatchObject([{ kind: 'exercise', exercise: { kind: 'own', file: SHARED_DRILL } }]);
+});
+
+it('chooses the live demo’s steps and layouts, and scales the slide’s time', async () => {
+  openBuilder();
+  await press('Start from the short talk');
+  await click('.builder-open');
+  await until(() => expect(findAll('.builder-live-steps input:checked')).toHaveLength(11));
+  await click('.builder-live-steps li:last-child input');
+  await fill('.builder-live-steps select', named('Large terminal', 'option').value);
+  expect(textsOf('.builder-actions .num')).toEqual(['11:08']);
+  expect(savedSlides()[0].demo).toEqual({
+    steps: planOfDeck('short').steps.slice(0, -1),
+    layouts: { arm: 'terminal' },
+  });
+});
+
+it('records a demo from a link, and reports a step that an edit makes end differently', async () => {
+  const line = (text: string) => ({ kind: 'shell.line', session: 'PMX2', text });
+  const entries = [
+    { atMs: 0, input: { kind: 'shell.open', session: 'PMX2', host: 'PMX2' } },
+    { atMs: 0, input: line('qm lsit') },
+    { atMs: 5000, input: { kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX1' } } },
+    { atMs: 300_000, input: line('qm status 100') },
+  ];
+  const run = encodeRun({ scenario: DUAL_NODE, seed: 1, startMs: 0, endMs: 305_000, entries });
+  openBuilder();
+  await press('Record a demo');
+  await fill('.builder-panel input', `https://example.org/en/sandbox/#?sandbox=run:${run}`);
+  await click('.builder-panel [type=submit]');
+  await press(/^Remove: Step 1/);
+  await fill(fieldOf('Caption'), 'The power fails.');
+  await fill(fieldOf('Result'), 'PMX2 takes over.');
+  await press('Check the demo');
+  await untilText('.builder-check', 'Every step ends as recorded.');
+  await fill(fieldOf('Then wait'), '5 s');
+  await press('Check the demo');
+  await untilText('.builder-check', 'Step 2 (“qm status 100”) ends with exit code');
+  expect(savedSlides()[0].steps).toMatchObject([
+    { caption: 'The power fails.', result: 'PMX2 takes over.', waitMs: 5000 },
+    { title: 'qm status 100' },
+  ]);
+});

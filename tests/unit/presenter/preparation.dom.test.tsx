@@ -1,0 +1,71 @@
+import { expect, it, vi } from 'vitest';
+import { customDecks } from '../../../src/presenter/custom/storage.ts';
+import Preparation from '../../../src/presenter/Preparation.tsx';
+import { storedPresenter } from '../../../src/presenter/presenter.ts';
+import { talkInputMode } from '../../../src/widgets/activities/demo/demo-input-mode.ts';
+import {
+  fieldOf,
+  fill,
+  find,
+  findAll,
+  named,
+  openPage,
+  press,
+  textsOf,
+  untilText,
+} from '../widgets/workbench/page.tsx';
+import { SHORT_DECK } from './short-deck.ts';
+
+function openPreparation(query = ''): void {
+  history.replaceState(null, '', `/${query}`);
+  vi.stubGlobal('isSecureContext', false);
+  openPage(
+    <Preparation
+      lang="en"
+      pages={{ webinar: '/webinar/', talk: '/deck/', modules: '/modules/' }}
+      modules={['M2', 'M7'].map((id) => ({ id, title: id }))}
+      lengths={{ webinar: 2100 }}
+    />,
+  );
+}
+
+const linkTo = (view: string) => named(`Open the ${view} view`, 'a').getAttribute('href');
+
+it('offers the webinar first, and links to each view of the chosen deck', async () => {
+  customDecks.write('1', SHORT_DECK);
+  openPreparation();
+  expect(textsOf('.prep option')[0]).toBe('Webinar (35:00 min)');
+  expect(linkTo('speaker')).toBe('/webinar/?view=speaker&deck=webinar&format=16:9');
+  await fill(fieldOf('Deck'), 'short');
+  await fill(findAll('select')[1], '4:3');
+  expect(linkTo('audience')).toBe('/deck/?view=audience&deck=short&format=4:3');
+  await fill(fieldOf('Deck'), 'own');
+  expect(linkTo('speaker')).toBe('/modules/?view=speaker&deck=own&id=1&format=4:3');
+});
+
+it('has one entry for the module decks, which a link selects', async () => {
+  openPreparation('?deck=M7');
+  expect([fieldOf('Deck').value, fieldOf('Module').value]).toEqual(['module', 'M7']);
+  await fill(fieldOf('Module'), 'M2');
+  expect(linkTo('speaker')).toBe('/modules/?view=speaker&deck=M2&format=16:9');
+  await fill(fieldOf('Deck'), 'webinar');
+  expect(textsOf('label')).not.toContain('Module');
+});
+
+it('saves the public address, and warns if the audience cannot open it', async () => {
+  openPreparation();
+  await untilText('.prep-check', 'The audience cannot open');
+  await fill(fieldOf(/^Public address/), '192.168.1.9:4321');
+  await untilText('.prep-check', 'only inside your network');
+  await fill(fieldOf(/^Public address/), 'example.org/course');
+  expect(find('.prep-check').dataset.mark).toBe('yes');
+  expect(storedPresenter().address).toBe('example.org/course');
+});
+
+it('saves the form of the live demo, and checks the demo in that form', async () => {
+  openPreparation();
+  await fill(fieldOf('Form of the live demo'), 'click');
+  expect(talkInputMode()).toBe('click');
+  await press('Check the live demo');
+  await untilText('.prep-check', 'All 10 steps of the demo have passed.');
+});
