@@ -4,7 +4,7 @@ import { checkExercise } from '../../../src/cli/exercise/check.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
 import { LOADED_TICKETS } from './drills/play.ts';
 
-describe.each(CATALOG.filter(({ source, kind }) => source && kind !== 'drill'))('$id', ({ folder }) => {
+describe.each(CATALOG.filter(({ kind }) => kind !== 'drill'))('$id', ({ folder }) => {
   it('passes exercise check', async () => {
     expect(await checkExercise(`labs/${folder}`)).toEqual([]);
   });

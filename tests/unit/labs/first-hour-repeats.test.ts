@@ -11,7 +11,7 @@ const FIRST_HOUR = await loadExercise('first-hour');
 const LAB = await loadExercise('LAB-01');
 const RESULT = { finishedAt: 1, hints: 0, solutions: 0 };
 const FINISHED = withEntry(EMPTY_RECORD, 'labs', FIRST_HOUR.id, RESULT, 1);
-const REPEATS = CATALOG.flatMap(({ source }) => (source?.file.firstHourSteps ? [source] : []));
+const REPEATS = CATALOG.flatMap(({ source }) => (source.file.firstHourSteps ? [source] : []));
 
 const withSteps = (record: LearnerRecord, lab: Exercise, ...steps: string[]) =>
   steps.reduce((all, step) => withLabEvent(all, lab, { kind: 'done', step }, 1), record);

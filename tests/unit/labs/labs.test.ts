@@ -4,15 +4,13 @@ import { LANGUAGES } from '../../../src/i18n/language.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
 import { typographyErrors } from '../../../tools/content/typography.ts';
 
-const written = CATALOG.filter(({ source }) => source);
-
 /** Returns every string in a tree as a [path, text] pair. */
 function leaves(value, path = '') {
   if (typeof value === 'string') return [[path, value]];
   return Object.entries(value).flatMap(([key, inner]) => leaves(inner, `${path}/${key}`));
 }
 
-describe.each(written)('$id', ({ source }) => {
+describe.each(CATALOG)('$id', ({ source }) => {
   const texts = Object.entries(source.file.texts).map(([lang, tree]) => [lang, leaves(tree)]);
 
   it('has every text in every language', () => {

@@ -46,7 +46,7 @@ it('reads every released copy by the current schema, with the same case numbers'
 });
 
 it('passes the sample solution of each earlier revision of a lab', async () => {
-  const earlier = CATALOG.flatMap(({ id, kind, revisions = [] }) =>
+  const earlier = CATALOG.flatMap(({ id, kind, revisions }) =>
     revisions
       .slice(1)
       .flatMap(({ revision, source }) => (kind === 'lab' && source.file.start ? { id, revision } : [])),

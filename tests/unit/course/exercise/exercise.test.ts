@@ -200,7 +200,7 @@ describe('stored progress', () => {
 it('no drill and at most a third of the cluster labs use a custom check', () => {
   const hasOwn = ({ source }) =>
     checksOf(source.file).some(({ check }) => leavesOf(readCheck(check)).some(({ kind }) => kind === 'own'));
-  const labs = CATALOG.filter(({ kind, source }) => kind === 'lab' && source?.file.start);
+  const labs = CATALOG.filter(({ kind, source }) => kind === 'lab' && source.file.start);
   expect(labs.filter(hasOwn).length).toBeLessThanOrEqual(labs.length / 3);
-  expect(CATALOG.filter(({ kind, source }) => kind === 'drill' && source).filter(hasOwn)).toEqual([]);
+  expect(CATALOG.filter(({ kind }) => kind === 'drill').filter(hasOwn)).toEqual([]);
 });

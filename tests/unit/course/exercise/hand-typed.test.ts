@@ -55,7 +55,7 @@ it.each([
 });
 
 it('gives no warning for any built-in exercise', () => {
-  expect(CATALOG.flatMap(({ source }) => source?.warnings() ?? [])).toEqual([]);
+  expect(CATALOG.flatMap(({ source }) => source.warnings())).toEqual([]);
 });
 
 it.each([
