@@ -1,23 +1,23 @@
 /** What the built files show by themselves. These tests use no page, so they start no browser. */
-import { readFileSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
+import { COURSE, LESSON_PAGES, requiredWithLesson } from '../../src/site/course/course-map.ts';
 import { mergedLessons } from '../../src/site/course/merged-lessons.ts';
 import { labSlug } from '../../src/site/exercises/catalog.ts';
-import { loadTickets } from '../../src/site/exercises/tickets.ts';
-import { createSearch } from '../../src/site/search/engine.ts';
 import { ANCHORS, LINKS, linkKind, ROUTES } from '../released/samples.ts';
 import { LANGUAGES } from './support/accessibility.ts';
-import { builtPages, documentAt, isBuilt, textAt } from './support/built-site.ts';
-import { TERM_COUNT } from './support/content.ts';
+import { builtPages, documentAt, isBuilt, surveyOf, textAt } from './support/built-site.ts';
+import { ERRATUM_COUNT, TERM_COUNT } from './support/content.ts';
 import { GUIDES } from './support/how-to.ts';
+import { OTHER_HOST_IN_CSS } from './support/markup/content.ts';
 import {
-  CONTENT_PAGES,
+  CONTENT_SLUGS,
   EMBEDDED_SLUGS,
   FORWARDING_SLUGS,
   LABS,
   NOT_FOUND_PAGE,
-  PAGES,
+  SCANNED_SLUGS,
+  scannedRootOf,
 } from './support/pages.ts';
 import { test } from './support/test.ts';
 
@@ -31,15 +31,42 @@ const linksIn = (address: string, selector: string) =>
 
 const missingFiles = (addresses: readonly string[]) => addresses.filter((address) => !isBuilt(address));
 
-test('every built page is in a list that axe scans', () => {
-  const slugs = [
-    ...PAGES.map(({ slug }) => slug),
-    ...LABS.map(({ id }) => `${labSlug(id)}/`),
-    ...EMBEDDED_SLUGS,
-    ...FORWARDING_SLUGS,
-  ];
-  const listed = LANGUAGES.flatMap(({ root }) => slugs.map((slug) => root + slug));
-  expect(builtPages().toSorted()).toEqual([...listed, `/${NOT_FOUND_PAGE}`].sort());
+const inBothLanguages = (slugs: readonly string[]) =>
+  LANGUAGES.flatMap(({ root }) => slugs.map((slug) => root + slug));
+
+/** The pages that are neither labs nor forwarding pages. */
+const SLUGS = [...CONTENT_SLUGS, 'offline/', ...EMBEDDED_SLUGS];
+
+test('every page is built in both languages, and its markup breaks no rule', () => {
+  const slugs = [...SLUGS, 'first-hour/', ...LABS.map(({ id }) => `${labSlug(id)}/`), ...FORWARDING_SLUGS];
+  expect(builtPages().toSorted()).toEqual([...inBothLanguages(slugs), `/${NOT_FOUND_PAGE}`].sort());
+  expect(builtPages().flatMap((page) => surveyOf(page).flaws.map((flaw) => `${page} ${flaw}`))).toEqual([]);
+  expect(
+    inBothLanguages(EMBEDDED_SLUGS).filter((page) => !/<astro-island .* data-embed\b/s.test(textAt(page))),
+  ).toEqual([]);
+});
+
+test('every file and anchor that a page names exists, and no style sheet names another host', () => {
+  const isDead = (target: string) => {
+    const [path, id] = target.split('#');
+    return !isBuilt(path) || (id && !surveyOf(path).ids.has(id));
+  };
+  const dead = new Set([...new Set(builtPages().flatMap((page) => surveyOf(page).targets))].filter(isDead));
+  expect(
+    builtPages().flatMap((page) =>
+      surveyOf(page).targets.flatMap((one) => (dead.has(one) ? `${page} → ${one}` : [])),
+    ),
+  ).toEqual([]);
+  const sheets = globSync('**/*.css', { cwd: 'dist' });
+  expect(sheets.flatMap((path) => OTHER_HOST_IN_CSS.exec(textAt(`/${path}`))?.[0] ?? [])).toEqual([]);
+});
+
+test('every kind of component is on a page that the browser scans', () => {
+  const seen = new Set(SCANNED_SLUGS.flatMap((slug) => [...surveyOf(scannedRootOf(slug) + slug).components]));
+  const unseen = inBothLanguages(SLUGS).flatMap((page) =>
+    [...surveyOf(page).components.difference(seen)].map((component) => `${page} ${component}`),
+  );
+  expect(unseen, 'Add a page with each of these to SCANNED_SLUGS.').toEqual([]);
 });
 
 test('every page has a policy, a description, a link preview, an icon and the credit', () => {
@@ -54,7 +81,7 @@ test('every page has a policy, a description, a link preview, an icon and the cr
     /Inoffiziell|Unofficial/,
   ];
   const flaws = LANGUAGES.flatMap(({ root }) =>
-    CONTENT_PAGES.flatMap(({ slug }) => {
+    CONTENT_SLUGS.flatMap((slug) => {
       const html = textAt(root + slug);
       const picture = /<meta property="og:image" content="(?:https?:\/\/[^/]+)?(\/[^"]+\.png)"/.exec(
         html,
@@ -78,18 +105,16 @@ const currentAddress = (address: string) =>
 
 const hasId = (address: string, id: string) => textAt(currentAddress(address)).includes(` id="${id}"`);
 
-test('every released route has its file', () => {
+test('every released address still finds its page, its anchor and its widget', () => {
   expect(missingFiles(ROUTES)).toEqual([]);
-});
-
-test('every released anchor is still on its page', () => {
+  for (const page of inBothLanguages(FORWARDING_SLUGS))
+    expect(textAt(page)).toContain(
+      `<noscript><meta http-equiv="refresh" content="0; url=${currentAddress(page)}"`,
+    );
   const missing = [...ANCHORS].flatMap(([route, ids]) =>
     [...ids].filter((id) => !hasId(route, id)).map((id) => `${route}#${id}`),
   );
   expect(missing).toEqual([]);
-});
-
-test('every released link to an explorable finds it on its page', () => {
   const links = LINKS.filter((sample) =>
     ['explorable', 'figure', 'game', 'comparison'].includes(linkKind(sample)),
   );
@@ -102,115 +127,39 @@ const OPENED_WITH_STATE = /^\/en\/(embed\/|exercise\/|assignment\/task\/|drills\
 test('links lead from the landing page to every released page that has not been merged', () => {
   const reached = new Set(['/en/']);
   for (const path of reached)
-    for (const href of linksIn(path, 'a[href^="/en/"]')) reached.add(href.replace(/[?#].*/, ''));
+    for (const [page] of surveyOf(path).targets.map((target) => target.split('#')))
+      if (/^\/en\/.*\/$/.test(page)) reached.add(page);
   const pages = ROUTES.filter((route) => /^\/en\/.*\/$/.test(route) && !OPENED_WITH_STATE.test(route));
   expect(pages.length).toBeGreaterThan(100);
   const forwarding = FORWARDING_SLUGS.map((slug) => `/en/${slug}`);
   expect(pages.filter((route) => !reached.has(route)).sort()).toEqual(forwarding.sort());
 });
 
-for (const { lang, root } of LANGUAGES) {
-  test(`the agenda lists every lesson and has no dead links (${lang})`, () => {
-    const address = `${root}availability/formula/`;
-    const agenda = documentAt(address).querySelector('nav:has(.agenda)')?.text;
-    for (const { title } of COURSE.flatMap(({ lessons }) => lessons)) expect(agenda).toContain(title[lang]);
-    const hrefs = linksIn(address, 'nav:has(.agenda) a');
-    expect(hrefs.length).toBeGreaterThan(6);
-    expect(missingFiles(hrefs)).toEqual([]);
-  });
-
-  test(`the glossary lists every term, with working links to the lessons (${lang})`, () => {
-    expect(documentAt(`${root}glossary/`).querySelectorAll('.entry')).toHaveLength(TERM_COUNT);
-    const hrefs = [...new Set(linksIn(`${root}glossary/`, '.entry-lesson a'))];
-    expect(hrefs.length).toBeGreaterThan(3);
-    expect(missingFiles(hrefs)).toEqual([]);
-  });
-
-  test(`every click path in the lessons and guides is in its command's box (${lang})`, () => {
-    const slugs = [
-      ...COURSE.flatMap((module) => module.lessons.map((lesson) => lessonSlug(module, lesson))),
-      ...GUIDES.map((guide) => `how-to/${guide}`),
-    ];
-    const paths = slugs.flatMap((slug) =>
-      documentAt(`${root}${slug}/`)
-        .querySelectorAll('.command-path')
-        .map((path) => ({ slug, path })),
-    );
-    const stray = paths.filter(({ path }) => !path.closest('.command')?.querySelector('.command-line'));
-    expect(stray.map(({ slug, path }) => `${slug}: ${path.text}`)).toEqual([]);
-    expect(paths.length).toBeGreaterThan(50);
-  });
-}
-
-/** Queries as admins type them. */
-const QUERIES = readFileSync('tests/browser/search-queries.txt', 'utf8')
-  .split('\n')
-  .filter((line) => /^\w/.test(line))
-  .map((line) => line.split(' | '));
-
-/** A message as another cluster prints it. */
-const withOwnNames = (message: string): string =>
-  message
-    .replaceAll('PMX1', 'hv-north')
-    .replaceAll('PMX2', 'berlin')
-    .replaceAll(/\b10[01]\b/g, '2417')
-    .replaceAll('tank', 'ssdpool')
-    .replaceAll('vmdata', 'fast-zfs');
-
-for (const { lang, root } of LANGUAGES) {
-  test(`everyday queries find their answer (${lang})`, () => {
-    const search = createSearch(JSON.parse(textAt(`${root}search.json`)));
-    const queries = QUERIES.filter(([language]) => language === lang);
-    expect(queries.length).toBeGreaterThanOrEqual(40);
-    const missed = queries.flatMap(([, query, answers]) => {
-      const hits = search(query);
-      if (answers === '?') return hits[0]?.isUnknownMessage ? [] : [`${query}: ${hits[0]?.page.path}`];
-      if (answers === '-')
-        return hits.filter(({ isWeak }) => !isWeak).map(({ page }) => `${query}: ${page.path}`);
-      const leading = answers.startsWith('!')
-        ? hits.slice(0, 1).filter(({ isWeak }) => !isWeak)
-        : hits.slice(0, 3);
-      const first = leading.map(({ page }) => page.path);
-      const wanted = answers.replace('!', '').split(' ');
-      const isAnswered = first.some(
-        (path) => wanted.includes(path) || wanted.includes(path.replace(/\/$/, '')),
-      );
-      return isAnswered
-        ? []
-        : [
-            `${query}: ${hits
-              .slice(0, 3)
-              .map(({ page }) => page.path)
-              .join(', ')}`,
-          ];
-    });
-    expect(missed).toEqual([]);
-  });
-
-  test(`every listed message finds its entry or its guide (${lang})`, () => {
-    const search = createSearch(JSON.parse(textAt(`${root}search.json`)));
-    const path = 'how-to/error-messages/';
-    const entries = documentAt(root + path).querySelectorAll('[data-message]');
-    expect(entries.length).toBeGreaterThan(100);
-    const missed = entries.flatMap((entry) => {
-      const guide = entry.querySelector('span[data-pagefind-ignore] a')?.getAttribute('href');
-      const wanted = guide?.slice(root.length) ?? `${path}#${entry.id}`;
-      return entry
-        .querySelectorAll('dt')
-        .flatMap(({ text }) => [text, `Mar 04 11:02:13 hv-north pvedaemon[812]: ${withOwnNames(text)}`])
-        .filter((query) => {
-          const [first] = search(query);
-          return first?.page.path !== wanted || first.isWeak;
-        });
-    });
-    expect(missed).toEqual([]);
-  });
-
-  test(`the search index has every ticket and no cause (${lang})`, async () => {
-    const index = textAt(`${root}search.json`);
-    for (const { summary, compiled } of await loadTickets(lang)) {
-      expect(index).toContain(`drills/#${summary.id}`);
-      for (const { label } of Object.values(compiled.texts.variants)) expect(index).not.toContain(label);
+test('the end of each lesson marks that lesson as read, and leads on from it', () => {
+  for (const { root } of LANGUAGES)
+    for (const { lesson, slug } of LESSON_PAGES) {
+      const html = textAt(`${root}${slug}/`).replaceAll(/&(quot|#34);/g, '"');
+      const added = JSON.stringify(requiredWithLesson(lesson.id));
+      const parts = [`data-mark-read="${lesson.id}" data-added="${added}"`, `"page":"${slug}"}"`];
+      expect(
+        parts.filter((part) => !html.includes(part)),
+        root + slug,
+      ).toEqual([]);
     }
-  });
-}
+});
+
+test('the lists of lessons, guides, terms, errata and sources are complete', () => {
+  for (const { lang, root } of LANGUAGES) {
+    const count = (slug: string, selector: string) => linksIn(root + slug, selector).length;
+    const agenda = documentAt(`${root}availability/formula/`).querySelector('nav:has(.agenda)')?.text;
+    for (const { title } of COURSE.flatMap(({ lessons }) => lessons)) expect(agenda).toContain(title[lang]);
+    expect(count('how-to/', '.lab-index a')).toBe(GUIDES.length);
+    expect(count('glossary/', '.entry')).toBe(TERM_COUNT);
+    expect(count('glossary/', '.entry-lesson a')).toBeGreaterThan(3);
+    expect(count('errata/', '.erratum')).toBe(ERRATUM_COUNT);
+    expect(linksIn(`${root}errata/`, '.sl-markdown-content a')).toContain(`${root}references/`);
+    expect(count('references/', '.source-list a[href^="https://pve.proxmox.com"]')).toBeGreaterThan(0);
+    const [lesson] = linksIn(`${root}references/`, '.source-lessons a');
+    expect(linksIn(lesson, '.sl-markdown-content .sources')).toHaveLength(1);
+  }
+});

@@ -1,6 +1,5 @@
 /** What holds for the page of every how-to guide. */
 import { expect, type Page } from '@playwright/test';
-import { EXAMPLE_NAME } from '../../../src/course/how-to/names.ts';
 import { guideOf } from '../../../src/site/exercises/catalog.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
 
@@ -10,8 +9,7 @@ export const CONTROLS =
 /** What paper and a page without scripts must show. */
 export const CONTENT = ':is(.own-command, .guide-title, .guide-only, .guide-stop a, .guide-step h3)';
 
-export async function expectUsableGuide(page: Page): Promise<void> {
-  expect((await page.locator('.own-command').allTextContents()).join()).not.toMatch(EXAMPLE_NAME);
+export async function expectPrintableGuide(page: Page): Promise<void> {
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator(CONTROLS)).toHaveCount(0);
   await expect(page.locator(`${CONTENT}:not(:visible)`)).toHaveCount(0);

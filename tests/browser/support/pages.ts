@@ -1,34 +1,55 @@
-/** The lists of pages that axe scans. `built-html.spec.ts` fails if a built page is in none of them. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+/** The site's pages by kind. Slugs are below a language's root: `''`, `about/`, `availability/formula/` … */
+import { existsSync, readdirSync } from 'node:fs';
 import { mergedLessons } from '../../../src/site/course/merged-lessons.ts';
 import { builtInCatalog, FIRST_HOUR_ID } from '../../../src/site/exercises/catalog.ts';
 
-const DOCS = 'content/docs';
-
-/** A page without the sidebar has a layout of its own. */
-function layoutOf(file: string): string {
-  if (/^template: splash/m.test(readFileSync(`${DOCS}/${file}`, 'utf8'))) return file;
-  return (
-    /^how-to\/(?!index)|^tools\/|quiz\.mdx$/.exec(file)?.[0] ?? (file.includes('/') ? 'lesson' : 'article')
-  );
-}
-
-/** The pages of `content/docs/` in one language. Slugs are below its root: `''`, `about/`, `availability/formula/` … */
-export const CONTENT_PAGES = readdirSync(DOCS, { recursive: true, encoding: 'utf8' })
+/** The pages of `content/docs/` in one language. */
+export const CONTENT_SLUGS = readdirSync('content/docs', { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.mdx') && !file.startsWith('en/'))
-  .sort()
-  .map((file) => ({
-    slug: file.replace(/(index)?\.mdx$/, '').replace(/([^/])$/, '$1/'),
-    layout: layoutOf(file),
-  }));
+  .map((file) => file.replace(/(index)?\.mdx$/, '').replace(/([^/])$/, '$1/'));
 
-/** `pages.spec.ts` visits these in both languages. */
-export const PAGES = [
-  ...CONTENT_PAGES,
-  ...['first-hour/', 'offline/'].map((slug) => ({ slug, layout: slug })),
+/**
+ * `pages.spec.ts` scans these. Together they show every layout and every kind of component, and `built-html.spec.ts`
+ * names a page to add if they do not.
+ */
+export const SCANNED_SLUGS = [
+  '',
+  'about/',
+  'availability/formula/',
+  'availability/table/',
+  'cheat-sheet/',
+  'course/',
+  'demo/',
+  'embed/years/',
+  'errata/',
+  'exam/summary-and-exam/',
+  'exercise/',
+  'flash-cards/',
+  'getting-started/arriving/',
+  'glossary/',
+  'how-to/',
+  'how-to/build-cluster/',
+  'how-to/error-messages/',
+  'how-to/update-node/',
+  'live-demo/setting-up/',
+  'nested-lab/',
+  'offline/',
+  'placement/',
+  'presenter/webinar/',
+  'progress/',
+  'quiz/',
+  'raid/layers/',
+  'references/',
+  'simulation/',
+  'tools/',
+  'tools/vdev-expansion/',
+  'trainer/',
+  'trainer/workshop/',
+  'zfs-limits/quiz/',
+  'zfs-limits/usable-capacity/',
+  'zfs/pools/',
 ];
 
-/** `lab-layout.spec.ts` visits these in both languages. */
 export const LABS = builtInCatalog().filter(({ kind, id }) => kind === 'lab' && id !== FIRST_HOUR_ID);
 
 /** The bare pages of widgets. Only the build knows them, because it extracts them from the other pages. */
