@@ -1,74 +1,40 @@
-/** Chooses the samples that a browser opens: the oldest of each format. Unit tests open the others. */
-import { ALL_SAMPLES, linkedWidget, linkKind, type Sample } from './samples.ts';
+/** The samples that a browser opens. Unit tests open all others. */
+import { ALL_SAMPLES } from './samples.ts';
 
-/** The format and version that a JSON or YAML text declares. */
-function versionOf(text: string): string {
-  const format = /\bformat"?: ?"?(quorate[\w-]+)/.exec(text)?.[1] ?? '';
-  return `${format} ${/\bversion"?: ?(\d+)/.exec(text)?.[1] ?? ''}`.trim();
-}
-
-/** A storage key without the ids and paths in it. Only the first release had the language in a key. */
-const keyPattern = (key: string): string =>
-  key
-    .replace(/^(quorate\.quiz|quorate-talk)\b.*/, '$1')
-    .replace(/^(quorate\.presenter\.\S+|quorate-plan) .*/, '$1 <id>')
-    .replace(/ (\/en)?\/(?!how-to\/ )\S+ /, ' $1/<path> ')
-    .replace(/ lab-\d+$/, ' <lab>');
-
-/** The keys of a guide's entries. Unit tests open them with the class that the page uses, so they need no browser. */
-const GUIDE_ENTRIES = /^quorate-(incident$|guide-plan |kept \S+ entries$)/;
-
-function linkFormats(sample: Sample): string[] {
-  const { link = sample.page ?? '' } = sample;
-  if (/#\d/.test(link)) return ['short link'];
-  if (link.includes('#slide-')) return ['slide link'];
-  if (link.includes('/presenter/')) return link.match(/view=\w+/) ?? [];
-  if (!linkedWidget(sample)) return [];
-  const version = /=(run:\d+-|run:|v:\d+)/.exec(link)?.slice(1) ?? [];
-  return [linkKind(sample), ...version].map((name) => `link ${name}`);
-}
-
-/** The formats that a browser must open for the sample: its link, its storage keys and its files, with their versions. */
-export function formatsOf(sample: Sample): readonly string[] {
-  const { kind, local, session, file, drops = [], suspendData } = sample;
-  const stored = [
-    ...Object.entries({ ...local, ...session })
-      .filter(([key]) => !GUIDE_ENTRIES.test(key))
-      .map(([key, text]) => `${keyPattern(key)} ${versionOf(text)}`),
-    ...(file ? [`file ${versionOf(file.text)}`] : []),
-    ...drops.map(({ text }) => `dropped ${versionOf(text)}`),
-    ...(suspendData ? [suspendData.startsWith('{"packed"') ? 'packed summary' : 'summary'] : []),
-  ];
-  // Each kind of sample reads its own sections of the stored record.
-  return [
-    ...linkFormats(sample),
-    ...stored.map((one) => (one.startsWith('quorate.record') ? `${kind} ${one}` : one)),
-  ];
-}
-
-/** Samples of known formats that no unit test can open, because they are about a page's markup or a whole workbench. */
+/** No unit test can open these, because they are about a page's markup, a deck's windows or a whole workbench. */
 const WITHOUT_UNIT_TEST = [
+  'release of Proxmox VE',
   'release in the sandbox',
+  'plain terminal',
+  'dark colours',
+  'talk /en/presenter/deck/?view=speaker&deck=M5',
+  'talk /presenter/deck/?view=solo&deck=short&format=4:3',
+  'talk after a reload',
+  'webinar: a link to a section',
   'record: answers in a lesson',
   'record: finished lab',
+  'record: unfinished drill',
   'record: unfinished practical exam',
-  'stored deck with the new slides: notes',
-  'deck file with the new slides: all are printed',
-  'presenter: company and logo on the slides',
-  'demo: embedded at a step',
+  'record: exam attempt 2, inside an incident',
   'record: the tour’s tick, shown and exported',
-  'learner: reviewed cards and missed questions, ten days later',
+  'My cluster',
+  'trainer: draft of an exercise',
+  'trainer: own exercise, shared assignment and draft',
+  'shared exercise: link and the work on it',
+  'assignment in progress: its lab',
+  'demo: a step of the full version',
+  'demo: taken over, after a reload',
+  'demo: kept changes and the speed, after a reload',
+  'demo: the embed code',
+  'demo: embedded at a step',
 ];
 
-/** Expects the samples in the order of their releases, so that a later one never displaces an earlier one. */
-export function chooseForBrowser(samples: readonly Sample[]): readonly Sample[] {
-  const known = new Set<string>();
-  const exceptions = new Set(WITHOUT_UNIT_TEST);
-  return samples.filter((sample) => {
-    const count = known.size;
-    for (const format of formatsOf(sample)) known.add(format);
-    return exceptions.delete(sample.name) || known.size > count;
-  });
-}
+/** A unit test replays these runs, but only their page shows that it still finds the first release's storage keys. */
+export const WITH_OLD_KEYS = ['sandbox after a reload on /en/sandbox/', 'lab lab-02 after a reload'];
 
-export const BROWSER_SAMPLES = chooseForBrowser(ALL_SAMPLES);
+/** Where releases have repeated a name, the oldest sample is meant. */
+export const BROWSER_SAMPLES = [...WITHOUT_UNIT_TEST, ...WITH_OLD_KEYS].map((name) => {
+  const sample = ALL_SAMPLES.find((one) => one.name === name);
+  if (!sample) throw new Error(`No release has the sample '${name}'.`);
+  return sample;
+});

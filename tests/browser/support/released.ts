@@ -1,38 +1,13 @@
 /**
- * Browser test helpers that open samples of links, files and stored data from earlier releases, and check that they
+ * Browser test helpers that open samples of links and stored data from earlier releases, and check that they
  * still work.
  */
 import { expect, type Page } from '@playwright/test';
-import { formatRecord } from '../../../src/course/record/format.ts';
-import { EMPTY_RECORD } from '../../../src/course/record/record.ts';
-import { withSummary } from '../../../src/course/record/summary.ts';
 import { listedHosts, type Sample } from '../../released/samples.ts';
 import { LONG_TIMEOUT } from './admin.ts';
 import { typeCommand } from './maker.ts';
-import { dropFiles } from './results.ts';
 import { waitForWidget } from './widgets.ts';
 import { expectPictureReady } from './workbench.ts';
-
-const IMPORT_PAGES = {
-  record: '/en/progress/',
-  deck: '/en/presenter/builder/',
-  exercise: '/en/exercise/',
-  assignment: '/en/assignment/',
-  'exercise-draft': '/en/trainer/exercise/',
-  'assignment-draft': '/en/trainer/assignment/',
-};
-
-async function importFile(page: Page, { of, name, text }: NonNullable<Sample['file']>) {
-  await page.goto(IMPORT_PAGES[of]);
-  await expect(page.locator('astro-island[ssr]:has([type=file])')).toHaveCount(0);
-  if (of === 'deck') await page.getByText('Logo and file').click();
-  await page
-    .locator(of === 'deck' ? '[type=file][accept*=json]' : '[type=file]')
-    .setInputFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
-  if (of === 'record') await page.getByRole('button', { name: 'Merge with my progress' }).click();
-  if (of === 'record' || of === 'deck')
-    await expect(page.getByRole('status').filter({ hasText: /imported/i })).toBeVisible();
-}
 
 /** Runs in the page. Unlike Playwright's clock, this can be removed, so the next test can share the context. */
 function shiftDate(shiftMs: number): void {
@@ -43,23 +18,12 @@ function shiftDate(shiftMs: number): void {
   });
 }
 
-/** Restores the sample's storage, files and clock in the browser, then opens the sample's page. */
+/** Restores the sample's storage and clock in the browser, then opens the sample's page. */
 export async function openSample(page: Page, sample: Sample) {
-  const {
-    link,
-    page: path = link,
-    drops,
-    asks,
-    session = {},
-    file,
-    suspendData,
-    clock,
-    presses = [],
-  } = sample;
+  const { link, page: path = link, asks, session = {}, clock, presses = [] } = sample;
   const local = { ...sample.local };
   if (asks || !sample.local) local['quorate-terminal'] = 'plain';
   if (asks) local['quorate-input-mode'] = 'type';
-  if (suspendData) local['quorate.record /'] = formatRecord(withSummary(EMPTY_RECORD, suspendData));
   if (clock) await page.addInitScript(shiftDate, Date.parse(clock) - Date.now());
   // Open the favicon to get access to the site's storage without running any script.
   await page.goto('/favicon.svg');
@@ -70,9 +34,7 @@ export async function openSample(page: Page, sample: Sample) {
     },
     { local, session },
   );
-  if (file) await importFile(page, file);
-  if (path) await page.goto(link ?? path);
-  if (drops) await dropFiles(page, drops);
+  await page.goto(link ?? path);
   for (const name of presses.map((pattern) => new RegExp(pattern, 'i')))
     await page
       .getByRole('button', { name })

@@ -5,23 +5,29 @@ import { ALL_SAMPLES, LINKS, linkKind, pathOf, type Sample, samplesOf } from '..
 const where = (fits: (sample: Sample) => unknown) => ALL_SAMPLES.filter(fits);
 const linksOf = (...kinds: string[]) => LINKS.filter((sample) => kinds.includes(linkKind(sample)));
 
-/** For tests that stand in for a page, and so add nothing where the page itself is opened. */
+/** For tests that stand in for a page, and cannot show all of it. */
 const withoutBrowser = (fits: (sample: Sample) => unknown) =>
   where((sample) => fits(sample) && !BROWSER_SAMPLES.includes(sample));
 
 const hasRecord = ({ local, file, suspendData, database }: Sample) =>
   local?.['quorate.record /'] || file?.of === 'record' || suspendData || database;
 
-const RECORD_PAGE = /^\/(progress|exam\/final|placement|(course\/)?quiz|drills)\/$/;
+const RECORD_PAGE = /^\/(progress|exam\/final|placement|(course\/|zfs\/)?quiz|drills)\/$/;
 const TOOL_PAGE = /^\/(tools\/availability-calculator|embed\/calculator)\/$/;
 const WORKBENCH_PAGE = /^\/(labs\/.+|first-hour|sandbox|terminal)\/$/;
 
+const hasDeck = ({ file, local = {} }: Sample) =>
+  file?.of === 'deck' || local['quorate.presenter.deck'] || local['quorate.presenter.decks'];
+/** Whether the sample is about the slides themselves, and not about their notes or their demo. */
+const isAboutSlides = ({ expected }: Sample) =>
+  expected.kept.pictures || /\d/.test(expected.kept.matches?.join() ?? '');
 const asksPoolTool = ({ link }: Sample) => link?.includes(',ask:');
 
 export const OPENED = {
   firstProgress: samplesOf('progress'),
   firstQuizzes: samplesOf('quiz'),
   firstCards: samplesOf('cards'),
+  dueCards: where(({ kind }) => kind === 'cards'),
   firstBets: samplesOf('durations'),
   progress: where((sample) => sample.kind === 'progress' && hasRecord(sample)),
   stops: where(({ expected }) => expected.kept.stops),
@@ -43,7 +49,12 @@ export const OPENED = {
   drills: linksOf('drill'),
   savedRuns: where((sample) => hasRecord(sample) && WORKBENCH_PAGE.test(pathOf(sample))),
   exercises: where(({ file }) => file?.of === 'exercise'),
-  decks: withoutBrowser(({ file, local }) => file?.of === 'deck' || local?.['quorate.presenter.deck']),
+  decks: where((sample) => hasDeck(sample) && !isAboutSlides(sample)),
+  deckContents: where((sample) => hasDeck(sample) && isAboutSlides(sample)),
+  presenters: where(({ kind, local }) => kind !== 'talk' && local?.['quorate.presenter.name']),
+  assignmentFiles: where(({ file }) => file?.of === 'assignment'),
+  drafts: where(({ file }) => file?.of.endsWith('-draft')),
   assignments: where(({ link, saves }) => link?.includes('?assignment=file:') && saves),
-  handIns: withoutBrowser(({ drops }) => drops),
+  handIns: where(({ drops }) => drops?.length === 2),
+  classes: where(({ drops }) => drops?.length > 2),
 } satisfies Record<string, readonly Sample[]>;

@@ -1,13 +1,13 @@
 /** Samples in the widget of their page, with the texts and settings that a browser test would look for. */
 import { fireEvent, render } from '@testing-library/preact/pure';
 import { afterEach, expect, test, vi } from 'vitest';
-import { CORE_QUIZ_SIZE } from '../../../src/course/quiz/draw.ts';
+import { CORE_QUIZ_SIZE, MODULE_QUIZ_SIZE } from '../../../src/course/quiz/draw.ts';
 import { CORE_QUIZ } from '../../../src/course/record/core-progress.ts';
 import { formatRecord } from '../../../src/course/record/format.ts';
 import { CORE_LESSONS, COURSE, PARTS, PLACEMENT_QUESTIONS } from '../../../src/site/course/course-map.ts';
 import { courseOutline } from '../../../src/site/course/progress-outline.ts';
 import { ticketSummaries } from '../../../src/site/exercises/tickets.ts';
-import { localBank, retiredBank } from '../../../src/site/quizzes/bank.ts';
+import { localBank } from '../../../src/site/quizzes/bank.ts';
 import { placementModules } from '../../../src/site/quizzes/placement.ts';
 import DrillList from '../../../src/widgets/activities/drill/DrillList.tsx';
 import Exam from '../../../src/widgets/activities/exam/Exam.tsx';
@@ -26,6 +26,7 @@ import { recordStore } from '../../../src/widgets/ui/record/store.ts';
 import { readSettings, readText, squeeze } from '../../released/read-page.ts';
 import { madeAt, pathOf } from '../../released/samples.ts';
 import { OPENED } from './opened.ts';
+import { LOADING, serveQuestions } from './questions.ts';
 import { expectTexts, recordOf } from './support.ts';
 
 const course = await courseOutline('en', () => true);
@@ -39,6 +40,7 @@ const coreQuiz = {
   lessons: idsOf(CORE_LESSONS),
   size: CORE_QUIZ_SIZE,
 };
+const zfsQuiz = { quiz: 'zfs', modules: ['M5'], size: MODULE_QUIZ_SIZE, pool: MODULE_QUIZ_SIZE };
 const reviewQuizzes = (lang) =>
   [
     { quiz: 'mixed', title: '', modules: idsOf(COURSE) },
@@ -55,6 +57,7 @@ const WIDGETS = {
   '/exam/final/': (lang) => <Exam lang={lang} course={exam} />,
   '/drills/': (lang) => <DrillList lang={lang} tickets={tickets} />,
   '/course/quiz/': (lang) => <Quiz lang={lang} {...coreQuiz} pool={CORE_QUIZ_SIZE} />,
+  '/zfs/quiz/': (lang) => <Quiz lang={lang} {...zfsQuiz} />,
   '/quiz/': (lang) => <ReviewQuiz lang={lang} quizzes={reviewQuizzes(lang)} />,
   '/placement/': (lang) => (
     <Placement
@@ -81,15 +84,6 @@ function allowNumbersInLists(): void {
   });
 }
 
-async function serveQuestions(url: string) {
-  const [, folder, file] = /^(\/en)?\/questions\/(\w+)\.json$/.exec(url);
-  const lang = folder ? 'en' : 'de';
-  return { ok: true, json: async () => (file === 'retired' ? retiredBank(lang) : localBank(lang, file)) };
-}
-
-/** Computing the questions can take longer than the one second that `waitFor` allows by default. */
-const LOADING = { timeout: 15_000 };
-
 function setAddress(hash: string): void {
   writeAnchor(parseFragment(hash).anchor);
   adoptParts(hash);
@@ -101,7 +95,7 @@ afterEach(() => {
 });
 
 test.each(OPENED.pages)('$name', async (sample) => {
-  const { settings = [], counts = [], verdict, saved = [] } = sample.expected.kept;
+  const { settings = [], answer = [], counts = [], verdict, saved = [] } = sample.expected.kept;
   const { pathname, hash } = new URL(sample.link ?? sample.page, 'http://localhost');
   vi.setSystemTime(madeAt(sample));
   vi.stubGlobal('fetch', serveQuestions);
@@ -116,7 +110,9 @@ test.each(OPENED.pages)('$name', async (sample) => {
   await vi.waitFor(() => {
     if (sample.unfolds) for (const fold of document.querySelectorAll('details:not([open])')) fold.open = true;
     expectTexts(readText(), sample);
-    expect(readSettings()).toEqual(expect.arrayContaining(settings.map(squeeze)));
+    expect(readSettings()).toEqual(
+      expect.arrayContaining([...settings, ...answer.flatMap((one) => one.split('|'))].map(squeeze)),
+    );
     for (const count of counts) expect(readText()).toMatch(new RegExp(count.replace('/', ' (of|von) ')));
     if (verdict) expect(document.querySelector('[data-verdict]').dataset.verdict).toBe(verdict);
   }, LOADING);

@@ -48,12 +48,18 @@ test.each(DECKS)('$name keeps every field', ({ text }) => {
   expect(parseDeck(text)).toMatchObject(content);
 });
 
-test.each([
-  ...sampleFiles('exercise-draft').map((file) => ({ ...file, reader: exerciseDraftFile })),
-  ...sampleFiles('assignment-draft').map((file) => ({ ...file, reader: assignmentDraftFile })),
-])('$name keeps the whole draft', ({ text, reader }) => {
-  const { format: _format, version: _version, ...content } = JSON.parse(text);
-  expect(reader.read(text)).toMatchObject(content);
+test.each(OPENED.drafts)('$name keeps the whole draft', ({ file }) => {
+  const { format: _format, version: _version, ...content } = JSON.parse(file.text);
+  const reader = file.of === 'exercise-draft' ? exerciseDraftFile : assignmentDraftFile;
+  expect(reader.read(file.text)).toMatchObject(content);
+});
+
+test.each(OPENED.assignmentFiles)('$name', (sample) => {
+  expectTexts(JSON.stringify(opened(readAssignment(sample.file.text))), sample);
+});
+
+test.each(OPENED.classes)('$name holds the files that `hand-ins.slow.test.ts` grades', ({ drops }) => {
+  expect(drops).toEqual(drops.map(({ name }) => trainerFile(name)));
 });
 
 const demoProblems = ({ slides }: CustomDeck) =>
