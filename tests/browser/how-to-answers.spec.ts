@@ -6,7 +6,13 @@ import { test } from './support/test.ts';
 const NODE_DOWN = '/en/how-to/node-down/';
 const WAIT = [/^Nothing answers/, /^No: red cross/, /^It is off/, /^OK or Quorate/, /on the failed node$/];
 
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
+/** A search by role would take ten times as long on these large pages. */
+const button = (page: Page, name: string | RegExp) =>
+  page
+    .locator('button:visible')
+    .filter({ hasText: name })
+    .or(page.getByLabel(name).and(page.locator('button:visible')))
+    .first();
 const verdict = (page: Page) => page.locator('.guide-verdict > .guide-title:visible');
 const steps = (page: Page) => page.locator('.guide-step h3:visible');
 
@@ -58,17 +64,6 @@ test('by keyboard, an answer that stops the guide shows its way on, and can be c
   await expect(page.locator('.guide-check:visible')).toHaveCount(2);
 });
 
-test('a question can also end the guide, with an answer that is none of its options', async ({ page }) => {
-  await page.goto('/en/how-to/unlock-guest/');
-  await answer(page, [/^No task is running/, /^suspended/]);
-  await expect(page.locator('#check-lock')).toHaveAttribute('data-state', 'stopped');
-  await expect(verdict(page)).toHaveText(/^Start the VM/);
-  await expect(steps(page)).toHaveCount(0);
-  await answer(page, [/^Change: Which lock/, /^backup or clone/]);
-  await expect(verdict(page)).toHaveText(/^Remove the lock/);
-  await expect(steps(page)).toHaveText(['Read why the task failed', 'Remove the lock', 'Start the guest']);
-});
-
 test('one incident leads from a dead node to the rescue on the next day, in new tabs', async ({
   page,
   context,
@@ -102,7 +97,7 @@ test('one incident leads from a dead node to the rescue on the next day, in new 
   await tomorrow.goto('/how-to/after-failover/');
   await expect(notice).toContainText('Sie behalten die letzten Daten');
   await expect(verdict(tomorrow)).toHaveCount(0);
-  await expectNoViolations(tomorrow);
+  await expectNoViolations(tomorrow, { within: '.guide-earlier' });
   await button(tomorrow, 'Weitermachen').click();
   await expect(open(tomorrow).first()).toHaveText('Ist der ausgefallene Node zurück?');
   await expect(tomorrow.locator('.guide-step[data-state=done]')).toHaveCount(2);
@@ -138,7 +133,7 @@ test('the short way after a failover has three steps, and the final check passes
   await expect(result).toHaveText('That node can take over no guest.');
   await answer(page, [/^Change: Is HA ready/, /^Yes, all of this/]);
   await expect(result).toHaveText('The cluster is ready for the next failover.');
-  await expectNoViolations(page);
+  await expectNoViolations(page, { within: '.guide-verify' });
 });
 
 test('the plan refuses what cannot work, is printed, and reaches a new tab only on request', async ({

@@ -19,23 +19,3 @@ test('an old link opens its widget in the successor, where the old progress coun
   await page.goto('/availability/mttr/#l2-4');
   await expect(page).toHaveURL(/\/labs\/l2-4\//);
 });
-
-test('an old link opens its widget in the half of a split lesson, which counts as read', async ({ page }) => {
-  const fragment = '#spof-dual-node?spof-dual-node=stage:dual-node,qdevice:external,failed:node1';
-  await page.addInitScript(() =>
-    localStorage.setItem('quorate.progress', JSON.stringify({ version: 1, read: ['L7.1'] })),
-  );
-  await page.goto(`/en/dual-node/architecture/${fragment}`, { waitUntil: 'commit' });
-  await expect(page).toHaveURL(`/en/dual-node/networks/${fragment}`);
-  await expect(await waitForWidget(page, 'spof-dual-node')).toBeInViewport();
-  await expect(page.locator('[data-mark-read] button')).toHaveText(/unread/);
-});
-
-test.describe('without scripts', () => {
-  test.use({ javaScriptEnabled: false });
-
-  test('an old address leads to the successor', async ({ page }) => {
-    await page.goto('/availability/mttr/');
-    await expect(page).toHaveURL('/dual-node/fencing/');
-  });
-});

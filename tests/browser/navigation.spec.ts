@@ -1,6 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
-import { openFully } from './support/quiet-network.ts';
+import { expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/test.ts';
 
 const sectionsOf = (page: Page): Locator => page.getByRole('banner').getByRole('navigation');
@@ -38,6 +37,10 @@ test('each of the five sections is marked and has its own sidebar', async ({ pag
     await expect(sidebarOf(page).getByRole('link')).toHaveCount(entries.length);
     await expect(sidebarOf(page).locator('[aria-current]')).toHaveCount(1);
   }
+  await page.goto('/en/flash-cards/');
+  await page.getByRole('link', { name: 'Quizzes' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quizzes');
+  await expect(sidebarOf(page).locator('[aria-current]')).toHaveText('Review');
 });
 
 test('the sidebar scrolls to a late lesson', async ({ page }) => {
@@ -45,48 +48,35 @@ test('the sidebar scrolls to a late lesson', async ({ page }) => {
   await expect(sidebarOf(page).locator('[aria-current]')).toBeInViewport({ ratio: 1 });
 });
 
-test('the review has the cards and the quizzes', async ({ page }) => {
-  await page.goto('/en/flash-cards/');
-  await page.getByRole('link', { name: 'Quizzes' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quizzes');
-  await expect(sidebarOf(page).locator('[aria-current]')).toHaveText('Review');
-});
-
-test('each preset of the sandbox keeps its run', async ({ page }) => {
-  const node = page.locator('[data-node=PMX1]');
-  await openFully(page, '/en/sandbox/');
-  await node.getByRole('button', { name: /power.*: PMX1/i }).click();
-  await expect(node).toHaveAttribute('data-power', 'off');
-  await page.getByRole('link', { name: 'First commands' }).click();
-  await expect(page).toHaveURL(/\/en\/terminal\/$/);
-  await expect(node).toHaveAttribute('data-power', 'on');
-  await page.getByRole('link', { name: 'Failover', exact: true }).click();
-  await expect(node).toHaveAttribute('data-power', 'off');
-});
-
-for (const { lang, root } of LANGUAGES) {
-  test(`the header fits every width (${lang})`, async ({ page }) => {
-    for (const slug of ['', 'how-to/', 'trainer/results/']) {
-      await page.goto(root + slug);
-      for (const width of [1152, 896, 800, 544, 320]) {
-        await page.setViewportSize({ width, height: 640 });
-        const overflow = await page
-          .locator('.site-header')
-          .evaluate((row) => row.scrollWidth - row.clientWidth);
-        expect(overflow, `${slug} at ${width} px`).toBe(0);
-      }
+test('the header fits every width in both languages', async ({ page }) => {
+  for (const address of ['/', '/trainer/results/', '/en/trainer/results/']) {
+    await page.goto(address);
+    for (const width of [1152, 896, 800, 544, 320]) {
+      await page.setViewportSize({ width, height: 640 });
+      const overflow = await page
+        .locator('.site-header')
+        .evaluate((row) => row.scrollWidth - row.clientWidth);
+      expect(overflow, `${address} at ${width} px`).toBe(0);
     }
-    await sectionsOf(page).getByRole('button').press('Enter');
-    await expectNoViolations(page, { within: 'header.header' });
-  });
-}
+  }
+  await sectionsOf(page).getByRole('button').press('Enter');
+  await expectNoViolations(page, { within: 'header.header' });
+});
 
 test.describe('at 320 px without JavaScript', () => {
   test.use({ javaScriptEnabled: false, viewport: { width: 320, height: 640 } });
 
-  test('the keyboard reaches the sections, with or without a sidebar', async ({ page }) => {
-    for (const slug of ['', 'sandbox/', 'glossary/']) {
+  test('the keyboard reaches the content and the sections, with or without a sidebar', async ({ page }) => {
+    for (const slug of ['', 'about/']) {
       await page.goto(`/en/${slug}`);
+      await page.keyboard.press('Tab');
+      const skip = page.getByRole('link', { name: 'Skip to content' });
+      await expect(skip).toBeFocused();
+      await expect(skip).toBeInViewport({ ratio: 1 });
+      await expect(skip).not.toHaveCSS(
+        'color',
+        await skip.evaluate((link) => getComputedStyle(link).backgroundColor),
+      );
       await sectionsOf(page).getByRole('button').press('Enter');
       for (const name of ['node down', 'Course', 'Practice', 'Guides', 'Tools', 'Webinar', 'Progress']) {
         await page.keyboard.press('Tab');

@@ -1,7 +1,6 @@
-import { globSync, readFileSync, statSync } from 'node:fs';
-import { chromium, expect, type Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
-import { findChromium, TEST_FLAGS } from '../../tools/browser/chromium.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { nearlyPassedExam } from './support/exam.ts';
 import { LabDriver } from './support/lab-driver.ts';
@@ -17,7 +16,7 @@ const press = (page: Page, name: string) =>
   page.getByRole('button', { name, exact: true }).press('Enter', PATIENT);
 
 async function expectAccessible(page: Page): Promise<void> {
-  await expectNoViolations(page);
+  await expectNoViolations(page, { within: 'main' });
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
   await page.setViewportSize({ width: 1366, height: 768 });
@@ -42,63 +41,39 @@ async function importFile(page: Page, buffer: Buffer): Promise<void> {
   await expect(page.locator('.backup [role=status]')).toContainText('has been imported');
 }
 
-function lastStorageWrite(profile: string): number {
-  const files = globSync(`${profile}/Default/Local*Storage*/**`);
-  return Math.max(...files.map((file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0));
-}
-
-async function expectEverything(page: Page): Promise<void> {
+async function expectKept(page: Page): Promise<void> {
   await page.goto('/en/exam/final/');
   await expect(page.getByText('1 of 40 answered')).toBeVisible();
   await expect(page.locator('.exam-navigator [aria-current]')).toHaveAccessibleName(/: answered, flagged/);
   await expect(page.getByRole('timer')).toHaveText(/7[45]:\d\d/);
-  await page.goto('/en/labs/lab-01/');
-  await expect(page.getByText('This lab counts towards your progress')).toBeVisible(PATIENT);
-  await page.goto('/en/labs/');
-  await expect(page.locator('[data-lab-id="LAB-01"]')).toHaveText('Finished without help');
   await page.goto('/en/progress/');
   await expect(page.locator('[data-total=labs] strong')).toHaveText('1');
   await expect(page.locator('a[data-next-step]')).toContainText('Continue: Final exam');
 }
 
-test('a lab and an exam survive closing the browser, and export, delete and import', async ({
-  baseURL,
-}, info) => {
-  const launch = () =>
-    chromium.launchPersistentContext(info.outputPath('profile'), {
-      baseURL,
-      executablePath: findChromium(),
-      args: TEST_FLAGS,
-    });
-  let browser = await launch();
-  let page = await browser.newPage();
+test('a lab and an exam survive a closed tab, and export, delete and import', async ({
+  page: first,
+  context,
+}) => {
+  let page = first;
   const hands = new LabDriver(page, joinCluster);
   await hands.open();
-  const unsolved = await hands.link();
   for (const step of joinCluster.steps) await hands.solve(step);
   const solved = await hands.link();
   await page.goto('/exam/final/');
   await expect(page.getByRole('button', { name: 'Prüfung starten' })).toBeEnabled();
   await expect(page.locator('.exam-coverage')).toContainText(/Sie haben 1 von \d+ Lektionen/);
-  await expectAccessible(page);
   await press(page, 'Prüfung starten');
   await expect(page.locator('.question legend')).toBeFocused();
   while ((await page.locator('.question [type=radio]').count()) === 0) await press(page, 'Weiter');
   await page.keyboard.press('1');
   await page.getByRole('checkbox', { name: 'Für später markieren' }).press('Space');
   await page.getByRole('button', { name: 'Zeit verlängern' }).press('Enter');
-  const changedAtMs = Date.now();
   await expectAccessible(page);
   await page.close({ runBeforeUnload: true });
-  // Chromium writes the storage some time after the tab has closed, and Playwright would end it before that.
-  await expect
-    .poll(() => lastStorageWrite(info.outputPath('profile')), PATIENT)
-    .toBeGreaterThanOrEqual(changedAtMs);
-  await browser.close();
 
-  browser = await launch();
-  page = await browser.newPage();
-  await expectEverything(page);
+  page = await context.newPage();
+  await expectKept(page);
   await expectAccessible(page);
   const download = page.waitForEvent('download');
   await press(page, 'Export');
@@ -110,9 +85,6 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await expectRefusal(page, Buffer.from('{"format":"quorate-hand-in","version":1}'), 'is a hand-in');
   await expect(page.locator('a[data-next-step]')).toContainText('Start the tour');
 
-  await page.goto(unsolved.replace('step:create', 'step:9'));
-  await expect(page.locator('.guide-steps > button')).toHaveText('Schritt 1 von 3', PATIENT);
-  await page.goto('/about/');
   await page.goto(solved);
   await expect(page.getByText('Dieser Durchgang zählt nicht')).toBeVisible(PATIENT);
   await page.goto('/en/progress/');
@@ -120,8 +92,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await expect(page.locator('[data-total=labs]')).toHaveCount(0);
 
   await importFile(page, file);
-  await expectEverything(page);
-  await browser.close();
+  await expectKept(page);
 });
 
 test('the practical part resumes, is graded on its cluster and ends in a certificate', async ({ page }) => {

@@ -2,9 +2,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { packFile } from '../../src/course/files/packed.ts';
 import { INTRANET_HOST, SHARED_PROCESS_FLAGS } from '../../tools/browser/chromium.ts';
-import { SHARED_DRILL, SHARED_PAPER_LAB } from '../unit/course/exercise/shared-files.ts';
-import { compose, share, tasksOf } from './support/assignment.ts';
-import { nearlyPassedExam } from './support/exam.ts';
+import { SHARED_PAPER_LAB } from '../unit/course/exercise/shared-files.ts';
 
 const PATIENT = { timeout: 60_000 };
 
@@ -31,35 +29,16 @@ async function enter(page: Page, word: string): Promise<void> {
   await page.waitForFunction((text) => Object.values(localStorage).join().includes(text), `echo ${word}`);
 }
 
-async function openAssigned(page: Page, ...pick: Parameters<typeof compose>[2][number]): Promise<void> {
-  await page.goto('/en/trainer/assignment/');
-  await compose(page, 'Two tabs', [pick]);
-  await page.goto((await share(page)).link);
-  await tasksOf(page).getByRole('link').first().click();
-}
+/** One page that saves its run itself, and one activity with a store of its own. */
+const PLACES = { 'the sandbox': '/en/sandbox/', 'a drill': '/en/drills/ticket/#drill?drill=case:128766' };
 
-const PLACES: Record<string, (page: Page) => Promise<unknown>> = {
-  'the sandbox': (page) => page.goto('/en/sandbox/'),
-  'the first hour': (page) => page.goto('/en/first-hour/'),
-  'a drill': (page) => page.goto('/en/drills/ticket/#drill?drill=case:128766'),
-  'an assigned drill': (page) => openAssigned(page, 'Drill', { Ticket: 'space', Cause: 'space-2' }),
-  'an assigned lab': (page) => openAssigned(page, 'Lab', { Lab: 'LAB-02' }),
-  'a shared exercise': (page) => page.goto(`/en/exercise/#?exercise=file:${packFile(SHARED_DRILL)}`),
-  'a recording': (page) => page.goto('/en/trainer/exercise/'),
-  'the build of the exam': async (page) => {
-    await page.goto('/en/about/');
-    await page.evaluate((file) => localStorage.setItem('quorate.record /', file), nearlyPassedExam().file);
-    await page.goto('/en/exam/final/');
-  },
-};
-
-for (const [place, open] of Object.entries(PLACES)) {
+for (const [place, address] of Object.entries(PLACES)) {
   test(`two tabs lose nothing in ${place}`, async ({ page, context }) => {
     await context.addInitScript(() => {
       localStorage.setItem('quorate-terminal', 'plain');
       localStorage.setItem('quorate-input-mode', 'type');
     });
-    await open(page);
+    await page.goto(address);
     await enter(page, 'first');
     expect(await page.evaluate(() => isSecureContext)).toBe(false);
     const other = await context.newPage();

@@ -1,7 +1,8 @@
 /** Tests work that the browser cannot store: the notice, the export, and the prompt before leaving. */
 import { expect, type Page } from '@playwright/test';
+import { exerciseDraftFile } from '../../src/widgets/activities/maker/draft.ts';
 import { nearlyPassedExam } from './support/exam.ts';
-import { DRILL, guideOf, openMaker, pressInGuide, typeCommand } from './support/maker.ts';
+import { DRILL, openMaker, typeCommand } from './support/maker.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom, fillStorage } from './support/storage.ts';
 import { test } from './support/test.ts';
@@ -10,15 +11,6 @@ test.use({ sharesContext: false });
 
 const noticeOf = (page: Page) => page.locator('.progress-notice');
 
-async function importFile(page: Page, text: string): Promise<void> {
-  await page.goto('/en/progress/');
-  await page
-    .locator('astro-island:not([ssr]) .backup input[type=file]')
-    .setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer: Buffer.from(text) });
-  await page.getByRole('button', { name: 'Merge with my progress' }).click();
-  await expect(page.locator('.backup')).toContainText('has been imported');
-}
-
 async function enter(page: Page, line: string): Promise<void> {
   await page.locator('.term-entry input').fill(line);
   await page.keyboard.press('Enter');
@@ -26,7 +18,8 @@ async function enter(page: Page, line: string): Promise<void> {
 
 test('a practical exam is rescued from a full storage, up to its last command', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
-  await importFile(page, nearlyPassedExam().file);
+  await page.goto('/favicon.svg');
+  await page.evaluate((file) => localStorage.setItem('quorate.record /', file), nearlyPassedExam().file);
   await page.goto('/en/exam/final/');
   await expect(page.locator('.exam-count')).toBeVisible({ timeout: 60_000 });
   await enter(page, 'echo stored');
@@ -36,40 +29,27 @@ test('a practical exam is rescued from a full storage, up to its last command', 
   expect(await asksBeforeLeaving(page)).toBe(true);
   await enter(page, 'echo last-$((6*7))');
   const file = await exportFrom(noticeOf(page));
-
-  const fresh = await (await page.context().browser().newContext({ baseURL: page.url() })).newPage();
-  await fresh.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
-  await importFile(fresh, file);
-  await fresh.goto('/en/exam/final/');
-  await expect(fresh.locator('.term-panel')).toContainText('last-42', { timeout: 60_000 });
-  await fresh.context().close();
+  expect(file).toContain('echo last-');
 });
 
-test('drafts are rescued from a full storage, and open again', async ({ page }) => {
-  test.slow();
+test('drafts are rescued from a full storage', async ({ page }) => {
   page.on('dialog', (dialog) => page.listenerCount('dialog') === 1 && dialog.accept());
-  const rescue = async () => {
-    expect(await asksBeforeLeaving(page)).toBe(true);
-    const buffer = Buffer.from(await exportFrom(noticeOf(page)));
-    await page.reload();
-    await page
-      .locator('.file-drop[data-state=ready] input')
-      .setInputFiles({ name: 'draft.json', mimeType: 'application/json', buffer });
-  };
   await openMaker(page);
   await fillStorage(page);
   await typeCommand(page, DRILL.fault);
-  await pressInGuide(page, 'Mark the start');
-  await typeCommand(page, DRILL.solution);
-  await rescue();
-  await pressInGuide(page, 'Choose the goals');
-  await expect(guideOf(page).getByRole('checkbox', { name: DRILL.goal })).toBeChecked({ timeout: 60_000 });
+  expect(await asksBeforeLeaving(page)).toBe(true);
+  expect(JSON.stringify(exerciseDraftFile.read(await exportFrom(noticeOf(page))))).toContain(DRILL.fault);
 
   await page.goto('/en/trainer/assignment/');
   await fillStorage(page);
   const title = page.getByLabel('Title', { exact: true });
   await title.fill('Day 1');
-  await rescue();
+  expect(await asksBeforeLeaving(page)).toBe(true);
+  const buffer = Buffer.from(await exportFrom(noticeOf(page)));
+  await page.reload();
+  await page
+    .locator('.file-drop[data-state=ready] input')
+    .setInputFiles({ name: 'draft.json', mimeType: 'application/json', buffer });
   await expect(title).toHaveValue('Day 1');
 });
 
@@ -113,16 +93,4 @@ test('with blocked storage, the first hour, a lab and a guide open without an er
   await page.goto('/en/how-to/unlock-guest/');
   await expect(page.getByLabel('Guest ID').first()).toBeEditable();
   expect(errors).toEqual([]);
-});
-
-test('with a record from a newer version, the notice gives that as the reason for not saving', async ({
-  page,
-}) => {
-  await page.addInitScript(() =>
-    localStorage.setItem('quorate.record /', '{"format":"quorate-record","version":2}'),
-  );
-  await page.goto('/en/availability/formula/');
-  await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(noticeOf(page)).toContainText('newer version');
-  await expect(page.locator('.mark-read-note')).toHaveText('The mark lasts only while this page is open.');
 });

@@ -117,5 +117,13 @@ export const randomWork: fc.Arbitrary<Work[]> = fc
     ),
     fc.nat(10),
   )
-  // Single lessons would hardly ever add up to the short course.
-  .map(([all, at]) => all.toSpliced(at, 0, read('the short course', idsOf(CORE_LESSONS))));
+  // Every run raises a count on each page. Single lessons would hardly ever add up to the short course.
+  .map(([all, at]) =>
+    all.toSpliced(
+      at,
+      0,
+      read('the short course', idsOf(CORE_LESSONS)),
+      lab(LESSON_LABS[0].id, 0),
+      drill(course.drills[0], [true, true, true, false]),
+    ),
+  );

@@ -15,15 +15,18 @@ export function blockStorage(): void {
 /** Fills `localStorage` to the last character. */
 export const fillStorage = (page: Page) =>
   page.evaluate(() => {
-    let filler = '';
-    for (let size = 2 ** 23; size >= 1; size /= 2) {
+    const tryToStore = (key: string, size: number): boolean => {
       try {
-        localStorage.setItem('filler', filler + 'x'.repeat(size));
-        filler += 'x'.repeat(size);
+        localStorage.setItem(key, 'x'.repeat(size));
+        return true;
       } catch {
-        // Storage is full; try again with half the size.
+        return false;
       }
-    }
+    };
+    tryToStore('filler', 0);
+    for (let size = 2 ** 22; size >= 1; size /= 2) tryToStore(`filler ${size}`, size);
+    // The last few characters are too few for another key.
+    for (let size = 1; tryToStore('filler', size); ) size++;
   });
 
 /** Whether the page prompts before leaving. Navigates to a 204 response, so that the page stays open either way. */

@@ -1,0 +1,123 @@
+/** The learner's progress on the path, on the map and in the header, on markup as the components give it. */
+import { expect, it } from 'vitest';
+import { initNextStepLinks } from '../../../../src/site/client/next-step.ts';
+import { initPaths } from '../../../../src/site/client/path.ts';
+import { initCompletionDisplay } from '../../../../src/site/client/progress-map.ts';
+import { CORE_LESSONS, LESSONS } from '../../../../src/site/course/course-map.ts';
+import { coursePath } from '../../../../src/site/course/course-path.ts';
+import { recordStore } from '../../../../src/widgets/ui/record/store.ts';
+import { setInView } from '../../support/dom.ts';
+import { asAttribute, find, openPage, storeRecord } from './record-page.ts';
+
+const path = coursePath('en', () => true);
+const [FIRST, SECOND] = CORE_LESSONS.map(({ id }) => id);
+const DEEPER = LESSONS.find(({ core }) => !core).id;
+const PASSED = { right: 9, total: 10 };
+const FINISHED = { finishedAt: 1, hints: 0, solutions: 0 };
+const SOLVED = {
+  isSolved: true,
+  isHarmless: true,
+  isCauseRight: true,
+  hints: 0,
+  solutions: 0,
+  finishedAt: 1,
+};
+
+const TICK = '<span class="read-mark" hidden></span>';
+const row = (id: string, link = '', own = '') =>
+  `<li class="map-row" data-step="${id}" ${own}><a data-lesson="${id}" ${link}>${TICK}</a></li>`;
+const moduleQuiz = (id: string) => row(id, 'data-section="scores"', `data-module-quiz="${id}" hidden`);
+const stop = (id: string) => `<li data-stop="${id}"><a>${TICK}</a><p>Not begun</p></li>`;
+const counts = { open: '{done} of {total} solved', finished: '{done} solved' };
+const status = {
+  new: 'New',
+  open: '{done} of {total}, {minutesLeft} min',
+  retry: 'Quiz left',
+  more: '+{done}',
+};
+const outline = {
+  lessons: CORE_LESSONS.map(({ id }) => ({ id, minutes: 10 })),
+  quizMinutes: 5,
+  deeper: [DEEPER],
+};
+
+const MARKUP = `<a data-outline="${asAttribute(outline)}"><span data-core="${asAttribute(status)}"></span></a>
+  <a data-next-step="${asAttribute({ lang: 'en', path })}"></a>
+  <nav data-path="${asAttribute({ path, counts })}">${['tour', 'core', 'first-hour', 'drills', 'exam'].map(stop).join('')}</nav>
+  ${row(FIRST)}${row(SECOND)}<a data-lesson="LAB-01" data-section="labs">${TICK}</a>
+  <details><summary data-fold-done="{done} done"></summary>
+    ${row(DEEPER)}${row('part', 'data-section="scores" data-modules="clustering raid"')}${moduleQuiz('clustering')}${moduleQuiz('raid')}
+  </details>`;
+
+function open(entries = [], more = ''): void {
+  storeRecord(entries);
+  openPage(MARKUP + more, initPaths, initCompletionDisplay, initNextStepLinks);
+}
+
+const namesOf = (selector: string) =>
+  [...document.querySelectorAll(selector)].map((one) => {
+    const { dataset } = one.closest<HTMLElement>('[data-stop], [data-lesson], [data-step]');
+    return dataset.stop ?? dataset.lesson ?? dataset.step;
+  });
+const ticked = () => namesOf('.read-mark:not([hidden])');
+const current = () => namesOf('[aria-current=step]');
+
+it('shows a new learner no tick, and the tour as the next step', () => {
+  open();
+  expect([ticked(), current()]).toEqual([[], ['tour']]);
+  expect(find('[data-next-step]').getAttribute('href')).toBe('/en/tour/');
+  expect(['[data-core]', 'summary', '[data-stop=drills] p'].map((one) => find(one).textContent)).toEqual([
+    'New',
+    '',
+    'Not begun',
+  ]);
+});
+
+it('ticks finished stops, lessons and labs, and marks what comes next', () => {
+  open([
+    ['tour', 'read', true],
+    ['lessons', FIRST, true],
+    ['lessons', DEEPER, true],
+    ['labs', 'first-hour', FINISHED],
+    ['labs', 'LAB-01', FINISHED],
+  ]);
+  expect(ticked()).toEqual(['tour', 'first-hour', FIRST, 'LAB-01', DEEPER]);
+  expect(current()).toEqual(['core', SECOND]);
+  expect(find('summary').textContent).toBe('1 done');
+  expect(find('[data-core]').textContent).toBe(
+    `1 of ${CORE_LESSONS.length}, ${CORE_LESSONS.length * 10 - 5} min +1`,
+  );
+  expect(find('[data-next-step]').getAttribute('href')).toContain(CORE_LESSONS[1].slug);
+});
+
+it('follows the record while the page is open', () => {
+  open([['lessons', FIRST, true]]);
+  for (const { id } of CORE_LESSONS) recordStore.set('lessons', id, true);
+  expect(find('[data-core]').textContent).toBe('Quiz left');
+  expect(find('[data-next-step]').getAttribute('href')).toBe('/en/course/quiz/');
+  recordStore.clear();
+  expect([ticked(), current()]).toEqual([[], ['tour']]);
+});
+
+it('lists a module’s quiz once it is begun, and ticks the part’s quiz when all its modules are passed', () => {
+  open([['scores', 'clustering', PASSED]]);
+  expect([ticked(), namesOf('[data-module-quiz]:not([hidden])')]).toEqual([['clustering'], ['clustering']]);
+  recordStore.set('scores', 'raid', { right: 1, total: 10 });
+  expect([ticked(), find('[data-module-quiz=raid]').hidden]).toEqual([['clustering'], false]);
+  recordStore.set('scores', 'raid', PASSED);
+  expect(ticked()).toEqual(['part', 'clustering', 'raid']);
+});
+
+it('counts the solved incidents, and ticks their stop with the third', () => {
+  open([['drills', 'one', SOLVED]]);
+  expect([ticked(), find('[data-stop=drills] p').textContent]).toEqual([[], '1 of 3 solved']);
+  for (const id of ['two', 'three']) recordStore.set('drills', id, SOLVED);
+  expect([ticked(), find('[data-stop=drills] p').textContent]).toEqual([['drills'], '3 solved']);
+});
+
+it('ticks the tour when its end comes into view', () => {
+  open([], '<p data-tour></p>');
+  expect(ticked()).toEqual([]);
+  setInView(find('nav'));
+  expect(ticked()).toEqual(['tour']);
+});

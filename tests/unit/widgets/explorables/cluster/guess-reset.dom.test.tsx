@@ -1,0 +1,15 @@
+import { expect, it, vi } from 'vitest';
+import QuorumExplorer from '../../../../../src/widgets/explorables/cluster/quorum/QuorumExplorer.tsx';
+import { button, expectShown, open, press } from '../widget-page.ts';
+import { preparePage } from '../zfs/pool-tool/tool-page.ts';
+
+preparePage();
+
+it('a guess that asks for a reset offers it in one click', async () => {
+  open(<QuorumExplorer lang="en" topic="majority" />);
+  press('Cut link: PMX1 – PMX2');
+  expectShown('This differs from the question.');
+  document.querySelector<HTMLElement>('.widget-guess .button-link').click();
+  await vi.waitFor(() => expect(document.activeElement).toBe(button('Both sides')));
+  expectShown('Guess first');
+});
