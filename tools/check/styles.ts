@@ -4,7 +4,7 @@ import { filesBelow } from './files.ts';
 import type { CheckResult } from './sizes.ts';
 
 /** Lower a limit when you have converted a file. Never raise one. */
-const LIMITS = { 'font sizes': 224, gaps: 230, breakpoints: 35, buttons: 53 };
+const LIMITS = { 'font sizes': 211, gaps: 221, breakpoints: 35, buttons: 52 };
 
 type Kind = keyof typeof LIMITS;
 
