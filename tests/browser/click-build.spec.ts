@@ -38,6 +38,7 @@ async function replicate(admin: Admin) {
   await admin.press('Replication', 'Add');
   await admin.fill('Schedule', '*/5');
   await admin.submit('Create');
+  await admin.input.choose(admin.page.getByRole('combobox', { name: 'Speed' }), '60×');
   const job = admin.row('Replication', /PMX2/);
   await expect(job).toHaveAccessibleName(/ OK \d{4}-\d\d-\d\d /, LONG_TIMEOUT);
 }
@@ -70,7 +71,6 @@ async function watchFailover(admin: Admin) {
   await expect(silence).toBeVisible();
   await admin.scan('a node that does not answer');
   await admin.openTab(/pmx2:8006/);
-  await input.choose(page.getByRole('combobox', { name: 'Speed' }), '60×');
   await expect(tree.getByRole('treeitem', { name: 'PMX1 Offline' })).toBeVisible(LONG_TIMEOUT);
   const start = admin.row('Tasks', /PMX2 root@pam VM 102 - Start OK/);
   await expect(start).toBeVisible(LONG_TIMEOUT);

@@ -65,6 +65,7 @@ test('a cluster is broken, repaired and replaced by keyboard, and the new one su
   const fault = 'PMX2 has no power.';
 
   await expectPictureReady(panel);
+  await panel.locator('.wb-controls select').selectOption('10');
   // Start at the tabs, because the terminal captures Tab.
   await paneTab(page, 'Cluster').focus();
   await tabTo(page, panel.locator('[data-node="PMX1"] .pic-node-name'));
@@ -72,6 +73,7 @@ test('a cluster is broken, repaired and replaced by keyboard, and the new one su
   await page.keyboard.press('Enter');
   await expect(description).toContainText(fault);
   await expect(panel.locator('.pic-readout [aria-live]')).toContainText(fault);
+  await expect(description).toContainText('PMX1 has quorum: 2 of 3');
   await expect(powerButton(panel, 'Turn on', 'PMX2')).toBeFocused();
   await page.keyboard.press('Space');
   await expect(description).not.toContainText(fault);
