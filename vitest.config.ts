@@ -40,11 +40,16 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
+/** Names the results (`buildResult`) that only one process of a run computes. */
+const sharing = (...names: readonly string[]) => ({ QUORATE_SHARED_RESULTS: names.join(' ') });
+const CONTENT_RESULTS = ['exercise', 'question', 'demo-steps', 'demo-power-cut', 'preset-run'];
+
 function projectsOf(mode: string) {
-  const native = { name: mode, server: { deps: { external: [NATIVE] } } };
+  const native = { name: mode, env: sharing(...CONTENT_RESULTS), server: { deps: { external: [NATIVE] } } };
   const newerRelease = {
     ...native,
     name: 'newer release',
+    env: sharing('exercise'),
     include: [NEWER_RELEASE, 'tests/unit/released/{hand-ins.slow,revised-work,runs.slow}.test.ts'],
     execArgv: ['--import', new URL('./tests/unit/support/add-newer-release.ts', import.meta.url).href],
   };
@@ -61,7 +66,13 @@ function projectsOf(mode: string) {
   };
   if (mode === 'slow')
     return [
-      { ...native, include: [SLOW], exclude: [...RELOADING, NEWER_RELEASE] },
+      // Many sweeps begin with the start of each lab or drill.
+      {
+        ...native,
+        env: sharing(...CONTENT_RESULTS, 'start'),
+        include: [SLOW],
+        exclude: [...RELOADING, NEWER_RELEASE],
+      },
       { name: 'reloading', include: RELOADING },
       newerRelease,
     ];

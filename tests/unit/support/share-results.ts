@@ -1,17 +1,14 @@
-/** The built-in exercises, the questions and the played demo take seconds, so only one process of a run computes each. */
+/** Lets the processes of a run share the slow results that `vitest.config.ts` names, as those of a build do. */
 import { resolve } from 'node:path';
 import { setResultStore } from '../../../src/course/base/build-results.ts';
 import { folderStore } from '../../../tools/build/folder-store.ts';
 
-/** The project `newer release` has another simulator, so it shares nothing that was simulated. */
-const SIMULATED = process.execArgv.join().includes('add-newer-release')
-  ? []
-  : ['question', 'demo-steps', 'demo-power-cut', 'preset-run'];
+const NAMES = process.env.QUORATE_SHARED_RESULTS?.split(' ') ?? [];
 
-/** Tests write other exercises, and some change them under the same path. */
 function isShared(key: string): boolean {
   const [name, path] = JSON.parse(key);
-  return name === 'exercise' ? resolve(path).startsWith(resolve('labs')) : SIMULATED.includes(name);
+  // Tests write exercises of their own, and some change them under the same path.
+  return NAMES.includes(name) && (name !== 'exercise' || resolve(path).startsWith(resolve('labs')));
 }
 
 const folder = process.env.QUORATE_TEST_RESULTS;
