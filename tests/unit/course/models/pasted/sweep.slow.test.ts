@@ -18,28 +18,35 @@ import { REMOVALS, removalCodec } from '../../../../../src/widgets/explorables/z
 import { poolSetupCommands } from '../../../../../src/widgets/workbench/terminal/pool-commands.ts';
 import { testSeed } from '../../../../seed.ts';
 import { requests } from '../../../simulator/zfs/planner/random-requests.ts';
+import { quota } from '../../../support/quota.ts';
 import { SOLUTIONS, scriptOf } from '../expansion/solutions.ts';
 import { planOf } from '../pool-planner/planned.ts';
 import { LESS_REDUNDANCY, WorkingCluster } from './cluster.ts';
 import { expectSafePlan, withDisksForMove } from './planner.ts';
 
-function clusterFor(game: Game, ha: boolean, setup: readonly string[] = []): WorkingCluster {
+function clusterFor(game: Game, setup: readonly string[] = []): WorkingCluster {
   const { pool } = replayGame({ ...game, moves: [] });
   const disks = allDisks(pool)
     .sort(byName)
     .map(({ sizeBytes }) => sizeBytes);
   const vdevs = pool.vdevs.map((vdev) => ({ ...vdev, purpose: purposeOf(vdev) }));
   const start = { bench: { version: game.version, disks }, lines: poolSetupCommands('tank', vdevs) };
-  return new WorkingCluster(start, ha, setup);
+  return new WorkingCluster(start, true, setup);
 }
 
 describe.each([true, false])('HA: %s', (ha) => {
   it.each(puzzleNames)('the planner’s example %s', (name) => {
     expect(expectSafePlan(withDisksForMove(puzzles[name]), ha)).not.toEqual([]);
   });
+});
 
+/** Most examples offer the same moves on the same layout. */
+const needsMove = quota(2);
+
+// These commands do not touch the guests, so they are the same without HA.
+describe('with HA', () => {
   it.each(SOLUTIONS)('the pool tool’s commands for %s', (name, game, lines) => {
-    const cluster = clusterFor(game, ha);
+    const cluster = clusterFor(game);
     expect(cluster.paste(lines)).toBe('');
     // This level's task says that two copies of three are enough.
     cluster.expectWorking(name === 'regroup' ? ['fewer-disks'] : []);
@@ -50,7 +57,7 @@ describe.each([true, false])('HA: %s', (ha) => {
     for (const target of replayGame(game).pool.vdevs.map(vdevName)) {
       const { next, attempts } = changeOf(game, [{ verb: 'remove', target }]);
       const [{ result }] = attempts;
-      const cluster = new WorkingCluster(sandboxStart(game), ha);
+      const cluster = new WorkingCluster(sandboxStart(game), true);
       const isDone = cluster.paste(result.ok ? scriptOf(next) : [`zpool remove tank ${target}`]) === '';
       expect(result.ok, target).toBe(isDone);
       cluster.expectWorking();
@@ -66,12 +73,14 @@ describe.each([true, false])('HA: %s', (ha) => {
       if (view.kind !== 'result') throw new Error('The example has no pool.');
       const create = writeCommand(design);
       const start = { bench: { version: design.version, disks: design.rack }, lines: [create] };
-      const existing = new WorkingCluster(start, ha);
+      const existing = new WorkingCluster(start, true);
       expect(existing.paste([create])).toMatch(/is in use/);
       existing.expectWorking();
       const known = preset.vdevs.some(({ layout }) => layout.type === 'disk') ? ['single-disk'] : [];
       for (const move of view.moves.filter(({ refusal }) => !refusal)) {
-        const cluster = new WorkingCluster(start, ha);
+        if (!needsMove(preset.vdevs.map(({ layout, purpose }) => `${move.kind} ${layout.type} ${purpose}`)))
+          continue;
+        const cluster = new WorkingCluster(start, true);
         const command = moveCommand(design, move, 'NEW');
         // The command for a wide vdev is abbreviated, and must fail.
         expect(cluster.paste([command]) === '', command).toBe(!command.includes('…'));
@@ -99,7 +108,7 @@ describe('free play in the expansion tool', () => {
     const game: Game = { level: 'free', version: '2.4', setup, moves };
     const { history } = replayGame(game);
     expect(history).toHaveLength(lines.length);
-    const cluster = clusterFor(game, true);
+    const cluster = clusterFor(game);
     expect(cluster.paste(scriptOf(game))).toBe('');
     cluster.expectWorking(harms, harms.length > 0 ? ['fewer-disks'] : []);
   });
@@ -113,16 +122,19 @@ it('the expansion tool detaches no disk if its successor could not be attached',
   const own: Game = { level: 'free', version: '2.4', setup: { ...EXAMPLE, ...setup }, moves };
   const { history } = replayGame(own);
   expect(history).toHaveLength(2);
-  const cluster = clusterFor(own, true, ['@ fault pull-disk PMX1 sdc']);
+  const cluster = clusterFor(own, ['@ fault pull-disk PMX1 sdc']);
   expect(cluster.paste(scriptOf(own))).toContain('sdc');
   cluster.expectWorking();
 });
 
 it('plans for random pools', () => {
   const seen = new Set<string>();
+  const isNeeded = quota(2);
   for (const [at, request] of fc.sample(requests, { numRuns: 70, seed: testSeed(4) }).entries()) {
     const view = planOf(request);
     if ('rule' in view || (!view.answer.ok && view.answer.rebuild.missingDisks > 0)) continue;
+    const { ok, steps } = view.answer;
+    if (!isNeeded(ok ? steps.map(({ kind }) => kind) : [`create, HA ${at % 2 === 0}`])) continue;
     for (const kind of expectSafePlan(request, at % 2 === 0)) seen.add(kind);
   }
   expect([...seen].sort()).toEqual([
