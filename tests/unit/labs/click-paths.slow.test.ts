@@ -38,12 +38,12 @@ const ERRORS = {
   'unlock-guest': [expect.stringContaining('VM is locked')],
 };
 
-/** `click-help` clicks through every lab with the newest release, so those that allow older ones take turns with them. */
-function releaseFor({ start, needsNewest }: Exercise, at: number): string | undefined {
-  return !needsNewest && supportsEveryRelease(specOf(start.cluster)) ? ['8.4', '7.3'][at % 2] : undefined;
+/** `click-help` clicks through every lab with the newest release, which is repeated here only if it is the only one. */
+function releasesOf({ start, needsNewest }: Exercise): readonly (string | undefined)[] {
+  return !needsNewest && supportsEveryRelease(specOf(start.cluster)) ? ['8.4', '7.3'] : [undefined];
 }
 
-it.each(clusterLabs.map((lab, at) => ({ id: lab.id, lab, release: releaseFor(lab, at) })))(
+it.each(clusterLabs.flatMap((lab) => releasesOf(lab).map((release) => ({ id: lab.id, lab, release }))))(
   '$id is solved by its click paths (release: $release)',
   async ({ id, lab, release }) => {
     expect(await solveByClicking(lab, release)).toEqual(ERRORS[id] ?? []);

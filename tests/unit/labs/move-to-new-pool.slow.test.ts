@@ -145,15 +145,9 @@ function expectNoDamage(command: string, shop: Shop): void {
   if (damage) throw new Error(`After '${command}', ${damage}.`);
 }
 
-/** Each way and type with HA, which can start the guest at the wrong moment, and each of them once without it. */
-const CASES: readonly Case[] = [
-  { way: 'beside', type: 'vm', ha: true },
-  { way: 'beside', type: 'ct', ha: true },
-  { way: 'rebuild', type: 'vm', ha: true },
-  { way: 'rebuild', type: 'ct', ha: true },
-  { way: 'beside', type: 'ct', ha: false },
-  { way: 'rebuild', type: 'vm', ha: false },
-];
+const CASES = (['beside', 'rebuild'] as const).flatMap((way) =>
+  (['vm', 'ct'] as const).flatMap((type) => [true, false].map((ha) => ({ way, type, ha }))),
+);
 
 it.each(CASES)('loses no write wherever it is left: $way, $type, HA $ha', { timeout: 120_000 }, (one) => {
   const commands: string[] = [];

@@ -54,9 +54,9 @@ it('turns any mutated or truncated paste into a valid Start or a refusal', () =>
       expect(playable.filter((failure) => faultsOf(cluster, failure).length === 0)).toEqual([]);
     },
   );
-  fc.assert(property, { seed: testSeed(25), numRuns: 200 });
+  fc.assert(property, { seed: testSeed(25), numRuns: 600 });
 });
 
-it('never gives a better report for a paste with a remark', () => assertNeverBetter(remarked, 100), 300_000);
+it('never gives a better report for a paste with a remark', () => assertNeverBetter(remarked, 400), 300_000);
 
-it('never gives a better report for a wrapped paste', () => assertNeverBetter(rewrapped, 50), 300_000);
+it('never gives a better report for a wrapped paste', () => assertNeverBetter(rewrapped, 200), 300_000);

@@ -28,7 +28,7 @@ import {
 import { rowsOf } from './support.ts';
 
 const SEED = testSeed(7);
-const RUNS = Number(process.env.INSPECT_RUNS ?? 4);
+const RUNS = Number(process.env.INSPECT_RUNS ?? 10);
 const CUTS = 4;
 /** The HA daemons work in rounds of ten seconds, whose phases differ between the two runs. */
 const TOLERANCE_S = 30;

@@ -51,7 +51,7 @@ describe('a random run with foreground programs', () => {
         copies += copied.copies;
         chances += copied.chances;
       }),
-      { numRuns: 10, seed: SEED },
+      { numRuns: 50, seed: SEED },
     );
     expect(copies / chances).toBeGreaterThan(0.5);
   }, 240_000);
@@ -79,7 +79,7 @@ describe('a random run with foreground programs', () => {
         expect(JSON.stringify(simulation.world)).toBe(JSON.stringify(then.world));
         expect(JSON.stringify(fork.world)).toBe(JSON.stringify(then.world));
       }),
-      { numRuns: 10, seed: SEED },
+      { numRuns: 50, seed: SEED },
     );
   }, 240_000);
 });

@@ -10,7 +10,7 @@ import { Simulation, type SimulationDefinition } from '../../../src/simulator/ke
 import { testSeed } from '../../seed.ts';
 import { terminalInput } from './command-lines.ts';
 
-const RUNS = 50;
+const RUNS = 200;
 const LINES_PER_RUN = 50;
 /** A run with more output than this is assumed to print endlessly. */
 const OUTPUT_MAX = 3_000_000;
@@ -91,7 +91,7 @@ describe('random command lines on a running cluster', () => {
           expect(parsed).toEqual(simulation.world);
         },
       ),
-      { numRuns: 10, seed: testSeed(20261122) },
+      { numRuns: 25, seed: testSeed(20261122) },
     );
   }, 120_000);
 });

@@ -5,8 +5,8 @@ import type { ShellWorld } from '../../../src/shell/types.ts';
 import type { SimulationDefinition } from '../../../src/simulator/kernel/simulation.ts';
 import { type InputStep, runUninterrupted, runWithCopies } from './copied-world.ts';
 
-/** Not a whole number of seconds, so that copies fall before, between and after the programs' once-per-second actions. */
-const COPY_INTERVAL_MS = 1730;
+/** Not a divisor of a second, so that copies fall before, between and after the programs' once-per-second actions. */
+const COPY_INTERVAL_MS = 730;
 
 let definition: SimulationDefinition<ShellWorld>;
 beforeAll(() => {

@@ -5,7 +5,7 @@ import { candidate } from './candidate.ts';
 
 type Candidate = ReturnType<typeof candidate>;
 
-const RUNS = Number(process.env.EXAM_RUNS ?? 16);
+const RUNS = Number(process.env.EXAM_RUNS ?? 40);
 
 const seconds = (max: number) => fc.integer({ min: 0, max: max * 10 }).map((tenths) => tenths / 10);
 /** A fast typist, or someone who reads the manual while the clock runs. */

@@ -89,7 +89,7 @@ it('page and grader agree on tickets', { timeout: 300_000 }, async () => {
     });
   });
   const examples = [['solve'], ['solve', HARMFUL], [HARMFUL]].map((played) => ['space-2', played]);
-  await fc.assert(property, { numRuns: 12, examples });
+  await fc.assert(property, { numRuns: 25, examples });
   expect([...seen]).toEqual(expect.arrayContaining(['solved', 'harmed', 'unsolved']));
 });
 
@@ -122,7 +122,7 @@ it.each(['maintenance', 'two-warnings'])(
       );
     });
     await fc.assert(property, {
-      numRuns: 7,
+      numRuns: 15,
       examples: [[['solve', 'solve']], [[HARMFUL, 'solve', 'solve']], [[HARMFUL]]],
     });
     expect(seen).toEqual(new Set(['solved', 'harmed', 'unsolved']));

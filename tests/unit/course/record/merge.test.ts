@@ -18,7 +18,7 @@ import { bestExam } from '../../../../src/course/record/standing.ts';
 import { TEST_SEED } from '../../../seed.ts';
 import { ACTIVITIES, EXAM_STEPS, examWith, lookAtExam, START_MS } from './histories.ts';
 
-const OPTIONS = { seed: TEST_SEED, numRuns: 12 };
+const OPTIONS = { seed: TEST_SEED, numRuns: 25 };
 
 /** What a record holds, without the times of its entries. */
 const workIn = (record) =>
@@ -86,7 +86,7 @@ describe('importing', () => {
         for (const [at, { name, read }] of ACTIVITIES.entries())
           expect(read(merged), name).toEqual(read((a.counts[at] > b.counts[at] ? a : b).record));
       }),
-      { ...OPTIONS, numRuns: 60 },
+      { ...OPTIONS, numRuns: 100 },
     );
   });
 

@@ -93,7 +93,7 @@ describe('an episode', () => {
         const whole = playEpisode(startWorld('dual-node', 'elsewhere'), episode, waiting);
         expect(Math.abs(short - whole)).toBeLessThanOrEqual(30 * SECONDS * episode.length);
       }),
-      { numRuns: 8 },
+      { numRuns: 20 },
     );
   }, 120_000);
 });

@@ -105,10 +105,6 @@ function otherValues(field: Field, value: string): string[] {
   ].map((list) => list.join());
 }
 
-/** The first, the middle and the last of a long list of choices, whose neighbours are alike. */
-const fewOf = (values: readonly string[]): string[] =>
-  values.filter((_, at) => [0, values.length >> 1, values.length - 1].includes(at));
-
 function* dialogVariants(
   move: ClickPathMove & { kind: 'click' },
   stage: ClickTarget,
@@ -128,9 +124,9 @@ function* dialogVariants(
     const right = filled?.values[field.name] ?? '';
     // An extra link requires a click on "Add", which is deliberate and so not a slip.
     if (field.whenAdded !== undefined && right === '') continue;
-    const isSlip = (value: string) =>
-      value !== right && fillForm(action, context, { ...entered, [field.name]: value })?.isValid;
-    for (const value of fewOf([...new Set(otherValues(field, right))].filter(isSlip))) {
+    for (const value of new Set(otherValues(field, right))) {
+      if (value === right || !fillForm(action, context, { ...entered, [field.name]: value })?.isValid)
+        continue;
       const values = { ...click.values, [field.name]: value };
       yield [`${click.host} ${action.id} ${field.name}=${value}`, { ...move, click: { ...click, values } }];
     }

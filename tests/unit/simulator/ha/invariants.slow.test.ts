@@ -90,7 +90,7 @@ describe('the HA tester with random commands', () => {
       fc.property(list, policy, fc.boolean(), (given, shutdownPolicy, hasRule) => {
         runCase(filesOf(given, shutdownPolicy, hasRule), expectInvariants);
       }),
-      { numRuns: 100 },
+      { numRuns: 200 },
     );
   });
 
@@ -100,7 +100,7 @@ describe('the HA tester with random commands', () => {
         const files = filesOf(given, shutdownPolicy, true);
         expect(runCase(files)).toEqual(runCase(structuredClone(files)));
       }),
-      { numRuns: 5 },
+      { numRuns: 20 },
     );
   });
 

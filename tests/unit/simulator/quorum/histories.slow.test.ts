@@ -131,14 +131,14 @@ const plain = { waitForAll: false, lastManStanding: false, twoNode: false };
 
 describe('random histories', () => {
   for (const nodes of [2, 3, 4, 5]) {
-    test(`${nodes} nodes`, () => checkHistories({ ...plain, nodes }, 30));
-    test(`${nodes} nodes, wait_for_all`, () => checkHistories({ ...plain, nodes, waitForAll: true }, 30));
+    test(`${nodes} nodes`, () => checkHistories({ ...plain, nodes }, 120));
+    test(`${nodes} nodes, wait_for_all`, () => checkHistories({ ...plain, nodes, waitForAll: true }, 120));
     test(`${nodes} nodes, last_man_standing`, () =>
-      checkHistories({ ...plain, nodes, lastManStanding: true }, 30));
+      checkHistories({ ...plain, nodes, lastManStanding: true }, 120));
     test(`${nodes} nodes, last_man_standing and wait_for_all`, () =>
-      checkHistories({ ...plain, nodes, lastManStanding: true, waitForAll: true }, 30));
+      checkHistories({ ...plain, nodes, lastManStanding: true, waitForAll: true }, 120));
   }
-  test('two_node', () => checkHistories({ ...plain, nodes: 2, twoNode: true }, 30));
+  test('two_node', () => checkHistories({ ...plain, nodes: 2, twoNode: true }, 120));
   test('two_node and wait_for_all', () =>
-    checkHistories({ ...plain, nodes: 2, twoNode: true, waitForAll: true }, 30));
+    checkHistories({ ...plain, nodes: 2, twoNode: true, waitForAll: true }, 120));
 });

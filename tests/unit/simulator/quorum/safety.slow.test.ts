@@ -90,7 +90,7 @@ function checkSafety(nodes: number, options: ClusterOptions): void {
         expect({ isQuorate, members: members.length }).toEqual({ isQuorate: true, members: nodes });
       }
     }),
-    { numRuns: 40, seed: testSeed(42) },
+    { numRuns: 150, seed: testSeed(42) },
   );
 }
 

@@ -6,7 +6,7 @@ import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
 import { type ClusterOptions, clusterSpec, inject, viewOf, wait } from './cluster.ts';
 
-const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: 40 }, (_, index) => index + 1);
 
 function cluster(nodes: number, options: ClusterOptions, seed: number): WorldDriver {
   return createWorldDriver(createWorld(clusterSpec(nodes, options), seed));

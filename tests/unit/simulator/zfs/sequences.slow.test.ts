@@ -24,7 +24,7 @@ import { testSeed } from '../../../seed.ts';
 import { HOST, ZfsTestHost } from './pool/test-host.ts';
 import { poolViolations } from './pool-invariants.ts';
 
-const SEQUENCES = 1500;
+const SEQUENCES = 10_000;
 /** Number of sequences that reuse one test host, each with a new pool. */
 const SEQUENCES_PER_HOST = 50;
 

@@ -143,7 +143,7 @@ it.each(Object.keys(HARMFUL_STEPS))(
         }
       },
     );
-    fc.assert(property, { seed: TEST_SEED, numRuns: 10 });
+    fc.assert(property, { seed: TEST_SEED, numRuns: 20 });
   },
   60_000,
 );

@@ -1,5 +1,5 @@
 /** Limits the sweeps to games that differ. `ALL_GAMES=1` lifts the limits. */
-import { SAFEGUARDS, type Safeguard } from '../../../../../src/course/models/shop-game/game.ts';
+import { SAFEGUARDS } from '../../../../../src/course/models/shop-game/game.ts';
 
 export const PLAYS_ALL = process.env.ALL_GAMES === '1';
 
@@ -9,23 +9,7 @@ export const TWINS = { disk1b: 'disk1a', disk2b: 'disk2a', lan1b: 'lan1a', lan2b
 export const mirrorsAnother = (first: string, second: string): boolean =>
   !PLAYS_ALL && (first in TWINS || (second in TWINS && TWINS[second] !== first));
 
-/** Any two safeguards occur in each of their possible combinations. */
-const PAIRWISE: readonly (readonly Safeguard[])[] = [
-  [],
-  ['bond'],
-  ['mirror', 'bond'],
-  ['mirror', 'replication', 'link', 'ha', 'bond'],
-  ['mirror', 'qdevice', 'ha'],
-  ['mirror', 'qdevice', 'ha', 'bond'],
-  ['replication', 'link', 'qdevice', 'bond'],
-  ['mirror', 'link', 'qdevice', 'bond', 'majority'],
-  ['replication', 'qdevice', 'ha', 'bond', 'majority'],
-  ['replication', 'link', 'qdevice', 'majority'],
-];
-
-const ALL = Array.from({ length: 2 ** SAFEGUARDS.length }, (_, bits) =>
+/** The sets of safeguards to switch off. */
+export const SETS = Array.from({ length: 2 ** SAFEGUARDS.length }, (_, bits) =>
   SAFEGUARDS.filter((_one, at) => bits & (1 << at)),
 ).filter((without) => without.includes('qdevice') || !without.includes('majority'));
-
-/** The sets of safeguards to switch off. */
-export const SETS = PLAYS_ALL ? ALL : PAIRWISE;

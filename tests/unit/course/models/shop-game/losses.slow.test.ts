@@ -1,7 +1,7 @@
 /**
- * Plays each pair of faults and both orders of their repair, with several sets of safeguards, and compares the game's losses
+ * Plays each pair of faults and both orders of their repair, with each set of safeguards, and compares the game's losses
  * with a ledger of the disks. The game reads ZFS labels and job states; the ledger reads only moves and events.
- * `ALL_GAMES=1` plays every set, and the games that mirror others or repeat their states.
+ * `ALL_GAMES=1` also plays the games that mirror others or repeat their states.
  */
 import { expect, it } from 'vitest';
 import { newestDataMs } from '../../../../../src/course/models/faults/copies.ts';

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { makeStorm, playStorm } from '../../../../../tools/storm/storm.ts';
 import { testSeeds } from '../../../../seed.ts';
 
-/** One history for each of the 24 clusters. */
-const STORMS = 24;
+/** Three independent histories for each of the 24 clusters. */
+const STORMS = 72;
 const FAULTS_MIN = 15;
 
 describe('one-hour storms', () => {

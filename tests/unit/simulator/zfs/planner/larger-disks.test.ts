@@ -126,7 +126,7 @@ describe('larger disks', () => {
         const free = request.free.with(at, { ...request.free[at], sizes: [24e12] });
         if (hasPlan(request)) expect(hasPlan({ ...request, free })).toBe(true);
       }),
-      { numRuns: 150, seed: testSeed(6) },
+      { numRuns: 500, seed: testSeed(6) },
     );
   }, 60_000);
 });

@@ -61,11 +61,12 @@ async function setUp(form: InputMode, prefersReducedMotion = false, chosen = pla
 }
 
 describe.each(['type', 'click'] as const)('the playing time (%s)', (form) => {
-  it('is what playing takes, at another speed and with reduced motion, and never changes the result', async () => {
+  it('is what playing takes, at every speed and with reduced motion, and never changes the result', async () => {
     const results = new Set<string>();
     for (const [speed, prefersReducedMotion] of [
       [1, false],
-      form === 'type' ? [2, false] : [1.5, true],
+      [1.5, true],
+      [2, false],
     ] as const) {
       const { controls, timeline, elapsed, play, state } = await setUp(form, prefersReducedMotion);
       controls.setSpeed(speed);

@@ -65,7 +65,7 @@ function cluster(start: Start) {
   const run = (session: string, text: string, seconds = 4) => {
     simulation.apply({ kind: 'shell.line', session, text });
     sample();
-    watch(seconds, 1000);
+    watch(seconds, 500);
   };
   const fail = (key: string, label: string) => {
     const action = faultActions(simulation.world, key, 'en').find((one) => one.label === label);
@@ -89,7 +89,7 @@ describe('healthy replication', { timeout: TIMEOUT_MS }, () => {
     player.play();
     while (player.state.kind === 'playing') {
       const { position } = simulation;
-      if (player.next().kind === 'wait') simulation.apply({ kind: 'advance', ms: 1000 });
+      if (player.next().kind === 'wait') simulation.apply({ kind: 'advance', ms: 500 });
       else if (simulation.position === position) continue;
       const shown = replicationIn(simulation.world);
       for (const { text } of shown) texts.add(text);
@@ -104,15 +104,18 @@ describe('healthy replication', { timeout: TIMEOUT_MS }, () => {
     );
   });
 
-  it.each(['*/1', '*/15', 'sun 01:00', '2020-01-01'])('raises no alarm on the schedule %s', (schedule) => {
-    const { run, watch, states, alarms } = cluster(WITHOUT_JOBS);
-    for (const job of ['100-0', '101-0'])
-      run('PMX1', `pvesr create-local-job ${job} PMX2 --schedule '${schedule}'`);
-    watch(120);
-    watch(3700, 119_000);
-    expect([...alarms]).toEqual([]);
-    expect([...states]).toEqual(expect.arrayContaining(['first', 'running', 'fresh']));
-  });
+  it.each(['*/1', '*/15', 'hourly', 'sun 01:00', '2020-01-01'])(
+    'raises no alarm on the schedule %s',
+    (schedule) => {
+      const { run, watch, states, alarms } = cluster(WITHOUT_JOBS);
+      for (const job of ['100-0', '101-0'])
+        run('PMX1', `pvesr create-local-job ${job} PMX2 --schedule '${schedule}'`);
+      watch(120);
+      watch(3700, 59_000);
+      expect([...alarms]).toEqual([]);
+      expect([...states]).toEqual(expect.arrayContaining(['first', 'running', 'fresh']));
+    },
+  );
 
   it('raises no alarm during and after a first transfer that outlasts the interval and delays another job', () => {
     const { run, watch, states, alarms, texts } = cluster(WITHOUT_JOBS);

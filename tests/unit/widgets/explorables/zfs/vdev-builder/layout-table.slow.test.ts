@@ -18,7 +18,7 @@ import { Console } from '../../../../shell/programs/system/console.ts';
 const { hdd4, hdd8, ssd960 } = diskCatalogue;
 const six = presetDesigns['six-raidz2'];
 const SIZES = [hdd4, ssd960, 18e12, 122.88e12, 3.84e12, 240e9, hdd8];
-const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 11, 12, 17, 24, 100];
+const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 16, 17, 24, 36, 45, 60, 100];
 const VOLUME_BLOCKS = [4096, 8192, 16384, 65536];
 
 const equal = (count: number, size: number) => Array<number>(count).fill(size);

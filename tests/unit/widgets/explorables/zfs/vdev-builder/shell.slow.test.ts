@@ -52,7 +52,7 @@ it('agrees with zpool on refusals, vdev names and capacity, to the byte', () => 
         if (layout.type !== 'disk') expect(status).toContain(vdevName('en', design, at).split(' ').at(-1));
       }
     }),
-    { numRuns: 60 },
+    { numRuns: 200 },
   );
   expect([...created].sort()).toEqual(['cache', 'data', 'log', 'spare', 'special']);
 }, 120_000);
