@@ -121,7 +121,7 @@ test('no count, percentage or tick on any page falls, in whatever order the lear
   });
   await fc.assert(property, {
     seed: TEST_SEED,
-    numRuns: Number(process.env.TEST_RUNS ?? 2),
+    numRuns: Number(process.env.TEST_RUNS ?? 8),
     endOnFailure: true,
     includeErrorInReport: true,
   });
