@@ -24,6 +24,6 @@ test('pages are set in the fonts that the tests bring', async ({ page }) => {
 test('a command in a lab is a target of 24 px in a font of any height', async ({ page }) => {
   await page.goto(LAB);
   await page.addStyleTag({ content: '.guide * { font-size: 6px !important }' });
-  const command = page.locator('button.step-command:not(.is-inline)').first();
+  const command = page.locator('.guide-task button.step-command').first();
   await expect.poll(async () => (await command.boundingBox())?.height).toBeGreaterThanOrEqual(24);
 });
