@@ -4,11 +4,18 @@ import { FONTS_ENV, findChromium, TEST_FLAGS } from './tools/browser/chromium.ts
 
 Object.assign(process.env, FONTS_ENV);
 
+const SECOND_BUILD = 'rebuild.spec.ts';
+
 export default defineConfig({
   testDir: 'tests/release',
   fullyParallel: true,
   // Most of these tests wait for a server, a timer or another browser's frames.
   workers: 3,
+  // If the second build began late, it would end long after all other tests.
+  projects: [
+    { name: 'second build', testMatch: SECOND_BUILD },
+    { name: 'release', testIgnore: SECOND_BUILD },
+  ],
   timeout: 180_000,
   expect: { timeout: 30_000 },
   reporter: [['list']],
