@@ -1,57 +1,30 @@
 /** Labs with their guide, in a whole workbench. */
 import { fireEvent } from '@testing-library/preact/pure';
 import { afterEach, expect, it } from 'vitest';
-import { specOf } from '../../../../../src/shell/on-demand.ts';
-import { loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { lessonLink, stepLessons } from '../../../../../src/site/labs/catalog.ts';
-import Lab from '../../../../../src/widgets/activities/lab/Lab.tsx';
 import { recordStore } from '../../../../../src/widgets/ui/record/store.ts';
 import { stubProperty } from '../../../support/dom.ts';
 import {
   click,
   closePage,
+  copyLink,
   enter,
   fill,
   find,
   findAll,
   named,
   newName,
-  openPage,
   PROMPT,
   press,
-  speedUp,
   textsOf,
   until,
   untilText,
   useControl,
 } from '../../workbench/page.tsx';
+import { openLab } from './lab-page.tsx';
 
 afterEach(closePage);
 
 const DIALOG = '[role=dialog]';
-
-async function openLab(id: string, mode: 'click' | 'type') {
-  const lab = await loadExercise(id, 'en');
-  openPage(
-    <Lab
-      lang="en"
-      id={id}
-      name={newName()}
-      title={lab.title}
-      goal={lab.intro}
-      start={lab.start}
-      hosts={specOf(lab.start.cluster).hosts.map(({ name }) => name)}
-      canBeOlder={false}
-      lesson={lessonLink('en', id)}
-      lessons={stepLessons(lab)}
-      isGuided={lab.guided ?? false}
-    />,
-    { mode },
-  );
-  await untilText('.guide h2', lab.steps[0].title);
-  await speedUp();
-  return lab;
-}
 
 /** Help then does a step at once, without showing each click. */
 const reduceMotion = () => stubProperty(window.happyDOM.settings.device, 'prefersReducedMotion', 'reduce');
@@ -181,4 +154,15 @@ it('a lab that repeats the first hour says what it adds', async () => {
   expect(find('.lab-repeat')).toBeNull();
   recordStore.set('labs', 'first-hour', { finishedAt: 1, hints: 0, solutions: 0 });
   await untilText('.lab-repeat', 'This lab adds a second Corosync link');
+});
+
+it('a link that claims a later step than its run has reached opens at the first unfinished step', async () => {
+  const name = newName();
+  const { steps } = await openLab('first-hour', 'type');
+  await enter('echo nothing built');
+  const run = /run:([^,]+)/.exec(await copyLink())[1];
+  await openLab('first-hour', 'type', { name, hash: `#?${name}=run:${run},step:_end` });
+  await untilText('.guide-warning', 'The saved attempt does not meet the goals of this step');
+  expect(textsOf('.guide h2')).toEqual([steps[0].title]);
+  expect(recordStore.get('labs', 'first-hour')?.finishedAt).toBeUndefined();
 });

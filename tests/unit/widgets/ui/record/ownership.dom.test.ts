@@ -2,33 +2,16 @@ import { beforeEach, expect, it, type MockInstance, onTestFinished, vi } from 'v
 import { localBackend } from '../../../../../src/widgets/ui/record/backend.ts';
 import { Ownership } from '../../../../../src/widgets/ui/record/ownership.ts';
 import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { stubChannels } from '../../../support/channels.ts';
 import { stubProperty } from '../../../support/dom.ts';
 
 let saved: string;
 let reload: MockInstance;
 
-/** Delivers a message to the other channels when the timers run. */
-class FakeChannel {
-  static readonly open = new Set<FakeChannel>();
-  onmessage;
-
-  constructor() {
-    FakeChannel.open.add(this);
-  }
-
-  postMessage(data) {
-    for (const other of FakeChannel.open) if (other !== this) setTimeout(() => other.onmessage({ data }));
-  }
-
-  close() {
-    FakeChannel.open.delete(this);
-  }
-}
-
 beforeEach(() => {
   saved = 'first';
   reload = vi.spyOn(location, 'reload').mockImplementation(() => {});
-  vi.stubGlobal('BroadcastChannel', FakeChannel);
+  stubChannels();
 });
 
 /** A page that has read the saved work, but whose widget has not started yet. */
