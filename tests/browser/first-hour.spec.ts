@@ -97,7 +97,7 @@ test('a newcomer builds the cluster of the first hour by clicking, and sees it l
 
   await createCluster(keys);
   await expect.poll(() => spoken.join().match(/Done\. PMX1.*?Ctrl\+comma/g)).toHaveLength(1);
-  await joinCluster(admin);
+  await joinCluster(keys);
   await loseQuorum(admin);
   expect(await page.evaluate(() => localStorage.getItem('quorate-input-mode'))).toBe('click');
   expect(complaints).toEqual([]);

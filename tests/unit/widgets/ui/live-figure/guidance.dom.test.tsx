@@ -2,6 +2,7 @@
 import { fireEvent, render, within } from '@testing-library/preact/pure';
 import { describe, expect, it, vi } from 'vitest';
 import { HA_TIMEOUTS } from '../../../../../src/site/figures/worked/failover-plan.ts';
+import Availability from '../../../../../src/widgets/figures/availability/AvailabilityFigures.tsx';
 import Failover from '../../../../../src/widgets/figures/failover/FailoverFigures.tsx';
 import Ha from '../../../../../src/widgets/figures/ha/HaFigures.tsx';
 import Quorum from '../../../../../src/widgets/figures/quorum/QuorumFigures.tsx';
@@ -121,4 +122,17 @@ describe('the focus', () => {
     playToRest();
     expect(document.activeElement).toBe(control('Again'));
   });
+});
+
+it('a slider leaves the arrow keys to the browser, and its figure announces the result of a step', () => {
+  open(Availability, 'offers');
+  const repair = control(/^MTTR/);
+  expect([repair.type, repair.step, repair.tabIndex]).toEqual(['range', '', 0]);
+  expect(fireEvent.keyDown(repair, { key: 'ArrowLeft' })).toBe(true);
+  fireEvent.input(repair, { target: { value: repair.valueAsNumber - 1 } });
+  playFrames(1000);
+  expect(repair.getAttribute('aria-valuetext')).toMatch(/^4\sh$/);
+  expect(find('[role=status]').textContent).toMatch(/1\sh\s20\smin/);
+  press(/^Again/);
+  expect(repair.getAttribute('aria-valuetext')).toMatch(/^8\sh$/);
 });

@@ -116,6 +116,23 @@ it('a pool is created from the chosen disks, with its storage', async () => {
   await until(() => expect(control('tree:storage/PMX1/tank')).not.toBeNull());
 });
 
+it('the dialog for a pool takes the focus, offers each control to the keyboard, and closes on Escape', async () => {
+  await openEmptyNodes();
+  await useControl('tree:node/PMX1');
+  await press('ZFS', '[role=tab]');
+  await press('Create: ZFS');
+  await until(() => expect(document.activeElement).toBe(fieldOf(/^Name/)));
+  const disk = named('/dev/nvme0n1', `${DIALOG} :is(label, [type=checkbox])`);
+  const create = named('Create', `${DIALOG} button`);
+  for (const one of [fieldOf(/^Add Storage/), fieldOf(/^RAID Level/), disk.control ?? disk, create])
+    expect(one.matches(':is(input, select, button):not([tabindex="-1"], :disabled)'), one.outerHTML).toBe(
+      true,
+    );
+  await pressKey('Escape');
+  expect(find(DIALOG)).toBeNull();
+  await until(() => expect(document.activeElement).toBe(named('Create: ZFS')));
+});
+
 it("a stopped service is started on the node's System page", async () => {
   await openWeb();
   await speedUp();

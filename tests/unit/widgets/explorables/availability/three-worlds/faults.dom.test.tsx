@@ -1,7 +1,8 @@
-/** The comparison's controls. Its results come from a worker, and are tested in `architecture-comparison.test.ts`. */
-import { expect, it } from 'vitest';
+/** The comparison's controls, and the results that they lead to. */
+import { expect, it, vi } from 'vitest';
 import { faultResults } from '../../../../../../src/site/worlds/fault-runs.ts';
 import ArchitectureComparison from '../../../../../../src/widgets/explorables/availability/three-worlds/ArchitectureComparison.tsx';
+import { runComparisonJob } from '../../../../../../src/widgets/explorables/availability/three-worlds/job.ts';
 import { prepareRecord, rereadRecord } from '../../../study/record.ts';
 import {
   button,
@@ -46,4 +47,31 @@ it('builds a sequence of faults, keeps it in the link, and recognises the scenar
   press('Fehler 2 entfernen');
   expect(document.activeElement).toBe(button('Fehler hinzufügen'));
   expect(list('Szenario').value).toBe('F3');
+});
+
+/** happy-dom has no workers, so this one runs the faults in the page. */
+class PageWorker extends EventTarget {
+  postMessage({ request }) {
+    const send = (data) => this.dispatchEvent(new MessageEvent('message', { data }));
+    for (const part of runComparisonJob(request)) send({ isDone: false, part });
+    send({ isDone: true });
+  }
+
+  terminate() {}
+}
+
+it('simulates a custom sequence of faults, and again when its link is opened', async () => {
+  const dualNodeRow = () => /ZFS Dual Node.*/.exec(shown('table'))[0];
+  vi.stubGlobal('Worker', PageWorker);
+  open(comparison);
+  choose('Szenario', 'F3');
+  expect(dualNodeRow()).not.toContain('Kein Node hat das Quorum');
+  unfold();
+  press('Fehler hinzufügen');
+  choose('Fehler 2', 'witness');
+  write('Zeitpunkt von Fehler 2', '1');
+  await vi.waitFor(() => expect(dualNodeRow()).toContain('Kein Node hat das Quorum'));
+  const results = shown('table');
+  reload();
+  await vi.waitFor(() => expect(shown('table')).toBe(results));
 });
