@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { NODE_FLAGS } from './tools/test/node-flags.ts';
@@ -17,6 +18,9 @@ const SLOW = 'tests/**/*.slow.test.{ts,tsx}';
 
 /** Tests of hooks, components and page scripts. They get a DOM and fake timers. */
 const DOM = 'tests/unit/**/*.dom.test.{ts,tsx}';
+
+/** A mock would stay in the modules that imported it, and reach later files, so these get a process of their own. */
+const MOCKING = globSync(DOM).filter((file) => readFileSync(file, 'utf8').includes('vi.mock('));
 
 /**
  * In the modes `main` and `slow`, Node loads these itself. That saves transforming them, and a getter call on each use of
@@ -56,6 +60,7 @@ function projectsOf(mode: string) {
   const dom = {
     name: 'dom',
     include: [DOM],
+    exclude: MOCKING,
     environment: 'happy-dom',
     environmentOptions: {
       happyDOM: {
@@ -64,6 +69,7 @@ function projectsOf(mode: string) {
     },
     setupFiles: ['tests/unit/support/dom-setup.ts'],
   };
+  const mocking = { ...dom, name: 'dom with mocks', include: MOCKING, exclude: [], isolate: true };
   if (mode === 'slow')
     return [
       // Many sweeps begin with the start of each lab or drill.
@@ -80,8 +86,9 @@ function projectsOf(mode: string) {
     return [
       { ...native, include: ALL, exclude: [SLOW, DOM] },
       { ...native, ...dom },
+      { ...native, ...mocking },
     ];
-  return [{ name: 'all', include: ALL, exclude: [DOM, NEWER_RELEASE] }, dom, newerRelease];
+  return [{ name: 'all', include: ALL, exclude: [DOM, NEWER_RELEASE] }, dom, mocking, newerRelease];
 }
 
 export default defineConfig(({ mode }) => ({

@@ -4,6 +4,7 @@ import { afterEach, beforeEach, vi } from 'vitest';
 import { FakeIntersectionObserver } from './dom.ts';
 
 let listenerCalls = [];
+let observers = [];
 
 beforeEach(() => {
   // IndexedDB and the zip libraries schedule their work with these.
@@ -14,15 +15,20 @@ beforeEach(() => {
     target,
     vi.spyOn(target, 'addEventListener').mock.calls,
   ]);
+  observers = vi.spyOn(MutationObserver.prototype, 'observe').mock.contexts;
   history.replaceState(null, '', '/');
 });
 
-afterEach(() => {
+afterEach(async () => {
   cleanup();
   for (const [target, calls] of listenerCalls) for (const call of calls) target.removeEventListener(...call);
+  // Unlike a browser, happy-dom keeps an observer, and with it the whole page, after its element is gone.
+  for (const observer of observers) observer.disconnect();
   FakeIntersectionObserver.active.clear();
   document.body.replaceWith(document.createElement('body'));
   vi.useRealTimers();
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
+  // Its caches are weak references, which are only released once the event loop has turned.
+  await new Promise((done) => setImmediate(done));
 });

@@ -1,10 +1,10 @@
-import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { ignoreDoubleClicks } from '../../../../src/site/client/double-clicks.ts';
 
 let clicked: string[];
 let nowMs = 0;
 
-beforeAll(ignoreDoubleClicks);
+beforeEach(ignoreDoubleClicks);
 
 beforeEach(() => {
   clicked = [];

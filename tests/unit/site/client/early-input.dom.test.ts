@@ -1,7 +1,7 @@
-import { beforeAll, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { bufferEarlyInput } from '../../../../src/site/client/early-input.ts';
 
-beforeAll(bufferEarlyInput);
+beforeEach(bufferEarlyInput);
 
 it.each([
   { mark: 'data-first-figure', parent: 'live-card', beforePaint: 1 },

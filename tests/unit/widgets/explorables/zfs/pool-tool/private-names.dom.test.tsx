@@ -5,7 +5,6 @@ const NAMES = 'names:vm%20store!ata-ACME_SN771~ata-ACME%23SN772!0';
 const pasted = (names = NAMES) => `#?expansion-game=level:free,${names},disks:2*hdd4,vdevs:mirror.0-1`;
 
 let page: typeof import('@testing-library/preact/pure') | undefined;
-let copied: string;
 
 preparePage();
 beforeEach(() => {
@@ -14,12 +13,6 @@ beforeEach(() => {
   Object.assign(HTMLElement.prototype, { showPopover() {} });
 });
 afterEach(() => page?.cleanup());
-
-vi.mock('../../../../../../src/widgets/ui/frame/copy-text.ts', () => ({
-  copyText: async (text) => {
-    copied = text;
-  },
-}));
 
 /** Opens the page anew, so that only the address and the tab's storage remain. */
 async function load(hash: string) {
@@ -40,6 +33,7 @@ const commands = () => document.querySelector('.pool-commands code')?.textConten
 async function copyLink(): Promise<string> {
   page.fireEvent.click(document.querySelector('.widget-menu button, .widget-menu summary'));
   await page.act(async () => void click('button', 'Copy link'));
+  const copied = await navigator.clipboard.readText();
   return copied.slice(copied.indexOf('#'));
 }
 
