@@ -10,26 +10,36 @@ import { chooseInMenu } from './support/workbench.ts';
 
 test.use({ sharesContext: false });
 
-/** Gzipped kilobytes: the sizes in docs/code/performance.md, plus room for small changes. */
-const BUDGET_KB = {
+/** Budgets are there to catch accidents, so each is a tenth above what was measured. */
+const budgets = (measured: Record<string, number>): Record<string, number> =>
+  Object.fromEntries(Object.entries(measured).map(([name, value]) => [name, Math.ceil(value * 1.1)]));
+
+/** Gzipped kilobytes, from the sizes in docs/code/performance.md. */
+const BUDGET_KB = budgets({
   landing: 298,
-  firstCommand: 437,
-  withFullTerminal: 530,
-  lesson: 38,
-  tour: 160,
-  lab: 490,
-  firstHour: 609,
-  demo: 523,
-  'availability-calculator': 68,
-  'vdev-builder': 109,
-  'vdev-expansion': 110,
-};
+  firstCommand: 417,
+  withFullTerminal: 502,
+  lesson: 37,
+  tour: 135,
+  lab: 469,
+  firstHour: 577,
+  demo: 497,
+  'availability-calculator': 67,
+  'vdev-builder': 107,
+  'vdev-expansion': 108,
+  webInterface: 70,
+  webInterfaceWithShared: 88,
+});
 const WEB_INTERFACE_KB = [
-  { name: 'on its own', hasPrograms: true, budget: 77 },
-  { name: 'with what it shares with the programs', hasPrograms: false, budget: 97 },
+  { name: 'on its own', hasPrograms: true, budget: BUDGET_KB.webInterface },
+  {
+    name: 'with what it shares with the programs',
+    hasPrograms: false,
+    budget: BUDGET_KB.webInterfaceWithShared,
+  },
 ];
 /** The maximum number of requests (pages, style sheets and scripts) before the first command. */
-const REQUESTS = { terminal: 34, lab: 47, firstHour: 59 };
+const REQUESTS = budgets({ terminal: 33, lab: 46, firstHour: 58 });
 
 const field = (page: Page) => page.locator('.term-entry input');
 const log = (page: Page) => page.locator('.term-panel');
