@@ -1,7 +1,7 @@
 import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
 
 /** The command line's message for a file that `decodeText` refuses. */
-export const NOT_TEXT = 'The file is not valid text. Save it as UTF-8.';
+export const NOT_TEXT = 'The file is not valid text. If it is the right file, save it as UTF-8.';
 
 /** Decodes a file as UTF-8, or as its byte order mark says. Returns undefined if it is not valid text. */
 export function decodeText(bytes: Uint8Array): string | undefined {

@@ -61,7 +61,7 @@ describe('a valid exercise passes', () => {
 
 it('says to save an exercise in another encoding as UTF-8', async () => {
   const problems = await check(Buffer.from(EXAMPLE.replace('Keep', 'Kää'), 'latin1'));
-  expect(problems).toEqual([expect.stringContaining('Save it as UTF-8')]);
+  expect(problems).toEqual([expect.stringContaining('save it as UTF-8')]);
 });
 
 describe('a mistake is reported with its file, line, step and cause', () => {

@@ -21,5 +21,5 @@ it.each([
 });
 
 it('names a script in another encoding, and says how to save it', async () => {
-  await expect(read(Buffer.from(SCRIPT, 'latin1'))).rejects.toThrow(/script\.txt: .* Save it as UTF-8/);
+  await expect(read(Buffer.from(SCRIPT, 'latin1'))).rejects.toThrow(/script\.txt: .* save it as UTF-8/);
 });

@@ -39,11 +39,14 @@ export function PasteForm(props: Props) {
       return onProblem(refusalText(text, 'bytes'));
     const existingText = box.current?.value ?? '';
     const parts = existingText.trim() === '' || existingText === EXAMPLE ? [] : [existingText];
+    // A report on only some of the files could miss a risk.
+    const refuse = (cause: string) =>
+      onProblem(files.length > 1 ? `${cause} ${text('input.noneAdded')}` : cause);
     for (const file of files) {
       const bytes = await file.arrayBuffer().catch(() => undefined);
-      if (!bytes) return onProblem(text('input.unreadable', { name: file.name }));
+      if (!bytes) return refuse(text('input.unreadable', { name: file.name }));
       const content = decodeText(new Uint8Array(bytes));
-      if (content === undefined) return onProblem(text('input.notText', { name: file.name }));
+      if (content === undefined) return refuse(text('input.notText', { name: file.name }));
       // The text box would turn a log's carriage returns into line breaks.
       parts.push(screenText(content));
     }

@@ -4,6 +4,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import LabCheck from '../../../../src/widgets/activities/lab-check/LabCheck.tsx';
 import { EXAMPLE } from '../../../../src/widgets/activities/my-cluster/example.ts';
 import MyCluster from '../../../../src/widgets/activities/my-cluster/MyCluster.tsx';
+import { chooseFiles } from '../../support/choose-files.ts';
 
 const job = vi.hoisted(() => ({ phase: 'idle', parts: [], run() {}, cancel() {}, clear() {} }));
 vi.mock('../../../../src/widgets/ui/job/useJob.ts', () => ({ useJob: () => job }));
@@ -47,4 +48,13 @@ it('takes back the summary of a lab check when the text changes', () => {
   expect(summary()).toContain('The output shows none of the goals');
   type('other output');
   expect([summary(), notice()?.textContent]).toEqual(['', expect.stringContaining('“Check my build”')]);
+});
+
+it('keeps the text if one of several files is not valid text, and says that none was added', async () => {
+  render(<MyCluster lang="en" />);
+  type('typed');
+  const files = { 'good.txt': EXAMPLE, 'notes.txt': Buffer.from('Büro', 'latin1') };
+  chooseFiles(document.querySelector('[type=file]'), files);
+  await vi.waitFor(() => page().getByText(/notes\.txt .* save it as UTF-8\. None of the files was added/));
+  expect(document.querySelector('#mc-paste').value).toBe('typed');
 });
