@@ -9,29 +9,30 @@ import { deckProblemText } from '../custom/problem-text.ts';
 import { exportDeck } from '../custom/saved-deck.ts';
 import type { Editing, Props } from './context.ts';
 import { addDeck, findDuplicateDeck } from './deck-library.ts';
-import { FileMessages } from './fields.tsx';
+import { type FileMessage, FileMessages, type FileResult } from './fields.tsx';
 
 /** Imports a deck file. Returns a message for the user, and the deck's id if it was added. */
-async function importDeck({ lang, text }: Editing, file: File): Promise<{ message: string; id?: string }> {
+async function importDeck({ lang, text }: Editing, file: File): Promise<FileResult & { id?: string }> {
   const read = await readText(file, DECK_FILE.bytesMax);
   const deck = 'problem' in read ? read : parseDeck(read.text);
-  if ('problem' in deck) return { message: deckProblemText(lang, deck) };
+  if ('problem' in deck) return { tone: 'failed', message: deckProblemText(lang, deck) };
   const same = findDuplicateDeck(deck, text('decks.unnamed'));
-  if (same) return { message: text('file.duplicate', { name: same.name }) };
+  if (same) return { tone: 'unknown', message: text('file.duplicate', { name: same.name }) };
   const { id, name, isSaved } = addDeck(deck, text('decks.unnamed'));
   return {
     id,
+    tone: isSaved ? 'healthy' : 'degraded',
     message: text(isSaved ? 'file.imported' : 'file.unsaved', { name, count: deck.slides.length }),
   };
 }
 
 function DeckImport({ editing }: Props) {
   const { lang, text, open } = editing;
-  const [messages, setMessages] = useState<readonly string[]>([]);
+  const [messages, setMessages] = useState<readonly FileMessage[]>([]);
   const importAll = async (files: readonly File[]) => {
     const results = [];
     for (const file of files) results.push({ file, ...(await importDeck(editing, file)) });
-    setMessages(results.map(({ file, message }) => `${file.name}: ${message}`));
+    setMessages(results);
     const added = results.find(({ id }) => id !== undefined);
     if (added) open(added.id);
   };

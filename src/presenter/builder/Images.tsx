@@ -5,7 +5,7 @@ import { FileDrop } from '../../widgets/ui/files/FileDrop.tsx';
 import { type CustomDeck, type DeckImage, IMAGE_TYPES, LIMITS } from '../custom/deck.ts';
 import type { Props } from './context.ts';
 import { withImage, withImageOn } from './edit.ts';
-import { FileMessages, IconButton, TextInput } from './fields.tsx';
+import { type FileMessage, FileMessages, type FileResult, IconButton, TextInput } from './fields.tsx';
 import { imageProblemText, readImage } from './read-image.ts';
 
 interface ImagesProps extends Props {
@@ -44,19 +44,21 @@ function ImageRow({
 
 export function Images({ editing, slideId }: ImagesProps) {
   const { lang, text, deck, change } = editing;
-  const [messages, setMessages] = useState<readonly string[]>([]);
-  const upload = async (file: File) => {
+  const [messages, setMessages] = useState<readonly FileMessage[]>([]);
+  const upload = async (file: File): Promise<FileResult> => {
     const read = await readImage(file, LIMITS.imageBytes);
-    if ('problem' in read) return imageProblemText(text, read.problem, LIMITS.imageBytes);
+    if ('problem' in read)
+      return { tone: 'failed', message: imageProblemText(text, read.problem, LIMITS.imageBytes) };
     const isAdded = change((current) => {
       const added = withImage(current, file.name, read.data);
       return withImageOn(added.deck, slideId, added.name);
     });
-    return text(isAdded ? (read.isScaled ? 'image.scaled' : 'image.added') : 'image.noRoom');
+    if (!isAdded) return { tone: 'failed', message: text('image.noRoom') };
+    return { tone: 'healthy', message: text(read.isScaled ? 'image.scaled' : 'image.added') };
   };
   const uploadAll = async (files: readonly File[]) => {
-    const results: string[] = [];
-    for (const file of files) results.push(`${file.name}: ${await upload(file)}`);
+    const results: FileMessage[] = [];
+    for (const file of files) results.push({ file, ...(await upload(file)) });
     setMessages(results);
   };
   return (

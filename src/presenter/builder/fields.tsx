@@ -1,4 +1,5 @@
 /** The builder's form fields and icon buttons. */
+
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import { readDuration } from '../../availability/notation/duration.ts';
@@ -8,6 +9,7 @@ import type { Lang } from '../../i18n/language.ts';
 import { announced } from '../../widgets/ui/announce/announced.ts';
 import { sharedTexts } from '../../widgets/ui/controls/texts.ts';
 import { useDraft } from '../../widgets/ui/controls/useDraft.ts';
+import { StatusIcon, type Tone } from '../../widgets/ui/drawings/StatusIcon.tsx';
 import { deckTexts } from '../custom/texts.ts';
 
 interface TextProps {
@@ -122,12 +124,23 @@ export function IconButton({ label, isDisabled = false, onClick, children }: Ico
   );
 }
 
+export interface FileResult {
+  readonly tone: Tone;
+  readonly message: string;
+}
+
+export interface FileMessage extends FileResult {
+  readonly file: File;
+}
+
 /** Shows the result of an import or upload, one line per file. */
-export function FileMessages({ messages }: { readonly messages: readonly string[] }) {
+export function FileMessages({ messages }: { readonly messages: readonly FileMessage[] }) {
   return (
     <div class="builder-messages" role="status" {...announced}>
-      {messages.map((message, index) => (
-        <p key={index}>{message}</p>
+      {messages.map(({ file, tone, message }, index) => (
+        <p key={index}>
+          <StatusIcon tone={tone} /> <bdi>{file.name}</bdi>: {message}
+        </p>
       ))}
     </div>
   );

@@ -72,6 +72,8 @@ describe('the list of decks', () => {
     chooseFiles(find('[type=file]'), Object.fromEntries(files.map(([text], at) => [`${at}.json`, text])));
     await untilText('.builder-messages', 'Imported');
     expect(textsOf('.builder-messages > p')).toEqual(files.map(([, text]) => expect.stringContaining(text)));
+    const tones = findAll('.builder-messages .sign').map(({ dataset }) => dataset.tone);
+    expect(tones).toEqual(['failed', 'failed', 'failed', 'unknown', 'failed', 'healthy']);
     expect(deckNames()).toEqual(['Day 1', 'Day 3']);
     expect(fieldOf('Name').value).toBe('Day 3');
   });
