@@ -77,8 +77,8 @@ async function layoutsAt(webkit: WebKit, width: number, ids: readonly string[]):
   return layouts;
 }
 
-/** Chromium steps through the German webinar. The module decks also hold every slide of the full and the short talk. */
-for (const page of [`en/${WEBINAR}`, MODULES, `en/${MODULES}`]) {
+/** Chromium measures the German slides on the screen. The module decks also hold every slide of the full and the short talk. */
+for (const page of [`en/${WEBINAR}`, `en/${MODULES}`]) {
   test(`every slide of ${page} fits the window in WebKit`, async ({ nginx, webkit }) => {
     await webkit.open(nginx + page);
     const decks = Object.entries(await webkit.evaluate(decksOnPage));
