@@ -32,10 +32,13 @@ export interface Inbox {
 
 export const EMPTY_INBOX: Inbox = { assignments: new Map(), handIns: [], refusals: [] };
 
-const withRefusal = (inbox: Inbox, refusal: RejectedFile): Inbox => ({
-  ...inbox,
-  refusals: [...inbox.refusals, refusal],
-});
+/** A file that is rejected again for the same reason is listed once. */
+function withRefusal(inbox: Inbox, refusal: RejectedFile): Inbox {
+  const isListed = inbox.refusals.some(
+    (one) => one.fileName === refusal.fileName && JSON.stringify(one) === JSON.stringify(refusal),
+  );
+  return isListed ? inbox : { ...inbox, refusals: [...inbox.refusals, refusal] };
+}
 
 export function withKnownAssignment(inbox: Inbox, id: string, known: KnownAssignment): Inbox {
   // Reuse the existing object, so that nothing is loaded or graded again.

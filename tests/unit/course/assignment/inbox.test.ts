@@ -57,6 +57,12 @@ describe('dropped files', () => {
     expect(shownNames(inbox)).toEqual(['Ada']);
   });
 
+  it('are listed once if they are refused again for the same reason', () => {
+    const twice = drop({ bad: ' ' }, drop({ bad: ' ', other: ' ' }));
+    expect(twice.refusals.map(({ fileName }) => fileName)).toEqual(['bad', 'other']);
+    expect(drop({ bad: '{"name":"Ada"}' }, twice).refusals).toHaveLength(3);
+  });
+
   it('are refused when they are oversized', async () => {
     const file = new File([ada, ' '.repeat(5_000_000)], 'large.json');
     expect(await readFile(file)).toMatchObject({ kind: 'refused', cause: { problem: 'too-large' } });
