@@ -48,12 +48,16 @@ export function Images({ editing, slideId }: ImagesProps) {
   const upload = async (file: File): Promise<FileResult> => {
     const read = await readImage(file, LIMITS.imageBytes);
     if ('problem' in read)
-      return { tone: 'failed', message: imageProblemText(text, read.problem, LIMITS.imageBytes) };
+      return { tone: 'failed', message: imageProblemText(lang, read.problem, LIMITS.imageBytes) };
+    let isOnSlide = false;
     const isAdded = change((current) => {
       const added = withImage(current, file.name, read.data);
-      return withImageOn(added.deck, slideId, added.name);
+      const next = withImageOn(added.deck, slideId, added.name);
+      isOnSlide = next === current;
+      return next;
     });
     if (!isAdded) return { tone: 'failed', message: text('image.noRoom') };
+    if (isOnSlide) return { tone: 'unknown', message: text('image.duplicate') };
     return { tone: 'healthy', message: text(read.isScaled ? 'image.scaled' : 'image.added') };
   };
   const uploadAll = async (files: readonly File[]) => {

@@ -1,7 +1,6 @@
 /** The builder's form fields and icon buttons. */
-
 import type { ComponentChildren } from 'preact';
-import { useId } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { readDuration } from '../../availability/notation/duration.ts';
 import { hoursOf } from '../../availability/notation/time-unit.ts';
 import { clockText } from '../../i18n/duration.ts';
@@ -135,8 +134,12 @@ export interface FileMessage extends FileResult {
 
 /** Shows the result of an import or upload, one line per file. */
 export function FileMessages({ messages }: { readonly messages: readonly FileMessage[] }) {
+  const lines = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (messages.length > 0) lines.current?.scrollIntoView({ block: 'nearest' });
+  }, [messages]);
   return (
-    <div class="builder-messages" role="status" {...announced}>
+    <div class="builder-messages" role="status" ref={lines} {...announced}>
       {messages.map(({ file, tone, message }, index) => (
         <p key={index}>
           <StatusIcon tone={tone} /> <bdi>{file.name}</bdi>: {message}

@@ -1,7 +1,9 @@
 /** Turns a chosen file into a data URL. It is only ever shown in an <img>, where an SVG can neither run nor load anything. */
 import type { Lang } from '../../i18n/language.ts';
+import { readText } from '../../widgets/ui/files/read-text.ts';
+import { fileTexts } from '../../widgets/ui/files/texts.ts';
 import { IMAGE_TYPES, LIMITS } from '../custom/deck.ts';
-import { type DeckTexts, deckTexts } from '../custom/texts.ts';
+import { deckTexts } from '../custom/texts.ts';
 import { isCutOff } from './cut-off-image.ts';
 
 const SOURCE_BYTES_MAX = 30_000_000;
@@ -9,7 +11,7 @@ const SOURCE_BYTES_MAX = 30_000_000;
 const SIDES = [1920, 1600, 1280, 960, 640, 400];
 const QUALITY = 0.82;
 
-type ImageProblem = 'type' | 'damaged' | 'too-large';
+type ImageProblem = 'type' | 'damaged' | 'not-text' | 'too-large';
 
 function toDataUrl(blob: Blob): Promise<string> {
   return new Promise((resolve, reject) => {
@@ -46,14 +48,14 @@ export async function readImage(
   bytesMax: number,
 ): Promise<{ readonly data: string; readonly isScaled: boolean } | { readonly problem: ImageProblem }> {
   if (!IMAGE_TYPES.includes(file.type)) return { problem: 'type' };
-  if (file.size > (file.type === 'image/svg+xml' ? bytesMax : SOURCE_BYTES_MAX))
-    return { problem: 'too-large' };
+  const isSvg = file.type === 'image/svg+xml';
+  if (file.size > (isSvg ? bytesMax : SOURCE_BYTES_MAX)) return { problem: 'too-large' };
   const image = new Image();
   try {
     image.src = await toDataUrl(file);
     await image.decode();
   } catch {
-    return { problem: 'damaged' };
+    return { problem: isSvg && 'problem' in (await readText(file, bytesMax)) ? 'not-text' : 'damaged' };
   }
   if (isCutOff(atob(image.src.slice(image.src.indexOf(',') + 1)))) return { problem: 'damaged' };
   if (file.size <= bytesMax) return { data: image.src, isScaled: false };
@@ -63,8 +65,12 @@ export async function readImage(
   return { problem: 'too-large' };
 }
 
-export function imageProblemText(text: DeckTexts, problem: ImageProblem, bytesMax: number): string {
-  return text(`image.${problem}`, { kilobytes: bytesMax / 1000, megabytes: SOURCE_BYTES_MAX / 1e6 });
+export function imageProblemText(lang: Lang, problem: ImageProblem, bytesMax: number): string {
+  if (problem === 'not-text') return fileTexts(lang)(problem);
+  return deckTexts(lang)(`image.${problem}`, {
+    kilobytes: bytesMax / 1000,
+    megabytes: SOURCE_BYTES_MAX / 1e6,
+  });
 }
 
 /** Returns the logo as a data URL, or a sentence that says why it cannot be used. */
@@ -73,7 +79,5 @@ export async function readLogo(
   lang: Lang,
 ): Promise<{ readonly data: string } | { readonly problem: string }> {
   const read = await readImage(file, LIMITS.logoBytes);
-  return 'problem' in read
-    ? { problem: imageProblemText(deckTexts(lang), read.problem, LIMITS.logoBytes) }
-    : read;
+  return 'problem' in read ? { problem: imageProblemText(lang, read.problem, LIMITS.logoBytes) } : read;
 }

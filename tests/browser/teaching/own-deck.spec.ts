@@ -35,11 +35,19 @@ test('the builder fits a text to its slide, takes images, and is accessible on a
   await body.fill(Array.from({ length: 16 }, (_, at) => `- Agenda item ${at + 1}`).join('\n'));
   await expect(preview.locator('.own-body')).toHaveAttribute('data-columns', '2');
   await expect(preview).not.toContainText('This slide is too full');
-  await page.locator('.builder-panel [type=file]').setInputFiles({
-    name: 'Rack.svg',
-    mimeType: 'image/svg+xml',
-    buffer: Buffer.from(PICTURE.replaceAll('40', '50')),
-  });
+  const svg = (name: string, buffer: Buffer) => ({ name, mimeType: 'image/svg+xml', buffer });
+  const rack = Buffer.from(PICTURE.replaceAll('40', '50'));
+  await page
+    .locator('.builder-panel [type=file]')
+    .setInputFiles([
+      svg('Rack.svg', rack),
+      svg('Copy.svg', rack),
+      svg('Old.svg', Buffer.from(PICTURE.replace('<rect', '<title>Büro</title><rect'), 'latin1')),
+      svg('Cut.svg', rack.subarray(0, 30)),
+    ]);
+  const results = page.locator('.builder-messages > p');
+  await expect(results).toHaveText([/has been added/, /already on the slide/, /save it as UTF-8/, /damaged/]);
+  await expect(results.last()).toBeInViewport();
   await page.getByLabel('Description of “rack”').fill('Two servers');
   await expect(preview.getByAltText('Two servers')).toBeVisible();
   await expectNoViolations(page, { state: 'text' });
