@@ -134,14 +134,14 @@ export interface FileMessage extends FileResult {
 
 /** Shows the result of an import or upload, one line per file. */
 export function FileMessages({ messages }: { readonly messages: readonly FileMessage[] }) {
-  const lines = useRef<HTMLDivElement>(null);
+  const lastLine = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => {
-    if (messages.length > 0) lines.current?.scrollIntoView({ block: 'nearest' });
+    lastLine.current?.scrollIntoView({ block: 'nearest' });
   }, [messages]);
   return (
-    <div class="builder-messages" role="status" ref={lines} {...announced}>
+    <div class="builder-messages" role="status" {...announced}>
       {messages.map(({ file, tone, message }, index) => (
-        <p key={index}>
+        <p key={index} ref={index === messages.length - 1 ? lastLine : null}>
           <StatusIcon tone={tone} /> <bdi>{file.name}</bdi>: {message}
         </p>
       ))}
