@@ -9,15 +9,13 @@ import { pageDemoPlaybacks } from '../../../src/widgets/activities/demo/page-pla
 import { browserOf } from '../../../src/widgets/workbench/browser.ts';
 import { openScene } from '../../../src/widgets/workbench/scene/page-scenes.ts';
 import { stubChannels } from '../support/channels.ts';
+import { untilStep } from '../widgets/activities/demo/until-step.ts';
 import { closePage, find, newName, openPage, textsOf, until } from '../widgets/workbench/page.tsx';
 
 beforeEach(stubChannels);
 afterEach(closePage);
 
 const { steps } = await loadExercise('live-demo', 'en');
-
-const untilStep = (step: string, phase: string) =>
-  until(() => expect({ ...find('.demo').dataset }).toMatchObject({ step, phase }));
 
 /** Shows the slide in the window that leads the talk. The clicker calls `playback.next`. */
 async function openSlide(form: 'type' | 'click') {

@@ -15,14 +15,12 @@ import {
   until,
   untilText,
 } from '../../workbench/page.tsx';
+import { untilStep } from './until-step.ts';
 
 const { steps } = await loadExercise('live-demo', 'en');
 const ids = steps.map(({ id }) => id);
 const each = (ms: number) => steps.map(() => ms);
 const TIMES = { type: each(40_000), click: each(40_000), result: each(5000) };
-
-const untilStep = (step: string, phase: string) =>
-  until(() => expect({ ...find('.demo').dataset }).toMatchObject({ step, phase }));
 
 /** Opens the demo's own page, or with `part` a lesson's steps. `link` holds the fields of its address. */
 function openDemo({ link = '', part = undefined as string[] | undefined } = {}): void {
