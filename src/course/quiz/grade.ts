@@ -53,6 +53,7 @@ export function grade(question: LocalQuestion, answer: Answer, lang: Lang): Grad
     case 'single':
     case 'read-output':
     case 'multiple':
+    case 'picture':
       if (answer.kind === 'choice') return gradeChoice(question.options, answer.chosen);
       break;
     case 'numeric':

@@ -1,6 +1,7 @@
 /** A question in one language, ready to show and grade. Plain data, so that it can be embedded in a page. */
 
 import type { Lang, Translated } from '../../i18n/language.ts';
+import type { AskedCase, FamilyId } from './pictures/family.ts';
 import type { Question } from './question.ts';
 import type { AnswerUnit } from './unit.ts';
 
@@ -32,8 +33,19 @@ interface Common {
   readonly watch?: string;
 }
 
+interface Picture extends AskedCase {
+  readonly type: 'picture';
+  readonly family: FamilyId;
+  readonly facts: unknown;
+  /** The case that differs in the one fact that decides. */
+  readonly twin?: { readonly key: string; readonly label: string };
+}
+
+export type PictureQuestion = Common & Picture;
+
 export type LocalQuestion = Common &
   (
+    | Picture
     | { readonly type: 'single' | 'multiple'; readonly options: readonly LocalOption[] }
     | { readonly type: 'read-output'; readonly output: string; readonly options: readonly LocalOption[] }
     | {

@@ -1,0 +1,4 @@
+/** The case sources of all families. Only the build, tools and tests load them, because one plays the simulator. */
+import type { CaseSource, FamilyId } from './family.ts';
+
+export const CASE_SOURCES: Readonly<Partial<Record<FamilyId, CaseSource>>> = {};

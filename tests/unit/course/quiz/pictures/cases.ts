@@ -1,0 +1,6 @@
+import { CASE_LEVELS } from '../../../../../src/course/quiz/pictures/family.ts';
+import { familyCases } from '../../../../../src/site/quizzes/pictures.ts';
+
+/** The cases that the bank has for a family, each with its level. */
+export const bankCases = (id) =>
+  CASE_LEVELS.flatMap((level) => familyCases(id)[level].map((facts) => ({ level, facts })));
