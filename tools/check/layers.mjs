@@ -57,6 +57,7 @@ export const COURSE_FOLDERS = [
   'maker',
   'exam',
   'advice',
+  'practice',
   'assignment',
 ];
 

@@ -22,6 +22,7 @@ const KINDS = {
   answers: 'answers',
   quizAnswers: 'answers',
   cards: 'cards',
+  practice: 'practice',
   placement: 'placement',
   bet: 'bet',
   measurements: 'measurements',

@@ -1,5 +1,6 @@
 /** Imports into a learner record. This is apart from `record.ts`, which every page loads. */
 import { isObject } from '../base/json.ts';
+import { LOG_PREFIX, latestAnswers, parseLog } from './answer-log.ts';
 import { extentOf, isWrittenPassed } from './further-work.ts';
 import { PASS_PERCENT } from './progress.ts';
 import {
@@ -54,8 +55,16 @@ function isFurther(section: string, id: string, entry: Entry, other: Entry): boo
 const notBefore = (entry: Entry, at: number): Entry =>
   entry.at >= at ? entry : { ...entry, at, madeAt: madeAtOf(entry) };
 
+/** The answers of both logs, so that practice on two devices adds up. */
+function unitedLog(own: Entry, imported: Entry): Entry {
+  const value = { answers: latestAnswers([...parseLog(own.value), ...parseLog(imported.value)]) };
+  const isKnown = JSON.stringify(value) === JSON.stringify(own.value);
+  return isKnown ? own : { at: Math.max(own.at, imported.at) + 1, value };
+}
+
 /** The entry to keep, dated so that a tab that still holds the other one gives way. */
 function furtherOf(section: string, id: string, own: Entry, imported: Entry): Entry {
+  if (section === 'practice' && id.startsWith(LOG_PREFIX)) return unitedLog(own, imported);
   const isReplaced = own.value === null || isFurther(section, id, imported, own);
   const [kept, dropped] = isReplaced ? [imported, own] : [own, imported];
   return wins(section, dropped, kept) ? notBefore(kept, dropped.at + 1) : kept;

@@ -108,6 +108,11 @@ export interface Values {
   readonly scores: Score;
   /** The review schedule of each flash card, by card id. */
   readonly cards: { readonly due: number };
+  /**
+   * The daily practice: the current `round`, when one was last `finished`, the latest `puzzle`, a `skill/<family>` for
+   * each family of picture questions, and the `answers/<module>`. An LMS does not receive it.
+   */
+  readonly practice: Readonly<Record<string, unknown>>;
   /** The learner's bet as serialised by `writeBet`, under the key `bet`. */
   readonly bet: string;
   /** The best result of each drill, by drill id. */
@@ -174,6 +179,7 @@ const CHECKS: Readonly<Record<Section, Check>> = {
   quizzes: isObject,
   scores: isScore,
   cards: shape({ due: isCount }),
+  practice: isObject,
   bet: isText,
   drills: shape({ isSolved: isFlag, isHarmless: isFlag }),
   help: (value) => isObject(value) && isCount(value.since) && Object.values(value).every(isCount),
