@@ -55,7 +55,7 @@ it('gives the entry pages and each tool a picture of its own, and other pages a 
     .filter((file) => file !== 'index.mdx')
     .map((file) => `tools/${file.replace('.mdx', '')}`)
     .filter((slug) => !poolQuestions.includes(slug));
-  const entries = ['', 'course', 'demo', 'presenter/webinar', 'my-cluster', ...tools];
+  const entries = ['', 'course', 'demo', 'practice', 'presenter/webinar', 'my-cluster', ...tools];
   expect(new Set(entries.map(previewOf)).size).toBe(entries.length);
   expect(['zfs/copy-on-write', 'how-to/grow-pool', '404'].map(previewOf)).toEqual(['course', 'home', 'home']);
 });

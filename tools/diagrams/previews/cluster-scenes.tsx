@@ -128,6 +128,35 @@ export function Failover({ lang }: { lang: Lang }) {
   );
 }
 
+export function Puzzle({ lang }: { lang: Lang }) {
+  const box = { y: 66, width: WIDTH, height: 162 };
+  return (
+    <>
+      <ThirdVote top={228} y={282} isForRight />
+      <Cable route={linkAt(140)} tone="unknown" />
+      <Server
+        {...box}
+        x={LEFT}
+        name="PMX1"
+        state="off"
+        badge={{ tone: 'failed', text: previewTexts(lang)('label.noPower') }}
+      >
+        <Shop x={MIDDLE} y={50} open={0} scale={1.2} />
+      </Server>
+      <Server {...box} x={RIGHT} name="PMX2" />
+      <text
+        x={RIGHT + MIDDLE}
+        y={194}
+        text-anchor="middle"
+        style={{ fill: 'var(--accent)', fontSize: 96, fontWeight: 700 }}
+      >
+        ?
+      </text>
+      <Customers x={160} y={36} scale={1.35} />
+    </>
+  );
+}
+
 function Screen({ children }: { children: ComponentChildren }) {
   return (
     <>

@@ -8,7 +8,7 @@ import { navigationTexts } from '../../../src/site/navigation/texts.ts';
 import { type Preview, previewPath, previewTexts } from '../../../src/site/page/link-preview.ts';
 import { Picture } from '../../../src/widgets/ui/drawings/cast/Picture.tsx';
 import { readPage } from '../../content/lesson-page.ts';
-import { Audience, CutCable, DualNode, Failover, Report } from './cluster-scenes.tsx';
+import { Audience, CutCable, DualNode, Failover, Puzzle, Report } from './cluster-scenes.tsx';
 import { FIGURE_PREVIEWS, type FigurePreview, figureScene } from './figure-scenes.tsx';
 import { Downtimes, Expansion, Layouts } from './tool-scenes.tsx';
 
@@ -42,6 +42,7 @@ function scenesOf(lang: Lang): Record<DrawnPreview, readonly [string, FunctionCo
     home: [text('home.title'), CutCable],
     course: [text('course.title'), DualNode],
     demo: [text('demo.title'), Failover],
+    practice: [text('practice.title'), Puzzle],
     webinar: [text('webinar.title'), Audience],
     'my-cluster': [name('myCluster'), Report],
     calculator: [name('calculator'), Downtimes],

@@ -49,7 +49,7 @@ function withScheme(typed: string): string {
 
 /** The course's top-level pages, without and with pages below them. A test compares them with the content. */
 const PAGES = `about cheat-sheet course course/quiz demo errata exercise first-hour flash-cards from-vmware glossary
-  my-cluster nested-lab offline placement progress quiz references sandbox simulation terminal tour`;
+  my-cluster nested-lab offline placement practice progress quiz references sandbox simulation terminal tour`;
 const SECTIONS = `assignment availability ceph clustering drills dual-node embed exam getting-started how-to labs
   live-demo presenter raid sources stages tools trainer zfs zfs-limits`;
 const anyOf = (names: string): string => names.split(/\s+/).join('|');
