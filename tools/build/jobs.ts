@@ -1,4 +1,6 @@
 /** The slow results that pages need. A result that is missing here is only computed later, by its page. */
+
+import { FAMILY_IDS } from '../../src/course/quiz/pictures/family.ts';
 import { loadSimulation } from '../../src/course/start/simulation.ts';
 import { architectures } from '../../src/course/worlds/architectures.ts';
 import { presetRun } from '../../src/course/worlds/preset-runs.ts';
@@ -9,6 +11,7 @@ import { CATALOG, labIds, loadExercise, loadSetup } from '../../src/site/exercis
 import { playedGuide } from '../../src/site/how-to/play-guide.ts';
 import { stepPaths } from '../../src/site/labs/step-paths.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
+import { familyCases } from '../../src/site/quizzes/pictures.ts';
 import { playSession } from '../../src/site/sessions/play-session.ts';
 import { workshopSlots } from '../../src/site/workshop/plan.ts';
 import { playedSteps } from '../../src/site/workshop/played-steps.ts';
@@ -33,6 +36,7 @@ async function playFaults(): Promise<void> {
 
 function computeQuestions(): void {
   localBank(ROOT_LANGUAGE);
+  for (const family of FAMILY_IDS) familyCases(family);
 }
 
 async function setUpLabs(): Promise<void> {

@@ -10,7 +10,10 @@ import { oldAnchorsOf, targetOf } from '../course/old-anchors.ts';
  * Adds `place` to a question: the slug of its lesson and the title of the section.
  * @throws Error with a message for the author when the lesson has no such heading
  */
-export async function withLessonSection(question: LocalQuestion, lang: Lang): Promise<LocalQuestion> {
+export async function withLessonSection<Question extends Pick<LocalQuestion, 'id' | 'lesson' | 'anchor'>>(
+  question: Question,
+  lang: Lang,
+): Promise<Question> {
   const { id, anchor } = question;
   const found = LESSON_PAGES.find(({ lesson }) => lesson.id === question.lesson);
   const entry = found && (await getEntry('docs', languageFolder(lang) + found.slug));

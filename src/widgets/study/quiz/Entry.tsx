@@ -15,6 +15,8 @@ export function Entry({ question, answer, ...props }: EntryProps<LocalQuestion['
       return answer.kind === 'order' ? <OrderEntry question={question} answer={answer} {...props} /> : null;
     case 'match':
       return answer.kind === 'match' ? <MatchEntry question={question} answer={answer} {...props} /> : null;
+    case 'picture':
+      throw new TypeError(`${question.id} is a picture question, which only QuestionForm can ask.`);
     default:
       return answer.kind === 'choice' ? <Options question={question} answer={answer} {...props} /> : null;
   }

@@ -1,8 +1,13 @@
-/** The form for one quiz question: the answer input, the Check button and, once answered, the explanations. */
-import type { ComponentChildren } from 'preact';
+/** The form for one question: the answer input, the button that submits it and, once answered, the explanations. */
+import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
+import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
+import { twinOf } from '../../../course/quiz/pictures/entry.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { loadedScene } from '../pictures/load-scene.ts';
+import { PictureFields } from '../pictures/PictureFields.tsx';
+import { pictureTexts } from '../pictures/texts.ts';
 import { Verdict } from './AnswerCard.tsx';
 import type { QuestionProps } from './entry.ts';
 import { blankAnswer, ungradableMessage } from './model.ts';
@@ -12,7 +17,9 @@ import { quizTexts } from './texts.ts';
 
 interface Props extends QuestionProps {
   /** A label above the question, such as its number. */
-  readonly label: string;
+  readonly label?: string | undefined;
+  /** Set it to false where the page has another main action. */
+  readonly isPrimary?: boolean;
   /** The submitted answer; undefined while the question is open. */
   readonly settled: Answer | undefined;
   readonly onSettle: (answer: Answer) => void;
@@ -20,7 +27,13 @@ interface Props extends QuestionProps {
   readonly children?: ComponentChildren;
 }
 
-export function QuestionForm({ lang, id, question, seed, label, settled, onSettle, children }: Props) {
+interface FormProps extends Props {
+  readonly isTwin: boolean;
+  readonly onTwin: (question: PictureQuestion) => void;
+}
+
+function Form(props: FormProps): JSX.Element {
+  const { lang, id, question, seed, label, isPrimary = true, settled, onSettle, children } = props;
   const text = quizTexts(lang);
   const [draft, setDraft] = useState<Answer>(() => blankAnswer(question, seed));
   const [unclear, setUnclear] = useState<Grade>();
@@ -30,18 +43,23 @@ export function QuestionForm({ lang, id, question, seed, label, settled, onSettl
   const submittedGrade = settled && grade(question, settled, lang);
   const graded = submittedGrade?.verdict === 'unclear' ? undefined : submittedGrade;
   const revealVerdict = () =>
-    formRef.current?.querySelector('.question-verdict')?.scrollIntoView({ block: 'nearest' });
+    formRef.current
+      ?.querySelector('.question-verdict, .picture-ground')
+      ?.scrollIntoView({ block: 'nearest' });
   // Move the focus from Check to the button that replaces it, so that Enter continues.
   useLayoutEffect(() => {
     if (!settled || !wasJustSubmitted.current) return;
     wasJustSubmitted.current = false;
     actionsRef.current?.querySelector('button')?.focus({ preventScroll: true });
-    formRef.current?.scrollIntoView({ block: 'nearest' });
+    if (question.type !== 'picture') formRef.current?.scrollIntoView({ block: 'nearest' });
     revealVerdict();
   }, [settled]);
   useLayoutEffect(() => {
     if (unclear) revealVerdict();
   }, [unclear]);
+  useLayoutEffect(() => {
+    if (props.isTwin) formRef.current?.querySelector('legend')?.focus();
+  }, []);
 
   const change = (answer: Answer) => {
     setDraft(answer);
@@ -54,6 +72,7 @@ export function QuestionForm({ lang, id, question, seed, label, settled, onSettl
     onSettle(draft);
   };
   const shownGrade = graded ?? unclear;
+  const fields = { lang, id, label, answer: settled ?? draft, onChange: change };
   return (
     <form
       class="question"
@@ -65,33 +84,72 @@ export function QuestionForm({ lang, id, question, seed, label, settled, onSettl
         if (!settled) check();
       }}
     >
-      <QuestionFields
-        lang={lang}
-        id={id}
-        question={question}
-        seed={seed}
-        label={label}
-        answer={settled ?? draft}
-        graded={graded}
-        onChange={change}
-      >
-        <Verdict
-          lang={lang}
-          id={`${id}-verdict`}
-          verdict={shownGrade?.verdict}
-          hint={ungradableMessage(question, shownGrade, lang)}
-        />
-      </QuestionFields>
-      {graded ? <QuestionLinks lang={lang} question={question} /> : null}
+      {question.type === 'picture' ? (
+        <PictureFields {...fields} question={question} verdict={shownGrade?.verdict}>
+          {graded ? (
+            <QuestionLinks lang={lang} question={question}>
+              {question.twin ? (
+                <button type="button" class="button-link" onClick={() => props.onTwin(question)}>
+                  {question.twin.label}
+                </button>
+              ) : null}
+            </QuestionLinks>
+          ) : null}
+        </PictureFields>
+      ) : (
+        <>
+          <QuestionFields {...fields} question={question} seed={seed} graded={graded}>
+            <Verdict
+              lang={lang}
+              id={`${id}-verdict`}
+              verdict={shownGrade?.verdict}
+              hint={ungradableMessage(question, shownGrade, lang)}
+            />
+          </QuestionFields>
+          {graded ? <QuestionLinks lang={lang} question={question} /> : null}
+        </>
+      )}
       <div class="quiz-actions" ref={actionsRef}>
         {settled ? (
           children
         ) : (
-          <Button type="submit" isPrimary>
-            {text('submit')}
+          <Button type="submit" isPrimary={isPrimary}>
+            {question.type === 'picture' ? question.action : text('submit')}
           </Button>
         )}
       </div>
     </form>
+  );
+}
+
+/** The twin of a picture question that the learner is playing. Its answer is not passed on. */
+interface PlayedTwin {
+  readonly ofKey: string;
+  readonly question: PictureQuestion;
+  readonly answer?: Answer;
+}
+
+export function QuestionForm(props: Props): JSX.Element {
+  const { lang, question, settled } = props;
+  const [played, setPlayed] = useState<PlayedTwin>();
+  const twin = settled && played?.ofKey === question.id ? played : undefined;
+  const onTwin = (shown: PictureQuestion): void => {
+    const next = twinOf(shown, loadedScene(shown.family).family, lang);
+    setPlayed(next && { ofKey: question.id, question: next });
+  };
+  const onSettle = (answer: Answer): void => {
+    setPlayed(twin && { ...twin, answer });
+    if (!twin) props.onSettle(answer);
+  };
+  const shown = twin && { question: twin.question, settled: twin.answer, label: pictureTexts(lang)('twin') };
+  return (
+    <Form
+      key={twin?.question.id}
+      {...props}
+      {...shown}
+      isTwin={Boolean(twin)}
+      onSettle={onSettle}
+      onTwin={onTwin}
+    />
   );
 }

@@ -1,15 +1,24 @@
 /** Links shown after an answer: to the section that teaches the topic, and to the scenario in the sandbox. */
+import type { ComponentChildren, JSX } from 'preact';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { quizTexts } from './texts.ts';
 
-export function QuestionLinks({ lang, question }: { readonly lang: Lang; readonly question: LocalQuestion }) {
+interface Props {
+  readonly lang: Lang;
+  readonly question: LocalQuestion;
+  /** Stands before the links. */
+  readonly children?: ComponentChildren;
+}
+
+export function QuestionLinks({ lang, question, children }: Props): JSX.Element | null {
   const { place, anchor, watch } = question;
   const text = quizTexts(lang);
-  if (!place && !watch) return null;
+  if (!place && !watch && !children) return null;
   return (
     <p class="quiz-links">
+      {children}
       {watch ? (
         <a href={`${pagePath(lang, 'sandbox')}${watch}`} target="_blank" rel="noopener">
           {text('watch')} <span class="sr-only">({text('newTab')})</span>

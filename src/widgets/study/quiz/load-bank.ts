@@ -1,16 +1,26 @@
 /**
  * Downloads the question bank: one file per module and language, and one with retired revisions of questions, to
- * which saved results may still refer.
+ * which saved results may still refer. Picture questions have one file that lists them, and one with each family's cases.
  */
-import { moduleOfKey } from '../../../course/quiz/key.ts';
+import { idOfKey, moduleOfKey } from '../../../course/quiz/key.ts';
 import { type BankQuestion, byKey } from '../../../course/quiz/local-bank.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
+import {
+  type FamilyCases,
+  familyOfKey,
+  isPictureKey,
+  type PictureEntry,
+  pictureQuestion,
+} from '../../../course/quiz/pictures/entry.ts';
+import type { FamilyId } from '../../../course/quiz/pictures/family.ts';
+import type { Questions } from '../../../course/quiz/round.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
+import { loadScene } from '../pictures/load-scene.ts';
 
-const cache = new Map<string, Promise<readonly BankQuestion[]>>();
+const cache = new Map<string, Promise<unknown>>();
 
-async function download(url: string): Promise<readonly BankQuestion[]> {
+async function download(url: string): Promise<unknown> {
   try {
     const response = await fetch(url);
     if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`, { cause: response.status });
@@ -21,11 +31,11 @@ async function download(url: string): Promise<readonly BankQuestion[]> {
   }
 }
 
-function loadFile(lang: Lang, name: string): Promise<readonly BankQuestion[]> {
+function loadFile<Content = readonly BankQuestion[]>(lang: Lang, name: string): Promise<Content> {
   const url = `${pagePath(lang, 'questions')}${name}.json`;
   const file = cache.get(url) ?? download(url);
   cache.set(url, file);
-  return file;
+  return file as Promise<Content>;
 }
 
 /**
@@ -36,14 +46,43 @@ export async function loadBank(lang: Lang, modules: readonly string[]): Promise<
   return (await Promise.all(modules.map((module) => loadFile(lang, module)))).flat();
 }
 
-/** Loads the questions with these keys, including retired ones. Unknown keys are ignored. */
-export async function loadQuestions(
+export const loadPictureEntries = (lang: Lang): Promise<readonly PictureEntry[]> =>
+  loadFile(lang, 'pictures');
+
+export const loadCases = (lang: Lang, family: FamilyId): Promise<FamilyCases> => loadFile(lang, family);
+
+async function loadPicture(lang: Lang, key: string): Promise<LocalQuestion | undefined> {
+  const family = familyOfKey(key);
+  if (!family) return undefined;
+  const [entries, scene] = await Promise.all([loadPictureEntries(lang), loadScene(family)]);
+  const entry = entries.find((one) => one.id === idOfKey(key) && one.family === family);
+  return entry && pictureQuestion(key, entry, scene.family, lang);
+}
+
+async function loadTextQuestions(
   lang: Lang,
   modules: readonly string[],
   keys: readonly string[],
-): Promise<ReadonlyMap<string, LocalQuestion>> {
+): Promise<Questions> {
   const needed = modules.filter((module) => keys.some((key) => moduleOfKey(key) === module));
   const current = byKey(await loadBank(lang, needed));
   if (keys.every((key) => current.has(key))) return current;
   return new Map([...byKey(await loadFile(lang, 'retired')), ...current]);
+}
+
+/** Loads the questions with these keys, including retired ones and pictures. Unknown and damaged keys are ignored. */
+export async function loadQuestions(
+  lang: Lang,
+  modules: readonly string[],
+  keys: readonly string[],
+): Promise<Questions> {
+  const [texts, ...pictures] = await Promise.all([
+    loadTextQuestions(
+      lang,
+      modules,
+      keys.filter((key) => !isPictureKey(key)),
+    ),
+    ...keys.filter(isPictureKey).map((key) => loadPicture(lang, key)),
+  ]);
+  return new Map([...texts, ...pictures.flatMap((one) => (one ? [[one.id, one] as const] : []))]);
 }

@@ -1,0 +1,133 @@
+/** A picture question in a form: the learner taps the answer in the picture, and then sees the event and its cause. */
+import { Check, X } from 'lucide-preact';
+import type { ComponentChildren, JSX } from 'preact';
+import { useRef, useState } from 'preact/hooks';
+import type { Answer, Grade } from '../../../course/quiz/grade.ts';
+import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
+import { NONE, type Target } from '../../../course/quiz/pictures/family.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { announced } from '../../ui/announce/announced.ts';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { optionState } from '../quiz/answer-state.ts';
+import { withOption } from '../quiz/model.ts';
+import { QuestionFieldset } from '../quiz/QuestionFieldset.tsx';
+import { quizTexts } from '../quiz/texts.ts';
+import { PictureStage } from './PictureStage.tsx';
+import { pictureTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly id: string;
+  readonly question: PictureQuestion;
+  readonly label?: string | undefined;
+  readonly answer: Answer;
+  /** `unclear` after the button was pressed without a choice. */
+  readonly verdict: Grade['verdict'] | undefined;
+  readonly onChange: (answer: Answer) => void;
+  /** The links that follow the explanation. */
+  readonly children: ComponentChildren;
+}
+
+/** More reasons than these would push the picture off a phone's screen. */
+const REASONS_MAX = 2;
+
+/** The reasons for the wrong choices, or else for the targets that the learner left out. */
+function reasonsOf({ options, isMultiple }: PictureQuestion, given: readonly Target[]): readonly string[] {
+  const missed = isMultiple ? options.filter((option) => option.right && !given.includes(option)) : [];
+  const mistakes = [...given.filter(({ right }) => !right), ...missed];
+  return [...new Set(mistakes.map(({ why }) => why))].slice(0, REASONS_MAX);
+}
+
+export function PictureFields(props: Props): JSX.Element {
+  const { lang, id, question, label, answer, verdict, onChange, children } = props;
+  const { options, isMultiple } = question;
+  const [text, quizText] = [pictureTexts(lang), quizTexts(lang)];
+  const isSettled = verdict === 'right' || verdict === 'wrong';
+  const wasSettled = useRef(isSettled);
+  wasSettled.current &&= isSettled;
+  const [replays, setReplays] = useState(0);
+  const chosen = answer.kind === 'choice' ? answer.chosen : [];
+  const given = chosen.flatMap((at) => options[at] ?? []);
+  const choose = (at: number): void => {
+    // "None" and the targets exclude each other.
+    const isNone = (one: number): boolean => options[one]?.id === NONE;
+    const compatible = chosen.filter((one) => isNone(one) === isNone(at));
+    onChange(withOption(compatible, at, isMultiple));
+  };
+  const replay = (): void => {
+    wasSettled.current = false;
+    setReplays(replays + 1);
+  };
+  const target = (option: Target, at: number, isInPicture: boolean): JSX.Element => {
+    const state = isSettled ? optionState(option.right, chosen.includes(at)) : undefined;
+    return (
+      <label key={option.id} class="picture-target" data-state={state}>
+        <input
+          type={isMultiple ? 'checkbox' : 'radio'}
+          name={id}
+          value={at}
+          checked={chosen.includes(at)}
+          disabled={isSettled}
+          data-digit={at + 1}
+          onChange={() => choose(at)}
+        />
+        <span class="sr-only">{state && `${quizText(`mark.${state}`)} `}</span>
+        <span class={isInPicture ? 'sr-only' : undefined}>{option.text}</span>
+        <span class="picture-badge">{state === 'wrong' ? <X /> : <Check />}</span>
+        {isSettled && at === Math.min(...chosen) ? (
+          <span class="picture-tag" aria-hidden="true">
+            {quizText('answer')}
+          </span>
+        ) : null}
+      </label>
+    );
+  };
+  return (
+    <QuestionFieldset class="picture-question" label={label} question={question.question}>
+      <PictureStage
+        key={replays}
+        lang={lang}
+        question={question}
+        event={wasSettled.current ? 'over' : isSettled ? 'playing' : 'waiting'}
+        chosen={isSettled ? given.map((option) => option.id) : []}
+      >
+        {target}
+      </PictureStage>
+      <div class="picture-outcome">
+        <div role="status" {...announced}>
+          {isSettled ? (
+            <>
+              <p class="picture-result" data-state={verdict}>
+                {verdict === 'right' ? <Check /> : <X />}
+                <span>
+                  {quizText(verdict)} {question.result}
+                </span>
+              </p>
+              <p>
+                <InlineMarkdown text={question.cause} />
+              </p>
+              {reasonsOf(question, given).map((why) => (
+                <p key={why} class="answer-why">
+                  <InlineMarkdown text={why} />
+                </p>
+              ))}
+            </>
+          ) : (
+            <p class="question-hint" data-state={verdict}>
+              {verdict ? text('nothing') : text(isMultiple ? 'hint.multiple' : 'hint.single')}
+            </p>
+          )}
+        </div>
+        {children}
+        {isSettled ? (
+          <p class="question-hint">
+            {text('topic', { topic: text(`topic.${question.family}`) })}{' '}
+            <button type="button" class="button-link picture-replay" onClick={replay}>
+              {text('replay')}
+            </button>
+          </p>
+        ) : null}
+      </div>
+    </QuestionFieldset>
+  );
+}

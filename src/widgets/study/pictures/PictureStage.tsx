@@ -1,0 +1,85 @@
+/** The picture of a question with its targets. It stands still until the event is caused, and then plays it once. */
+import type { ComponentChildren, JSX, RefObject } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
+import type { Target } from '../../../course/quiz/pictures/family.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import type { Box } from '../../ui/drawings/cast/geometry.ts';
+import { Picture } from '../../ui/drawings/cast/Picture.tsx';
+import type { Frame, Moment } from '../../ui/live-figure/figure.ts';
+import { nextOf } from '../../ui/live-figure/time.ts';
+import { usePlayback } from '../../ui/live-figure/usePlayback.ts';
+import { loadedScene } from './load-scene.ts';
+import './picture.css';
+import { EVENT_S, SCENE_WIDTH } from './scene.ts';
+
+/** `over` shows the last frame at once, as for an answer that was given earlier. */
+export type EventState = 'waiting' | 'playing' | 'over';
+
+interface Props {
+  readonly lang: Lang;
+  readonly question: PictureQuestion;
+  readonly event: EventState;
+  /** The ids of the options that were given as the answer. */
+  readonly chosen?: readonly string[];
+  /** Renders what fills an option's target. An option without a place in the picture stands below it. */
+  readonly children: (option: Target, at: number, isInPicture: boolean) => ComponentChildren;
+}
+
+const NO_STILLS: readonly Moment[] = [];
+
+function clockFrame({ time, actions }: Moment): Frame {
+  const nextStop = actions.length > 0 ? nextOf(time, [EVENT_S]) : undefined;
+  return { picture: null, result: '', detail: '', nextStop };
+}
+
+function useEventTime(event: EventState, stage: RefObject<Element>): number {
+  const { moment, act, restart } = usePlayback(clockFrame, NO_STILLS, stage);
+  useLayoutEffect(() => {
+    if (event === 'playing') act('event');
+    else if (moment.actions.length > 0) restart();
+  }, [event]);
+  return { waiting: 0, playing: moment.time, over: EVENT_S }[event];
+}
+
+export function PictureStage({ lang, question, event, chosen = [], children }: Props): JSX.Element {
+  const stage = useRef<HTMLDivElement>(null);
+  const time = useEventTime(event, stage);
+  const { picture, height, targets } = loadedScene(question.family).draw({
+    facts: question.facts,
+    lang,
+    time,
+    chosen,
+  });
+  const styleOf = (box: Box): JSX.CSSProperties => ({
+    left: `${(100 * box.x) / SCENE_WIDTH}%`,
+    top: `${(100 * box.y) / height}%`,
+    width: `${(100 * box.width) / SCENE_WIDTH}%`,
+    height: `${(100 * box.height) / height}%`,
+  });
+  const options = question.options.map((option, at) => ({ option, at, box: targets[option.id] }));
+  return (
+    <div
+      class="picture-stage"
+      data-event={event === 'playing' && time >= EVENT_S ? 'over' : event}
+      style={{ '--ratio': SCENE_WIDTH / height }}
+    >
+      <div class="picture-ground" ref={stage}>
+        <div class="picture-drawing">
+          <Picture width={SCENE_WIDTH} height={height} description={question.description}>
+            {picture}
+          </Picture>
+          {options.map(
+            ({ option, at, box }) =>
+              box && (
+                <div key={option.id} class="picture-place" style={styleOf(box)}>
+                  {children(option, at, true)}
+                </div>
+              ),
+          )}
+        </div>
+      </div>
+      {options.map(({ option, at, box }) => !box && children(option, at, false))}
+    </div>
+  );
+}

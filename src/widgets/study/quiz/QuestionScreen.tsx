@@ -1,0 +1,50 @@
+/** The screen of one question in a round: a bar of steps, the question, and its button at the bottom. */
+import { X } from 'lucide-preact';
+import type { ComponentChildren, JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import './question-screen.css';
+import { quizTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  /** The question's position, counted from 0. */
+  readonly at: number;
+  readonly count: number;
+  /** Leaves the round, which is kept. */
+  readonly onClose?: (() => void) | undefined;
+  /** A form whose last child is `.quiz-actions`. Its `legend`, or an element with `data-first`, takes the focus. */
+  readonly children: ComponentChildren;
+}
+
+export function QuestionScreen({ lang, at, count, onClose, children }: Props): JSX.Element {
+  const text = quizTexts(lang);
+  const screen = useRef<HTMLDivElement>(null);
+  const focusedAt = useRef<number>();
+  // A question may arrive after its screen, so this looks for it after each render. The button that led here is gone.
+  useLayoutEffect(() => {
+    const first = screen.current?.querySelector<HTMLElement>('legend, [data-first]');
+    if (!first || focusedAt.current === at) return;
+    focusedAt.current = at;
+    screen.current?.scrollIntoView({ block: 'start', behavior: 'instant' });
+    if (document.activeElement === document.body) first.focus({ preventScroll: true });
+  });
+  return (
+    <div class="question-screen" ref={screen}>
+      <div class="question-steps">
+        <div role="img" aria-label={text('progress', { at: at + 1, count })}>
+          {Array.from({ length: count }, (_, step) => (
+            <i key={step} data-reached={step <= at || undefined} />
+          ))}
+        </div>
+        {onClose ? (
+          <Button isQuiet aria-label={text('close')} title={text('close')} onClick={onClose}>
+            <X />
+          </Button>
+        ) : null}
+      </div>
+      {children}
+    </div>
+  );
+}
