@@ -2,8 +2,8 @@
 import { globSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { COURSE, LESSON_PAGES, requiredWithLesson } from '../../src/site/course/course-map.ts';
-import { mergedLessons } from '../../src/site/course/merged-lessons.ts';
 import { labSlug } from '../../src/site/exercises/catalog.ts';
+import { forwardings } from '../../src/site/forwarding/forwardings.ts';
 import { ANCHORS, LINKS, linkKind, ROUTES } from '../released/samples.ts';
 import { LANGUAGES } from './support/accessibility.ts';
 import { builtPages, documentAt, isBuilt, surveyOf, textAt } from './support/built-site.ts';
@@ -98,8 +98,8 @@ test('every page has a policy, a description, a link preview, an icon and the cr
 
 /** The address at which a released one ends. `merged-lessons.spec.ts` follows such a link in the browser. */
 const currentAddress = (address: string) =>
-  mergedLessons().reduce(
-    (now, { page, successorPage }) => now.replace(`/${page}/`, `/${successorPage}/`),
+  forwardings('en').reduce(
+    (now, { page, successorPage }) => now.replace(new RegExp(`^(/en)?/${page}/`), `$1/${successorPage}/`),
     address,
   );
 
@@ -108,10 +108,12 @@ const hasId = (address: string, id: string) => textAt(currentAddress(address)).i
 test('every released address still finds its page, its anchor and its widget', () => {
   expect(missingFiles(ROUTES)).toEqual([]);
   for (const page of inBothLanguages(FORWARDING_SLUGS))
-    expect(textAt(page)).toContain(
-      `<noscript><meta http-equiv="refresh" content="0; url=${currentAddress(page)}"`,
+    expect(textAt(page)).toMatch(
+      new RegExp(`<noscript><meta http-equiv="refresh" content="0; url=${currentAddress(page)}[#"]`),
     );
-  const missing = [...ANCHORS].flatMap(([route, ids]) =>
+  // The flash cards had anchors only without scripts, in a copy of the glossary. A `refresh` drops the fragment.
+  const anchors = [...ANCHORS].filter(([route]) => !route.endsWith('/flash-cards/'));
+  const missing = anchors.flatMap(([route, ids]) =>
     [...ids].filter((id) => !hasId(route, id)).map((id) => `${route}#${id}`),
   );
   expect(missing).toEqual([]);

@@ -60,6 +60,7 @@ test('the picture works by keyboard at 320 px, and its menu leaves the drawing v
 test('new and returning learners get one primary button and at most 45 links', async ({ page }) => {
   const primary = page.locator('.button-primary:visible');
   const progress = page.locator('.site-progress .num');
+  const practice = page.locator('a[data-practice]');
   const expectShortPage = async (): Promise<void> => {
     await page.goto('/en/');
     await expect(primary).toHaveCount(1);
@@ -70,6 +71,7 @@ test('new and returning learners get one primary button and at most 45 links', a
   await expectShortPage();
   await expect(primary).toHaveAttribute('href', '/en/tour/');
   await expect(progress).toBeHidden();
+  await expect(practice).toBeHidden();
   await page.locator('.cards li', { hasText: '3. ZFS' }).click();
   await expect(page.locator('#part-3')).toBeInViewport();
 
@@ -90,4 +92,6 @@ test('new and returning learners get one primary button and at most 45 links', a
   await page.setViewportSize({ width: 390, height: 664 });
   await page.evaluate(() => scrollTo(0, 0));
   await expect(page.locator('main a[href$="/node-down/"]').first()).toBeInViewport({ ratio: 1 });
+  await practice.click();
+  await expect(page.locator('.picture-question')).toBeVisible();
 });

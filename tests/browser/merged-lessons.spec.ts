@@ -1,4 +1,4 @@
-/** A learner of an earlier release comes back to a lesson that has been merged into another. */
+/** A learner of an earlier release comes back to a page that has been merged into another. */
 import { expect } from '@playwright/test';
 import { test } from './support/test.ts';
 import { waitForWidget } from './support/widgets.ts';
@@ -18,4 +18,10 @@ test('an old link opens its widget in the successor, where the old progress coun
 
   await page.goto('/availability/mttr/#l2-4');
   await expect(page).toHaveURL(/\/labs\/l2-4\//);
+
+  await page.goto('/quiz/');
+  await expect(page).toHaveURL('/practice/#quiz');
+  await expect(page.locator('.part-quizzes')).toBeInViewport();
+  await page.goto('/en/quiz/#?quiz=part:2');
+  await expect(page).toHaveURL('/en/practice/#?quiz=part:2');
 });

@@ -18,7 +18,7 @@ test('each of the five sections is marked and has its own sidebar', async ({ pag
       'demo',
       'Placement test',
     ],
-    Practice: ['Labs', 'Incident drills', 'Sandbox', 'Review', 'Final exam'],
+    Practice: ['Daily practice', 'Labs', 'Incident drills', 'Sandbox', 'Final exam'],
     Guides: ['All how-to guides', 'Cheat sheet', 'Glossary', 'VMware', 'own hardware', 'Simulator accuracy'],
     Tools: ['Overview', 'Availability calculator', 'capacity', 'Expand', 'My cluster'],
     'Webinar & teaching': [
@@ -37,10 +37,10 @@ test('each of the five sections is marked and has its own sidebar', async ({ pag
     await expect(sidebarOf(page).getByRole('link')).toHaveCount(entries.length);
     await expect(sidebarOf(page).locator('[aria-current]')).toHaveCount(1);
   }
-  await page.goto('/en/flash-cards/');
-  await page.getByRole('link', { name: 'Quizzes' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quizzes');
-  await expect(sidebarOf(page).locator('[aria-current]')).toHaveText('Review');
+  await page.goto('/en/sandbox/');
+  await page.getByRole('link', { name: 'First commands' }).click();
+  await expect(page).toHaveURL('/en/terminal/');
+  await expect(sidebarOf(page).locator('[aria-current]')).toHaveText('Sandbox');
 });
 
 test('the sidebar scrolls to a late lesson', async ({ page }) => {

@@ -52,13 +52,7 @@ test('all pages that show a learner’s progress agree on their counts', async (
   await store(
     page,
     withEntry(
-      withEntry(
-        withEntry(AFTER_FIRST_MODULE, 'cards', 'term:quorum', { due: 1 }, 1),
-        'lessons',
-        'L0.1',
-        true,
-        9,
-      ),
+      withEntry(AFTER_FIRST_MODULE, 'lessons', 'L0.1', true, 9),
       'labs',
       'LAB-01',
       { finishedAt: 1, hints: 0, solutions: 0 },
@@ -89,9 +83,4 @@ test('all pages that show a learner’s progress agree on their counts', async (
   await expect(page.locator('[data-total=lessons]')).toContainText(`${done} of ${LESSONS.length}`);
   await page.goto('/en/exam/final/');
   await expect(page.locator('.exam-coverage')).toContainText(`${done} of ${LESSONS.length} lessons`);
-  await page.goto('/en/');
-  await expect(page.getByRole('link', { name: 'One flash card is due.' })).toHaveAttribute(
-    'href',
-    '/en/flash-cards/',
-  );
 });

@@ -1,7 +1,8 @@
-/** Fills in the recap of `WaysIn.astro`. */
+/** Fills in the recap and the practice button of `WaysIn.astro`. */
+import { hasPractisedToday, START_FRAGMENT } from '../../course/practice/today.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
-import { dueCardsText, type LessonSummary, recapText } from '../landing/recap.ts';
+import { type LessonSummary, practiceLabel, recapText } from '../landing/recap.ts';
 
 interface RecapData {
   readonly lang: Lang;
@@ -10,12 +11,15 @@ interface RecapData {
 
 export function drawRecap(): void {
   const line = document.querySelector<HTMLElement>('[data-recap]');
-  const finished = line?.querySelector('span');
-  const cards = line?.querySelector('a');
-  if (!line || !finished || !cards) return;
+  const practice = document.querySelector<HTMLAnchorElement>('a[data-practice]');
+  if (!line || !practice) return;
   const { lang, lessons }: RecapData = JSON.parse(line.dataset.recap ?? '');
-  finished.textContent = recapText(lang, recordStore.record, lessons);
-  cards.textContent = dueCardsText(lang, recordStore.record, Date.now());
-  cards.hidden = !cards.textContent;
-  line.hidden = !finished.textContent && cards.hidden;
+  const { record } = recordStore;
+  line.textContent = recapText(lang, record, lessons);
+  line.hidden = !line.textContent;
+  const isDone = hasPractisedToday(record, Date.now());
+  practice.textContent = practiceLabel(lang, isDone);
+  practice.hash = isDone ? '' : START_FRAGMENT;
+  practice.classList.toggle('button-quiet', isDone);
+  practice.hidden = Object.keys(record.sections).length === 0;
 }

@@ -56,7 +56,7 @@ export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): Lear
       quiz: step(
         'quiz',
         quiz,
-        `quiz${formatFragment(withPart(parseFragment(''), 'quiz', { part: String(number) }))}`,
+        `practice${formatFragment(withPart(parseFragment(''), 'quiz', { part: String(number) }))}`,
         { title: title[lang] },
       ),
     })),

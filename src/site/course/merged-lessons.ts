@@ -2,7 +2,7 @@
 import { SPLIT_PREFIX, type Successors } from '../../course/record/merged-lessons.ts';
 import { type CourseLesson, lessonSlug, readCourse } from './course-map.ts';
 
-export interface MergedLesson {
+interface MergedLesson {
   readonly id: string;
   /** Its former page, below the language root. */
   readonly page: string;

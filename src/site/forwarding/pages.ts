@@ -1,25 +1,26 @@
 /**
- * The pages at the addresses of merged lessons. They are plain files, so they lead on from any server, from the
+ * The pages at the addresses of merged pages. They are plain files, so they lead on from any server, from the
  * offline copy and in an LMS.
  */
 import { LANGUAGES, type Lang, languageFolder } from '../../i18n/language.ts';
 import { bundleScript } from '../build/bundle-script.ts';
 import { escapeMarkup } from '../build/portable.ts';
 import type { SiteFiles } from '../build/site-files.ts';
-import { type MergedLesson, mergedLessons } from '../course/merged-lessons.ts';
 import { hostingTexts } from '../hosting-texts.ts';
+import { type Forwarding, forwardings } from './forwardings.ts';
 
-function forwardingPage(merged: MergedLesson, lang: Lang, base: string, script: string): string {
+function forwardingPage(forwarding: Forwarding, lang: Lang, base: string, script: string): string {
+  const { page, successorPage, fragment = '' } = forwarding;
   const folder = languageFolder(lang);
-  const href = `${base}${folder}${merged.successorPage}/`;
-  const title = escapeMarkup(merged.successor.title[lang]);
+  const href = `${base}${folder}${successorPage}/${fragment}`;
+  const title = escapeMarkup(forwarding.title);
   return `<!doctype html>
 <html lang="${lang}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${title} | Quorate</title><meta name="robots" content="noindex"><meta name="color-scheme" content="light dark">
 <link rel="icon" href="${base}favicon.svg">
 <noscript><meta http-equiv="refresh" content="0; url=${href}"></noscript></head>
-<body data-from="${merged.page}" data-to="${merged.successorPage}" data-language-folder="${folder}">
-<main><p>${escapeMarkup(hostingTexts(lang)('mergedLesson'))} <a href="${href}">${title}</a></p></main>
+<body data-from="${page}" data-to="${successorPage}" data-language-folder="${folder}">
+<main><p>${escapeMarkup(hostingTexts(lang)('mergedPage'))} <a href="${href}">${title}</a></p></main>
 <script>${script}</script>
 </body></html>
 `;
@@ -30,9 +31,9 @@ export async function forwardingPages(base: string): Promise<SiteFiles> {
   const script = (await bundleScript(new URL('./script.ts', import.meta.url))).toString();
   return new Map(
     LANGUAGES.flatMap((lang) =>
-      mergedLessons().map((merged) => [
-        `${languageFolder(lang)}${merged.page}/index.html`,
-        Buffer.from(forwardingPage(merged, lang, base, script)),
+      forwardings(lang).map((forwarding) => [
+        `${languageFolder(lang)}${forwarding.page}/index.html`,
+        Buffer.from(forwardingPage(forwarding, lang, base, script)),
       ]),
     ),
   );

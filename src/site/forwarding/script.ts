@@ -11,4 +11,4 @@ try {
 } catch {
   // Storage is denied or full. The work stays under its old key.
 }
-if (link) location.replace(link.href + location.search + location.hash);
+if (link) location.replace(link.origin + link.pathname + location.search + (location.hash || link.hash));

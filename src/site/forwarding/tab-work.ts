@@ -1,4 +1,4 @@
-/** Moves what a tab has stored for a merged lesson's page to its successor's page. */
+/** Moves what a tab has stored for a merged page to its successor. */
 
 const PAGE_KEY = /^quorate-(kept|tab) /;
 

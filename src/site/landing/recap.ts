@@ -1,7 +1,6 @@
-/** The line under the landing page's primary button, which reminds a returning learner of where they stopped. */
+/** The landing page's texts for a returning learner: where they stopped, and today's practice. */
 import de from '../../../content/i18n/recap.de.json' with { type: 'json' };
 import en from '../../../content/i18n/recap.en.json' with { type: 'json' };
-import { cardsDue } from '../../course/cards/due.ts';
 import { FIRST_HOUR_ID } from '../../course/record/progress.ts';
 import { type LearnerRecord, readEntry, writtenAt } from '../../course/record/record.ts';
 import type { Lang } from '../../i18n/language.ts';
@@ -42,8 +41,5 @@ export function recapText(lang: Lang, record: LearnerRecord, lessons: readonly L
   return lesson ? text('lesson', { title: lesson.title, summary: lesson.summary }) : '';
 }
 
-/** Says how many flash cards are due. It is empty if there are none. */
-export function dueCardsText(lang: Lang, record: LearnerRecord, nowMs: number): string {
-  const count = cardsDue(record, nowMs);
-  return count > 0 ? textsFor(lang, { de, en }).plural('cards', count) : '';
-}
+export const practiceLabel = (lang: Lang, isDone: boolean): string =>
+  textsFor(lang, { de, en })(isDone ? 'practised' : 'practice');

@@ -50,8 +50,9 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     id: 'practice',
-    home: 'labs',
+    home: 'practice',
     entries: [
+      { slug: 'practice', label: 'dailyPractice' },
       { slug: 'labs', label: 'labs' },
       { slug: 'drills', label: 'drills' },
       {
@@ -60,14 +61,6 @@ export const SECTIONS: readonly Section[] = [
         tabs: [
           { slug: 'sandbox', label: 'sandbox.failover' },
           { slug: 'terminal', label: 'sandbox.terminal' },
-        ],
-      },
-      {
-        slug: 'flash-cards',
-        label: 'review',
-        tabs: [
-          { slug: 'flash-cards', label: 'review.cards' },
-          { slug: 'quiz', label: 'review.quiz' },
         ],
       },
       { slug: 'exam/final', label: 'exam' },

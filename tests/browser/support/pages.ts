@@ -1,7 +1,7 @@
 /** The site's pages by kind. Slugs are below a language's root: `''`, `about/`, `availability/formula/` … */
 import { existsSync, readdirSync } from 'node:fs';
-import { mergedLessons } from '../../../src/site/course/merged-lessons.ts';
 import { builtInCatalog, FIRST_HOUR_ID } from '../../../src/site/exercises/catalog.ts';
+import { forwardings } from '../../../src/site/forwarding/forwardings.ts';
 
 /** The pages of `content/docs/` in one language. */
 export const CONTENT_SLUGS = readdirSync('content/docs', { recursive: true, encoding: 'utf8' })
@@ -24,7 +24,6 @@ export const SCANNED_SLUGS = [
   'errata/',
   'exam/summary-and-exam/',
   'exercise/',
-  'flash-cards/',
   'getting-started/arriving/',
   'glossary/',
   'how-to/',
@@ -35,9 +34,9 @@ export const SCANNED_SLUGS = [
   'nested-lab/',
   'offline/',
   'placement/',
+  'practice/',
   'presenter/webinar/',
   'progress/',
-  'quiz/',
   'raid/layers/',
   'references/',
   'simulation/',
@@ -57,7 +56,7 @@ export const EMBEDDED_SLUGS = (existsSync('dist/embed') ? readdirSync('dist/embe
   .filter((name) => !name.includes('.'))
   .map((name) => `embed/${name}/`);
 
-export const FORWARDING_SLUGS = mergedLessons().map(({ page }) => `${page}/`);
+export const FORWARDING_SLUGS = forwardings('en').map(({ page }) => `${page}/`);
 
 /** The one page that serves both languages. */
 export const NOT_FOUND_PAGE = '404.html';

@@ -1,6 +1,5 @@
 /** Tiles with the learner's totals for each kind of activity that they have started. */
 
-import { cardsDue } from '../../../course/cards/due.ts';
 import { readAttempts } from '../../../course/exam/attempt.ts';
 import { INCIDENTS_TO_PASS, scoreWritten } from '../../../course/exam/blueprint.ts';
 import { passedIncidents } from '../../../course/exam/incidents.ts';
@@ -101,7 +100,6 @@ export function Totals(props: Props) {
     lessons: lessons.value > core.done,
     labs: labs.done + guideLabs.done > 0,
     drills: hasAny('drills'),
-    cards: hasAny('cards'),
     exam: hasAny('exams') || hasAny('grades'),
     hardware: true,
   };
@@ -121,12 +119,6 @@ export function Totals(props: Props) {
       notes: [text('of', { total: labs.total }), text('guideLabs', { ...guideLabs })],
     },
     { slug: 'drills', name: 'drills', ...drillTile(props) },
-    {
-      slug: 'flash-cards',
-      name: 'cards',
-      value: cardsDue(record, Date.now()),
-      notes: [text('learned', { learned: readSection(record, 'cards').size })],
-    },
     { slug: 'exam/final', name: 'exam', ...examTile(props) },
     ...hardwareTiles(props),
   ] as const;

@@ -78,8 +78,8 @@ export function linkAfterActivity(
   if (lesson && (isUnread || !lesson.core))
     return linkTo(lang, record, path, stepAfter(record, path, lesson.slug, Date.now()));
   const step = nextStep(record, path);
-  if (pathname.startsWith(pagePath(lang, 'quiz')) && step === path.exam)
-    return linkTo(lang, record, path, stepAfter(record, path, 'quiz', Date.now()));
+  if (pathname.startsWith(pagePath(lang, 'practice')) && step === path.exam)
+    return linkTo(lang, record, path, stepAfter(record, path, 'practice', Date.now()));
   // A run from a shared link earns no credit, so the activity that has just ended may still count as unfinished.
   const isOwnPage = step === path.tour || pathname.startsWith(pagePath(lang, step.slug));
   return linkTo(lang, record, path, isOwnPage ? routeStep(record, path) : step);

@@ -186,7 +186,7 @@ describe('the button', () => {
       ({ href } =
         kind === 'lesson'
           ? nextLink('en', record, path, slug)
-          : linkAfterActivity('en', record, path, '/en/quiz/'));
+          : linkAfterActivity('en', record, path, '/en/practice/'));
     }
     const deeper = LESSONS.filter((id) => !CORE.includes(id));
     expect(visited.toSorted()).toEqual([...deeper, ...path.parts.map(({ quiz }) => quiz.id)].toSorted());
@@ -220,7 +220,7 @@ describe('the button', () => {
     ['zfs/copy-on-write', [], 'zfs/pools'],
     ['zfs/pools', read('L1.1', 'L5.2'), 'clustering/live-migration'],
     ['zfs/pools', CORE_DONE, 'zfs-limits/usable-capacity'],
-    ['clustering/central-management', CORE_DONE, 'quiz#?quiz=part:1'],
+    ['clustering/central-management', CORE_DONE, 'practice#?quiz=part:1'],
     ['clustering/central-management', [...CORE_DONE, score('clustering', 8)], 'first-hour'],
     ['zfs/quiz', CORE_DONE, 'first-hour'],
     ['zfs-limits', [], 'zfs-limits/growing'],

@@ -37,6 +37,12 @@ describe('a forwarding page', () => {
     expect(english).toContain('<meta name="robots" content="noindex">');
   });
 
+  it('leads from the flash cards to the practice page, and from the quizzes to its list of them', async () => {
+    const pages = await forwardingPages('/');
+    expect(String(pages.get('flash-cards/index.html'))).toContain('<a href="/practice/">Üben</a>');
+    expect(String(pages.get('en/quiz/index.html'))).toContain('<a href="/en/practice/#quiz">Practice</a>');
+  });
+
   it('names a file in a SCORM package', async () => {
     const path = 'en/raid/rebuild/index.html';
     const pages = await forwardingPages(`${BASE_PLACEHOLDER}/`);

@@ -5,7 +5,7 @@ import {
   recordOf,
   withEntry,
 } from '../../../../src/course/record/record.ts';
-import { dueCardsText, recapText } from '../../../../src/site/landing/recap.ts';
+import { recapText } from '../../../../src/site/landing/recap.ts';
 
 const LESSONS = [
   { id: 'L1.1', title: 'Clusters', summary: 'Nodes share one configuration.' },
@@ -44,21 +44,4 @@ it('names the quick start until a lesson is read after it', () => {
   const record = withFirstHour(withLesson(EMPTY_RECORD, 'L1.1', 10), 20);
   expect(recapText('en', record, LESSONS)).toContain('quick start');
   expect(recapText('en', withLesson(record, 'L1.3', 30), LESSONS)).toContain('Quorum');
-});
-
-const noon = (day: number) => new Date(2026, 11, day, 12).getTime();
-
-it.each([
-  [1, ''],
-  [2, 'One flash card is due.'],
-  [3, '2 flash cards are due.'],
-])('counts only the cards that are due on day %i', (day, text) => {
-  const record = withEntry(
-    withEntry(EMPTY_RECORD, 'cards', 'a', { due: noon(2) }, 1),
-    'cards',
-    'b',
-    { due: noon(3) },
-    1,
-  );
-  expect(dueCardsText('en', record, noon(day))).toBe(text);
 });

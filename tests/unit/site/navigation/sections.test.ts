@@ -22,7 +22,7 @@ it.each([
   ['offline', 'course'],
   ['exam/quiz', 'course'],
   ['exam/final', 'practice'],
-  ['quiz', 'practice'],
+  ['practice', 'practice'],
   ['labs/any-lab', 'practice'],
   ['how-to/grow-pool', 'guides'],
   ['glossary', 'guides'],
@@ -37,7 +37,6 @@ it.each([
 
 it.each([
   ['terminal', 'sandbox'],
-  ['quiz', 'review'],
   ['tools/vdev-builder', 'pools'],
   ['tools/vdev-expansion', 'pools'],
 ])('shows %s as a tab of %s', (slug, label) => {

@@ -1,0 +1,26 @@
+/** The landing page's practice button, on markup as `WaysIn.astro` gives it. */
+import { expect, it, vi } from 'vitest';
+import { drawRecap } from '../../../../src/site/client/recap.ts';
+import { recordStore } from '../../../../src/widgets/ui/record/store.ts';
+import { asAttribute, find, openPage } from './record-page.ts';
+
+const DAY_MS = 86_400_000;
+
+function button() {
+  drawRecap();
+  const link = find('[data-practice]');
+  return link.hidden ? undefined : [link.textContent, link.hash, link.matches('.button-quiet')];
+}
+
+it('offers a returning learner the round, and is quiet from its end until the next day', () => {
+  openPage(`<a class="button" href="/en/practice/" data-practice hidden></a>
+    <p data-recap="${asAttribute({ lang: 'en', lessons: [] })}" hidden></p>`);
+  const offer = [expect.stringMatching(/^Today’s practice/), '#?practice=start:1', false];
+  expect(button()).toBeUndefined();
+  recordStore.set('tour', 'read', true);
+  expect(button()).toEqual(offer);
+  recordStore.set('practice', 'finished', { atMs: Date.now() });
+  expect(button()).toEqual(['You have practised today', '', true]);
+  vi.setSystemTime(Date.now() + DAY_MS);
+  expect(button()).toEqual(offer);
+});
