@@ -1,0 +1,173 @@
+/** Which disks of a pool must not fail next. */
+import * as z from 'zod/mini';
+import de from '../../../../../content/i18n/picture-pool.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/picture-pool.en.json' with { type: 'json' };
+import type { Lang } from '../../../../i18n/language.ts';
+import { formatList } from '../../../../i18n/list.ts';
+import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { type AskedCase, type CaseSource, type Family, NONE, type Random } from '../family.ts';
+import { isHelper, isUsualWidth, parityOf, toleranceOf, VDEV_KINDS } from '../vdev-kinds.ts';
+
+export const poolTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
+
+const diskNames = z.array(z.string()).check(z.maxLength(6));
+const shape = z.strictObject({
+  vdevs: z
+    .array(z.strictObject({ kind: z.enum(VDEV_KINDS), disks: z.literal([1, 2, 3, 4, 5, 6]) }))
+    .check(z.minLength(2), z.maxLength(4)),
+  /** The disks are named `sda`, `sdb` and so on, in the order of the vdevs. */
+  failed: diskNames,
+  /** New disks that have taken the place of failed ones. */
+  resilvering: diskNames,
+});
+export type PoolFacts = z.infer<typeof shape>;
+type VdevFacts = PoolFacts['vdevs'][number];
+
+export function vdevsOf({ vdevs, failed, resilvering }: PoolFacts) {
+  const stateOf = (label: string) =>
+    failed.includes(label) ? 'broken' : resilvering.includes(label) ? 'resilvering' : 'present';
+  let letter = 'a'.charCodeAt(0);
+  return vdevs.map(({ kind, disks: count }, at) => {
+    const labels = Array.from({ length: count }, () => `sd${String.fromCharCode(letter++)}`);
+    const disks = labels.map((label) => ({ label, state: stateOf(label) }) as const);
+    const intact = labels.filter((label) => stateOf(label) === 'present');
+    /** How many more disks the vdev can lose. */
+    const margin = toleranceOf(kind, count) - (count - intact.length);
+    return { kind, at, disks, intact, margin, fatal: margin === 0 && !isHelper(kind) ? intact : [] };
+  });
+}
+export type Vdev = ReturnType<typeof vdevsOf>[number];
+
+const fatalDisks = (facts: PoolFacts): string[] => vdevsOf(facts).flatMap(({ fatal }) => fatal);
+
+/** The picture has two rows of six places, and a vdev takes at least two. */
+function fitsPicture({ vdevs }: PoolFacts): boolean {
+  const widths = vdevs.map(({ disks }) => Math.max(disks, 2));
+  const fitsRow = (row: number[]): boolean => row.reduce((sum, width) => sum + width, 0) <= 6;
+  return widths.some((_, at) => fitsRow(widths.slice(0, at)) && fitsRow(widths.slice(at)));
+}
+
+function isAskable(facts: PoolFacts): boolean {
+  const vdevs = vdevsOf(facts);
+  const troubled = vdevs.flatMap(({ disks }) => disks).filter(({ state }) => state !== 'present');
+  return (
+    fitsPicture(facts) &&
+    troubled.length === facts.failed.length + facts.resilvering.length &&
+    vdevs.some(({ kind }) => kind === 'mirror' || parityOf(kind) > 0) &&
+    vdevs.every(({ kind, disks, margin }) => margin >= 0 && isUsualWidth(kind, disks.length))
+  );
+}
+const schema = shape.check(z.refine(isAskable));
+
+export function titleOf({ kind, at }: Vdev, lang: Lang): string {
+  if (kind === 'special' || isHelper(kind)) return kind;
+  return kind === 'disk' ? poolTexts(lang)('single') : `${kind}-${at}`;
+}
+
+/** The redundancy that the vdev's title does not spell out. */
+export function layoutNote({ kind, disks }: Vdev, lang: Lang): string {
+  if (parityOf(kind) > 0) return poolTexts(lang).plural('parity', parityOf(kind));
+  return kind !== 'mirror' && disks.length > 1 ? poolTexts(lang)('mirrored') : '';
+}
+
+function ask(facts: PoolFacts, lang: Lang): AskedCase {
+  const text = poolTexts(lang);
+  const vdevs = vdevsOf(facts);
+  const fatal = fatalDisks(facts);
+  const nameOf = (vdev: Vdev): string =>
+    vdev.kind === 'special' || vdev.kind === 'disk'
+      ? text(`name.${vdev.kind}`, { disk: vdev.intact.join() })
+      : titleOf(vdev, lang);
+  const why = (vdev: Vdev, disk: string): string => {
+    const { kind, margin, intact } = vdev;
+    const values = { disk, vdev: nameOf(vdev), parity: parityOf(kind) };
+    if (kind === 'log' || kind === 'cache' || kind === 'disk') return text(`why.${kind}`, values);
+    if (!intact.includes(disk)) return text('why.resilvering', values);
+    if (values.parity > 0)
+      return margin > 0
+        ? text.plural('why.parityLeft', margin, values)
+        : text.plural('why.parityUsed', values.parity, values);
+    if (margin > 0) return text.plural('why.copies', margin, values);
+    return text(kind === 'special' ? 'why.special' : 'why.lastCopy', values);
+  };
+  const describe = (vdev: Vdev): string => {
+    const disks = vdev.disks.map(({ label, state }) => text(`disk.${state}`, { disk: label }));
+    const note = layoutNote(vdev, lang);
+    return `${titleOf(vdev, lang)}${note && ` (${note})`}: ${formatList(disks, lang)}.`;
+  };
+  const options = vdevs.flatMap((vdev) =>
+    vdev.disks
+      .filter(({ state }) => state !== 'broken')
+      .map(({ label: id }) => ({
+        id,
+        text: `${id}, ${titleOf(vdev, lang)}`,
+        right: fatal.includes(id),
+        why: why(vdev, id),
+      })),
+  );
+  const weak = vdevs.filter((vdev) => vdev.fatal.length > 0).map(nameOf);
+  const cause = weak.length > 0 ? text('cause', { vdevs: formatList(weak, lang) }) : text('cause.none');
+  return {
+    question: text('question'),
+    description: [text('description', { count: vdevs.length }), ...vdevs.map(describe)].join(' '),
+    action: text('action'),
+    isMultiple: true,
+    options: [...options, { id: NONE, text: text('none'), right: fatal.length === 0, why: cause }],
+    result: fatal.length > 0 ? text.plural('result', fatal.length) : text('result.none'),
+    cause,
+  };
+}
+
+export const pool: Family<PoolFacts> = {
+  schema,
+  ask,
+  twin(facts, lang) {
+    const { failed, resilvering } = facts;
+    const without = (disks: string[], disk: string): string[] => disks.filter((other) => other !== disk);
+    const intact = vdevsOf(facts).flatMap((vdev) => vdev.intact);
+    const change = (key: 'resilvered' | 'intact' | 'failed', disk: string, changed: Partial<PoolFacts>) => ({
+      facts: { ...facts, ...changed },
+      label: poolTexts(lang)(`twin.${key}`, { disk }),
+    });
+    return [
+      ...resilvering.map((disk) => change('resilvered', disk, { resilvering: without(resilvering, disk) })),
+      ...failed.map((disk) => change('intact', disk, { failed: without(failed, disk) })),
+      ...intact.map((disk) => change('failed', disk, { failed: [...failed, disk].toSorted() })),
+    ].find(
+      (twin) =>
+        schema.safeParse(twin.facts).success && `${fatalDisks(twin.facts)}` !== `${fatalDisks(facts)}`,
+    );
+  },
+};
+
+/** Like vdevs for data, of which the last may have been added later with another layout. */
+function drawVdevs(level: number, { int, pick, shuffle }: Random): VdevFacts[] {
+  const drawData = (): VdevFacts => {
+    const kind = level === 1 ? 'mirror' : pick(['mirror', 'raidz1', 'raidz2', 'raidz2', 'raidz3']);
+    return { kind, disks: kind === 'mirror' ? pick([2, 2, 3]) : pick([3, 4, 5, 6]) };
+  };
+  const usual = drawData();
+  const data = Array.from({ length: int(1, level === 3 ? 2 : 3) }, () => usual);
+  if (level < 3) return [...data, pick([usual, drawData(), drawData(), { kind: 'disk', disks: 1 }])];
+  const kinds = shuffle(['special', 'log', 'cache'] as const).slice(int(0, 2));
+  const others = VDEV_KINDS.filter((kind) => kinds.some((one) => one === kind));
+  return [...data, ...others.map((kind) => ({ kind, disks: pick([1, 2]) }))];
+}
+
+export const poolCases: CaseSource<PoolFacts> = {
+  family: pool,
+  draw(level, random) {
+    const vdevs = drawVdevs(level, random);
+    const disks = vdevsOf({ vdevs, failed: [], resilvering: [] }).flatMap(({ intact }) => intact);
+    const failed = random.shuffle(disks).slice(0, random.int(1, level === 1 ? 3 : 4));
+    const resilvering = failed.splice(0, level === 1 ? 0 : random.int(0, 1));
+    const facts = { vdevs, failed: failed.toSorted(), resilvering };
+    return isAskable(facts) ? schema.safeParse(facts).data : undefined;
+  },
+  shape: (facts) =>
+    vdevsOf(facts)
+      .map(({ kind, disks }) => `${kind} ${disks.map(({ state }) => state).toSorted()}`)
+      .toSorted()
+      .join(),
+  brokenParts: ({ failed }) => failed.length,
+};
