@@ -2,6 +2,7 @@
 import { readAttempts } from '../exam/attempt.ts';
 import type { TASKS } from '../exam/tasks.ts';
 import { idOfKey } from '../quiz/key.ts';
+import { isPictureKey } from '../quiz/pictures/entry.ts';
 import { parseRound } from '../quiz/saved-round.ts';
 import { drillResult } from '../record/drills.ts';
 import { helpVerdict } from '../record/help.ts';
@@ -105,9 +106,11 @@ function quizAnswers(record: LearnerRecord): readonly Finding[] {
 
 /** The part of a module's score that no known answer accounts for, spread over the module's lessons. */
 function quizScores(record: LearnerRecord, course: CourseOutline, answers: readonly Evidence[]): Evidence[] {
+  // A module's quiz asks no picture questions.
+  const textAnswers = answers.filter(({ id }) => !isPictureKey(id));
   return course.modules.flatMap(({ slug, lessons }) => {
     const best = readEntry(record, 'scores', slug);
-    const known = answers.filter(({ lesson }) => lessons.some(({ id }) => id === lesson));
+    const known = textAnswers.filter(({ lesson }) => lessons.some(({ id }) => id === lesson));
     const rest = (best?.total ?? 0) - known.length;
     if (!best || rest <= 0) return [];
     const right = best.right - known.filter(({ isDone }) => isDone).length;

@@ -7,6 +7,7 @@ import { CATALOG } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';
 import { GUIDE_LABS, LESSON_LABS } from '../labs/catalog.ts';
 import { BANK } from '../quizzes/bank.ts';
+import { pictureEntries } from '../quizzes/pictures.ts';
 import { COURSE, type CourseModule } from './course-map.ts';
 import { coursePath } from './course-path.ts';
 import { currentLessonId } from './merged-lessons.ts';
@@ -39,7 +40,7 @@ export async function courseOutline(lang: Lang, hasPage: (slug: string) => boole
     modules: COURSE.map(moduleOutline),
     path: coursePath(lang, hasPage),
     lessonOf: {
-      question: lessonsById([...BANK.values()].flat()),
+      question: lessonsById([...[...BANK.values()].flat(), ...pictureEntries(lang)]),
       lab: lessonsById(CATALOG.filter(({ kind }) => kind === 'lab')),
       drill: lessonsById(drills),
     },

@@ -7,6 +7,7 @@ import type { Questions } from '../../../course/quiz/round.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { ungradableMessage } from '../../study/quiz/model.ts';
 import { QuestionFields } from '../../study/quiz/QuestionFields.tsx';
+import { QuestionScreen } from '../../study/quiz/QuestionScreen.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { Navigator } from './Navigator.tsx';
@@ -18,6 +19,8 @@ interface Props {
   readonly attempt: Attempt;
   readonly questions: Questions;
   readonly timer?: ComponentChildren;
+  /** Notes that stand beside the list of questions. */
+  readonly children?: ComponentChildren;
   readonly onChange: (change: (latest: Attempt) => Attempt) => void;
   readonly onSubmit: () => void;
 }
@@ -61,7 +64,7 @@ function Question(props: Props & { readonly questionKey: string }) {
 }
 
 export function Written(props: Props) {
-  const { lang, attempt, timer, onChange, onSubmit } = props;
+  const { lang, attempt, timer, children, onChange, onSubmit } = props;
   const text = examTexts(lang);
   const total = attempt.questions.length;
   const at = Math.min(attempt.at, total - 1);
@@ -70,7 +73,7 @@ export function Written(props: Props) {
     (one) => (answerTo(props, one).graded?.verdict ?? 'unclear') !== 'unclear',
   );
   const form = useRef<HTMLFormElement>(null);
-  useLayoutEffect(() => form.current?.querySelector('legend')?.focus(), [key]);
+  useLayoutEffect(() => form.current?.querySelector('legend')?.focus({ preventScroll: true }), [key]);
   const go = (to: number) => onChange((now) => ({ ...now, at: Math.min(to, total - 1) }));
   const toggleFlag = () =>
     onChange(({ flagged, ...now }) => ({
@@ -85,40 +88,45 @@ export function Written(props: Props) {
   });
   return (
     <div class="exam-written">
-      <div class="exam-bar">
+      <QuestionScreen lang={lang} at={at} count={total}>
+        <div class="exam-bar">
+          {timer}
+          <Submit
+            lang={lang}
+            summary={`${summary} ${text('submitFinal')}`}
+            isReady={answered.length === total}
+            onSubmit={onSubmit}
+          />
+        </div>
+        <form
+          class="question quiz"
+          ref={form}
+          noValidate
+          onSubmit={(event) => {
+            event.preventDefault();
+            go(at + 1);
+          }}
+        >
+          <Question key={key} {...props} questionKey={key} />
+          <Checkbox label={text('flag')} value={attempt.flagged.includes(key)} onChange={toggleFlag} />
+          {at === total - 1 ? <p class="question-hint">{text('lastQuestion')}</p> : null}
+          <div class="quiz-actions">
+            <Button disabled={at === 0} onClick={() => go(at - 1)}>
+              {text('previous')}
+            </Button>
+            <Button type="submit" isPrimary disabled={at === total - 1}>
+              {text('next')}
+            </Button>
+          </div>
+        </form>
+      </QuestionScreen>
+      <div class="exam-overview">
         <p>
           <strong>{text('written')}</strong> <span>{count}</span>
         </p>
-        {timer}
-        <Submit
-          lang={lang}
-          summary={`${summary} ${text('submitFinal')}`}
-          isReady={answered.length === total}
-          onSubmit={onSubmit}
-        />
+        <Navigator lang={lang} attempt={attempt} answered={answered} onGo={go} />
+        {children}
       </div>
-      <form
-        class="question quiz"
-        ref={form}
-        noValidate
-        onSubmit={(event) => {
-          event.preventDefault();
-          go(at + 1);
-        }}
-      >
-        <Question key={key} {...props} questionKey={key} />
-        <div class="button-row">
-          <Button type="submit" isPrimary disabled={at === total - 1}>
-            {text('next')}
-          </Button>
-          <Button disabled={at === 0} onClick={() => go(at - 1)}>
-            {text('previous')}
-          </Button>
-          <Checkbox label={text('flag')} value={attempt.flagged.includes(key)} onChange={toggleFlag} />
-        </div>
-        {at === total - 1 ? <p class="question-hint">{text('lastQuestion')}</p> : null}
-      </form>
-      <Navigator lang={lang} attempt={attempt} answered={answered} onGo={go} />
     </div>
   );
 }

@@ -1,5 +1,5 @@
 /** The placement test: its start, the questions without feedback, and the result. */
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type PlacementModule, questionCount } from '../../../course/advice/placement.ts';
 import { lessonsIn } from '../../../course/record/learning-path.ts';
 import { nextStep } from '../../../course/record/next-step.ts';
@@ -9,6 +9,7 @@ import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import type { TitledCourse } from '../progress/outline.ts';
+import { QuestionScreen } from '../quiz/QuestionScreen.tsx';
 import { quizTexts } from '../quiz/texts.ts';
 import { PlacementQuestion } from './PlacementQuestion.tsx';
 import { PlacementResult } from './PlacementResult.tsx';
@@ -31,74 +32,70 @@ function Placement({ lang, course, modules }: Props) {
     modules,
     course.modules.flatMap(({ lessons }) => lessons).length,
   );
+  const [isPaused, setPaused] = useState(false);
+  const isAsking = question !== undefined && !isPaused;
   const frame = useRef<HTMLElement>(null);
-  const shouldMoveFocus = useRef(false);
-  const questionKey = round && `${round.seed} ${round.at}`;
-  // After a reload, an unanswered question takes the focus too, so that the keyboard shortcuts keep working.
+  const wasEntered = useRef(false);
+  // A question takes the focus itself. The other screens take it unless the page has merely loaded.
   useLayoutEffect(() => {
-    const target = frame.current?.querySelector<HTMLElement>('legend, .quiz-result-title, button');
-    if (shouldMoveFocus.current) target?.focus();
-    else if (questionKey && document.activeElement === document.body) target?.focus({ preventScroll: true });
-  }, [questionKey]);
-  const withFocusMove = (step: () => unknown) => {
-    shouldMoveFocus.current = true;
-    step();
+    wasEntered.current ||= isAsking;
+    if (isAsking || !wasEntered.current) return;
+    frame.current?.querySelector('.quiz-result')?.scrollIntoView({ behavior: 'instant' });
+    frame.current?.querySelector<HTMLElement>('.quiz-result-title, button')?.focus();
+  }, [isAsking, round?.seed]);
+  const begin = (): void => {
+    setPaused(false);
+    if (!round) void start();
   };
 
   const count = modules.reduce((sum, module) => sum + questionCount(module), 0);
   const part = course.path.parts.find((one) =>
     lessonsIn(course.path, one).some(({ id }) => id === question?.lesson),
   );
+  const beginButton = (
+    <Button isPrimary={!result || round !== undefined} disabled={!isReady && !hasFailed} onClick={begin}>
+      {hasFailed ? quizText('reload') : text(round ? 'continue' : result ? 'repeat' : 'start')}
+    </Button>
+  );
   return (
     <section class="quiz placement not-content" aria-label={text('title')} ref={frame} data-pagefind-ignore>
       <p class="quiz-notice" role="status">
         {hasFailed ? quizText('notice.failed') : isLost ? text('lost') : ''}
       </p>
-      {round && question ? (
-        <>
-          <progress value={round.at} max={round.queue.length} aria-hidden="true" />
+      {round && isAsking ? (
+        <QuestionScreen lang={lang} at={round.at} count={round.queue.length} onClose={() => setPaused(true)}>
           <PlacementQuestion
-            key={questionKey}
+            key={`${round.seed} ${round.at}`}
             lang={lang}
             id={`placement-${round.at}`}
             question={question}
             seed={round.seed}
             label={`${quizText('progress', { at: round.at + 1, count: round.queue.length })} · ${part?.title}`}
-            onAnswer={(given) => withFocusMove(() => answer(given))}
+            onAnswer={answer}
           />
-          <div class="quiz-foot placement-foot">
-            <p>{text('keys')}</p>
-            <details>
-              <summary>{text('cancel')}</summary>
-              <Button onClick={() => withFocusMove(cancel)}>{text('discard')}</Button>
-            </details>
-          </div>
-        </>
+        </QuestionScreen>
+      ) : result && !round ? (
+        <PlacementResult lang={lang} course={course} result={result}>
+          {beginButton}
+        </PlacementResult>
       ) : (
-        <>
-          {result ? (
-            <PlacementResult lang={lang} course={course} result={result} />
-          ) : (
-            <>
-              <p>{text('intro', { count })}</p>
-              <p>{text('noGuessing')}</p>
-              {nextStep(record, course.path).kind === 'tour' ? (
-                <p>
-                  {text('newcomer')} <a href={pagePath(lang, course.path.tour.slug)}>{text('tour')}</a>
-                </p>
-              ) : null}
-            </>
-          )}
-          <p>
-            <Button
-              isPrimary={!result}
-              disabled={!isReady && !hasFailed}
-              onClick={() => withFocusMove(start)}
-            >
-              {hasFailed ? quizText('reload') : text(result ? 'repeat' : 'start')}
-            </Button>
-          </p>
-        </>
+        <div class="quiz-start">
+          <p>{text('intro', { count })}</p>
+          <p>{text('noGuessing')}</p>
+          {nextStep(record, course.path).kind === 'tour' ? (
+            <p>
+              {text('newcomer')} <a href={pagePath(lang, course.path.tour.slug)}>{text('tour')}</a>
+            </p>
+          ) : null}
+          <div class="quiz-actions">{beginButton}</div>
+          {round ? (
+            <details class="placement-cancel">
+              <summary>{text('cancel')}</summary>
+              <Button onClick={cancel}>{text('discard')}</Button>
+            </details>
+          ) : null}
+          <p class="question-hint quiz-keys">{text('keys')}</p>
+        </div>
       )}
     </section>
   );

@@ -39,10 +39,10 @@ export function PlacementQuestion({ onAnswer, ...props }: Props) {
           : ''}
       </p>
       <div class="quiz-actions">
+        <Button onClick={() => onAnswer(DONT_KNOW)}>{text('dontKnow')}</Button>
         <Button type="submit" isPrimary>
           {text('next')}
         </Button>
-        <Button onClick={() => onAnswer(DONT_KNOW)}>{text('dontKnow')}</Button>
       </div>
     </form>
   );

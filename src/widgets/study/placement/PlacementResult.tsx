@@ -1,16 +1,18 @@
-/** The result of the placement test: the next step, the lessons to skip in each part, and the answers. */
+/** The result of the placement test: the weakest lesson, those to skip in each part, and the answers. */
 import { BookOpen, SkipForward } from 'lucide-preact';
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { isGuessed, placementScore } from '../../../course/advice/placement.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
 import { parseRound } from '../../../course/quiz/saved-round.ts';
+import { weakestTopic } from '../../../course/quiz/weakest-topic.ts';
 import { lessonsIn } from '../../../course/record/learning-path.ts';
 import type { PlacementResult as Result } from '../../../course/record/sections.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
 import { NextStepButton } from '../progress/NextStepButton.tsx';
 import type { TitledCourse } from '../progress/outline.ts';
 import { AnswerReview } from '../quiz/AnswerReview.tsx';
-import { quizTexts } from '../quiz/texts.ts';
+import { ResultScreen } from '../quiz/ResultScreen.tsx';
 import { placementTexts } from './texts.ts';
 
 /** The number of lessons in every release whose results do not state it. */
@@ -20,6 +22,8 @@ interface Props {
   readonly lang: Lang;
   readonly course: TitledCourse;
   readonly result: Result;
+  /** The button that repeats the test. */
+  readonly children?: ComponentChildren;
 }
 
 function Parts({ lang, course, result }: Props): JSX.Element {
@@ -46,37 +50,43 @@ function Parts({ lang, course, result }: Props): JSX.Element {
   );
 }
 
-export function PlacementResult({ lang, course, result }: Props): JSX.Element {
+export function PlacementResult({ lang, course, result, children }: Props): JSX.Element {
   const text = placementTexts(lang);
   const { right, wrong, unknown, skipped } = result;
   const total = result.lessonCount ?? EARLIER_LESSON_COUNT;
   const saved = parseRound(result.round);
   const round = saved.kind === 'found' ? saved.round : undefined;
+  const missed = [...wrong, ...unknown];
+  const keys = [...missed, ...right];
+  const asked = keys.map((id) => ({ id, lesson: course.lessonOf.question[idOfKey(id)] ?? id }));
+  const weakestLesson = weakestTopic(asked, missed)?.lesson;
+  const weakest = course.path.steps.find(({ id }) => id === weakestLesson);
   return (
-    <div class="quiz-result">
-      <h2 class="quiz-result-title" tabIndex={-1}>
-        {quizTexts(lang)('result')}
-      </h2>
-      <p class="quiz-score">
-        {text(skipped.length > 0 ? 'summary' : 'summaryNone', { count: skipped.length, total })}
-      </p>
+    <ResultScreen
+      lang={lang}
+      score={text('score', { right: right.length, total: keys.length })}
+      outcome={text(skipped.length > 0 ? 'summary' : 'summaryNone', { count: skipped.length, total })}
+      weakest={weakest && { name: weakest.label, href: pagePath(lang, weakest.slug) }}
+      nextStep={<NextStepButton lang={lang} path={course.path} />}
+    >
       {isGuessed(result) ? <p>{text('guessed', { wrong: wrong.length, right: right.length })}</p> : null}
-      <p>
-        <NextStepButton lang={lang} path={course.path} />
-      </p>
       <Parts lang={lang} course={course} result={result} />
-      <p class="question-hint">
-        {text(round ? 'rule' : 'earlierRule')} {text('effect')}
-      </p>
-      <AnswerReview
-        key={result.finishedAt}
-        lang={lang}
-        keys={round?.queue ?? [...wrong, ...unknown, ...right]}
-        missed={[...wrong, ...unknown]}
-        unanswered={unknown}
-        answers={round?.given}
-        seed={round?.seed ?? 0}
-      />
-    </div>
+      <details class="placement-answers">
+        <summary>{text('answers')}</summary>
+        <p class="question-hint">
+          {text(round ? 'rule' : 'earlierRule')} {text('effect')}
+        </p>
+        <AnswerReview
+          key={result.finishedAt}
+          lang={lang}
+          keys={round?.queue ?? keys}
+          missed={missed}
+          unanswered={unknown}
+          answers={round?.given}
+          seed={round?.seed ?? 0}
+        />
+      </details>
+      <p>{children}</p>
+    </ResultScreen>
   );
 }

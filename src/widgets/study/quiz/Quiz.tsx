@@ -1,5 +1,6 @@
 /** A complete quiz: the start screen, the questions one by one, and the result. Wrong answers can be retried. */
-import { useEffect, useRef } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { currentQuestionId } from '../../../course/quiz/round.ts';
 import { CORE_QUIZ } from '../../../course/record/core-progress.ts';
 import { passMark } from '../../../course/record/progress.ts';
@@ -8,91 +9,101 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { QuestionForm } from './QuestionForm.tsx';
+import { QuestionScreen } from './QuestionScreen.tsx';
 import { Result } from './Result.tsx';
 import { quizTexts } from './texts.ts';
 import { type QuizSpec, useRound } from './useRound.ts';
 
-export interface QuizProps extends QuizSpec {
-  /** The number of questions that the quiz draws from. */
-  readonly pool: number;
+interface Props extends QuizSpec {
+  readonly title?: string;
+  /** Returns to the list that the quiz was opened from. Such a quiz begins without its start screen. */
+  readonly onClose?: () => void;
+  /** Opens a new round in place of the result of the last one. */
+  readonly skipsOldResult?: boolean;
 }
 
-function Quiz(props: QuizProps) {
-  const { lang, size, pool, quiz, lessons = [] } = props;
+function Quiz(props: Props): JSX.Element {
+  const { lang, size, quiz, title, lessons = [], onClose, skipsOldResult } = props;
   const { record } = useRecord();
   const text = quizTexts(lang);
   const { isReady, hasFailed, round, notice, questions, best, start, reload, answer, next, retry } =
     useRound(props);
-  const frame = useRef<HTMLElement>(null);
-  const shouldMoveFocus = useRef(false);
-  const questionKey = round && `${round.seed} ${round.pass} ${round.at}`;
-  // Focus each new question and the result. On page load, focus only an open question, so that the keyboard shortcuts
-  // keep working, and only if nothing else has the focus.
+  const question = round && questions.get(currentQuestionId(round) ?? '');
+  const [isOpening, setOpening] = useState(onClose !== undefined);
+  const [isPaused, setPaused] = useState(false);
   useEffect(() => {
-    const heading = frame.current?.querySelector<HTMLElement>('legend, .quiz-result-title');
-    // The result starts at the top, so that the ways on are in view.
-    if (shouldMoveFocus.current && heading?.localName === 'h2') frame.current?.scrollIntoView();
-    if (shouldMoveFocus.current) heading?.focus();
-    else if (heading?.localName === 'legend' && document.activeElement === document.body)
-      heading.focus({ preventScroll: true });
-  }, [questionKey]);
-  const withFocusMove = (step: () => unknown) => () => {
-    shouldMoveFocus.current = true;
-    step();
-  };
+    if (!isOpening || !isReady) return;
+    // A round that cannot be read is replaced only after the learner has seen the notice.
+    const needsRound = round ? skipsOldResult && !question : !notice;
+    void Promise.resolve(needsRound && start()).then(() => setOpening(false));
+  }, [isReady]);
 
-  const currentQuestion = round && questions.get(currentQuestionId(round) ?? '');
-  const isLast = round !== undefined && round.at === round.queue.length - 1;
-  const shownNotice = hasFailed ? 'failed' : notice === 'continued' && !currentQuestion ? undefined : notice;
-  return (
-    <section class="quiz not-content" aria-label={text('title')} ref={frame} data-pagefind-ignore>
-      <p class="quiz-notice" role="status">
-        {shownNotice ? text(`notice.${shownNotice}`) : ''}
-      </p>
-      {round ? null : (
-        <div class="quiz-start">
-          <p>{text('intro', { count: size, all: pool, needed: passMark(size) })}</p>
-          {best ? <p>{text('best', { right: best.right, count: best.total })}</p> : null}
-          <p class="question-hint">{text('keys')}</p>
-          <Button isPrimary disabled={!isReady && !hasFailed} onClick={withFocusMove(reload)}>
-            {text(hasFailed ? 'reload' : 'start')}
-          </Button>
-        </div>
-      )}
-      {round && currentQuestion ? (
-        <>
-          <progress value={round.at} max={round.queue.length} aria-hidden="true" />
+  const isWaiting = isOpening && !hasFailed;
+  const isAsking = !isWaiting && !isPaused && question !== undefined;
+  const frame = useRef<HTMLElement>(null);
+  const wasEntered = useRef(isOpening);
+  // A question takes the focus itself. The other screens take it unless the page has merely loaded.
+  useLayoutEffect(() => {
+    wasEntered.current ||= isAsking;
+    if (isAsking || !wasEntered.current) return;
+    frame.current?.querySelector('.quiz-result')?.scrollIntoView({ behavior: 'instant' });
+    frame.current?.querySelector<HTMLElement>('.quiz-result-title, .quiz-start button')?.focus();
+  }, [isAsking, isWaiting]);
+
+  const noticeText = hasFailed ? text('notice.failed') : notice && text(`notice.${notice}`);
+  const screen = (): JSX.Element => {
+    if (isWaiting) return <p>{text('loading')}</p>;
+    if (round && isAsking) {
+      const { at, queue, pass, seed } = round;
+      return (
+        <QuestionScreen lang={lang} at={at} count={queue.length} onClose={onClose ?? (() => setPaused(true))}>
           <QuestionForm
-            key={questionKey}
+            key={`${seed} ${pass} ${at}`}
             lang={lang}
-            id={`quiz-${round.at}`}
-            question={currentQuestion}
-            seed={round.seed}
-            label={text(round.pass === 1 ? 'progress' : 'progressRetry', {
-              at: round.at + 1,
-              count: round.queue.length,
-            })}
-            settled={round.given[currentQuestion.id]}
-            onSettle={(given) => answer(currentQuestion, given)}
+            id={`quiz-${at}`}
+            question={question}
+            seed={seed}
+            label={pass > 1 ? text('progressRetry', { at: at + 1, count: queue.length }) : noticeText}
+            settled={round.given[question.id]}
+            onSettle={(given) => answer(question, given)}
           >
-            <Button isPrimary onClick={withFocusMove(next)}>
-              {text(isLast ? 'finish' : 'next')}
+            <Button isPrimary onClick={next}>
+              {text(at === queue.length - 1 ? 'finish' : 'next')}
             </Button>
           </QuestionForm>
-        </>
-      ) : null}
-      {round && !currentQuestion ? (
-        <Result
-          lang={lang}
-          round={round}
-          questions={questions}
-          best={best}
-          endsCore={quiz === CORE_QUIZ && lessons.every((id) => readEntry(record, 'lessons', id))}
-          onRetry={withFocusMove(retry)}
-          onRestart={withFocusMove(start)}
-        />
-      ) : null}
-      {currentQuestion ? null : <p class="quiz-foot">{text('where')}</p>}
+        </QuestionScreen>
+      );
+    }
+    if (round && !question) {
+      const endsCore = quiz === CORE_QUIZ && lessons.every((id) => readEntry(record, 'lessons', id));
+      return (
+        <Result {...{ lang, round, questions, best, endsCore, onClose }} onRetry={retry} onRestart={start} />
+      );
+    }
+    return (
+      <div class="quiz-start">
+        <p>{text('intro', { count: size, needed: passMark(size) })}</p>
+        {best ? <p>{text('best', { right: best.right, count: best.total })}</p> : null}
+        <div class="quiz-actions">
+          <Button
+            isPrimary
+            disabled={!isReady && !hasFailed}
+            onClick={round ? () => setPaused(false) : reload}
+          >
+            {text(round ? 'continue' : hasFailed ? 'reload' : 'start')}
+          </Button>
+          {onClose ? <Button onClick={onClose}>{text('back')}</Button> : null}
+        </div>
+        <p class="question-hint quiz-keys">{text('keys')}</p>
+      </div>
+    );
+  };
+  return (
+    <section class="quiz not-content" aria-label={title ?? text('title')} ref={frame} data-pagefind-ignore>
+      <p class="quiz-notice" role="status">
+        {isAsking ? '' : noticeText}
+      </p>
+      {screen()}
     </section>
   );
 }

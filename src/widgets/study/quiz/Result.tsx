@@ -1,5 +1,7 @@
-/** The result of a quiz round: the score, the missed questions and links to read about them. */
+/** The result of a quiz round. The missed questions are folded, with links to read about them. */
+import type { JSX } from 'preact';
 import { type Questions, type Round, wrongIds } from '../../../course/quiz/round.ts';
+import { weakestTopic } from '../../../course/quiz/weakest-topic.ts';
 import { isQuizPassed, passMark } from '../../../course/record/progress.ts';
 import type { Score } from '../../../course/record/sections.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -8,7 +10,9 @@ import { pagePath } from '../../ui/frame/page-path.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { NextStepButton } from '../progress/NextStepButton.tsx';
 import { QuestionLinks } from './QuestionLinks.tsx';
+import { ResultScreen } from './ResultScreen.tsx';
 import { quizTexts } from './texts.ts';
+import { topicName } from './topic-name.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -19,46 +23,46 @@ interface Props {
   readonly endsCore: boolean;
   readonly onRetry: () => void;
   readonly onRestart: () => void;
+  readonly onClose: (() => void) | undefined;
 }
 
-export function Result({ lang, round, questions, best, endsCore, onRetry, onRestart }: Props) {
+export function Result(props: Props): JSX.Element {
+  const { lang, round, questions, best, endsCore, onRetry, onRestart, onClose } = props;
   const text = quizTexts(lang);
-  const wrong = wrongIds(round, questions).length;
-  const missed = round.missed.flatMap((key) => questions.get(key) ?? []);
+  const questionsOf = (keys: readonly string[]) => keys.flatMap((key) => questions.get(key) ?? []);
+  const missed = questionsOf(round.missed);
+  const weakest = weakestTopic(questionsOf([...new Set([...round.missed, ...round.queue])]), round.missed);
   const right = round.size - round.missed.length;
   const isPassed = isQuizPassed({ right, total: round.size });
   const hasEverPassed = isPassed || isQuizPassed(best);
-  const needsRetry = wrong > 0 && !hasEverPassed;
+  const canRetry = wrongIds(round, questions).length > 0;
+  const needsRetry = canRetry && !hasEverPassed;
   // Until the closing quiz is passed, it is the next step itself.
   const leadsOn = hasEverPassed || !endsCore;
-  const titleOfPass = endsCore ? 'coreFinished' : isPassed ? 'passed' : 'result';
+  const needsRestart = !leadsOn && !needsRetry;
+  const bestText = best ? text('best', { right: best.right, count: best.total }) : '';
+  const passText = endsCore ? text('coreFinished') : isPassed ? text('passed') : bestText;
+  const action = (
+    label: 'retry' | 'restart' | 'back',
+    onClick: () => void,
+    isPrimary = false,
+  ): JSX.Element => (
+    <Button isPrimary={isPrimary} onClick={onClick}>
+      {text(label)}
+    </Button>
+  );
+  const again = needsRetry ? action('retry', onRetry, true) : action('restart', onRestart, true);
   return (
-    <div class="quiz-result">
-      <h2 class="quiz-result-title" tabIndex={-1}>
-        {text(hasEverPassed ? titleOfPass : 'notPassed')}
-      </h2>
-      <p class="quiz-score">{text('score', { right, count: round.size })}</p>
-      <p>
-        {wrong === 0 ? text('allRight') : text.plural('stillWrong', wrong)}{' '}
-        {best && best.right / best.total > right / round.size
-          ? text('best', { right: best.right, count: best.total })
-          : null}{' '}
-        {hasEverPassed ? null : text('passMark', { count: passMark(round.size) })}
-      </p>
-      <div class="quiz-actions">
-        {needsRetry ? (
-          <Button isPrimary onClick={onRetry}>
-            {text('retry')}
-          </Button>
-        ) : null}
-        {leadsOn ? <NextStepButton lang={lang} isPrimary={!needsRetry} /> : null}
-        {wrong > 0 && !needsRetry ? <Button onClick={onRetry}>{text('retry')}</Button> : null}
-        <Button isPrimary={!leadsOn && !needsRetry} onClick={onRestart}>
-          {text('restart')}
-        </Button>
-      </div>
+    <ResultScreen
+      lang={lang}
+      score={text('score', { right, count: round.size })}
+      outcome={hasEverPassed ? passText : text('notPassed')}
+      weakest={weakest?.place && { name: topicName(weakest, lang), href: pagePath(lang, weakest.place.slug) }}
+      nextStep={needsRetry || needsRestart ? again : <NextStepButton lang={lang} />}
+    >
+      {hasEverPassed ? null : <p>{text('passMark', { count: passMark(round.size) })}</p>}
       {missed.length > 0 ? (
-        <details open={!hasEverPassed}>
+        <details>
           <summary>{text('missed')}</summary>
           <ul class="plain-list quiz-missed">
             {missed.map((question) => (
@@ -70,11 +74,14 @@ export function Result({ lang, round, questions, best, endsCore, onRetry, onRest
               </li>
             ))}
           </ul>
-          <p class="quiz-links">
-            <a href={pagePath(lang, 'flash-cards')}>{text('cards')}</a>
-          </p>
         </details>
       ) : null}
-    </div>
+      <div class="button-row">
+        {canRetry && !needsRetry ? action('retry', onRetry) : null}
+        {needsRestart ? null : action('restart', onRestart)}
+        {leadsOn && needsRetry ? <NextStepButton lang={lang} isPrimary={false} /> : null}
+        {onClose ? action('back', onClose) : null}
+      </div>
+    </ResultScreen>
   );
 }

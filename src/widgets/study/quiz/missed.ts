@@ -3,13 +3,15 @@
  * repetition scheduler.
  */
 import { missedCardId } from '../../../course/quiz/key.ts';
+import { isPictureKey } from '../../../course/quiz/pictures/entry.ts';
 import { recordStore } from '../../ui/record/store.ts';
 
 /**
  * Adds a card for the question with this key. It is due at once and shows the variant that was missed. An existing
- * card keeps its history.
+ * card keeps its history. A picture question gets no card, because its skill is reviewed with new cases.
  */
 export function addMissedCard(key: string): void {
+  if (isPictureKey(key)) return;
   const id = missedCardId(key);
   const card = { ...recordStore.get('cards', id), key, due: Date.now() };
   recordStore.set('cards', id, card);

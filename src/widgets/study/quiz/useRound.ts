@@ -4,9 +4,9 @@
  */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { drawAcrossLessons, drawQuiz } from '../../../course/quiz/draw.ts';
+import { drawPartQuiz } from '../../../course/quiz/draw-part.ts';
 import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
-import { byKey } from '../../../course/quiz/local-bank.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import {
   type Questions,
@@ -22,7 +22,7 @@ import { readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
-import { loadBank, loadQuestions } from './load-bank.ts';
+import { loadBank, loadCases, loadPictureEntries, loadQuestions } from './load-bank.ts';
 import { addMissedCard } from './missed.ts';
 
 export interface QuizSpec {
@@ -34,13 +34,15 @@ export interface QuizSpec {
   /** If given, the questions are drawn from these lessons only, spread over all of them. */
   readonly lessons?: readonly string[] | undefined;
   readonly size: number;
+  /** About a third of the questions on the `lessons` are picture questions. */
+  readonly hasPictures?: boolean;
 }
 
 /**
- * A notice about the saved round: it was resumed (`continued`), refers to questions that no longer exist
- * (`outdated`), is unreadable (`damaged`) or comes from a `newer` version.
+ * A notice about the saved round: it refers to questions that no longer exist (`outdated`), is unreadable (`damaged`)
+ * or comes from a `newer` version.
  */
-type Notice = 'continued' | 'outdated' | 'damaged' | 'newer';
+type Notice = 'outdated' | 'damaged' | 'newer';
 
 interface Loaded {
   /** The question keys that were requested; some may no longer exist. */
@@ -48,7 +50,19 @@ interface Loaded {
   readonly questions: Questions;
 }
 
-export function useRound({ lang, quiz, modules, lessons, size }: QuizSpec) {
+async function drawKeys(spec: QuizSpec, seed: number): Promise<readonly string[]> {
+  const { lang, modules, lessons, size, hasPictures } = spec;
+  const [bank, entries] = await Promise.all([
+    loadBank(lang, modules),
+    hasPictures && loadPictureEntries(lang),
+  ]);
+  if (!lessons) return drawQuiz(bank, seed, size);
+  if (!entries) return drawAcrossLessons(bank, lessons, seed, size);
+  return drawPartQuiz({ bank, entries, casesOf: (family) => loadCases(lang, family) }, lessons, seed, size);
+}
+
+export function useRound(spec: QuizSpec) {
+  const { lang, quiz, modules } = spec;
   const { record, isLoaded } = useRecord();
   const entry = readEntry(record, 'quizzes', quiz);
   const saved = useMemo(() => parseRound(entry), [entry]);
@@ -80,14 +94,14 @@ export function useRound({ lang, quiz, modules, lessons, size }: QuizSpec) {
   };
   const start = async () => {
     setFailed(false);
-    const bank = await loadBank(lang, modules).catch(() => setFailed(true));
-    if (!bank) return;
     const [seed = 1] = crypto.getRandomValues(new Int32Array(1));
-    const drawn = lessons ? drawAcrossLessons(bank, lessons, seed, size) : drawQuiz(bank, seed, size);
-    setLoaded({ keys: [...needed, ...drawn], questions: new Map([...questions, ...byKey(bank)]) });
+    const drawn = await drawKeys(spec, seed).catch(() => undefined);
+    const added = drawn && (await loadQuestions(lang, modules, drawn).catch(() => undefined));
+    if (!drawn || !added) return setFailed(true);
+    setLoaded({ keys: [...needed, ...drawn], questions: new Map([...questions, ...added]) });
     save(startRound(drawn, seed));
   };
-  const found = known === stored ? 'continued' : 'outdated';
+  const found = known === stored ? 'none' : 'outdated';
   const initialNotice = saved.kind === 'found' ? found : saved.kind;
   const notice: Notice | undefined =
     hasActed || !hasLoadedQuestions || initialNotice === 'none' ? undefined : initialNotice;

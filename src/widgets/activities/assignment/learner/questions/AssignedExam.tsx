@@ -10,7 +10,6 @@ export function AssignedExam(sheet: QuestionSheet) {
   if (work.isFinished) return <Outcome {...sheet} isExam />;
   return (
     <div class="exam assignment-stack">
-      <p class="assignment-facts">{assignmentTexts(lang)('examRule')}</p>
       <Written
         lang={lang}
         questions={questions}
@@ -23,7 +22,9 @@ export function AssignedExam(sheet: QuestionSheet) {
           })
         }
         onSubmit={() => change((latest) => ({ ...latest, isFinished: true }))}
-      />
+      >
+        <p class="assignment-facts">{assignmentTexts(lang)('examRule')}</p>
+      </Written>
     </div>
   );
 }

@@ -4,6 +4,7 @@ import { matchesQuestionType } from '#course/quiz/grade.ts';
 import { withFirstAnswer } from '#course/quiz/question-work.ts';
 import { PASS_PERCENT } from '#course/record/progress.ts';
 import { QuestionForm } from '#widgets/study/quiz/QuestionForm.tsx';
+import { QuestionScreen } from '#widgets/study/quiz/QuestionScreen.tsx';
 import { quizTexts } from '#widgets/study/quiz/texts.ts';
 import { Button } from '#widgets/ui/controls/Button.tsx';
 import { assignmentTexts } from '../../texts.ts';
@@ -11,35 +12,34 @@ import { Outcome } from './Outcome.tsx';
 import type { QuestionSheet } from './sheet.ts';
 
 export function AssignedQuiz(sheet: QuestionSheet) {
-  const { lang, keys, questions, seed, work, change } = sheet;
+  const { lang, keys, questions, seed, work, change, backHref } = sheet;
   const text = quizTexts(lang);
   const firstUnanswered = keys.findIndex((key) => !(key in work.answers));
   const at = firstUnanswered < 0 ? work.at : Math.min(work.at, firstUnanswered);
   const question = questions.get(keys[at] ?? '');
   const frame = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => frame.current?.querySelector('legend')?.focus(), [at]);
+  // The task's heading has the focus when the quiz opens.
+  useLayoutEffect(() => frame.current?.querySelector('legend')?.focus({ preventScroll: true }), []);
   if (!question) return <Outcome {...sheet} isExam={false} />;
   const savedAnswer = work.answers[question.id];
   return (
     <div class="quiz" ref={frame}>
-      <progress value={at} max={keys.length} aria-hidden="true" />
-      <QuestionForm
-        key={question.id}
-        lang={lang}
-        question={question}
-        seed={seed}
-        id={`quiz-${at}`}
-        label={text('progress', { at: at + 1, count: keys.length })}
-        settled={savedAnswer && matchesQuestionType(question, savedAnswer) ? savedAnswer : undefined}
-        onSettle={(answer) => change((latest) => withFirstAnswer(latest, keys, question, answer))}
-      >
-        <Button isPrimary onClick={() => change((latest) => ({ ...latest, at: at + 1 }))}>
-          {text(at === keys.length - 1 ? 'finish' : 'next')}
-        </Button>
-      </QuestionForm>
-      <p class="quiz-foot">
-        {assignmentTexts(lang)('quizRule')} {assignmentTexts(lang)('passMark', { pass: PASS_PERCENT })}
-      </p>
+      <QuestionScreen lang={lang} at={at} count={keys.length} onClose={() => location.assign(backHref)}>
+        <QuestionForm
+          key={question.id}
+          lang={lang}
+          question={question}
+          seed={seed}
+          id={`quiz-${at}`}
+          label={at === 0 ? assignmentTexts(lang)('quizRule', { pass: PASS_PERCENT }) : undefined}
+          settled={savedAnswer && matchesQuestionType(question, savedAnswer) ? savedAnswer : undefined}
+          onSettle={(answer) => change((latest) => withFirstAnswer(latest, keys, question, answer))}
+        >
+          <Button isPrimary onClick={() => change((latest) => ({ ...latest, at: at + 1 }))}>
+            {text(at === keys.length - 1 ? 'finish' : 'next')}
+          </Button>
+        </QuestionForm>
+      </QuestionScreen>
     </div>
   );
 }

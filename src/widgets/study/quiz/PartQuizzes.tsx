@@ -1,0 +1,91 @@
+/** Lists the quizzes of the course's parts. A press or a link opens one, and only then is its code loaded. */
+import { ChevronRight } from 'lucide-preact';
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { parseRound } from '../../../course/quiz/saved-round.ts';
+import { readEntry } from '../../../course/record/record.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { linkCodec, whole } from '../../ui/controls/link-fields.ts';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLinkedSettings } from '../../ui/frame/useLinkedSettings.ts';
+import { useModule } from '../../ui/frame/useModule.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
+import './part-quizzes.css';
+import { quizTexts } from './texts.ts';
+import type { QuizSpec } from './useRound.ts';
+
+export interface ListedQuiz extends Omit<QuizSpec, 'lang'> {
+  readonly title: string;
+}
+
+interface Props {
+  readonly lang: Lang;
+  /** The mixed quiz of earlier releases, and then those of the parts. Links name a quiz by its position. */
+  readonly quizzes: readonly ListedQuiz[];
+}
+
+const MIXED = 0;
+const NONE_OPEN = -1;
+
+function PartQuizzes({ lang, quizzes }: Props): JSX.Element {
+  const text = quizTexts(lang);
+  const { record, isLoaded } = useRecord();
+  const fields = { part: whole(0, quizzes.length - 1) };
+  const linked = useLinkedSettings(linkCodec('quiz', { part: NONE_OPEN }, fields));
+  const opened = quizzes[linked.settings.part];
+  const module = useModule(() => import('./Quiz.tsx'), opened !== undefined);
+  const pressed = useRef<string>();
+  const closed = useRef<string>();
+  const list = useRef<HTMLUListElement>(null);
+  // After a quiz is closed, its row has the focus again.
+  useLayoutEffect(() => {
+    if (opened) closed.current = opened.quiz;
+    else if (closed.current) {
+      const buttons = [...(list.current?.querySelectorAll('button') ?? [])];
+      (buttons.find(({ value }) => value === closed.current) ?? buttons[0])?.focus();
+      pressed.current = undefined;
+    }
+  }, [opened]);
+  const rows = quizzes.map(({ quiz, title }, part) => {
+    const saved = parseRound(readEntry(record, 'quizzes', quiz));
+    const isBegun = saved.kind === 'found' && saved.round.at < saved.round.queue.length;
+    if (part === MIXED && !isBegun) return null;
+    const best = readEntry(record, 'scores', quiz);
+    const result = best ? text('bestShort', { right: best.right, count: best.total }) : '';
+    return (
+      <li key={quiz}>
+        <button
+          type="button"
+          value={quiz}
+          disabled={!isLoaded}
+          onClick={() => {
+            pressed.current = quiz;
+            linked.change({ part });
+          }}
+        >
+          <strong>{title}</strong> <span>{isBegun ? text('continue') : result}</span>
+          <ChevronRight />
+        </button>
+      </li>
+    );
+  });
+  return (
+    <div class="part-quizzes not-content" data-pagefind-ignore>
+      {opened && module ? (
+        <module.default
+          key={opened.quiz}
+          {...opened}
+          lang={lang}
+          skipsOldResult={pressed.current === opened.quiz}
+          onClose={linked.reset}
+        />
+      ) : (
+        <ul class="plain-list" ref={list}>
+          {rows}
+        </ul>
+      )}
+    </div>
+  );
+}
+
+export default withErrorBoundary(PartQuizzes);
