@@ -1,4 +1,4 @@
-/** Calendar days in local time. Pages that only count cards import these without the scheduler. */
+/** Calendar days in local time. Other pages import these without the scheduler. */
 
 /** Returns the local midnight that begins the day of `atMs`, or the day `daysLater` after it. */
 export function midnight(atMs: number, daysLater = 0): number {

@@ -1,4 +1,4 @@
-/** Decides which flash cards are due, for the cards themselves, the progress page and the landing page. */
+/** Decides which flash cards are due. */
 import { type LearnerRecord, readSection } from '../record/record.ts';
 import { midnight } from './days.ts';
 
@@ -9,12 +9,13 @@ export const isDueToday = (dueMs: number, nowMs: number): boolean => dueMs < mid
 interface CardTimes {
   readonly key?: string;
   readonly due: number;
+  readonly begun?: number;
   readonly last_review?: number;
   readonly scheduled_days?: number;
 }
 
 /** Makes a card due at once if it was rated or missed while the clock was ahead, because its real date is unknown. */
-function withPossibleDue<Card extends CardTimes>(card: Card, nowMs: number): Card {
+export function withPossibleDue<Card extends CardTimes>(card: Card, nowMs: number): Card {
   const { key, due, last_review: ratedAtMs, scheduled_days: days = 0 } = card;
   // The extra day allows for a change of time zone.
   const isPossible =
@@ -22,13 +23,10 @@ function withPossibleDue<Card extends CardTimes>(card: Card, nowMs: number): Car
   return isPossible || due <= nowMs ? card : { ...card, due: nowMs };
 }
 
-/** The scheduled cards by id. */
-export function scheduleOf(record: LearnerRecord, nowMs: number): Readonly<Record<string, CardTimes>> {
-  const cards = [...readSection(record, 'cards')];
-  return Object.fromEntries(cards.map(([id, card]) => [id, withPossibleDue(card, nowMs)]));
-}
-
-/** Counts the cards, across all decks, that are due today. */
-export function cardsDue(record: LearnerRecord, nowMs: number): number {
-  return Object.values(scheduleOf(record, nowMs)).filter(({ due }) => isDueToday(due, nowMs)).length;
+/** The cards that are due today, by id. Of cards that are due together, the one learned first comes first. */
+export function dueCards(record: LearnerRecord, nowMs: number): readonly (readonly [string, CardTimes])[] {
+  return [...readSection(record, 'cards')]
+    .map(([id, card]) => [id, withPossibleDue<CardTimes>(card, nowMs)] as const)
+    .filter(([, { due }]) => isDueToday(due, nowMs))
+    .toSorted(([, a], [, b]) => a.due - b.due || (a.begun ?? 0) - (b.begun ?? 0));
 }

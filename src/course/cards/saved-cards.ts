@@ -19,14 +19,7 @@ const historySchema = z.object({
   state: z.union([z.literal(1), z.literal(2), z.literal(3)]),
 });
 
-const missedSchema = z.object({ key: z.string() });
-
 /** Parses a card's review history. If it is unreadable, only this card starts over. */
 export function parseCardHistory(stored: unknown): CardHistory | undefined {
   return historySchema.safeParse(stored).data;
-}
-
-/** For the card of a missed question, the key of the variant that was missed. */
-export function missedKeyOf(stored: unknown): string | undefined {
-  return missedSchema.safeParse(stored).data?.key;
 }

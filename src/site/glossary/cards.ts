@@ -1,15 +1,10 @@
 /** The glossary's terms as flash cards, in the order in which the course explains them. */
 
 import type { Lang } from '../../i18n/language.ts';
-import type { CardFace } from '../../widgets/study/cards/model.ts';
+import type { CardFace } from '../../widgets/study/cards/faces.ts';
 import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { pagePath, siteTexts } from '../lang.ts';
 import type { GlossaryEntry } from './entry.ts';
-
-/** Whether the definition contains the term in either language, since both languages have the same cards. */
-function definitionContainsTerm({ de, en }: GlossaryEntry): boolean {
-  return [de, en].some(({ forms, definition }) => forms.some((form) => definition.includes(form)));
-}
 
 /** One card for each term. */
 export function glossaryCards(entries: readonly GlossaryEntry[], lang: Lang): readonly CardFace[] {
@@ -21,12 +16,10 @@ export function glossaryCards(entries: readonly GlossaryEntry[], lang: Lang): re
       return entries
         .filter((entry) => entry.lesson === slug)
         .map((entry) => ({
-          id: entry.id,
-          module: module.slug,
+          id: `term/${entry.id}`,
           term: entry[lang].term,
           full: entry[lang].full ?? '',
           meaning: entry[lang].definition,
-          isTwoWay: !definitionContainsTerm(entry),
           lesson: { id: lesson.id, name, href: pagePath(lang, slug) },
         }));
     }),

@@ -4,7 +4,7 @@ import { z } from 'astro/zod';
 import { KEY_FIGURES } from '../../course/cards/figures.ts';
 import { fill } from '../../course/quiz/template.ts';
 import type { Lang } from '../../i18n/language.ts';
-import type { CardFace } from '../../widgets/study/cards/model.ts';
+import type { CardFace } from '../../widgets/study/cards/faces.ts';
 import { contentFile } from '../build/content-file.ts';
 import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { currentLessonId } from '../course/merged-lessons.ts';
@@ -36,13 +36,10 @@ export function factCards(lang: Lang): readonly CardFace[] {
       throw new Error(`content/cards.yaml: ${id}: the course has no lesson ${lessonId}`);
     const name = siteTexts(lang)('lesson.named', { title: lesson.title[lang] });
     return {
-      id,
-      kind,
-      module: module.slug,
+      id: `${kind}/${id}`,
       term: front[lang],
       full: '',
       meaning: back[lang],
-      isTwoWay: false,
       lesson: { id: lesson.id, name, href: pagePath(lang, lessonSlug(module, lesson)) },
     };
   });

@@ -6,9 +6,10 @@ import { ROUTE_LOCALES, toLang } from '../lang.ts';
 import { localBank, retiredBank } from '../quizzes/bank.ts';
 import { withLessonSection } from '../quizzes/lesson-sections.ts';
 import { familyCases, pictureEntries } from '../quizzes/pictures.ts';
+import { cardFaces } from '../quizzes/practice.ts';
 
 export function getStaticPaths() {
-  const files = [...COURSE.map(({ id }) => id), 'retired', 'pictures', ...FAMILY_IDS];
+  const files = [...COURSE.map(({ id }) => id), 'retired', 'cards', 'pictures', ...FAMILY_IDS];
   return ROUTE_LOCALES.flatMap(({ locale }) => files.map((file) => ({ params: { locale, file } })));
 }
 
@@ -16,6 +17,7 @@ export const GET: APIRoute = async ({ params: { locale = '', file } }) => {
   const lang = toLang(locale);
   const family = FAMILY_IDS.find((id) => id === file);
   if (family) return Response.json(familyCases(family));
+  if (file === 'cards') return Response.json(cardFaces(lang));
   if (file === 'pictures')
     return Response.json(
       await Promise.all(pictureEntries(lang).map((entry) => withLessonSection(entry, lang))),

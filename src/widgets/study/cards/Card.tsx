@@ -1,77 +1,81 @@
-/** One flash card. Its front is a button that flips it to show the back and four buttons for rating recall. */
-import type { ComponentChildren } from 'preact';
+/** One flash card on a question screen. Its button turns it, and four buttons then rate how well it was known. */
+import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { GRADES, type Grade } from '../../../course/cards/schedule.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import './cards.css';
+import type { CardFace } from './faces.ts';
 import { cardTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  readonly front: ComponentChildren;
-  readonly back: ComponentChildren;
-  /** The card's next due date for each rating, as text. */
-  readonly nextDueTexts: Readonly<Record<Grade, string>>;
+  readonly card: CardFace;
+  /** Shows the meaning first, and asks for the term. */
+  readonly isReversed: boolean;
   readonly onGrade: (grade: Grade) => void;
 }
 
-/** Scrolls the card into view as little as possible. If it is taller than the window, its question stays visible. */
-export function scrollCardIntoView(card: Element | null | undefined): void {
-  if (!card) return;
-  card.scrollIntoView({ block: 'nearest' });
-  // Measure the card rather than its face, whose position is unreliable during the flip animation.
-  const headerPx = Number.parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop) || 0;
-  if (card.getBoundingClientRect().top < headerPx) card.scrollIntoView({ block: 'start' });
-}
-
-export function Card({ lang, front, back, nextDueTexts, onGrade }: Props) {
+export function Card({ lang, card, isReversed, onGrade }: Props): JSX.Element {
   const text = cardTexts(lang);
   const [isTurned, setTurned] = useState(false);
   const goodButton = useRef<HTMLButtonElement>(null);
-  const card = useRef<HTMLFormElement>(null);
-  // Focus the "good" rating, so that the key that flipped the card also moves on.
-  useLayoutEffect(() => {
-    if (!isTurned) return;
-    goodButton.current?.focus({ preventScroll: true });
-    scrollCardIntoView(card.current);
-  }, [isTurned]);
+  // Focus the "good" rating, so that the key that turned the card also moves on.
+  useLayoutEffect(() => goodButton.current?.focus({ preventScroll: true }), [isTurned]);
 
+  const isTerm = card.id.startsWith('term/');
+  const term = (
+    <span class={isTerm ? 'card-term' : 'card-question'}>
+      <InlineMarkdown text={card.term} />
+    </span>
+  );
+  const meaning = (
+    <span class="card-meaning">
+      <InlineMarkdown text={card.meaning} />
+    </span>
+  );
   return (
     <form
       class="card"
-      ref={card}
       onKeyDown={({ key, ctrlKey, altKey, metaKey }) => {
         const grade = GRADES.find((one) => String(one) === key);
         if (isTurned && grade && !ctrlKey && !altKey && !metaKey) onGrade(grade);
       }}
     >
       <div class="card-face" data-turned={isTurned}>
-        {isTurned ? (
-          <p class="card-front">{front}</p>
-        ) : (
-          <button type="button" class="card-front" onClick={() => setTurned(true)}>
-            {front} <span class="card-hint">{text('turn')}</span>
-          </button>
-        )}
+        <p class="card-front" id="card-front">
+          <span class="card-note">{text(isReversed ? 'askTerm' : isTerm ? 'askMeaning' : 'askFact')}</span>{' '}
+          {isReversed ? meaning : term}
+        </p>
         <div class="card-back" role="status" {...announced}>
-          {isTurned ? back : null}
+          {isTurned ? (
+            <>
+              {isReversed ? term : null}
+              {card.full ? <span class="card-note">{card.full}</span> : null}
+              {isReversed ? null : meaning}
+              <a href={card.lesson.href}>{card.lesson.name}</a>
+            </>
+          ) : null}
         </div>
       </div>
-      <fieldset class="card-grades" hidden={!isTurned}>
-        <legend>{text('grades')}</legend>
-        {GRADES.map((grade) => (
-          <Button key={grade} buttonRef={grade === 3 ? goodButton : undefined} onClick={() => onGrade(grade)}>
-            <span>
-              <span class="quiz-digit" aria-hidden="true">
-                {grade}
-              </span>{' '}
+      {isTurned ? (
+        <fieldset class="quiz-actions card-grades" aria-labelledby="card-grades">
+          <p id="card-grades">{text('grades')}</p>
+          {GRADES.map((grade) => (
+            <Button key={grade} buttonRef={grade === 3 ? goodButton : null} onClick={() => onGrade(grade)}>
               {text(`grade.${grade}`)}
-            </span>{' '}
-            <span class="question-hint">{nextDueTexts[grade]}</span>
+            </Button>
+          ))}
+        </fieldset>
+      ) : (
+        <div class="quiz-actions">
+          <Button isPrimary data-first aria-describedby="card-front" onClick={() => setTurned(true)}>
+            {text('turn')}
           </Button>
-        ))}
-      </fieldset>
+        </div>
+      )}
     </form>
   );
 }

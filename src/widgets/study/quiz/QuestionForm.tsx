@@ -50,7 +50,7 @@ function Form(props: FormProps): JSX.Element {
   useLayoutEffect(() => {
     if (!settled || !wasJustSubmitted.current) return;
     wasJustSubmitted.current = false;
-    actionsRef.current?.querySelector('button')?.focus({ preventScroll: true });
+    actionsRef.current?.querySelector<HTMLElement>('.button')?.focus({ preventScroll: true });
     if (question.type !== 'picture') formRef.current?.scrollIntoView({ block: 'nearest' });
     revealVerdict();
   }, [settled]);

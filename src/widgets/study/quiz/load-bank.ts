@@ -31,7 +31,7 @@ async function download(url: string): Promise<unknown> {
   }
 }
 
-function loadFile<Content = readonly BankQuestion[]>(lang: Lang, name: string): Promise<Content> {
+export function loadFile<Content = readonly BankQuestion[]>(lang: Lang, name: string): Promise<Content> {
   const url = `${pagePath(lang, 'questions')}${name}.json`;
   const file = cache.get(url) ?? download(url);
   cache.set(url, file);

@@ -1,0 +1,47 @@
+/** The current round of practice in the learner record. Its second pass holds the twins of the missed pictures. */
+import * as z from 'zod/mini';
+import type { Round } from '../quiz/round.ts';
+import { parseRound, toSavedRound } from '../quiz/saved-round.ts';
+import { type LearnerRecord, readEntry, withEntry } from '../record/record.ts';
+import { RATINGS } from './readiness.ts';
+
+const keys = z.readonly(z.array(z.string()).check(z.maxLength(100)));
+
+const detailsSchema = z.object({
+  startedAt: z.number(),
+  /** The items of the first pass. */
+  asked: keys,
+  /** The keys of the second tries. */
+  twins: keys,
+  /** The readiness when the round began. */
+  before: z.readonly(z.array(z.enum(RATINGS))),
+  /** The id of the exam's block, if the round is on one. */
+  block: z.optional(z.string()),
+  /** The key of the item that was the puzzle of the day on which the round began. */
+  puzzle: z.optional(z.string()),
+});
+
+export interface PracticeRound extends z.infer<typeof detailsSchema> {
+  readonly round: Round;
+}
+
+/** Undefined if there is none, or if it is unreadable. Its answers are stored apart, so none is lost with it. */
+export function readRound(record: LearnerRecord): PracticeRound | undefined {
+  const stored = readEntry(record, 'practice', 'round');
+  const saved = parseRound(stored);
+  const details = detailsSchema.safeParse(stored).data;
+  return saved.kind === 'found' && details ? { ...details, round: saved.round } : undefined;
+}
+
+export const isFinished = ({ round }: PracticeRound): boolean => round.at === round.queue.length;
+
+/** Stores the round. After the first pass, it goes on to the second tries. */
+export function withRound(record: LearnerRecord, practice: PracticeRound, nowMs: number): LearnerRecord {
+  const { round, twins } = practice;
+  if (isFinished(practice) && round.pass === 1 && twins.length > 0) {
+    const secondTries = { ...round, pass: 2, queue: twins, at: 0, given: {} };
+    return withRound(record, { ...practice, round: secondTries }, nowMs);
+  }
+  const next = withEntry(record, 'practice', 'round', { ...practice, ...toSavedRound(round) }, nowMs);
+  return isFinished(practice) ? withEntry(next, 'practice', 'finished', { atMs: nowMs }, nowMs) : next;
+}

@@ -1,0 +1,45 @@
+/** Today's puzzle: one picture question that is the same for everyone with the same local date. */
+import { drawCase, type FamilyCases, type PictureEntry } from '../quiz/pictures/entry.ts';
+import { type CaseLevel, FAMILY_IDS } from '../quiz/pictures/family.ts';
+import { type LearnerRecord, readEntry, withEntry } from '../record/record.ts';
+
+/** Selects a case once its family's cases are downloaded. */
+export interface CaseDraw {
+  readonly entry: PictureEntry;
+  readonly level: CaseLevel;
+  readonly seed: number;
+}
+
+export const keyOfDraw = ({ entry, level, seed }: CaseDraw, cases: FamilyCases): string =>
+  drawCase(entry, cases, level, seed);
+
+/** Numbers the local date, whatever the time zone and the length of the day. */
+function dayNumber(atMs: number): number {
+  const date = new Date(atMs);
+  return Date.UTC(date.getFullYear(), date.getMonth(), date.getDate()) / 86_400_000;
+}
+
+/** The families take turns. Strangers play it too, so it is never of level 3. Terminal output makes too long a link. */
+export function puzzleOf(entries: readonly PictureEntry[], nowMs: number): CaseDraw | undefined {
+  const seed = dayNumber(nowMs);
+  const draws = entries.flatMap((entry) =>
+    entry.levels.flatMap((level) => (level < 3 && entry.family !== 'output' ? { entry, level, seed } : [])),
+  );
+  const families = FAMILY_IDS.filter((id) => draws.some(({ entry }) => entry.family === id));
+  const ofFamily = draws.filter(({ entry }) => entry.family === families[seed % families.length]);
+  return ofFamily[Math.floor(seed / families.length) % ofFamily.length];
+}
+
+export type PuzzleState = 'open' | 'solved' | 'missed';
+
+export function puzzleState(record: LearnerRecord, nowMs: number): PuzzleState {
+  const stored = readEntry(record, 'practice', 'puzzle');
+  if (stored?.day !== dayNumber(nowMs)) return 'open';
+  return stored.isRight === true ? 'solved' : 'missed';
+}
+
+/** Only the day's first answer counts. */
+export function withPuzzleResult(record: LearnerRecord, isRight: boolean, nowMs: number): LearnerRecord {
+  if (puzzleState(record, nowMs) !== 'open') return record;
+  return withEntry(record, 'practice', 'puzzle', { day: dayNumber(nowMs), isRight }, nowMs);
+}

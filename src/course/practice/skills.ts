@@ -1,0 +1,41 @@
+/** Each family of picture questions is a skill. It is scheduled like a card, but graded by the answer to a new case. */
+import { isDueToday, withPossibleDue } from '../cards/due.ts';
+import { parseCardHistory } from '../cards/saved-cards.ts';
+import { withGrade } from '../cards/schedule.ts';
+import { CASE_LEVELS, type FamilyId } from '../quiz/pictures/family.ts';
+import { type LearnerRecord, readEntry, withEntry } from '../record/record.ts';
+import { isCount } from '../record/sections.ts';
+
+const STEPS_PER_LEVEL = 3;
+const STEP_MAX = CASE_LEVELS.length * STEPS_PER_LEVEL - 1;
+/** A correct answer is one step up, so the level settles where four answers in five are correct. */
+const STEPS_DOWN = 4;
+
+function readSkill(record: LearnerRecord, family: FamilyId) {
+  const stored = readEntry(record, 'practice', `skill/${family}`);
+  const step = isCount(stored?.step) ? Math.min(stored.step, STEP_MAX) : 0;
+  return { history: parseCardHistory(stored), step };
+}
+
+export const levelOf = (record: LearnerRecord, family: FamilyId): number =>
+  1 + Math.floor(readSkill(record, family).step / STEPS_PER_LEVEL);
+
+/** A skill that was never practised is due. */
+export function isSkillDue(record: LearnerRecord, family: FamilyId, nowMs: number): boolean {
+  const { history } = readSkill(record, family);
+  return !history || isDueToday(withPossibleDue(history, nowMs).due, nowMs);
+}
+
+export function withSkillResult(
+  record: LearnerRecord,
+  family: FamilyId,
+  isRight: boolean,
+  nowMs: number,
+): LearnerRecord {
+  const { history, step } = readSkill(record, family);
+  const skill = {
+    ...withGrade(history, isRight ? 3 : 1, nowMs),
+    step: isRight ? Math.min(step + 1, STEP_MAX) : Math.max(step - STEPS_DOWN, 0),
+  };
+  return withEntry(record, 'practice', `skill/${family}`, skill, nowMs);
+}

@@ -1,0 +1,116 @@
+/**
+ * What the learner does in a round, as changes to the record. Each applies only while its item is the current one, so
+ * a second tab cannot count an answer twice.
+ */
+import { daysBetween } from '../cards/days.ts';
+import { parseCardHistory } from '../cards/saved-cards.ts';
+import { type Grade, withGrade } from '../cards/schedule.ts';
+import { type Answer, isRightAnswer } from '../quiz/grade.ts';
+import { idOfKey, missedCardId, moduleOfKey } from '../quiz/key.ts';
+import type { LocalQuestion } from '../quiz/local-question.ts';
+import { currentQuestionId, withAnswer, withNext } from '../quiz/round.ts';
+import { LOG_PREFIX, latestAnswers, parseLog } from '../record/answer-log.ts';
+import { type LearnerRecord, readEntry, withEntry } from '../record/record.ts';
+import { type PracticeRound, readRound, withRound } from './practice-round.ts';
+import { withPuzzleResult } from './puzzle.ts';
+import { withPossibleTimes } from './readiness.ts';
+import { withSkillResult } from './skills.ts';
+
+function roundAt(record: LearnerRecord, key: string): PracticeRound | undefined {
+  const practice = readRound(record);
+  return practice && currentQuestionId(practice.round) === key ? practice : undefined;
+}
+
+function withCardGrade(record: LearnerRecord, id: string, grade: Grade, nowMs: number): LearnerRecord {
+  const stored = readEntry(record, 'cards', id);
+  return withEntry(
+    record,
+    'cards',
+    id,
+    { ...stored, ...withGrade(parseCardHistory(stored), grade, nowMs) },
+    nowMs,
+  );
+}
+
+function withLogged(record: LearnerRecord, key: string, isRight: boolean, nowMs: number): LearnerRecord {
+  const name = LOG_PREFIX + moduleOfKey(key);
+  const earlier = withPossibleTimes(parseLog(readEntry(record, 'practice', name)), nowMs);
+  const answers = latestAnswers([...earlier, { id: idOfKey(key), atMs: nowMs, isRight }]);
+  return withEntry(record, 'practice', name, { answers }, nowMs);
+}
+
+/** Records the answer as a quiz does. A miss becomes a card, and the answer to one that has a card is its review. */
+function withTextResult(record: LearnerRecord, key: string, isRight: boolean, nowMs: number): LearnerRecord {
+  const answer = { isRight, answeredAt: nowMs, key };
+  const next = withEntry(record, 'quizAnswers', idOfKey(key), answer, nowMs);
+  const id = missedCardId(key);
+  if (readEntry(next, 'cards', id)) return withCardGrade(next, id, isRight ? 3 : 1, nowMs);
+  const card = { key, due: nowMs };
+  return isRight ? next : withEntry(next, 'cards', id, card, nowMs);
+}
+
+export function withPracticeAnswer(
+  record: LearnerRecord,
+  question: LocalQuestion,
+  answer: Answer,
+  nowMs: number,
+): LearnerRecord {
+  const practice = roundAt(record, question.id);
+  const round = practice && withAnswer(practice.round, question, answer);
+  if (!practice || !round || round === practice.round) return record;
+  // A second try counts for nothing.
+  if (round.pass > 1)
+    return withRound(record, { ...practice, round: { ...round, missed: practice.round.missed } }, nowMs);
+  const isRight = isRightAnswer(question, answer);
+  const twin = question.type === 'picture' && !isRight ? question.twin : undefined;
+  const twins = [...new Set([...practice.twins, ...(twin ? [twin.key] : [])])];
+  const next = withLogged(
+    withRound(record, { ...practice, round, twins }, nowMs),
+    question.id,
+    isRight,
+    nowMs,
+  );
+  if (question.type !== 'picture') return withTextResult(next, question.id, isRight, nowMs);
+  const isPuzzle = question.id === practice.puzzle && daysBetween(practice.startedAt, nowMs) === 0;
+  return withSkillResult(
+    isPuzzle ? withPuzzleResult(next, isRight, nowMs) : next,
+    question.family,
+    isRight,
+    nowMs,
+  );
+}
+
+/** Moves on from the answered question with this key. */
+export function withNextItem(record: LearnerRecord, key: string, nowMs: number): LearnerRecord {
+  const practice = roundAt(record, key);
+  return practice ? withRound(record, { ...practice, round: withNext(practice.round) }, nowMs) : record;
+}
+
+/** Reschedules the current card and moves on. The round stores the rating as if it were a chosen option. */
+export function withRating(record: LearnerRecord, id: string, grade: Grade, nowMs: number): LearnerRecord {
+  const practice = roundAt(record, id);
+  if (!practice) return record;
+  const { given, missed } = practice.round;
+  const round = withNext({
+    ...practice.round,
+    given: { ...given, [id]: { kind: 'choice', chosen: [grade] } },
+    missed: grade === 1 ? [...missed, id] : missed,
+  });
+  return withRound(withCardGrade(record, id, grade, nowMs), { ...practice, round }, nowMs);
+}
+
+/** Drops the current item, which the course no longer has. */
+export function withoutItem(record: LearnerRecord, key: string, nowMs: number): LearnerRecord {
+  const practice = roundAt(record, key);
+  if (!practice) return record;
+  const without = (keys: readonly string[]): string[] => keys.filter((one) => one !== key);
+  const { pass, queue, given, missed, size } = practice.round;
+  const { [key]: _, ...others } = given;
+  const round = {
+    ...practice.round,
+    ...(pass === 1 && { missed: without(missed), size: size - 1 }),
+    queue: without(queue),
+    given: others,
+  };
+  return withRound(record, { ...practice, round }, nowMs);
+}

@@ -1,0 +1,140 @@
+/** The practice page. It shows its home screen, a round with its result, or a puzzle. */
+import type { JSX } from 'preact';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { Block } from '../../../course/exam/blueprint.ts';
+import type { Catalog } from '../../../course/practice/catalog.ts';
+import { type Plan, planRound } from '../../../course/practice/plan.ts';
+import { isFinished, readRound, withRound } from '../../../course/practice/practice-round.ts';
+import { puzzleOf } from '../../../course/practice/puzzle.ts';
+import type { LearnerRecord } from '../../../course/record/record.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { onAddressChange } from '../../ui/frame/address.ts';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { loadWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { recordStore } from '../../ui/record/store.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
+import PartQuizzes, { type ListedQuiz } from '../quiz/PartQuizzes.tsx';
+import '../quiz/quiz.css';
+import { Home } from './Home.tsx';
+import { type View, viewInAddress, writeView } from './link.ts';
+import { loadPuzzleKey, loadRound } from './load.ts';
+import { PuzzleBox, PuzzleScreen } from './Puzzle.tsx';
+import './practice.css';
+import { Readiness } from './Readiness.tsx';
+import { RoundResult } from './RoundResult.tsx';
+import { LoadingScreen, RoundScreen } from './RoundScreen.tsx';
+import { practiceTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly catalog: Catalog;
+  /** The names of the exam's blocks, in their order. */
+  readonly blockNames: readonly string[];
+  readonly quizzes: readonly ListedQuiz[];
+}
+
+function hasOpenRound(record: LearnerRecord, block?: Block): boolean {
+  const practice = readRound(record);
+  return practice !== undefined && !isFinished(practice) && (!block || practice.block === block.id);
+}
+
+const randomSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0] ?? 1;
+
+function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
+  const text = practiceTexts(lang);
+  const { record, isLoaded } = useRecord();
+  const [view, setView] = useState<View | 'loading'>();
+  /** Counts the changes of view, so that a slow download cannot undo a later one. */
+  const changes = useRef(0);
+  const practice = useMemo(() => readRound(record), [record]);
+  // It stays the same until a round is drawn from it, so that the home screen describes the round that will come.
+  const seed = useRef(0);
+  const planFor = (block?: Block): Plan => {
+    seed.current ||= randomSeed();
+    return planRound({ record: recordStore.record, catalog, nowMs: Date.now(), seed: seed.current, block });
+  };
+
+  const show = (next: View | 'loading'): number => {
+    writeView(next === 'loading' ? { kind: 'round' } : next);
+    setView(next);
+    return ++changes.current;
+  };
+  const start = async (block?: Block): Promise<void> => {
+    if (!hasOpenRound(recordStore.record, block)) {
+      const plan = planFor(block);
+      const change = show('loading');
+      const round = await loadWithRetry(() => loadRound(lang, plan));
+      if (change !== changes.current) return;
+      seed.current = 0;
+      recordStore.update((latest) =>
+        hasOpenRound(latest, block) ? latest : withRound(latest, round, Date.now()),
+      );
+    }
+    show({ kind: 'round' });
+  };
+  const playPuzzle = async (): Promise<void> => {
+    const puzzle = puzzleOf(catalog.pictures, Date.now());
+    const change = changes.current;
+    const key = puzzle && (await loadPuzzleKey(lang, puzzle));
+    if (key && change === changes.current) show({ kind: 'puzzle', key });
+  };
+  useLayoutEffect(() => {
+    const follow = (): void => {
+      const linked = viewInAddress();
+      if (linked.kind === 'round') void start();
+      else show(linked);
+    };
+    follow();
+    return onAddressChange(follow);
+  }, []);
+
+  const close = (): void => void show({ kind: 'home' });
+  const puzzleBox = <PuzzleBox lang={lang} entries={catalog.pictures} onPlay={playPuzzle} />;
+  const screen = (): JSX.Element => {
+    if (view === 'loading') return <LoadingScreen lang={lang} onClose={close} />;
+    if (view?.kind === 'puzzle') {
+      const actions = { onClose: close, onStart: () => start(), onDamaged: () => show({ kind: 'damaged' }) };
+      return (
+        <PuzzleScreen key={view.key} lang={lang} entries={catalog.pictures} caseKey={view.key} {...actions} />
+      );
+    }
+    if (view?.kind === 'round' && practice)
+      return isFinished(practice) ? (
+        <RoundResult {...{ lang, catalog, practice, blockNames }} onMore={() => start()} onClose={close}>
+          {puzzleBox}
+        </RoundResult>
+      ) : (
+        <RoundScreen key={practice.round.seed} lang={lang} practice={practice} onClose={close} />
+      );
+    return (
+      <div class="practice-home">
+        <p class="quiz-notice" role="alert">
+          {view?.kind === 'damaged' ? text('damaged') : ''}
+        </p>
+        <Home
+          lang={lang}
+          plan={view && isLoaded && !hasOpenRound(record) ? planFor() : undefined}
+          begun={hasOpenRound(record) ? practice?.round : undefined}
+          takesFocus={changes.current > 1}
+          onStart={() => start()}
+        />
+        <section>
+          <h2>{text('readiness')}</h2>
+          <Readiness lang={lang} blockNames={blockNames} onPractise={start} />
+        </section>
+        {puzzleBox}
+        <section>
+          <h2>{text('quizzes')}</h2>
+          <PartQuizzes lang={lang} quizzes={quizzes} />
+        </section>
+      </div>
+    );
+  };
+  return (
+    <div class="practice not-content" data-ready={view !== undefined && isLoaded} data-pagefind-ignore>
+      {screen()}
+    </div>
+  );
+}
+
+export default withErrorBoundary(Practice);

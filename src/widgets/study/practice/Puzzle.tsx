@@ -1,0 +1,115 @@
+/** Today's puzzle: its box on the home screen and in a result, and the screen that its link opens. */
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { readRound } from '../../../course/practice/practice-round.ts';
+import { puzzleOf, puzzleState, withPuzzleResult } from '../../../course/practice/puzzle.ts';
+import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
+import type { PictureEntry } from '../../../course/quiz/pictures/entry.ts';
+import { type LearnerRecord, readSection } from '../../../course/record/record.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { Button, LinkButton } from '../../ui/controls/Button.tsx';
+import { CopyButton } from '../../ui/frame/CopyButton.tsx';
+import { frameTexts } from '../../ui/frame/frame-texts.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import { recordStore } from '../../ui/record/store.ts';
+import { useRecord } from '../../ui/record/useRecord.ts';
+import { QuestionForm } from '../quiz/QuestionForm.tsx';
+import { QuestionScreen } from '../quiz/QuestionScreen.tsx';
+import { puzzleLink } from './link.ts';
+import { loadPuzzleKey, useItem } from './load.ts';
+import { LoadingScreen } from './RoundScreen.tsx';
+import { practiceTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly entries: readonly PictureEntry[];
+}
+
+export function PuzzleBox({ lang, entries, onPlay }: Props & { readonly onPlay: () => void }): JSX.Element {
+  const text = practiceTexts(lang);
+  const state = puzzleState(useRecord().record, Date.now());
+  const link = async (): Promise<string> => {
+    const puzzle = puzzleOf(entries, Date.now());
+    return puzzleLink(puzzle ? await loadPuzzleKey(lang, puzzle) : '');
+  };
+  return (
+    <section class="practice-box practice-puzzle">
+      <h2>{text('puzzle')}</h2>
+      <p>{text(`puzzle.${state}`)}</p>
+      <div class="button-row">
+        <Button onClick={onPlay}>{text(state === 'open' ? 'puzzle.play' : 'puzzle.replay')}</Button>
+        <CopyButton
+          label={text('puzzle.send')}
+          copied={text('puzzle.copied')}
+          refused={frameTexts(lang)('linkShown')}
+          content={link}
+          isWebOnly
+        />
+      </div>
+    </section>
+  );
+}
+
+interface ScreenProps extends Props {
+  readonly caseKey: string;
+  readonly onClose: () => void;
+  readonly onStart: () => void;
+  readonly onDamaged: () => void;
+}
+
+const isLearner = (record: LearnerRecord): boolean =>
+  readRound(record) !== undefined ||
+  (['tour', 'lessons', 'placement'] as const).some((section) => readSection(record, section).size > 0);
+
+export function PuzzleScreen({
+  lang,
+  entries,
+  caseKey,
+  onClose,
+  onStart,
+  onDamaged,
+}: ScreenProps): JSX.Element {
+  const text = practiceTexts(lang);
+  const item = useItem(lang, caseKey);
+  const [settled, setSettled] = useState<Answer>();
+  useEffect(() => {
+    if (item === 'unknown') onDamaged();
+  }, [item]);
+  if (typeof item !== 'object' || !('type' in item)) return <LoadingScreen lang={lang} onClose={onClose} />;
+
+  // A link may hold the puzzle of another day.
+  const settle = async (answer: Answer): Promise<void> => {
+    setSettled(answer);
+    const nowMs = Date.now();
+    const puzzle = puzzleOf(entries, nowMs);
+    if (
+      puzzle &&
+      caseKey.startsWith(`${puzzle.entry.id}~`) &&
+      caseKey === (await loadPuzzleKey(lang, puzzle))
+    )
+      recordStore.update((record) => withPuzzleResult(record, isRightAnswer(item, answer), nowMs));
+  };
+  return (
+    <QuestionScreen lang={lang} at={0} count={1} onClose={onClose}>
+      <QuestionForm
+        lang={lang}
+        id="puzzle"
+        question={item}
+        seed={0}
+        label={text('puzzle.label')}
+        settled={settled}
+        onSettle={settle}
+      >
+        {isLearner(recordStore.record) ? (
+          <Button isPrimary onClick={onStart}>
+            {text('start')}
+          </Button>
+        ) : (
+          <LinkButton isPrimary href={pagePath(lang, 'tour')}>
+            {text('tour')}
+          </LinkButton>
+        )}
+      </QuestionForm>
+    </QuestionScreen>
+  );
+}

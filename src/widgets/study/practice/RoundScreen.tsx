@@ -1,0 +1,87 @@
+/** The current item of a round: a question or a card. */
+import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { PracticeRound } from '../../../course/practice/practice-round.ts';
+import { withNextItem, withoutItem, withPracticeAnswer, withRating } from '../../../course/practice/steps.ts';
+import { matchesQuestionType } from '../../../course/quiz/grade.ts';
+import { currentQuestionId } from '../../../course/quiz/round.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { recordStore } from '../../ui/record/store.ts';
+import { Card } from '../cards/Card.tsx';
+import { QuestionForm } from '../quiz/QuestionForm.tsx';
+import { QuestionScreen } from '../quiz/QuestionScreen.tsx';
+import { quizTexts } from '../quiz/texts.ts';
+import { preloadItems, useItem } from './load.ts';
+import { practiceTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly practice: PracticeRound;
+  readonly onClose: () => void;
+}
+
+export function LoadingScreen({ lang, onClose }: Omit<Props, 'practice'>): JSX.Element {
+  return (
+    <QuestionScreen lang={lang} at={0} count={1} onClose={onClose}>
+      <p role="status">{quizTexts(lang)('loading')}</p>
+    </QuestionScreen>
+  );
+}
+
+export function RoundScreen({ lang, practice, onClose }: Props): JSX.Element {
+  const text = practiceTexts(lang);
+  const { round, twins, puzzle } = practice;
+  const key = currentQuestionId(round) ?? '';
+  const settled = round.given[key];
+  const item = useItem(lang, key);
+  const question = typeof item === 'object' && 'type' in item ? item : undefined;
+  const isLost = item === 'unknown' || (question && settled && !matchesQuestionType(question, settled));
+  useEffect(() => {
+    if (isLost) recordStore.update((record) => withoutItem(record, key, Date.now()));
+    else if (item) preloadItems(lang, round.queue.slice(round.at + 1));
+  }, [item, key]);
+
+  const isSecondTry = round.pass > 1;
+  const at = round.at + (isSecondTry ? round.size : 0);
+  const count = round.size + (isSecondTry ? round.queue : twins).length;
+  const body = (): JSX.Element => {
+    if (typeof item !== 'object' || isLost) return <p role="status">{quizTexts(lang)('loading')}</p>;
+    if (!('type' in item))
+      return (
+        <Card
+          key={at}
+          lang={lang}
+          card={item}
+          isReversed={key !== item.id}
+          onGrade={(grade) => recordStore.update((record) => withRating(record, key, grade, Date.now()))}
+        />
+      );
+    return (
+      <QuestionForm
+        key={`${at} ${key}`}
+        lang={lang}
+        id={`practice-${at}`}
+        question={item}
+        seed={round.seed}
+        label={isSecondTry ? text('secondTry') : key === puzzle ? text('puzzle.label') : undefined}
+        settled={settled}
+        onSettle={(answer) =>
+          recordStore.update((record) => withPracticeAnswer(record, item, answer, Date.now()))
+        }
+      >
+        <Button
+          isPrimary
+          onClick={() => recordStore.update((record) => withNextItem(record, key, Date.now()))}
+        >
+          {text(at === count - 1 ? 'finish' : 'next')}
+        </Button>
+      </QuestionForm>
+    );
+  };
+  return (
+    <QuestionScreen lang={lang} at={at} count={count} onClose={onClose}>
+      {body()}
+    </QuestionScreen>
+  );
+}
