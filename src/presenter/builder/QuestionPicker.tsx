@@ -1,7 +1,10 @@
 /** The quiz questions of a module, to add as slides. */
 import { useEffect, useId, useState } from 'preact/hooks';
-import type { BankQuestion } from '../../course/quiz/local-bank.ts';
-import { loadBank } from '../../widgets/study/quiz/load-bank.ts';
+import { moduleOfKey } from '../../course/quiz/key.ts';
+import type { LocalQuestion } from '../../course/quiz/local-question.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { pictureTexts } from '../../widgets/study/pictures/texts.ts';
+import { loadBank, loadPictureEntries, loadQuestions } from '../../widgets/study/quiz/load-bank.ts';
 import { Select } from '../../widgets/ui/controls/Select.tsx';
 import { loadWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
 import { InlineMarkdown } from '../../widgets/ui/text/InlineMarkdown.tsx';
@@ -10,11 +13,19 @@ import { newSlideId, withoutSlide } from './edit.ts';
 
 const QUESTION_SECONDS = 90;
 
+/** The examples of the module's picture questions, and then the first variants of its text questions. */
+async function questionsOf(lang: Lang, module: string): Promise<readonly LocalQuestion[]> {
+  const [entries, bank] = await Promise.all([loadPictureEntries(lang), loadBank(lang, [module])]);
+  const examples = entries.flatMap(({ id, example }) => (moduleOfKey(id) === module ? example : []));
+  const pictures = await loadQuestions(lang, [], examples);
+  return [...pictures.values(), ...bank.map(({ variants }) => variants[0])];
+}
+
 export function QuestionPicker({ editing: { lang, text, modules, deck, change, insert } }: Props) {
   const [module, setModule] = useState('M1');
-  const [banks, setBanks] = useState<Readonly<Record<string, readonly BankQuestion[]>>>({});
+  const [banks, setBanks] = useState<Readonly<Record<string, readonly LocalQuestion[]>>>({});
   useEffect(() => {
-    void loadWithRetry(() => loadBank(lang, [module])).then((bank) =>
+    void loadWithRetry(() => questionsOf(lang, module)).then((bank) =>
       setBanks((known) => ({ ...known, [module]: bank })),
     );
   }, [module]);
@@ -33,7 +44,7 @@ export function QuestionPicker({ editing: { lang, text, modules, deck, change, i
         hint={text('questionHint')}
       />
       <ul class="builder-questions">
-        {banks[module]?.map(({ variants: [question] }) => {
+        {banks[module]?.map((question) => {
           const slide = deck.slides.find((one) => one.kind === 'question' && one.key === question.id);
           return (
             <li key={question.id}>
@@ -44,6 +55,13 @@ export function QuestionPicker({ editing: { lang, text, modules, deck, change, i
                   onChange={() => toggle(question.id, slide?.id)}
                 />
                 <span>
+                  {question.type === 'picture' ? (
+                    <b>
+                      {text('pictureQuestion', {
+                        topic: pictureTexts(lang)(`topic.${question.family}`),
+                      })}{' '}
+                    </b>
+                  ) : null}
                   <InlineMarkdown text={question.question} />
                 </span>
               </label>

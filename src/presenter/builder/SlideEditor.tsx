@@ -1,4 +1,5 @@
 /** The fields of the selected slide, beside its preview. */
+import { isPictureKey } from '../../course/quiz/pictures/entry.ts';
 import { type DeckSlide, LIMITS } from '../custom/deck.ts';
 import { DEMO_SLIDE } from '../custom/demo-plan.ts';
 import type { Props } from './context.ts';
@@ -9,6 +10,7 @@ import { withSlide } from './edit.ts';
 import { TextInput, TimeInput } from './fields.tsx';
 import { Images } from './Images.tsx';
 import { LiveDemoSteps } from './LiveDemoSteps.tsx';
+import { OtherCase } from './OtherCase.tsx';
 import { Preview } from './Preview.tsx';
 
 export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSlide }) {
@@ -69,6 +71,9 @@ export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSl
         </div>
         <div class="builder-form">
           {isDemo || isLiveDemo ? null : <Preview editing={editing} slide={slide} />}
+          {slide.kind === 'question' && isPictureKey(slide.key) ? (
+            <OtherCase editing={editing} slide={slide} />
+          ) : null}
           <TimeInput
             lang={lang}
             label={text(slide.kind === 'exercise' ? 'exercise.time' : 'time')}

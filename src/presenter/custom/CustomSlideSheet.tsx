@@ -35,7 +35,7 @@ function Question({ lang, slide }: { readonly lang: Lang; readonly slide: SlideO
   return (
     <FittedBody>
       {typeof question === 'string' ? (
-        <p>{deckTexts(lang)(`question.${question}`)}</p>
+        <p aria-busy={question === 'loading'}>{deckTexts(lang)(`question.${question}`)}</p>
       ) : (
         <QuestionBody lang={lang} question={question} />
       )}

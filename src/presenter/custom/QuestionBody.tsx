@@ -1,17 +1,19 @@
 /** A quiz question on a slide. Its answer is the slide's one reveal step. */
-import type { LocalQuestion } from '../../course/quiz/local-question.ts';
+import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { LocalQuestion, PictureQuestion } from '../../course/quiz/local-question.ts';
 import { shownOrder } from '../../course/quiz/shuffle.ts';
 import type { Lang } from '../../i18n/language.ts';
+import { LetteredPicture, optionLetter } from '../../widgets/study/pictures/LetteredPicture.tsx';
 import { valueText } from '../../widgets/study/quiz/model.ts';
 import { InlineMarkdown } from '../../widgets/ui/text/InlineMarkdown.tsx';
 import { deckTexts } from './texts.ts';
-
-const letter = (index: number) => String.fromCharCode(65 + index);
+import { useEventState } from './useEventState.ts';
 
 /** The lettered choices in the order shown, the answer in terms of those letters, and its reason. */
 function partsOf(question: LocalQuestion, lang: Lang) {
   const order = shownOrder(question, 1);
-  const letterOf = (index: number) => letter(order.indexOf(index));
+  const letterOf = (index: number) => optionLetter(order.indexOf(index));
   const shown = (texts: readonly string[]) => order.map((index) => texts[index] ?? '');
   switch (question.type) {
     case 'numeric':
@@ -23,6 +25,10 @@ function partsOf(question: LocalQuestion, lang: Lang) {
     case 'match': {
       const answer = question.pairs.map((_, index) => `${index + 1}–${letterOf(index)}`).join(', ');
       return { choices: shown(question.pairs.map(({ right }) => right)), answer, why: question.why };
+    }
+    case 'picture': {
+      const answer = question.options.flatMap(({ right }, at) => (right ? optionLetter(at) : [])).join(', ');
+      return { choices: [], answer, why: `${question.result} ${question.cause}` };
     }
     default: {
       const right = order.filter((index) => question.options[index]?.right);
@@ -62,7 +68,19 @@ export function Answer({ lang, question }: Props) {
   );
 }
 
+function PictureBody({ lang, question }: Props & { readonly question: PictureQuestion }): JSX.Element {
+  const answer = useRef<HTMLDivElement>(null);
+  return (
+    <LetteredPicture lang={lang} question={question} event={useEventState(answer)}>
+      <div class="own-answer" ref={answer}>
+        <Answer lang={lang} question={question} />
+      </div>
+    </LetteredPicture>
+  );
+}
+
 export function QuestionBody({ lang, question }: Props) {
+  if (question.type === 'picture') return <PictureBody lang={lang} question={question} />;
   return (
     <>
       <p class="own-question">

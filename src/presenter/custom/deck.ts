@@ -28,6 +28,8 @@ export const LIMITS = {
   alt: 300,
   body: 5000,
   notes: 5000,
+  /** The key of a picture question holds the facts of its case. */
+  key: 5000,
   seconds: 7200,
 } as const;
 
@@ -89,7 +91,7 @@ const slide = z.discriminatedUnion('kind', [
     body: text(LIMITS.body),
     exercise: exerciseTarget,
   }),
-  z.object({ ...commonFields, kind: z.literal('question'), key: text(30) }),
+  z.object({ ...commonFields, kind: z.literal('question'), key: text(LIMITS.key) }),
   z.object({
     ...commonFields,
     kind: z.literal('demo'),

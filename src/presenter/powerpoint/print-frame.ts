@@ -9,11 +9,11 @@ const PAGE_STYLE = `
 .slide-frame { --scale: 1 !important; }
 * { content-visibility: visible !important; transition: none !important; animation: none !important; }`;
 
-/** Waits until the stills of the demos and the QR codes are in place. */
+/** Waits until the stills of the demos, the questions and the QR codes are in place. */
 async function whenPrintable(page: Document): Promise<void> {
   const isReady = () =>
     page.querySelector('.print-bar .button:enabled') &&
-    !page.querySelector('[data-place="page"] .course-code:empty');
+    !page.querySelector('[data-place="page"] :is(.course-code:empty, .own-body [aria-busy="true"])');
   for (let waited = 0; !isReady(); waited += POLL_MS) {
     if (waited > PATIENCE_MS) throw new Error(page.querySelector('.print-bar [role]')?.textContent);
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));

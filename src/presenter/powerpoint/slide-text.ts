@@ -29,9 +29,9 @@ export interface TextBox {
 }
 
 /** Text that is part of a drawing, a widget or a terminal, and stays in the picture. */
-const DRAWN = 'svg, pre, .katex, .widget, .pic, .sr-only, noscript, style, script';
+const DRAWN = 'svg, pre, .katex, .widget, .pic, .picture-stage, .sr-only, noscript, style, script';
 /** A paragraph with one of these stays in the picture too, because its words must stay around them. */
-const DRAWN_INLINE = 'svg, img, code, kbd, .katex, .badge';
+const DRAWN_INLINE = 'svg, img, code, kbd, .katex, .badge, .picture-letter';
 /** The element that hides lifted text. No style sheet selects it. */
 const COVER = 'data';
 /** Office programs set text a little wider than a browser, and would wrap a line that fills its box. */

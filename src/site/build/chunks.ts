@@ -60,7 +60,7 @@ const RULES: readonly ChunkRule[] = [
   {
     chunk: 'page-base',
     from: ['src/site/client/check-question.ts'],
-    path: /format-number|text\/backticks|announce|quiz\/(key|missed)\./,
+    path: /format-number|text\/backticks|announce|quiz\/(key|missed|check-answer)\./,
   },
   { chunk: 'simulator', from: SIMULATOR, alsoFrom: [...LAB, ...CLICK_RUNTIME, ...QM], isLazy: true },
   // The landing page needs the rest at once, and a lab only when a guest is replicated or migrated.

@@ -7,6 +7,7 @@ import { idOfKey } from '../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { toLang } from '../../i18n/language.ts';
 import { type AnswerState, optionState } from '../../widgets/study/quiz/answer-state.ts';
+import { saveCheckAnswer } from '../../widgets/study/quiz/check-answer.ts';
 import { addMissedCard } from '../../widgets/study/quiz/missed.ts';
 import { announceChanges } from '../../widgets/ui/announce/announced.ts';
 import { answerNote } from '../../widgets/ui/controls/reading-note.ts';
@@ -58,9 +59,7 @@ class CheckQuestion extends HTMLElement {
       const { answer, verdict } = show();
       place.scrollIntoView({ block: 'nearest' });
       if (verdict === 'unclear') return;
-      const before = recordStore.get('answers', id);
-      const missed = before && (before.wasMissed || !before.isRight) ? { wasMissed: true } : {};
-      recordStore.set('answers', id, { isRight: verdict === 'right', key: question.id, answer, ...missed });
+      saveCheckAnswer(question.id, answer, verdict === 'right');
       if (verdict === 'wrong') addMissedCard(question.id);
     });
     form.addEventListener('input', () => {

@@ -77,11 +77,11 @@ function trackLesson(lessonEnd: HTMLElement): void {
 
 /** Right or wrong makes no difference. A question's own listener has stored the answer before the event gets here. */
 function markWhenAnswered(mark: () => void): void {
-  const ids = [...document.querySelectorAll<HTMLElement>('quorate-check')].map(
+  const ids = [...document.querySelectorAll<HTMLElement>('.check')].map(
     ({ dataset }) => dataset.question ?? '',
   );
   document.addEventListener('submit', ({ target }) => {
-    const isAnswer = target instanceof Element && target.closest('quorate-check') !== null;
+    const isAnswer = target instanceof Element && target.closest('.check') !== null;
     if (isAnswer && ids.every((id) => recordStore.get('answers', id))) mark();
   });
 }

@@ -95,7 +95,10 @@ describe('a lesson’s question', () => {
       tooLow: 'Too low.',
       marks: {},
     };
-    const element = Object.assign(document.createElement('quorate-check'), { lang: 'de' });
+    const element = Object.assign(document.createElement('quorate-check'), {
+      lang: 'de',
+      className: 'check',
+    });
     element.dataset.question = idOfKey(question.id);
     element.dataset.messages = JSON.stringify({ ...ungradableAnswerMessages(question, 'de'), ...verdicts });
     element.innerHTML = `<script type="application/json">${JSON.stringify(question)}</script>

@@ -1,0 +1,73 @@
+/** The picture question at the end of a lesson. It remembers the answer, and can be tried again. */
+import type { JSX } from 'preact';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { isObject } from '../../../course/base/json.ts';
+import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
+import { type PictureEntry, pictureQuestion } from '../../../course/quiz/pictures/entry.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { recordStore } from '../../ui/record/store.ts';
+import { saveCheckAnswer } from '../quiz/check-answer.ts';
+import { QuestionForm } from '../quiz/QuestionForm.tsx';
+import { loadedScene, loadScene } from './load-scene.ts';
+import { pictureTexts } from './texts.ts';
+
+type Entry = Omit<PictureEntry, 'levels' | 'only'>;
+
+interface Props {
+  readonly lang: Lang;
+  readonly entry: Entry;
+}
+
+/** The stored answer, unless it was given to an example that the lesson no longer shows. */
+function storedAnswer({ id, example }: Entry): Answer | undefined {
+  const stored: unknown = recordStore.get('answers', id);
+  const chosen =
+    isObject(stored) && stored.key === example && isObject(stored.answer) && stored.answer.chosen;
+  return Array.isArray(chosen) && chosen.length > 0 ? { kind: 'choice', chosen } : undefined;
+}
+
+function LessonPicture({ lang, entry }: Props): JSX.Element {
+  const question = useMemo(
+    () => pictureQuestion(entry.example, entry, loadedScene(entry.family).family, lang),
+    [entry, lang],
+  );
+  if (!question) throw new Error(`The example of ${entry.id} is no case of its family.`);
+  // Each attempt gets a new form, which shows an answer that it starts with without playing the event.
+  const [{ attempt, answer }, setState] = useState<{ attempt: number; answer?: Answer }>({ attempt: 0 });
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const stored = attempt === 0 && storedAnswer(entry);
+    if (stored) setState({ attempt: 1, answer: stored });
+    else if (attempt > 0 && !answer) box.current?.querySelector('legend')?.focus();
+  }, [attempt]);
+  const settle = (given: Answer): void => {
+    saveCheckAnswer(question.id, given, isRightAnswer(question, given));
+    setState({ attempt, answer: given });
+  };
+  return (
+    <div ref={box}>
+      <QuestionForm
+        key={attempt}
+        lang={lang}
+        id={`check-${entry.id}`}
+        question={question}
+        seed={0}
+        isPrimary={false}
+        settled={answer}
+        onSettle={settle}
+      >
+        <Button key="again" onClick={() => setState({ attempt: attempt + 1 })}>
+          {pictureTexts(lang)('again')}
+        </Button>
+      </QuestionForm>
+    </div>
+  );
+}
+
+export default withErrorBoundary(LessonPicture, async ({ entry }) => {
+  await importWithRetry(() => loadScene(entry.family));
+  return {};
+});
