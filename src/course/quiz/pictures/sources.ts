@@ -1,7 +1,20 @@
 /** The case sources of all families. Only the build, tools and tests load them, because one plays the simulator. */
+
+import { availabilitySource } from './families/availability.ts';
+import { cephCases } from './families/ceph.ts';
+import { dataLossSource } from './families/data-loss.ts';
+import { failoverCases } from './families/failover.ts';
+import { maintenanceCases } from './families/maintenance.ts';
 import { poolCases } from './families/pool.ts';
+import { spareRoomCases } from './families/spare-room.ts';
 import type { CaseSource, FamilyId } from './family.ts';
 
 export const CASE_SOURCES: Readonly<Partial<Record<FamilyId, CaseSource>>> = {
+  failover: failoverCases,
   pool: poolCases,
+  maintenance: maintenanceCases,
+  'spare-room': spareRoomCases,
+  ceph: cephCases,
+  'data-loss': dataLossSource,
+  availability: availabilitySource,
 };

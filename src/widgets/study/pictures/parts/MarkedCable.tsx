@@ -1,0 +1,45 @@
+/** Cables, and the mark that announces a fault before it happens. */
+import type { ComponentChildren } from 'preact';
+import { At, type Placement } from '../../../ui/drawings/cast/At.tsx';
+import { Cable, cutPoint } from '../../../ui/drawings/cast/Cable.tsx';
+import type { Point, Route } from '../../../ui/drawings/cast/geometry.ts';
+
+/** From 0, where a bolt marks the cable that is about to be cut, to 1. Undefined for a cable that stays whole. */
+export type Cut = number | undefined;
+type Corner = readonly [x: number, y: number];
+
+const pointOf = ([x, y]: Corner): Point => ({ x, y });
+
+export function routeOf(from: Corner, to: Corner, ...rest: readonly Corner[]): Route {
+  return [pointOf(from), pointOf(to), ...rest.map(pointOf)];
+}
+
+/** A lightning bolt, 18 by 28 units, centred on the point. */
+export function FaultMark(place: Placement): ComponentChildren {
+  return (
+    <At {...place}>
+      <path
+        d="M4-14L-9 3h7l-2 11L9-3H2z"
+        fill="var(--failed)"
+        stroke="var(--sunken)"
+        stroke-width={4}
+        paint-order="stroke"
+      />
+    </At>
+  );
+}
+
+export function MarkedCable({
+  route,
+  cut,
+}: {
+  readonly route: Route;
+  readonly cut?: Cut;
+}): ComponentChildren {
+  return (
+    <>
+      <Cable route={route} cut={cut} tone={cut ? 'failed' : undefined} />
+      {cut !== undefined && <FaultMark {...cutPoint(route)} opacity={1 - cut} />}
+    </>
+  );
+}

@@ -1,0 +1,62 @@
+import type { ComponentChildren } from 'preact';
+import {
+  fateOf,
+  hasQuorum,
+  nodeName,
+  type Situation,
+} from '../../../../course/quiz/pictures/cluster-fate.ts';
+import type { Box } from '../../../ui/drawings/cast/geometry.ts';
+import { Server, type ServerState } from '../../../ui/drawings/cast/Server.tsx';
+import { EmptyLot, Shop } from '../../../ui/drawings/cast/Shop.tsx';
+import { eased } from '../../../ui/live-figure/time.ts';
+
+/** The second of an event at which each phase begins. */
+export const PHASES = { fault: 0.3, count: 0.9, reset: 1.5, start: 2.1 } as const;
+
+interface Props extends Box {
+  /** The cluster after the fault. */
+  readonly situation: Situation;
+  readonly node: number;
+  readonly time: number;
+  /** Whether the node was off before the fault. */
+  readonly wasOff: boolean;
+  /** Of the shop, which stands right below the faceplate. */
+  readonly scale: number;
+  readonly children: ComponentChildren;
+}
+
+export function stateAt({
+  situation,
+  node,
+  time,
+  wasOff,
+}: Pick<Props, 'situation' | 'node' | 'time' | 'wasOff'>): ServerState {
+  const fate = fateOf(situation, node);
+  if (fate === 'dead') return wasOff || time >= PHASES.fault ? 'off' : 'on';
+  if (fate === 'reset' && time >= PHASES.reset) return 'fenced';
+  return time >= PHASES.count && !hasQuorum(situation, node) ? 'blocked' : 'on';
+}
+
+/** A node with the shop or its replica, as it goes through a fault. */
+export function ShopNode(props: Props): ComponentChildren {
+  const { situation, node, time, wasOff, scale, children, ...box } = props;
+  const fate = fateOf(situation, node);
+  const isHome = node === situation.shop;
+  const place = { x: box.width / 2, y: 38, scale };
+  const closed =
+    fate === 'dead' || fate === 'reset' ? eased(time, PHASES[fate === 'dead' ? 'fault' : 'reset'], 0.5) : 0;
+  const arrived = fate === 'takesOver' || fate === 'unreachable' ? eased(time, PHASES.start - 0.3, 0.3) : 0;
+  const tone = fate === 'unreachable' && time >= PHASES.count ? 'degraded' : undefined;
+  return (
+    <Server {...box} name={nodeName(node)} state={stateAt(props)}>
+      {!isHome && situation.replica && <EmptyLot {...place} opacity={1 - arrived} />}
+      <Shop
+        {...place}
+        opacity={isHome ? 1 : arrived}
+        open={isHome ? 1 - closed : eased(time, PHASES.start, 0.7)}
+        tone={tone}
+      />
+      {children}
+    </Server>
+  );
+}
