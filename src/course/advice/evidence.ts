@@ -1,8 +1,7 @@
 /** Collects evidence of a learner's skills from all sections of the record. Reading a lesson does not count. */
 import { readAttempts } from '../exam/attempt.ts';
 import type { TASKS } from '../exam/tasks.ts';
-import { idOfKey } from '../quiz/key.ts';
-import { isPictureKey } from '../quiz/pictures/entry.ts';
+import { idOfKey, isPictureKey } from '../quiz/key.ts';
 import { parseRound } from '../quiz/saved-round.ts';
 import { drillResult } from '../record/drills.ts';
 import { helpVerdict } from '../record/help.ts';

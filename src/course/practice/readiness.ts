@@ -1,8 +1,7 @@
 /** How ready a learner is for each block of the exam. It is advice, and rests only on answers that were graded. */
 import * as z from 'zod/mini';
 import { BLOCKS, isInBlock } from '../exam/blueprint.ts';
-import { idOfKey } from '../quiz/key.ts';
-import { isPictureKey } from '../quiz/pictures/entry.ts';
+import { idOfKey, isPictureKey } from '../quiz/key.ts';
 import { dateOf, type LoggedAnswer, latestAnswers, parseLog } from '../record/answer-log.ts';
 import { PASS_PERCENT } from '../record/progress.ts';
 import { type LearnerRecord, readSection, writtenAt } from '../record/record.ts';

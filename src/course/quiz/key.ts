@@ -18,6 +18,8 @@ export function moduleOfKey(key: string): string {
   return key.replace(/-.*$/, '');
 }
 
+export const isPictureKey = (key: string): boolean => /^M\d+-P/.test(key);
+
 /** The id of the flash card that a missed question becomes; all its variants share one. */
 export function missedCardId(key: string): string {
   return `question/${idOfKey(key)}`;

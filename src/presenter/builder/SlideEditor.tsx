@@ -1,5 +1,5 @@
 /** The fields of the selected slide, beside its preview. */
-import { isPictureKey } from '../../course/quiz/pictures/entry.ts';
+import { isPictureKey } from '../../course/quiz/key.ts';
 import { type DeckSlide, LIMITS } from '../custom/deck.ts';
 import { DEMO_SLIDE } from '../custom/demo-plan.ts';
 import type { Props } from './context.ts';

@@ -32,8 +32,6 @@ export type FamilyCases = Readonly<Record<CaseLevel, readonly unknown[]>>;
 
 const CASE_KEY = /^(M\d{1,2}-P\d{1,3})~([a-z-]+)-(ey[\w-]{1,4000})$/;
 
-export const isPictureKey = (key: string): boolean => /^M\d+-P/.test(key);
-
 export function caseKey({ id, family }: Pick<PictureEntry, 'id' | 'family'>, facts: unknown): string {
   return `${id}~${family}-${toBase64Url(new TextEncoder().encode(JSON.stringify(facts)))}`;
 }

@@ -2,13 +2,12 @@
  * Downloads the question bank: one file per module and language, and one with retired revisions of questions, to
  * which saved results may still refer. Picture questions have one file that lists them, and one with each family's cases.
  */
-import { idOfKey, moduleOfKey } from '../../../course/quiz/key.ts';
+import { idOfKey, isPictureKey, moduleOfKey } from '../../../course/quiz/key.ts';
 import { type BankQuestion, byKey } from '../../../course/quiz/local-bank.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import {
   type FamilyCases,
   familyOfKey,
-  isPictureKey,
   type PictureEntry,
   pictureQuestion,
 } from '../../../course/quiz/pictures/entry.ts';

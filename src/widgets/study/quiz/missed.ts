@@ -2,8 +2,7 @@
  * Turns a wrongly answered question into a flash card. Lessons load this file, so it must not import the spaced
  * repetition scheduler.
  */
-import { missedCardId } from '../../../course/quiz/key.ts';
-import { isPictureKey } from '../../../course/quiz/pictures/entry.ts';
+import { isPictureKey, missedCardId } from '../../../course/quiz/key.ts';
 import { recordStore } from '../../ui/record/store.ts';
 
 /**
