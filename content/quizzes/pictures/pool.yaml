@@ -3,7 +3,7 @@
   lesson: L5.5
   source:
     title: 'OpenZFS: zpoolconcepts(7)'
-    url: https://openzfs.github.io/openzfs-docs/man/master/7/zpoolconcepts.7.html
+    url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
     de: '#aus-vdevs-wird-ein-pool'
     en: '#vdevs-make-a-pool'
@@ -18,7 +18,7 @@
   lesson: L5.4
   source:
     title: 'OpenZFS: zpoolconcepts(7)'
-    url: https://openzfs.github.io/openzfs-docs/man/master/7/zpoolconcepts.7.html
+    url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
     de: '#cache-ssds-l2arc-und-special-vdev'
     en: '#cache-ssds-l2arc-and-special-vdev'

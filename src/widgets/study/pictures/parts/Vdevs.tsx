@@ -9,7 +9,7 @@ import { SCENE_WIDTH } from '../scene.ts';
 export interface DiskLook {
   /** Up to four letters, such as `sda`. */
   readonly label: string;
-  readonly state?: 'present' | 'missing' | 'broken' | 'resilvering' | undefined;
+  readonly state?: 'present' | 'missing' | 'broken' | 'resilvering' | 'new' | undefined;
 }
 
 export interface VdevLook {
@@ -60,12 +60,19 @@ export function PoolDisk(props: DiskLook & Placement & { readonly width?: number
   const isResilvering = state === 'resilvering';
   return (
     <At {...place}>
-      <Disk x={-width / 2} y={-23} width={width} height={46} state={isResilvering ? 'present' : state} />
+      <Disk
+        x={-width / 2}
+        y={-23}
+        width={width}
+        height={46}
+        state={isResilvering || state === 'new' ? 'present' : state}
+      />
       <g stroke={state === 'broken' ? 'var(--failed-ground)' : 'none'} stroke-width={4} paint-order="stroke">
         <Label x={0} y={4} colour={state === 'broken' ? 'failed' : 'ink'}>
           {label}
         </Label>
       </g>
+      {state === 'new' && <path d="M-4 14h8M0 10v8" stroke="var(--ink)" stroke-width={2} />}
       {isResilvering && <ToneSign x={0} y={14} scale={1.2} tone="degraded" />}
       {state === 'broken' && <ToneSign x={-7} y={14} tone="failed" />}
     </At>

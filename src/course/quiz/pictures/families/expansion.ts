@@ -1,0 +1,252 @@
+/** Where new disks add space without lowering redundancy, and which vdevs can be removed. Sizes are in TB. */
+import * as z from 'zod/mini';
+import de from '../../../../../content/i18n/picture-expansion.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/picture-expansion.en.json' with { type: 'json' };
+import type { Lang } from '../../../../i18n/language.ts';
+import { formatList } from '../../../../i18n/list.ts';
+import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { type AskedCase, answerOf, type CaseSource, type Family, NONE } from '../family.ts';
+import { isHelper, isUsualWidth, parityOf, toleranceOf } from '../vdev-kinds.ts';
+
+export const expansionTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
+
+const SIZES = [1, 2, 4, 8] as const;
+const vdev = z.strictObject({
+  kind: z.enum(['disk', 'mirror', 'raidz1', 'raidz2', 'log', 'cache']),
+  disks: z.array(z.literal(SIZES)).check(z.maxLength(4)),
+  /** 12 if it is not given. */
+  ashift: z.optional(z.literal(9)),
+});
+const vdevs = z.array(vdev).check(z.minLength(1), z.maxLength(4));
+const shape = z.discriminatedUnion('task', [
+  z.strictObject({
+    task: z.literal('grow'),
+    vdevs,
+    newDisks: z.literal([1, 2]),
+    newTb: z.literal(SIZES),
+    pve: z.literal([8, 9]),
+  }),
+  z.strictObject({ task: z.literal('remove'), vdevs, usedTb: z.int().check(z.positive()) }),
+]);
+export type ExpansionFacts = z.infer<typeof shape>;
+type Task<Name> = Extract<ExpansionFacts, { task: Name }>;
+type Vdev = z.infer<typeof vdev>;
+
+const tolerance = ({ kind, disks }: Vdev): number => toleranceOf(kind, disks.length);
+const usableTb = (one: Vdev): number =>
+  isHelper(one.kind) ? 0 : Math.min(...one.disks) * (one.disks.length - tolerance(one));
+export const poolTb = (all: readonly Vdev[]): number => all.reduce((sum, one) => sum + usableTb(one), 0);
+
+const POSSIBLE = ['widened', 'replaced', 'added', 'helper', 'moved'] as const;
+interface Outcome {
+  readonly reason:
+    | (typeof POSSIBLE)[number]
+    | 'copy'
+    | 'small'
+    | 'version'
+    | 'single'
+    | 'weaker'
+    | 'raidz'
+    | 'ashift'
+    | 'full';
+  /** The space that the pool gains, or for a removal the space that it has left. */
+  readonly tb?: number;
+  /** The places in the vdev that new disks take. */
+  readonly slots?: readonly number[];
+}
+
+function grow(one: Vdev, { newDisks, newTb, pve }: Task<'grow'>): Outcome {
+  const { kind, disks } = one;
+  const smallest = Math.min(...disks);
+  if (newTb < smallest) return { reason: 'small' };
+  if (parityOf(kind) > 0 && pve === 9) return { reason: 'widened', tb: smallest, slots: [disks.length] };
+  const slots = disks.flatMap((size, at) => (size === smallest && size < newTb ? at : [])).slice(0, newDisks);
+  const tb =
+    usableTb({ kind, disks: disks.map((size, at) => (slots.includes(at) ? newTb : size)) }) - usableTb(one);
+  if (tb > 0) return { reason: 'replaced', tb, slots };
+  return kind === 'mirror'
+    ? { reason: 'copy', slots: slots.length > 0 ? slots : [disks.length] }
+    : { reason: 'version', slots };
+}
+
+function add({ vdevs, newDisks, newTb }: Task<'grow'>): Outcome {
+  if (newDisks === 1) return { reason: 'single', slots: [0] };
+  return { reason: vdevs.some((one) => tolerance(one) > 1) ? 'weaker' : 'added', tb: newTb, slots: [0, 1] };
+}
+
+function remove(one: Vdev, { vdevs, usedTb }: Task<'remove'>): Outcome {
+  if (isHelper(one.kind)) return { reason: 'helper' };
+  if (vdevs.some(({ kind }) => parityOf(kind) > 0)) return { reason: 'raidz' };
+  if (vdevs.some(({ kind, ashift }) => !isHelper(kind) && ashift !== one.ashift)) return { reason: 'ashift' };
+  const tb = poolTb(vdevs) - usableTb(one);
+  return { reason: usedTb < tb ? 'moved' : 'full', tb };
+}
+
+function isAskable(facts: ExpansionFacts): boolean {
+  const { vdevs } = facts;
+  const data = vdevs.filter(({ kind }) => !isHelper(kind));
+  if (!vdevs.every(({ kind, disks }) => isUsualWidth(kind, disks.length))) return false;
+  // These kinds have no number in their titles, so two of them could not be told apart.
+  if (['disk', 'log', 'cache'].some((name) => vdevs.filter(({ kind }) => kind === name).length > 1))
+    return false;
+  // "Lower redundancy" has one meaning only if all vdevs have the same.
+  if (facts.task === 'grow')
+    return (
+      vdevs.length < 4 &&
+      new Set(vdevs.map(tolerance)).size === 1 &&
+      vdevs.every((one) => tolerance(one) > 0 && !isHelper(one.kind) && !one.ashift)
+    );
+  // If the data fills the rest exactly, the reserve of ZFS decides, and the picture does not show it.
+  const rests = data.map((one) => poolTb(vdevs) - usableTb(one));
+  return data.length > 1 && facts.usedTb < poolTb(vdevs) && !rests.includes(facts.usedTb);
+}
+const schema = shape.check(z.refine(isAskable));
+
+/** The rows of the picture: each vdev, and the place for a new one, with what the command does there. */
+export function placesOf(facts: ExpansionFacts, lang: Lang) {
+  const text = expansionTexts(lang);
+  const places = facts.vdevs.map((one, at) => ({
+    ...(facts.task === 'grow' ? grow(one, facts) : remove(one, facts)),
+    id: `${one.kind}-${at}`,
+    title: one.kind === 'disk' ? text('single') : isHelper(one.kind) ? one.kind : `${one.kind}-${at}`,
+    detail: isHelper(one.kind)
+      ? ''
+      : text(`detail.${facts.task}`, { tb: usableTb(one), ashift: one.ashift ?? 12 }),
+    disks: one.disks,
+  }));
+  if (facts.task === 'grow')
+    places.push({ ...add(facts), id: 'new', title: text('new'), detail: '', disks: [] });
+  return places.map((place) => ({ ...place, right: POSSIBLE.some((reason) => reason === place.reason) }));
+}
+
+function ask(facts: ExpansionFacts, lang: Lang): AskedCase {
+  const text = expansionTexts(lang);
+  const { task, vdevs, ...numbers } = facts;
+  const places = placesOf(facts, lang);
+  const options = places.map(({ id, title, right, reason, tb = 0, disks }) => {
+    const why = text(`why.${reason}`, { ...numbers, vdev: title, tb, smallest: Math.min(...disks) });
+    return { id, text: title, right, why };
+  });
+  const right = options.filter((option) => option.right);
+  const count = task === 'grow' ? facts.newDisks : 1;
+  // If only a log or a cache can go, what keeps the other vdevs in the pool matters more.
+  const deciding = places.findIndex((place) => place.right && place.reason !== 'helper');
+  const cause = options[Math.max(deciding, 0)]?.why ?? '';
+  const result =
+    right.length > 0
+      ? text.plural(`result.${task}`, right.length, { vdev: right[0]?.text ?? '' })
+      : text(`result.${task}.none`);
+  const rows = places.slice(0, vdevs.length).map(({ title, detail, disks }) => {
+    const sizes = formatList(
+      disks.map((tb) => text('size', { tb })),
+      lang,
+    );
+    return text.plural('row', disks.length, { vdev: detail ? `${title} (${detail})` : title, sizes });
+  });
+  const given =
+    task === 'grow'
+      ? text.plural('description.grow', count, numbers)
+      : text('description.remove', { ...numbers, tb: poolTb(vdevs) });
+  return {
+    question: task === 'grow' ? text.plural('question.grow', count) : text('question.remove'),
+    description: [given, ...rows].join(' '),
+    action: text(`action.${task}`),
+    isMultiple: true,
+    options: [
+      ...options,
+      {
+        id: NONE,
+        text: text(`none.${task}`),
+        right: right.length === 0,
+        why: right[0]?.why ?? text(`why.none.${task}`),
+      },
+    ],
+    result,
+    cause,
+  };
+}
+
+/** Every case that differs in one fact, with the key of its label. */
+function changesOf(facts: ExpansionFacts): (readonly [keyof typeof en, object])[] {
+  if (facts.task === 'grow')
+    return [
+      ['twin.pve', { pve: facts.pve === 8 ? 9 : 8 }],
+      facts.newDisks === 1 ? ['twin.pair', { newDisks: 2 }] : ['twin.single', { newDisks: 1 }],
+      ...SIZES.map((newTb) => ['twin.size', { newTb }] as const),
+    ];
+  const { vdevs } = facts;
+  return [
+    [
+      'twin.mirror',
+      { vdevs: vdevs.map((one) => (parityOf(one.kind) > 0 ? { ...one, kind: 'mirror' } : one)) },
+    ],
+    ['twin.ashift', { vdevs: vdevs.map(({ kind, disks }) => ({ kind, disks })) }],
+    ...Array.from({ length: poolTb(vdevs) }, (_, usedTb) => ['twin.used', { usedTb }] as const),
+  ];
+}
+
+export const expansion: Family<ExpansionFacts> = {
+  schema,
+  ask,
+  twin(facts, lang) {
+    const answer = answerOf(ask(facts, lang));
+    for (const [key, change] of changesOf(facts)) {
+      const changed = schema.safeParse({ ...facts, ...change }).data;
+      if (!changed || answerOf(ask(changed, lang)) === answer) continue;
+      const { vdevs, ...numbers } = changed;
+      return { facts: changed, label: expansionTexts(lang)(key, numbers) };
+    }
+    return undefined;
+  },
+};
+
+export const expansionCases: CaseSource<ExpansionFacts> = {
+  family: expansion,
+  draw(level, { int, pick }) {
+    const vdevOf = (kind: Vdev['kind'], count: number, isMixed = false): Vdev => {
+      const size = pick([2, 4]);
+      return { kind, disks: Array.from({ length: count }, () => (isMixed ? pick([2, 4]) : size)) };
+    };
+    if (int(0, 1) === 0) {
+      const extra = level === 3 ? int(0, 1) : 0;
+      const vdevs = Array.from({ length: level === 1 ? int(1, 2) : int(level - 1, 3) }, () =>
+        int(0, 2) > 0
+          ? vdevOf('mirror', 2 + extra, level > 1)
+          : vdevOf(extra ? 'raidz2' : 'raidz1', int(3, 4), level > 1),
+      );
+      const newTb = pick(level === 1 ? [4, 8] : [2, 4, 4, 8]);
+      return schema.safeParse({
+        task: 'grow',
+        vdevs,
+        newDisks: int(1, 2),
+        newTb,
+        pve: level === 1 ? 9 : int(8, 9),
+      }).data;
+    }
+    const first = int(0, 3) === 0 ? vdevOf('raidz1', 3) : vdevOf('mirror', 2);
+    const last = int(0, 2) === 0 ? vdevOf('disk', 1) : vdevOf('mirror', 2);
+    const middle = Array.from(
+      { length: int(0, 1) },
+      (): Vdev => ({
+        kind: 'mirror',
+        disks: pick([
+          [1, 1],
+          [2, 2],
+          [8, 8],
+        ]),
+      }),
+    );
+    const helpers = level === 1 || int(0, 2) === 0 ? [] : [{ kind: pick(['log', 'cache']), disks: [1] }];
+    const data = [first, ...middle, level === 3 && int(0, 1) ? { ...last, ashift: 9 as const } : last];
+    return schema.safeParse({
+      task: 'remove',
+      vdevs: [...data, ...helpers],
+      usedTb: int(1, poolTb(data) - 1),
+    }).data;
+  },
+  shape: (facts) =>
+    `${facts.task === 'grow' ? [facts.newDisks, facts.pve] : []} ${placesOf(facts, 'en')
+      .map(({ id, reason, disks }) => `${id.split('-')[0]} ${reason} ${disks.toSorted()}`)
+      .toSorted()}`,
+  brokenParts: () => 0,
+};
