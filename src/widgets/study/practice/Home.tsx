@@ -59,7 +59,7 @@ export function Home({ lang, plan, begun, takesFocus, onStart }: Props): JSX.Ele
     <div class="practice-start">
       <div class="practice-box">
         <Picture width={260} height={118}>
-          <Cable route={CABLE} />
+          <Cable route={CABLE} plugs="none" />
           <Server {...SERVER} x={4} name="PMX1">
             <Shop x={52} y={40} scale={0.85} open={1} />
           </Server>

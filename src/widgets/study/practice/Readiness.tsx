@@ -24,14 +24,13 @@ export function Readiness({ lang, blockNames, before, onPractise }: Props): JSX.
     if (before && (!isLoaded || rating === earlier)) return null;
     const [filled, kept] = [RATINGS.indexOf(rating), RATINGS.indexOf(earlier ?? rating)];
     const word = text(`rating.${rating}`);
+    const from = earlier && earlier !== 'unknown' ? `${text(`rating.${earlier}`)} → ` : '';
     return (
       <li key={block.id}>
         <strong id={`block-${block.id}`}>
           {blockNames[at]} {block.isCore && !before ? <Star role="img" aria-label={text('core')} /> : null}
         </strong>
-        <span>
-          {earlier ? text('moved', { from: text(`rating.${earlier}`), to: word }) : isLoaded && word}
-        </span>
+        <span>{isLoaded && from + word}</span>
         <div class="readiness-bar">
           {RATINGS.slice(1).map((one, step) => (
             <i key={one} data-fill={step < filled ? (step < kept ? 'kept' : 'new') : undefined} />
