@@ -1,10 +1,22 @@
 /** Stands in for the server from which widgets fetch their questions. */
 import { localBank, retiredBank } from '../../../src/site/quizzes/bank.ts';
+import { familyCases, pictureEntries } from '../../../src/site/quizzes/pictures.ts';
+import { cardFaces } from '../../../src/site/quizzes/practice.ts';
+
+function contentOf(file: string, lang) {
+  if (file === 'pictures')
+    return pictureEntries(lang).map((entry) => ({
+      ...entry,
+      place: { slug: entry.lesson, name: entry.lesson },
+    }));
+  if (file === 'cards') return cardFaces(lang);
+  if (file === 'retired') return retiredBank(lang);
+  return /^M\d/.test(file) ? localBank(lang, file) : familyCases(file);
+}
 
 export async function serveQuestions(url: string) {
-  const [, folder, file] = /^(\/en)?\/questions\/(\w+)\.json$/.exec(url);
-  const lang = folder ? 'en' : 'de';
-  return { ok: true, json: async () => (file === 'retired' ? retiredBank(lang) : localBank(lang, file)) };
+  const [, folder, file] = /^(\/en)?\/questions\/([\w-]+)\.json$/.exec(url);
+  return { ok: true, json: async () => contentOf(file, folder ? 'en' : 'de') };
 }
 
 /** Computing the questions can take longer than the one second that `waitFor` allows by default. */

@@ -1,20 +1,19 @@
-/** The flash cards and the bet, in their widgets and from the storage keys of each release. */
-import { fireEvent, render } from '@testing-library/preact/pure';
+/** The flash cards and the bet, from the storage keys of each release. */
+import { render } from '@testing-library/preact/pure';
 import { afterEach, expect, test, vi } from 'vitest';
-import { COURSE, PARTS } from '../../../src/site/course/course-map.ts';
-import { glossaryCards } from '../../../src/site/glossary/cards.ts';
-import { GLOSSARY } from '../../../src/site/glossary/catalogue.ts';
-import { factCards } from '../../../src/site/quizzes/fact-cards.ts';
+import { dueCards } from '../../../src/course/cards/due.ts';
+import { candidatesOf } from '../../../src/course/practice/candidates.ts';
+import { faceIdOf, isCardId } from '../../../src/course/practice/catalog.ts';
+import { moduleOfKey } from '../../../src/course/quiz/key.ts';
+import { cardFaces, practiceCatalog } from '../../../src/site/quizzes/practice.ts';
 import Wager from '../../../src/widgets/study/bet/Wager.tsx';
-import Cards from '../../../src/widgets/study/cards/Cards.tsx';
+import { loadQuestions } from '../../../src/widgets/study/quiz/load-bank.ts';
 import { localBackend } from '../../../src/widgets/ui/record/backend.ts';
 import { recordStore } from '../../../src/widgets/ui/record/store.ts';
 import { squeeze } from '../../released/read-page.ts';
 import { madeAt, type Sample } from '../../released/samples.ts';
 import { OPENED } from './opened.ts';
-import { LOADING, serveQuestions } from './questions.ts';
-
-const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
+import { serveQuestions } from './questions.ts';
 
 /** Returns the language of the sample's page. */
 function restore(sample: Sample) {
@@ -24,39 +23,27 @@ function restore(sample: Sample) {
   return sample.page.startsWith('/en/') ? 'en' : 'de';
 }
 
-function cardsIn(lang) {
-  const faces = [...glossaryCards(GLOSSARY, lang), ...factCards(lang)];
-  const parts = PARTS.map(({ quiz, modules }) => ({
-    deck: quiz,
-    title: quiz,
-    modules: modules.map(({ id }) => id),
-  }));
-  const cards = COURSE.flatMap(({ slug }) => faces.filter(({ module }) => module === slug));
-  return <Cards lang={lang} cards={cards} parts={parts} />;
-}
-
-/** Gives some complete answer to the question on the card. */
-function answer(form: HTMLElement): void {
-  for (const field of all('.question input[type=text]')) fireEvent.input(field, { target: { value: '1' } });
-  for (const [at, list] of all('.question select').entries())
-    fireEvent.change(list, { target: { value: list.options[at + 1].value } });
-  for (const option of all('.question input[data-digit]').slice(0, 1)) fireEvent.click(option);
-  fireEvent.submit(form);
-}
-
 afterEach(() => recordStore.setBackend(localBackend()));
 
 test.each(OPENED.dueCards)('$name has the same cards due, in the same order', async (sample) => {
   vi.stubGlobal('fetch', serveQuestions);
-  render(cardsIn(restore(sample)));
-  for (const due of sample.expected.kept.due) {
-    const asked = () => all('.card-term, .card-question, .quiz-question')[0]?.textContent ?? '';
-    await vi.waitFor(() => expect(squeeze(asked())).toBe(squeeze(due)), LOADING);
-    const [front] = all('button.card-front');
-    if (front) fireEvent.click(front);
-    else answer(all('form.question')[0]);
-    fireEvent.click(all('.card-grades button, .quiz-actions button').at(-1));
-  }
+  const lang = restore(sample);
+  const { record } = recordStore;
+  const { card: offered } = candidatesOf({
+    record,
+    catalog: practiceCatalog(lang),
+    nowMs: Date.now(),
+    seed: 1,
+  });
+  const keys = dueCards(record, Date.now()).map(([id, { key }]) => key ?? id);
+  const fronts = keys.map(async (key) => {
+    if (!isCardId(key)) return (await loadQuestions(lang, [moduleOfKey(key)], [key])).get(key).question;
+    const face = cardFaces(lang).find(({ id }) => id === faceIdOf(key));
+    return face.id === key ? face.term : face.meaning;
+  });
+  const shown = (await Promise.all(fronts)).map((front) => squeeze(front.replace(/[`*]/g, '')));
+  expect(shown.slice(0, sample.expected.kept.due.length)).toEqual(sample.expected.kept.due.map(squeeze));
+  expect(offered.map(({ key }) => key)).toEqual(expect.arrayContaining(keys));
 });
 
 test.each(OPENED.firstBets)('$name is shown as placed', (sample) => {

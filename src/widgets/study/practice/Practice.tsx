@@ -82,7 +82,8 @@ function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
     const follow = (): void => {
       const linked = viewInAddress();
       if (linked.kind === 'round') void start();
-      else show(linked);
+      // A result is not in the address, and must outlast a link within the page.
+      else if (linked.kind !== 'home' || changes.current === 0) show(linked);
     };
     follow();
     return onAddressChange(follow);

@@ -1,0 +1,80 @@
+import { describe, expect, it } from 'vitest';
+import { withGrade } from '../../../../src/course/cards/schedule.ts';
+import { readinessOf } from '../../../../src/course/practice/readiness.ts';
+import { latestAnswers, parseLog } from '../../../../src/course/record/answer-log.ts';
+import { withImported } from '../../../../src/course/record/import.ts';
+import { importChanges } from '../../../../src/course/record/import-changes.ts';
+import { EMPTY_RECORD, mergeRecords, readEntry, withEntry } from '../../../../src/course/record/record.ts';
+
+const noon = (day) => new Date(2027, 0, 11 + day, 12).getTime();
+
+/** Each text is one day's answers on block A: `+` is correct and `-` wrong. */
+const answersOf = (days, id = 'M1-P1', firstDay = 0) =>
+  days.flatMap((results, day) =>
+    [...results].map((one, at) => ({ id, atMs: noon(firstDay + day) + at, isRight: one === '+' })),
+  );
+const recordOf = (answers, atMs = 1) =>
+  withEntry(EMPTY_RECORD, 'practice', 'answers/M1', { answers: latestAnswers(answers) }, atMs);
+const ratingIn = (record) => readinessOf(record, noon(10))[0];
+
+describe('readiness', () => {
+  it.each([
+    ['unknown', ['+++++']],
+    ['solid', ['++++++']],
+    ['fair', ['++-+-+']],
+    ['shaky', ['+--+--']],
+    ['solid', ['++++++++', '++++++++']],
+    ['solid', ['++', '++', '++']],
+    ['ready', ['++++', '++++', '++++']],
+    ['solid', ['-', '++++++++', '++++++++']],
+    ['solid', ['+++-', '+++-', '++++']],
+    ['fair', ['--------', '++++++++']],
+    ['shaky', ['++++++++', '--------']],
+  ])('is %s after %j', (rating, days) => expect(ratingIn(recordOf(answersOf(days)))).toBe(rating));
+
+  it('counts only the day’s first answer to a text question', () => {
+    expect(ratingIn(recordOf(answersOf(Array(6).fill('-+++'), 'M1-Q1')))).toBe('shaky');
+  });
+
+  it('takes the days on which the clock was ahead for one', () => {
+    expect(ratingIn(recordOf(answersOf(['++++', '++++', '++++'], 'M1-P1', 400)))).toBe('solid');
+  });
+
+  it('counts lessons, quizzes and exams in their own block, but no cards', () => {
+    const exam = { answers: { 'M1-Q5@2': {}, 'M1-Q6': {} }, written: { finishedAt: 5, missed: [] } };
+    const entries = [
+      ...[1, 2].map((n) => ['answers', `M1-Q${n}`, { isRight: true }]),
+      ...[3, 4].map((n) => ['quizAnswers', `M1-Q${n}`, { isRight: true, answeredAt: 5 }]),
+      ['cards', 'term/quorum', withGrade(undefined, 4, 5)],
+    ];
+    const record = entries.reduce((next, entry) => withEntry(next, ...entry, 5), EMPTY_RECORD);
+    expect(ratingIn(record)).toBe('unknown');
+    expect(readinessOf(withEntry(record, 'exams', 'a', exam, 5), 9)).toEqual([
+      'solid',
+      ...Array(5).fill('unknown'),
+    ]);
+  });
+});
+
+describe('the log of answers', () => {
+  const logIn = (record) => parseLog(readEntry(record, 'practice', 'answers/M1'));
+  const phone = recordOf(answersOf(['++', '+-']), 20);
+  const desk = recordOf(answersOf(['-++'], 'M1-Q2', 1), 10);
+
+  it('keeps 32 answers, and at most 8 of a day', () => {
+    expect(latestAnswers(answersOf(['+'.repeat(100), '-']))).toHaveLength(9);
+    expect(latestAnswers(answersOf(Array(100).fill('+'))).at(-1).atMs).toBe(noon(68));
+  });
+
+  it('unites the answers of two devices in either order, and a second import changes nothing', () => {
+    const united = withImported(phone, desk);
+    expect(logIn(united)).toHaveLength(7);
+    expect(logIn(withImported(desk, phone))).toEqual(logIn(united));
+    expect(importChanges(phone, desk).kinds.map(({ kind }) => kind)).toEqual(['practice']);
+    expect(importChanges(united, desk).kinds).toEqual([]);
+  });
+
+  it('is not taken back by a tab that still has the state before the import', () => {
+    expect(logIn(mergeRecords(phone, withImported(phone, desk)))).toHaveLength(7);
+  });
+});

@@ -1,0 +1,172 @@
+import { act, fireEvent } from '@testing-library/preact/pure';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { withGrade } from '../../../../src/course/cards/schedule.ts';
+import { readRound } from '../../../../src/course/practice/practice-round.ts';
+import { START_FRAGMENT } from '../../../../src/course/practice/today.ts';
+import { isPictureKey } from '../../../../src/course/quiz/key.ts';
+import Practice from '../../../../src/widgets/study/practice/Practice.tsx';
+import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
+import { recordStore } from '../../../../src/widgets/ui/record/store.ts';
+import {
+  begin,
+  CATALOG,
+  finish,
+  noon,
+  planOf,
+  questionOf,
+  right,
+  wrong,
+} from '../../course/practice/learner.ts';
+import { LOADING, serveQuestions } from '../../released/questions.ts';
+import { stubProperty } from '../../support/dom.ts';
+import { button, open, press, reload, shown } from '../explorables/widget-page.ts';
+import { prepareRecord } from './record.ts';
+
+prepareRecord();
+beforeEach(() => {
+  vi.setSystemTime(noon());
+  vi.stubGlobal('fetch', serveQuestions);
+});
+
+const NAMES = ['A', 'B', 'C', 'D', 'E', 'F'].map((id) => `Block ${id}`);
+const QUIZZES = [{ quiz: 'mixed', title: 'All parts', modules: [], size: 1 }];
+const EXAMPLE = CATALOG.pictures.find(({ family }) => family === 'failover').example;
+
+const openPage = (fragment = '', lang = 'en') =>
+  open(<Practice lang={lang} catalog={CATALOG} blockNames={NAMES} quizzes={QUIZZES} />, fragment);
+const find = (selector) => document.querySelector(selector);
+const see = (selector, text = '') =>
+  vi.waitFor(() => {
+    expect(find(selector), selector).not.toBeNull();
+    expect(shown(selector)).toContain(text);
+  }, LOADING);
+const stored = () => readRound(recordStore.record);
+const currentKey = () => stored().round.queue[stored().round.at];
+
+async function answerPicture(key, answerTo) {
+  await see('form.question:not([data-verdict])');
+  for (const at of answerTo(questionOf(key)).chosen) act(() => find(`input[value="${at}"]`).click());
+  fireEvent.submit(find('form.question'));
+}
+
+it('leads a newcomer through a round with a second try, which survives a reload and midnight', async () => {
+  openPage();
+  expect(shown('.practice-start')).toContain('8 questions on the ideas of the tour');
+  press('Today’s practice');
+  await see('form.question');
+  await answerPicture(currentKey(), wrong);
+  reload();
+  await see('form.question[data-verdict="wrong"]');
+  press('Next', 'Close');
+  vi.setSystemTime(noon(1));
+  reload();
+  expect(shown('.practice-start')).toContain('7 questions are left');
+  press('Continue');
+  for (let left = 7; left > 0; left--) {
+    await answerPicture(currentKey(), right);
+    press('Next');
+  }
+  await see('form.question', 'Second try');
+  await answerPicture(currentKey(), right);
+  press('Show result');
+  await see('.practice-result', 'weakest topic in this round: Failover');
+  expect([document.activeElement.textContent, location.hash]).toEqual(['7 of 8', '']);
+  reload();
+  expect(shown('.practice-start')).toContain('You have practised today');
+});
+
+it('starts from a link, and shows what another tab has answered', async () => {
+  recordStore.set('practice', 'answers/M7', {
+    answers: [1, 2, 3, 4, 5].map((atMs) => ({ id: 'M7-P1', atMs, isRight: true })),
+  });
+  openPage(START_FRAGMENT);
+  expect(find('.practice-home')).toBeNull();
+  await see('form.question');
+  act(() => void recordStore.update((record) => finish(record, noon())));
+  await see('.practice-result', '8 of 8');
+  expect(shown('.practice-result')).not.toContain('weakest');
+  expect(shown('.readiness')).toContain('Block E');
+  expect(shown('.readiness')).not.toContain('Block F');
+});
+
+it('practises one block, and keeps the schedule of a card that shows its meaning first', async () => {
+  recordStore.set('cards', 'meaning/quorum', withGrade(undefined, 3, noon(-30)));
+  const begun = await begin(planOf(recordStore.record));
+  recordStore.update(() => begun);
+  openPage();
+  press('Practise this');
+  await see('form.question');
+  expect(stored().block).toBe('A');
+  const { round, asked, ...details } = stored();
+  expect(asked.filter(isPictureKey).every((key) => key.startsWith('M1-'))).toBe(true);
+  expect(asked).toContain('meaning/quorum');
+
+  const queue = ['term/gone', 'meaning/quorum'];
+  act(
+    () =>
+      void recordStore.set('practice', 'round', {
+        ...details,
+        asked: queue,
+        version: 1,
+        round: { ...round, queue, size: 2 },
+      }),
+  );
+  await see('.card-front .card-meaning');
+  press('Show answer');
+  expect([shown('.card-back .card-term'), document.activeElement]).toEqual(['quorum', button('Well')]);
+  fireEvent.keyDown(button('Well'), { key: '1' });
+  expect(recordStore.get('cards', 'meaning/quorum')).toMatchObject({ reps: 2, lapses: 1 });
+  await see('.practice-result h2', '0 of 1');
+});
+
+it('credits today’s puzzle, and copies a link that opens it', async () => {
+  const writeText = vi.fn(async () => {});
+  stubProperty(navigator, 'clipboard', { writeText });
+  openPage();
+  press('Play it');
+  await see('form.question');
+  const { hash } = location;
+  await answerPicture(hash.split(':')[1], right);
+  await vi.waitFor(() => expect(recordStore.get('practice', 'puzzle')).toBeDefined());
+  press('Close', 'Send it');
+  await see('.practice-puzzle', 'Link copied');
+  expect([shown('.practice-puzzle'), new URL(writeText.mock.calls[0][0]).hash]).toEqual([
+    expect.stringContaining('You solved it'),
+    hash,
+  ]);
+});
+
+it('leads a stranger from a linked case to the tour, and a learner to today’s round', async () => {
+  openPage(`#?practice=puzzle:${EXAMPLE}`);
+  expect(find('.practice-home')).toBeNull();
+  await answerPicture(EXAMPLE, right);
+  expect(document.activeElement.getAttribute('href')).toBe('/en/tour/');
+  recordStore.set('lessons', 'L1.1', true);
+  reload();
+  await answerPicture(EXAMPLE, right);
+  expect(recordStore.get('practice', 'puzzle')).toBeUndefined();
+  press('Today’s practice');
+  await vi.waitFor(() => expect(stored()).toBeDefined(), LOADING);
+});
+
+it.each([
+  `puzzle:${EXAMPLE.slice(0, -9)}`,
+  'puzzle:M7-P1~fail',
+  `puzzle:M7-P999~${EXAMPLE.split('~')[1]}`,
+  'puzz',
+])('explains a damaged link, and follows the next one (%s)', async (part) => {
+  openPage(`#?practice=${part}`);
+  await see('[role="alert"]', 'incomplete or damaged');
+  act(() => adoptParts(`#?practice=puzzle:${EXAMPLE}`));
+  await see('form.question', 'Puzzle of the day');
+});
+
+it('offers a retry if the questions cannot be loaded', async () => {
+  // No other test asks in German, so nothing is cached.
+  vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')));
+  openPage(START_FRAGMENT, 'de');
+  await see('.download-notice');
+  vi.stubGlobal('fetch', serveQuestions);
+  fireEvent.click(find('.download-notice button'));
+  await see('form.question');
+});
