@@ -27,7 +27,7 @@ export interface Run {
   readonly failCount: number;
 }
 
-function nextStartS({ startS, endS, failCount }: Run, intervalS: number): number {
+export function nextStartS({ startS, endS, failCount }: Run, intervalS: number): number {
   const retryMin = RETRY_MINUTES[Math.min(failCount, RETRY_MINUTES.length) - 1];
   const dueS = retryMin ? startS + retryMin * MINUTE_S : (Math.floor(startS / intervalS) + 1) * intervalS;
   // The scheduler starts jobs on the minute, and never while the previous run is going on.

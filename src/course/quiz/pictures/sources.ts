@@ -6,6 +6,7 @@ import { dataLossSource } from './families/data-loss.ts';
 import { expansionCases } from './families/expansion.ts';
 import { failoverCases } from './families/failover.ts';
 import { maintenanceCases } from './families/maintenance.ts';
+import { outputSource } from './families/output-source.ts';
 import { poolCases } from './families/pool.ts';
 import { quorumCases } from './families/quorum.ts';
 import { snapshotsCases } from './families/snapshots.ts';
@@ -25,4 +26,5 @@ export const CASE_SOURCES: Readonly<Partial<Record<FamilyId, CaseSource>>> = {
   ceph: cephCases,
   'data-loss': dataLossSource,
   availability: availabilitySource,
+  output: outputSource,
 };

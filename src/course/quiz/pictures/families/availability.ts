@@ -1,0 +1,191 @@
+/** Availability: the best outage record, the one that keeps a promise, or the part of a chain that is worth doubling. */
+import * as z from 'zod/mini';
+import de from '../../../../../content/i18n/picture-availability.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/picture-availability.en.json' with { type: 'json' };
+import { parallelUnavailability } from '../../../../availability/combine.ts';
+import { yearHours } from '../../../../availability/downtime.ts';
+import { formatNumber, significant } from '../../../../availability/notation/format-number.ts';
+import { durationText } from '../../../../i18n/duration.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { type AskedCase, type CaseSource, type Family, NONE, type Twin } from '../family.ts';
+
+export const availabilityTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
+
+const PARTS = ['ups', 'router', 'switch', 'server'] as const;
+const MINUTES = [1, 2, 5, 10, 15, 20, 30, 60, 120, 180, 240, 360, 480, 720, 1440] as const;
+const OUTAGES = [1, 2, 3, 4, 6, 10, 12] as const;
+const PROMISES = [99.5, 99.9, 99.99] as const;
+const PERCENTS = [99, 99.5, 99.9, 99.95, 99.99] as const;
+/** The factor by which the answer must be apart from its rivals, so that a rough estimate finds it. */
+const MARGINS = { records: 1.5, promise: 1.3, chain: 1.9 } as const;
+
+const record = { outages: z.literal(OUTAGES), minutes: z.literal(MINUTES) };
+const records = z.array(z.strictObject(record)).check(z.length(3));
+const device = { part: z.enum(PARTS), doubled: z.optional(z.literal(true)) };
+/** A part has an outage record, an MTBF in years and an MTTR, or an availability. */
+const part = z.union([
+  z.strictObject({ ...device, ...record }),
+  z.strictObject({ ...device, years: z.literal([2, 3, 4]), minutes: record.minutes }),
+  z.strictObject({ ...device, percent: z.literal(PERCENTS) }),
+]);
+const anyCase = z.union([
+  z.strictObject({ form: z.literal('records'), rows: records }),
+  z.strictObject({ form: z.literal('promise'), percent: z.literal(PROMISES), rows: records }),
+  z.strictObject({ form: z.literal('chain'), rows: z.array(part).check(z.minLength(3), z.maxLength(4)) }),
+]);
+export type AvailabilityFacts = z.infer<typeof anyCase>;
+export type Row = AvailabilityFacts['rows'][number];
+
+export const isDoubled = (row: Row): boolean => 'doubled' in row;
+
+/** The hours of downtime a year that a promise allows. */
+export const budgetOf = (percent: number): number => (1 - percent / 100) * yearHours.common;
+
+/** Hours of downtime a year, with `added` more devices in parallel. */
+export function downtimeOf(row: Row, added = 0): number {
+  const cycleHours = 'years' in row ? row.years * yearHours.common + row.minutes / 60 : yearHours.common;
+  const outages = 'outages' in row ? row.outages : 1;
+  const share = 'percent' in row ? 1 - row.percent / 100 : (outages * row.minutes) / 60 / cycleHours;
+  return parallelUnavailability(Array(1 + Number(isDoubled(row)) + added).fill(share)) * yearHours.common;
+}
+
+export const savingOf = (row: Row): number => downtimeOf(row) - downtimeOf(row, 1);
+
+/** The position of the right row, -1 for none, or undefined if the answer is not clear. */
+export function rightRow(facts: AvailabilityFacts): number | undefined {
+  const margin = MARGINS[facts.form];
+  if (facts.form === 'promise') {
+    const shares = facts.rows.map((row) => downtimeOf(row) / budgetOf(facts.percent));
+    const close = shares.filter((share) => share < margin);
+    const isClear = close.length <= 1 && close.every((share) => share * margin <= 1);
+    return isClear ? shares.findIndex((share) => share < 1) : undefined;
+  }
+  const scores = facts.rows.map((row) => (facts.form === 'chain' ? savingOf(row) : 1 / downtimeOf(row)));
+  const [best = 0, second = 0] = scores.toSorted((a, b) => b - a);
+  const at = scores.indexOf(best);
+  // The picture has no room for a third device.
+  return best >= second * margin && !facts.rows.slice(at, at + 1).some(isDoubled) ? at : undefined;
+}
+
+/** Whole minutes below two hours, and otherwise hours with up to three digits. */
+export function hoursText(hours: number, lang: Lang): string {
+  if (hours * 3600 < 0.5) return availabilityTexts(lang)('instant');
+  if (hours < 2) return durationText(Math.round(hours * 60) * 60 || hours * 3600, ['min', 's']);
+  return availabilityTexts(lang)('hours', {
+    hours: formatNumber(hours, lang, significant(hours < 10 ? 2 : 3)),
+  });
+}
+
+export function rowTexts(row: Row, at: number, lang: Lang): { name: string; figure: string } {
+  const text = availabilityTexts(lang);
+  const name = 'part' in row ? text(row.part) : text('shop', { letter: 'ABC'.charAt(at) });
+  const named = isDoubled(row) ? text('doubled', { name }) : name;
+  if ('percent' in row)
+    return { name: named, figure: text('percent', { percent: formatNumber(row.percent, lang) }) };
+  const length = durationText(row.minutes * 60);
+  const figure =
+    'years' in row
+      ? text('means', { years: row.years, length })
+      : text.plural('part' in row ? 'yearly' : 'outages', row.outages, { length });
+  return { name: named, figure };
+}
+
+const nameOf = (facts: AvailabilityFacts, at: number, lang: Lang): string =>
+  facts.rows.map((row) => rowTexts(row, at, lang).name)[at] ?? '';
+
+function ask(facts: AvailabilityFacts, lang: Lang): AskedCase {
+  const text = availabilityTexts(lang);
+  const { form } = facts;
+  const right = rightRow(facts);
+  const hours = facts.rows.map((row) => (form === 'chain' ? savingOf(row) : downtimeOf(row)));
+  const common = {
+    winner: nameOf(facts, right ?? -1, lang),
+    best: hoursText(hours[right ?? -1] ?? Math.min(...hours), lang),
+    ...(form === 'promise' && {
+      percent: formatNumber(facts.percent, lang),
+      budget: hoursText(budgetOf(facts.percent), lang),
+    }),
+  };
+  const options = facts.rows.map((row, at) => {
+    const values = { ...common, ...rowTexts(row, at, lang), total: hoursText(downtimeOf(row), lang) };
+    const verdict = at === right ? 'right' : 'wrong';
+    const why = text(isDoubled(row) ? 'chain.doubled' : `${form}.${verdict}`, values);
+    return { id: `row-${at + 1}`, text: `${values.name}: ${values.figure}`, right: at === right, why };
+  });
+  const outcome = right === -1 ? 'none' : form;
+  const cause = text(`${outcome}.cause`, common);
+  const none = { id: NONE, text: text('none'), right: right === -1, why: cause };
+  return {
+    question: text(`${form}.question`, common),
+    description: text(`${form}.description`, { rows: options.map((option) => option.text).join('. ') }),
+    action: text(form === 'chain' ? 'chain.action' : 'action'),
+    isMultiple: false,
+    options: form === 'promise' ? [...options, none] : options,
+    result: text(`${outcome}.result`, common),
+    cause,
+  };
+}
+
+const schema = anyCase.check(
+  z.refine((facts) => rightRow(facts) !== undefined),
+  z.refine(
+    ({ rows }) => new Set(rows.map((row, at) => ('part' in row ? row.part : at))).size === rows.length,
+  ),
+);
+
+/** Doubles a part or takes its double away, or else changes the length of a shop's outages as little as possible. */
+function twin(facts: AvailabilityFacts, lang: Lang): Twin<AvailabilityFacts> | undefined {
+  const text = availabilityTexts(lang);
+  const rows: readonly Row[] = facts.rows;
+  const changes = rows.flatMap((row, at): { at: number; row: Row; size: number; label: () => string }[] => {
+    if (!('part' in row))
+      return MINUTES.map((minutes) => ({
+        at,
+        row: { ...row, minutes },
+        size: Math.abs(Math.log(minutes / row.minutes)),
+        label: () =>
+          text('twin.length', { name: nameOf(facts, at, lang), length: durationText(minutes * 60) }),
+      }));
+    const { doubled, ...single } = row;
+    const label = (): string => text(doubled ? 'twin.single' : 'twin.doubled', { name: text(row.part) });
+    return [{ at, row: doubled ? single : { ...row, doubled: true }, size: doubled ? 0 : 1, label }];
+  });
+  for (const { at, row, label } of changes.toSorted((a, b) => a.size - b.size)) {
+    const other = schema.safeParse({ ...facts, rows: rows.with(at, row) }).data;
+    if (other && rightRow(other) !== rightRow(facts)) return { facts: other, label: label() };
+  }
+  return undefined;
+}
+
+export const availability: Family<AvailabilityFacts> = { schema, ask, twin };
+
+export const availabilitySource: CaseSource<AvailabilityFacts> = {
+  family: availability,
+  draw(level, { int, pick, shuffle }) {
+    if (level === 1 || (level === 2 && int(0, 1) === 0)) {
+      // More outages go with shorter ones, so that neither number decides alone.
+      const three = (values: readonly number[]): number[] => shuffle(values).slice(0, 3);
+      const first = int(0, MINUTES.length - 6);
+      const lengths = three(MINUTES.slice(first, first + 6)).toSorted((a, b) => b - a);
+      const counts = three(OUTAGES).toSorted((a, b) => a - b);
+      const rows = shuffle(counts.map((outages, at) => ({ outages, minutes: lengths[at] })));
+      const form = level === 1 ? { form: 'records' } : { form: 'promise', percent: pick(PROMISES) };
+      return schema.safeParse({ ...form, rows }).data;
+    }
+    const left = level === 2 ? int(0, 3) : -1;
+    const parts = PARTS.filter((_, at) => at !== left);
+    const doubled = shuffle(parts).slice(0, level === 2 ? int(0, 1) : int(1, 2));
+    const rows = parts.map((part) => {
+      const percent = { percent: pick(PERCENTS) };
+      const yearly = { outages: pick([1, 2, 3, 4]), minutes: pick([15, 30, 60, 120, 240, 480]) };
+      const means = { years: pick([2, 3, 4]), minutes: pick([240, 480, 720, 1440]) };
+      const figure = level === 2 ? pick([percent, yearly]) : pick([percent, yearly, means]);
+      return { part, ...figure, ...(doubled.includes(part) && { doubled: true }) };
+    });
+    return schema.safeParse({ form: 'chain', rows }).data;
+  },
+  shape: ({ rows, ...form }) =>
+    JSON.stringify([form, rows.map((row) => JSON.stringify({ ...row, part: 0 })).sort()]),
+  brokenParts: () => 0,
+};

@@ -1,0 +1,151 @@
+/** Data loss: which orders the replica has when its source dies, after slow and failed replication runs. */
+import * as z from 'zod/mini';
+import de from '../../../../../content/i18n/picture-data-loss.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/picture-data-loss.en.json' with { type: 'json' };
+import { clockText } from '../../../../i18n/duration.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { lossAt, nextStartS, type Run } from '../../../models/cluster/replication-timeline.ts';
+import { type AskedCase, type CaseSource, type Family, NONE } from '../family.ts';
+
+export const dataLossTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
+
+/** In seconds. A run is slow if an order arrives during it, and the crash follows the start of the last run. */
+const TIMES = { first: 600 * 60, interval: 300, quick: 10, slow: 180, crash: 240 } as const;
+
+const orderCount = () => z.int().check(z.gte(0), z.lte(6));
+/** `start` and `end` count the orders that have arrived by then. */
+const runSchema = () =>
+  z.strictObject({
+    start: orderCount(),
+    end: orderCount(),
+    state: z.enum(['finished', 'failed', 'running']),
+  });
+type RunFacts = z.infer<ReturnType<typeof runSchema>>;
+
+export interface DataLossFacts {
+  readonly orders: number;
+  readonly runs: readonly RunFacts[];
+}
+
+const isInOrder = ({ orders, runs }: DataLossFacts): boolean =>
+  runs.every(
+    ({ start, end, state }, at) =>
+      start > (runs[at - 1]?.end ?? -1) &&
+      start <= end &&
+      (state === 'running' ? end === orders : end <= orders),
+  );
+
+type TimedRun = RunFacts & Run & { readonly from: string; readonly until: string };
+const clock = (seconds: number): string => clockText(seconds * 1000).slice(0, -3);
+
+/** The runs on the schedule of pvesr, and the run whose state the replica has after the crash. */
+export function timelineOf(facts: DataLossFacts): {
+  runs: TimedRun[];
+  crash: string;
+  copy: TimedRun | undefined;
+} {
+  const runs: TimedRun[] = [];
+  for (const run of facts.runs) {
+    const before = runs.at(-1);
+    const startS = before ? nextStartS(before, TIMES.interval) : TIMES.first;
+    const lengthS = run.end > run.start ? TIMES.slow : TIMES.quick;
+    const endS = startS + (run.state === 'running' ? TIMES.interval : lengthS);
+    const failCount = run.state === 'failed' ? (before?.failCount ?? 0) + 1 : 0;
+    runs.push({ ...run, startS, endS, failCount, from: clock(startS), until: clock(endS) });
+  }
+  const crashS = (runs.at(-1)?.startS ?? 0) + TIMES.crash;
+  const { lastSyncS } = lossAt(runs, crashS);
+  return { runs, crash: clock(crashS), copy: runs.find(({ startS }) => startS === lastSyncS) };
+}
+
+const lastCopied = (facts: DataLossFacts): number => timelineOf(facts).copy?.start ?? 0;
+
+export function runLabel({ start, end, state, from, until }: TimedRun, lang: Lang): string {
+  const time = end > start && state !== 'running' ? `${from}–${until}` : from;
+  return dataLossTexts(lang)(`run.${state}`, { time });
+}
+
+function ask(facts: DataLossFacts, lang: Lang): AskedCase {
+  const text = dataLossTexts(lang);
+  const { runs, crash, copy } = timelineOf(facts);
+  const last = copy?.start ?? 0;
+  const why = (order: number): string => {
+    const values = { order, last, time: copy?.from ?? '' };
+    if (order === last) return text(last > 0 ? 'why.right' : 'why.none', values);
+    if (order < last) return text('why.more', values);
+    if (copy && order <= copy.end) return text('why.during', values);
+    const next = runs.find(({ end }) => end >= order);
+    return next ? text(`why.${next.state}`, { order, time: next.from }) : text('why.later', values);
+  };
+  const placeOf = (count: number): string => (count > 0 ? text('after', { order: count }) : text('before'));
+  const described = runs.map((run) =>
+    text(run.end > run.start && run.state !== 'running' ? 'describe.slow' : 'describe.run', {
+      run: runLabel(run, lang),
+      start: placeOf(run.start),
+      end: placeOf(run.end),
+    }),
+  );
+  const orders = Array.from({ length: facts.orders }, (_, at) => at + 1);
+  return {
+    question: text('question', { crash }),
+    description: [text('describe', { orders: facts.orders }), ...described].join(' '),
+    action: text('action'),
+    isMultiple: false,
+    options: [...orders, 0].map((order) => ({
+      id: order > 0 ? `order-${order}` : NONE,
+      text: order > 0 ? text('order', { order }) : text('none'),
+      right: order === last,
+      why: why(order),
+    })),
+    result: last === facts.orders ? text('result.all') : text.plural('result', facts.orders - last),
+    cause: copy ? text('cause', { time: copy.from, start: placeOf(last) }) : text('cause.none'),
+  };
+}
+
+export const dataLoss: Family<DataLossFacts> = {
+  schema: z
+    .strictObject({
+      orders: orderCount().check(z.gte(4)),
+      runs: z.array(runSchema()).check(z.minLength(1), z.maxLength(3)),
+    })
+    .check(z.refine(isInOrder)),
+  ask,
+  /** Changes the outcome of the latest run that matters. */
+  twin(facts, lang) {
+    const twins = timelineOf(facts).runs.map(({ start, end, state, from }, at) => {
+      const other = state === 'finished' ? 'failed' : 'finished';
+      return {
+        facts: { ...facts, runs: facts.runs.with(at, { start, end, state: other }) },
+        label: dataLossTexts(lang)(`twin.${other}`, { time: from }),
+      };
+    });
+    return twins.findLast((twin) => lastCopied(twin.facts) !== lastCopied(facts));
+  },
+};
+
+const countOf = (runs: readonly RunFacts[], wanted: RunFacts['state']): number =>
+  runs.filter(({ state }) => state === wanted).length;
+
+export const dataLossSource: CaseSource<DataLossFacts> = {
+  family: dataLoss,
+  draw(level, { int, pick, shuffle }) {
+    const orders = int(4, 6);
+    const starts = shuffle([...Array(orders + 1).keys()])
+      .slice(0, int(level === 3 ? 2 : 1, 3))
+      .toSorted((a, b) => a - b);
+    const runs = starts.map((start, at): RunFacts => {
+      const next = starts[at + 1];
+      if (level > 1 && next === undefined && int(0, 2) === 0) return { start, end: orders, state: 'running' };
+      const end = level === 1 ? start : int(start, Math.min(start + 2, (next ?? orders + 1) - 1));
+      return { start, end, state: level === 2 ? 'finished' : pick(['finished', 'failed']) };
+    });
+    const failed = countOf(runs, 'failed');
+    const hasSlowRun = runs.some(({ start, end, state }) => end > start || state === 'running');
+    return { 1: failed <= 1, 2: hasSlowRun, 3: hasSlowRun && failed > 0 }[level]
+      ? { orders, runs }
+      : undefined;
+  },
+  shape: (facts) => JSON.stringify(facts),
+  brokenParts: ({ runs }) => countOf(runs, 'failed'),
+};

@@ -1,0 +1,185 @@
+/** Plays situations in the simulator, and takes the cases of "Reading output" from what it prints. */
+import { majorityOf } from '../../../../simulator/quorum/votequorum.ts';
+import { DUAL_NODE } from '../../../start/presets.ts';
+import type { GuestSpec, Start } from '../../../start/start.ts';
+import { begin } from '../../templates/play.ts';
+import type { CaseLevel, CaseSource, Random } from '../family.ts';
+import { decidingLine, differingLines, type OutputFacts, output, tappableLines } from './output.ts';
+
+type Command = OutputFacts['command'];
+type Ask = OutputFacts['ask'];
+
+/** The state of each node, guest, job or disk, in the order of the output. */
+type States = readonly string[];
+
+interface Situation {
+  readonly start: Start;
+  readonly script: readonly string[];
+  /** Matches the lines of the excerpt. Its groups are the columns that are shown. */
+  readonly shown: RegExp;
+}
+
+/** The ids differ in length, so that the length of a line does not tell a guest's state. */
+const IDS = [100, 2000, 3000, 40000];
+const SCHEDULES: Readonly<Record<string, string>> = { quarterly: '*/15', rare: '*/30' };
+
+function withGuests(cluster: string, specs: readonly (Partial<GuestSpec> & { id: number })[]): Start {
+  const guest = { type: 'vm', name: 'app', memoryMib: 512, storage: 'vmdata', diskGib: 1 } as const;
+  const guests = specs.map((spec) => ({ ...guest, ...spec }));
+  return { cluster, workload: { ...DUAL_NODE.workload, guests } };
+}
+
+export function situationOf(command: Command, states: States): Situation {
+  const each = (state: string, line: (at: number) => string): string[] =>
+    states.flatMap((one, at) => (one === state ? line(at) : []));
+  const disk = (at: number): string => `sd${'abcd'.charAt(at)}`;
+  // Without a snapshot in common, every further run of a job fails.
+  const breakJob = (at: number): string => `PMX2# zfs destroy tank/vm-${IDS[at]}-disk-0@%`;
+  switch (command) {
+    case 'pvecm':
+      return {
+        start: { cluster: states.length === 2 ? 'pair' : `${states.length}-nodes` },
+        script: [...each('off', (at) => `@ fault power-off PMX${at + 1}`), '@ advance 40s'],
+        shown: /^((?:Quorum|Expected|Total|Flags).*:.*)/,
+      };
+    case 'ha-manager':
+      return {
+        // A further guest makes PMX1 the HA master. If the master fails too, `fence` is hardly ever visible.
+        start: withGuests(
+          '5-nodes',
+          [999, ...IDS].map((id, at) => ({ id, host: `PMX${at + 1}`, ha: true })),
+        ),
+        script: [
+          ...each('stopped', (at) => `PMX1# ha-manager set vm:${IDS[at]} --state stopped`),
+          ...each(
+            'recovery',
+            (at) =>
+              `PMX1# ha-manager rules add node-affinity home --resources vm:${IDS[at]} --nodes PMX${at + 2} --strict 1`,
+          ),
+          '@ advance 30s',
+          ...each('recovery', (at) => `@ fault power-off PMX${at + 2}`),
+          '@ advance 3m',
+          ...each('fence', (at) => `@ fault power-off PMX${at + 2}`),
+          '@ advance 90s',
+        ],
+        shown: /^(service (?!vm:999).*)/,
+      };
+    case 'pvesr':
+      return {
+        start: withGuests(
+          'pair',
+          IDS.map((id) => ({ id, replication: { schedule: '*/5' } })),
+        ),
+        script: [
+          ...states.map(
+            (state, at) => `PMX1# pvesr update ${IDS[at]}-0 --schedule '${SCHEDULES[state] ?? '*/5'}'`,
+          ),
+          '@ advance 11m',
+          ...each('failing', breakJob),
+          '@ advance 5m',
+          ...each('failedOnce', breakJob),
+          '@ advance 5m',
+        ],
+        shown: /^(?=JobID|\d+-0)(.{8}).{36}(.{19}).{32}(.{11})/,
+      };
+    case 'zpool':
+      return {
+        start: {
+          cluster: 'pair',
+          setup: [
+            'PMX1# zpool create tank mirror sda sdb mirror sdc sdd',
+            'PMX1# dd if=/dev/urandom of=/tank/data bs=1M count=64',
+            'PMX1# zpool sync tank',
+          ],
+        },
+        script: [
+          ...each('silent', (at) => `@ fault corrupt-disk PMX1 ${disk(at)} 20 400`),
+          ...each('reported', (at) => `@ fault disk-errors PMX1 ${disk(at)} 2 0`),
+          'PMX1# zpool scrub -w tank',
+          ...each('removed', (at) => `@ fault pull-disk PMX1 ${disk(at)}`),
+          ...each('offline', (at) => `PMX1# zpool offline tank ${disk(at)}`),
+          '@ advance 30s',
+        ],
+        shown: /^\t(NAME.*| +(?:mirror|sd).*)/,
+      };
+  }
+}
+
+export const excerptOf = (printed: string, { shown }: Situation): string[] =>
+  printed.split('\n').flatMap((line) => shown.exec(line)?.slice(1).join('').trimEnd() ?? []);
+
+const played = new Map<string, string[]>();
+
+function linesOf(command: Command, states: States): string[] {
+  const key = [command, ...states].join();
+  if (!played.has(key)) {
+    const situation = situationOf(command, states);
+    const { play } = begin(situation.start);
+    play(...situation.script);
+    played.set(key, excerptOf(play(`PMX1# ${command} status`), situation));
+  }
+  return played.get(key) ?? [];
+}
+
+type Recipe = readonly [command: Command, asks: readonly [Ask, ...Ask[]], states: string];
+
+/** The states are shuffled. Each recipe has a second fault or oddity, so that spotting the odd line is not enough. */
+const RECIPES: Readonly<Record<CaseLevel, readonly [Recipe, ...Recipe[]]>> = {
+  1: [
+    ['pvecm', ['expected', 'total', 'needed'], ''],
+    ['pvesr', ['failing'], 'synced synced rare failedOnce'],
+    ['zpool', ['silent', 'reported'], 'online online silent reported'],
+  ],
+  2: [
+    ['pvecm', ['verdict'], ''],
+    ['ha-manager', ['fence', 'stopped'], 'started started stopped fence'],
+    ['ha-manager', ['recovery', 'stopped'], 'started started stopped recovery'],
+    ['pvesr', ['oldest'], 'synced synced quarterly failing'],
+    ['pvesr', ['oldest'], 'synced synced rare failedOnce'],
+    ['zpool', ['silent', 'reported'], 'online offline silent reported'],
+  ],
+  3: [
+    ['ha-manager', ['fence', 'recovery'], 'started stopped fence recovery'],
+    ['pvesr', ['oldest'], 'synced rare failing failedOnce'],
+    ['pvesr', ['oldest'], 'quarterly quarterly failing failedOnce'],
+    ['zpool', ['alone'], 'online online removed silent'],
+    ['zpool', ['alone'], 'online online offline reported'],
+  ],
+};
+
+/** The states of a case and of its twin, in which the quorum is lost or regained, or two parts have changed places. */
+function drawStates([command, , recipe]: Recipe, { int, shuffle }: Random): readonly [States, States] {
+  if (command === 'pvecm') {
+    const nodes = int(2, 5);
+    const [running, needed] = [int(1, nodes), majorityOf(nodes)];
+    const first = (count: number): States =>
+      Array.from({ length: nodes }, (_, at) => (at < count ? 'on' : 'off'));
+    return [first(running), first(running < needed ? needed : needed - 1)];
+  }
+  const states = shuffle(recipe.split(' '));
+  const [a, b] = [int(0, 3), int(0, 3)];
+  return [states, states.with(a, states[b] ?? '').with(b, states[a] ?? '')];
+}
+
+export const outputSource: CaseSource<OutputFacts> = {
+  family: output,
+  draw(level, random) {
+    const recipe = random.pick(RECIPES[level]);
+    const [command, asks] = recipe;
+    const [states, otherStates] = drawStates(recipe, random);
+    const [ask, lines] = [random.pick(asks), linesOf(command, states)];
+    // Each count of votes always stands in the same line, so only another question has another answer.
+    const twin =
+      command === 'pvecm' && ask !== 'verdict'
+        ? { ask: ask === 'total' ? 'needed' : 'total', lines: differingLines(lines, lines) }
+        : { ask, lines: differingLines(linesOf(command, otherStates), lines) };
+    return output.schema.safeParse({ command, ask, lines, twin }).data;
+  },
+  shape(facts) {
+    const parts = tappableLines(facts.lines).map(({ kind, values }) =>
+      [kind, values.count, values.time].join(),
+    );
+    return [facts.ask, decidingLine(facts)?.kind, ...parts.sort()].join(' ');
+  },
+  brokenParts: () => 0,
+};

@@ -1,0 +1,171 @@
+/** A terminal with lines to tap. After the answer, the other lines make room for what they described. */
+import type { ComponentChildren } from 'preact';
+import {
+  decidingLine,
+  type Line,
+  type OutputFacts,
+  output,
+  outputTexts,
+  tappableLines,
+} from '../../../../course/quiz/pictures/families/output.ts';
+import { noBreakSpace } from '../../../../i18n/language.ts';
+import { At } from '../../../ui/drawings/cast/At.tsx';
+import { type Box, mix } from '../../../ui/drawings/cast/geometry.ts';
+import { Label, ToneSign } from '../../../ui/drawings/cast/Label.tsx';
+import { Server } from '../../../ui/drawings/cast/Server.tsx';
+import { Guest } from '../../../ui/drawings/cast/Shop.tsx';
+import { Vote } from '../../../ui/drawings/cast/Vote.tsx';
+import { eased } from '../../../ui/live-figure/time.ts';
+import { Vdevs } from '../parts/Vdevs.tsx';
+import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../scene.ts';
+
+const HEIGHT = 320;
+const ROWS = { top: 28, line: 49, title: 22 };
+const VIEW_HEIGHT = 160;
+
+/** What printed the lines, in a box that is `VIEW_HEIGHT` high. */
+type View = (lines: readonly Line[], text: ReturnType<typeof outputTexts>) => ComponentChildren;
+
+function tile(at: number, columns: number, height: number): Box {
+  const width = 312 / columns;
+  return {
+    x: 8 + (at % columns) * width,
+    y: Math.floor(at / columns) * (height + 8),
+    width: width - 8,
+    height,
+  };
+}
+
+const VIEWS: Readonly<Record<OutputFacts['command'], View>> = {
+  pvecm(lines, text) {
+    const [, expected = 0, total = 0, needed = 0] = lines.map(({ values }) => Number(values.count));
+    const state = total < needed ? 'blocked' : 'on';
+    return (
+      <>
+        {Array.from({ length: expected }, (_, at) => (
+          <Server key={at} {...tile(at, 3, 62)} name={`PMX${at + 1}`} state={at < total ? state : 'off'}>
+            {at < total ? (
+              <Vote x={48} y={47} from={at ? 'node' : 'self'} />
+            ) : (
+              <Label x={48} y={52}>
+                {text('label.off')}
+              </Label>
+            )}
+          </Server>
+        ))}
+        <Label x={160} y={expected > 3 ? 153 : 90} colour={total < needed ? 'blocked' : 'healthy'} isBold>
+          {text('label.votes', { total, expected, needed })}
+        </Label>
+      </>
+    );
+  },
+  'ha-manager': (lines, text) =>
+    lines.map(({ id, kind, values }, at) => (
+      <Server
+        key={id}
+        {...tile(at, 2, 74)}
+        name={values.node ?? ''}
+        state={kind === 'fence' ? 'off' : kind === 'recovery' ? 'fenced' : 'on'}
+      >
+        <Guest x={22} y={39} scale={0.4} open={Number(kind === 'started')} />
+        <Label x={44} y={50} anchor="start" size={13}>
+          {text(
+            `label.${kind === 'stopped' || kind === 'fence' || kind === 'recovery' ? kind : 'started'}`,
+            values,
+          )}
+        </Label>
+      </Server>
+    )),
+  pvesr: (lines, text) => (
+    <>
+      <Server x={8} y={0} width={112} height={150} name="PMX1" />
+      <Server x={192} y={0} width={120} height={150} name="PMX2" />
+      {lines.map(({ id, kind, values }, at) => (
+        <At key={id} x={0} y={49 + at * 28} tone={kind === 'failing' ? 'failed' : 'healthy'}>
+          <Label x={64} y={5}>{`VM ${values.id}`}</Label>
+          <path
+            d={kind === 'failing' ? 'M124 0h24' : 'M124 0h62l-6-5m6 5l-6 5'}
+            fill="none"
+            stroke="var(--tone)"
+            stroke-width={2.5}
+          />
+          {kind === 'failing' && <ToneSign x={160} y={0} scale={1.3} tone="failed" />}
+          <Label x={252} y={5}>
+            {text('label.replica', values)}
+          </Label>
+        </At>
+      ))}
+    </>
+  ),
+  zpool: (lines, text) => (
+    <>
+      <Vdevs
+        top={0}
+        vdevs={[lines.slice(0, 2), lines.slice(2)].map((disks, at) => ({
+          title: `mirror-${at}`,
+          disks: disks.map(({ kind, values }) => ({
+            label: values.disk ?? '',
+            state: kind === 'online' ? 'present' : kind === 'absent' ? 'missing' : 'broken',
+          })),
+        }))}
+      />
+      <Label x={160} y={133}>
+        {lines
+          .flatMap(({ kind, values }) =>
+            kind === 'silent' || kind === 'reported' || kind === 'absent'
+              ? text(`label.${kind}`, values)
+              : [],
+          )
+          .join('\n')}
+      </Label>
+    </>
+  ),
+};
+
+function draw({ facts, lang, time, chosen }: SceneInput<OutputFacts>): Drawing {
+  const text = outputTexts(lang);
+  const lines = tappableLines(facts.lines);
+  const kept = [decidingLine(facts)?.id, ...chosen];
+  const [faded, folded, shown] = [eased(time, 0.1, 0.5), eased(time, 0.5, 0.8), eased(time, 1.3, 0.8)];
+  let [before, after] = [ROWS.top, ROWS.top];
+  const rows = facts.lines.map((content, at) => {
+    const line = lines.find((one) => one.at === at);
+    const height = line ? ROWS.line : ROWS.title;
+    // Of the titles, only that of the columns stays.
+    const stays = line ? kept.includes(line.id) : at === 0;
+    const box = { x: 4, y: mix(before, after, folded), width: SCENE_WIDTH - 8, height: height - 2 };
+    before += height;
+    after += stays ? height : 0;
+    return { content, line, box, opacity: stays ? 1 : 1 - faded };
+  });
+  const picture = (
+    <g class="picture-terminal">
+      <rect width={SCENE_WIDTH} height={HEIGHT} rx={12} fill="var(--paper)" />
+      <Label x={311} y={19} anchor="end" size={13} colour="muted">
+        {text('excerpt')}
+      </Label>
+      <g style={{ fontFamily: 'var(--mono)' }} font-size={13}>
+        <Label x={10} y={19} anchor="start" colour="muted">{`root@PMX1:~# ${facts.command} status`}</Label>
+        {rows.map(({ content, line, box, opacity }, at) => (
+          <Label
+            key={at}
+            x={10}
+            y={box.y + box.height / 2 + 4}
+            anchor="start"
+            colour={line ? 'ink' : 'muted'}
+            opacity={opacity}
+          >
+            {content.replaceAll(' ', noBreakSpace)}
+          </Label>
+        ))}
+      </g>
+      <At x={0} y={(after + HEIGHT - VIEW_HEIGHT) / 2 + 4 + 16 * (1 - shown)} opacity={shown}>
+        {VIEWS[facts.command](lines, text)}
+      </At>
+    </g>
+  );
+  const targets = rows.flatMap(({ line, box }) => (line ? [[line.id, box]] : []));
+  return { picture, height: HEIGHT, targets: Object.fromEntries(targets) };
+}
+
+export default { family: output, draw } satisfies Scene<OutputFacts>;
