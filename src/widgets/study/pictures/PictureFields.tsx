@@ -28,14 +28,11 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-/** More reasons than these would push the picture off a phone's screen. */
-const REASONS_MAX = 2;
-
-/** The reasons for the wrong choices, or else for the targets that the learner left out. */
-function reasonsOf({ options, isMultiple }: PictureQuestion, given: readonly Target[]): readonly string[] {
-  const missed = isMultiple ? options.filter((option) => option.right && !given.includes(option)) : [];
-  const mistakes = [...given.filter(({ right }) => !right), ...missed];
-  return [...new Set(mistakes.map(({ why }) => why))].slice(0, REASONS_MAX);
+/** The reason for a wrong choice, or else for a target that the learner left out. More would not fit a phone. */
+function reasonOf({ options }: PictureQuestion, given: readonly Target[]): string | undefined {
+  const mistake =
+    given.find(({ right }) => !right) ?? options.find((one) => one.right && !given.includes(one));
+  return mistake?.why;
 }
 
 export function PictureFields(props: Props): JSX.Element {
@@ -82,8 +79,20 @@ export function PictureFields(props: Props): JSX.Element {
       </label>
     );
   };
+  const reason = reasonOf(question, given);
+  const result = isSettled && (
+    <span class="picture-result" data-state={verdict}>
+      {verdict === 'right' ? <Check /> : <X />}
+      {`${quizText(verdict)} ${question.result}`}
+    </span>
+  );
+  const overlay = (
+    <span class="picture-headline" aria-hidden="true">
+      {result}
+    </span>
+  );
   return (
-    <QuestionFieldset class="picture-question" label={label} question={question.question}>
+    <QuestionFieldset class="picture-question" label={label} question={question.question} overlay={overlay}>
       <PictureStage
         key={replays}
         lang={lang}
@@ -97,20 +106,15 @@ export function PictureFields(props: Props): JSX.Element {
         <div role="status" {...announced}>
           {isSettled ? (
             <>
-              <p class="picture-result" data-state={verdict}>
-                {verdict === 'right' ? <Check /> : <X />}
-                <span>
-                  {quizText(verdict)} {question.result}
-                </span>
-              </p>
+              <p>{result}</p>
               <p>
                 <InlineMarkdown text={question.cause} />
               </p>
-              {reasonsOf(question, given).map((why) => (
-                <p key={why} class="answer-why">
-                  <InlineMarkdown text={why} />
+              {reason ? (
+                <p class="answer-why">
+                  <InlineMarkdown text={reason} />
                 </p>
-              ))}
+              ) : null}
             </>
           ) : (
             <p class="question-hint" data-state={verdict}>

@@ -8,10 +8,12 @@ interface Props {
   /** Stands above the question, such as its number. */
   readonly label?: string | undefined;
   readonly question: string;
+  /** A style sheet may show this in the question's place. */
+  readonly overlay?: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
-export function QuestionFieldset({ class: name, label, question, children }: Props): JSX.Element {
+export function QuestionFieldset({ class: name, label, question, overlay, children }: Props): JSX.Element {
   return (
     <fieldset class={name} onKeyDown={chooseByDigit}>
       <legend tabIndex={-1}>
@@ -19,6 +21,7 @@ export function QuestionFieldset({ class: name, label, question, children }: Pro
         <span class="quiz-question">
           <InlineMarkdown text={question} />
         </span>
+        {overlay}
       </legend>
       {children}
     </fieldset>

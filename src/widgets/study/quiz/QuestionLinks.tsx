@@ -25,7 +25,9 @@ export function QuestionLinks({ lang, question, children }: Props): JSX.Element 
         </a>
       ) : null}
       {place ? (
-        <a href={`${pagePath(lang, place.slug)}${anchor}`}>{text('readAt', { place: place.name })}</a>
+        <a href={`${pagePath(lang, place.slug)}${anchor}`} title={place.name}>
+          {question.type === 'picture' ? text('readWhy') : text('readAt', { place: place.name })}
+        </a>
       ) : null}
     </p>
   );

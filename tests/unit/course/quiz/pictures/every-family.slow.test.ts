@@ -103,3 +103,10 @@ describe.each(Object.entries(CASE_SOURCES))('%s', (id, source) => {
     ).toEqual([]);
   });
 });
+
+it('has 2,000 cases that differ in more than names', () => {
+  const counts = Object.entries(CASE_SOURCES).map(
+    ([id, source]) => new Set(bankCases(id).map(({ facts }) => source.shape(facts))).size,
+  );
+  expect(sum(counts)).toBeGreaterThanOrEqual(2000);
+});
