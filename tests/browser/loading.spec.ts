@@ -93,6 +93,14 @@ test('the tour stays within its budget until the game is touched', async ({ page
   expect(page.workers()).toEqual([]);
 });
 
+test('a round of practice stays within 150 kB', async ({ page }) => {
+  const kilobytes = watchScripts(page);
+  // The first question requests what the others need.
+  await openFully(page, '/practice/#?practice=start:1');
+  await expect(page.locator('.picture-question')).toBeVisible();
+  expect(await kilobytes()).toBeLessThanOrEqual(150);
+});
+
 test('the terminal page stays within its budgets', async ({ page, network }) => {
   const kilobytes = watchScripts(page);
   await openFully(page, '/terminal/');

@@ -4,10 +4,12 @@ import { readSite, type SiteFiles } from '../../src/site/build/site-files.ts';
 import { offlinePacks } from '../../src/site/offline/write-packs.ts';
 import { expectNoViolations } from '../browser/support/accessibility.ts';
 import {
+  answerPictureQuestion,
   answerQuestion,
   doLabStep,
   LAB,
   LESSON,
+  PRACTICE,
   QUIZ,
   search,
   useLessonTerminal,
@@ -35,7 +37,10 @@ function nextVersion(site: SiteFiles): SiteFiles {
   return new Map([...files, ...offlinePacks(files)]);
 }
 
-test('with the server stopped, the copy runs a lesson, search, a lab and a quiz', async ({ page, serve }) => {
+test('with the server stopped, the copy runs a lesson, search, a lab, a quiz and practice', async ({
+  page,
+  serve,
+}) => {
   const site = readSite('build/release/kurs');
   const server = await serve((path) => fileOf(site, path.replace('/kurs', '')));
   const root = `${server.origin}/kurs/`;
@@ -59,6 +64,9 @@ test('with the server stopped, the copy runs a lesson, search, a lab and a quiz'
   await doLabStep(page);
   await page.goto(`${root}en/${QUIZ}`);
   await answerQuestion(page);
+  await page.goto(`${root}en/flash-cards/`);
+  await page.waitForURL(`${root}en/${PRACTICE}`);
+  await answerPictureQuestion(page);
 
   await page.goto(root + LESSON);
   await expect(page.locator('.offline-missing')).toBeVisible();

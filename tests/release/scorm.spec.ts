@@ -6,10 +6,12 @@ import { LESSONS } from '../../src/site/course/course-map.ts';
 import { nearlyPassedExam } from '../browser/support/exam.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom } from '../browser/support/storage.ts';
 import {
+  answerPictureQuestion,
   answerQuestion,
   doLabStep,
   LAB,
   LESSON,
+  PRACTICE,
   QUIZ,
   search,
   useLessonTerminal,
@@ -210,14 +212,21 @@ test('the manifest is valid and lists every file', async ({ page }) => {
     expect(await manifestProblems(page, readArchive(name))).toEqual([]);
 });
 
-test("a module's package opens at the module and is passed by its quiz", async ({ context, serve }) => {
+test("a module's package opens at the module, is passed by its quiz, and reports no practice", async ({
+  context,
+  serve,
+}) => {
   const lms = await startLms(serve, 'en', 'scorm-en-M11');
   const first = await lms.launch(context, newLearner('learner-1'));
   await expect(first.course.locator('h1')).toHaveText('Wrap-up');
   await expect(first.page.frameLocator('iframe').locator('.rule')).toContainText('To pass module 11');
   await expect.poll(first.saved).toMatchObject({ [STATUS]: 'incomplete' });
   await passQuiz(first.course);
-  expect(await first.close()).toMatchObject({ [STATUS]: 'passed', 'cmi.core.score.raw': '80' });
+  await first.open(PRACTICE);
+  await answerPictureQuestion(first.course);
+  const saved = await first.close();
+  expect(saved).toMatchObject({ [STATUS]: 'passed', 'cmi.core.score.raw': '80' });
+  expect(Object.keys(JSON.parse(saved['cmi.suspend_data']))).not.toContain('practice');
   expect(lms.missing).toEqual([]);
 });
 

@@ -8,7 +8,7 @@ import { openThrottledPage, withBrowser } from './browser.ts';
 import { quantile } from './measure.ts';
 import { weightOf } from './page-weights.ts';
 
-const RUNS = 7;
+export const RUNS = 7;
 /** Every page is compared with this one in the other build. */
 const LESSON = '/clustering/quorum/';
 const PAGES = [LESSON, '/tour/'];
@@ -32,7 +32,7 @@ async function pressFirstFigure(): Promise<void> {
 }
 
 /** Runs in the page: the same for a press that precedes the figure's scripts, and has to be replayed. */
-async function pressEarly(): Promise<void> {
+export async function pressEarly(): Promise<void> {
   const result = () => document.querySelector('.live-player .live-result b')?.textContent;
   const until = (isMet: () => unknown) =>
     new Promise<void>((resolve) => {
@@ -57,7 +57,7 @@ const CASES = PAGES.flatMap((path) => [
   { name: `${path} early`, path, press: pressEarly },
 ]);
 
-async function loadOnce(browser: Browser, url: string, press: () => Promise<void>) {
+export async function loadOnce(browser: Browser, url: string, press: () => Promise<void>) {
   const { page, responses } = await openThrottledPage(browser);
   await page.addInitScript(press);
   const [message] = await Promise.all([
@@ -75,10 +75,10 @@ async function loadOnce(browser: Browser, url: string, press: () => Promise<void
   return { drawnMs, ms, counts: { jsBytes, files, elements } };
 }
 
-type Load = Awaited<ReturnType<typeof loadOnce>>;
+export type Load = Awaited<ReturnType<typeof loadOnce>>;
 
 /** The first run only warms up the browser process and the server. */
-function summary([, ...loads]: readonly Load[]) {
+export function summary([, ...loads]: readonly Load[]) {
   const runsMs = loads.map(({ ms }) => ms);
   const drawnMs = loads.map((load) => load.drawnMs);
   return { medianMs: quantile(runsMs, 0.5), runsMs, drawnMs: quantile(drawnMs, 0.5), ...loads[0]?.counts };

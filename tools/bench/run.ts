@@ -13,6 +13,7 @@ import { measureInspect } from './inspect-speed.ts';
 import { weighLessons } from './lesson-weights.ts';
 import { measureLimits } from './limits-speed.ts';
 import { measureNextPage } from './next-page.ts';
+import { measurePractice } from './practice.ts';
 import { serve } from './serve.ts';
 import { measureWebInterface } from './web-interface-speed.ts';
 
@@ -44,6 +45,7 @@ const parts = new Map<string, () => unknown>([
     async () =>
       measureFirstFigure(await serveSite(), values.beside && (await serve(values.beside)), values.only),
   ],
+  ['practice', async () => measurePractice(await serveSite())],
   [
     'cold-load',
     async () =>

@@ -1,7 +1,7 @@
-/** Lets a full-page workbench, and the demo in a lesson, request all of its scripts at once, instead of one import after the other. */
+/** Lets a full-page workbench, the practice page and a lesson's demo request all scripts at once, instead of one import after the other. */
 
 import type { OutputBundle } from 'rolldown';
-import { splitLanguage } from '../../i18n/language.ts';
+import { type Lang, languageFolder, splitLanguage } from '../../i18n/language.ts';
 import { builtInCatalog, labSlug } from '../exercises/catalog.ts';
 import { reachable } from './chunk-rules.ts';
 import {
@@ -144,6 +144,28 @@ function withPreloads(
   return insert(HOLD_PAINT, end.join(''));
 }
 
+const SCENE_MODULE = /\/pictures\/scenes\/([a-z-]+)\.tsx$/;
+/** Activates the preload links of the family that a puzzle's link names in the key of its case. */
+const PRELOAD_LINKED_SCENE =
+  "document.head.append(document.getElementById('scene-'+/~([a-z-]+)-ey/.exec(location.hash)?.[1])?.content??'')";
+
+function withPracticePreloads(html: string, lang: Lang, base: string, client: ClientFiles): string {
+  const linksTo = (roots: readonly string[]): string[] =>
+    [...reachable(roots, (file) => client.scripts.get(file)?.imports)].map(
+      (file) => `<link rel="modulepreload" href="${base}${file}">`,
+    );
+  const links = linksTo((html.match(EAGER_ISLAND) ?? []).flatMap((tag) => tag.match(ISLAND_SCRIPT) ?? []));
+  const scenes = [...client.scriptOf].flatMap(([id, file]) => {
+    const family = SCENE_MODULE.exec(id)?.[1];
+    if (!family) return [];
+    const more = linksTo([file]).filter((link) => !links.includes(link));
+    return `<template id="scene-${family}">${more.join('')}</template>`;
+  });
+  const entries = `<link rel="preload" as="fetch" crossorigin href="${base}${languageFolder(lang)}questions/pictures.json">`;
+  const head = [...links, entries, ...scenes, `<script>${PRELOAD_LINKED_SCENE}</script>`];
+  return html.replace('</head>', () => `${head.join('')}</head>`);
+}
+
 /**
  * Removes duplicate style sheet links, which Astro emits if the server's and the client's chunk have different names.
  * Keeps the last link, with the client's file name, which dynamic imports request.
@@ -190,6 +212,8 @@ export function preloadedPage(page: string, path: string, base: string, client: 
     const all = [...reachable(own, (file) => client.scripts.get(file)?.imports)];
     return { own: own.map((file) => base + file), all: all.map((file) => base + file) };
   });
+  const { lang, rest } = splitLanguage(path);
+  if (rest === 'practice/index.html') return withPracticePreloads(html, lang, base, client);
   const needsPreloads = WORKBENCH_PAGE.test(html) || DEMO_ISLAND.test(html);
   return needsPreloads ? withPreloads(html, base, lazyModules(path, html), client) : html;
 }

@@ -6,6 +6,7 @@ type View = Page | Frame;
 export const LESSON = 'clustering/quorum/';
 export const LAB = 'labs/l0-1/';
 export const QUIZ = 'availability/quiz/';
+export const PRACTICE = 'practice/';
 export const DECK = 'presenter/deck/';
 
 const keyboardOf = (view: View) => ('page' in view ? view.page() : view).keyboard;
@@ -49,7 +50,17 @@ export async function answerQuestion(view: View): Promise<void> {
   await quiz.locator('button[type=submit]').click();
   // A click at once on the same spot would count as a double click.
   await quiz.locator('button[type=button].button-primary').press('Enter');
-  await expect(quiz.locator('progress[value="1"], .quiz-result-title')).toBeVisible();
+  await expect(
+    quiz.locator('.question-steps i:nth-child(2)[data-reached], .quiz-result-title'),
+  ).toBeVisible();
+}
+
+/** Answers the first question of a newcomer's round. Its cases and its drawing are downloaded on demand. */
+export async function answerPictureQuestion(view: View): Promise<void> {
+  await view.locator('[data-ready=true] .practice-start > button').click();
+  await view.locator('.picture-question input').first().check();
+  await view.locator('.question-screen button[type=submit]').click();
+  await expect(view.locator('.picture-result')).toBeVisible();
 }
 
 /** Searches for a word and opens the first hit. */
