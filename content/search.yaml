@@ -131,7 +131,7 @@ pages:
     de: [Webinar, Vortrag, zwei Stunden, Kursübersicht, kurzer Weg]
   practice/:
     en: [flash cards, flashcards, quiz, quizzes, daily puzzle, practice questions, ready for the exam]
-    de: [Karteikarten, Lernkarten, Quiz, Tagesrätsel, Übungsfragen, Prüfungsvorbereitung]
+    de: [Karteikarten, Lernkarten, Quiz, Rätsel des Tages, Übungsfragen, Prüfungsvorbereitung]
   how-to/node-down/:
     en: [emergency, VM does not start, VMs do not start, "node dead, VMs won’t start", dead node, hardware failure, "server or box won’t boot", cluster is down after a power outage, Connection timed out (595), Connection refused (595)]
     de: [Notfall, VM startet nicht, VMs starten nicht, Hardwaredefekt, Server fährt oder kommt nicht mehr hoch, Cluster nach Stromausfall kaputt, Connection timed out (595), Connection refused (595), Verbindungsfehler 595]
