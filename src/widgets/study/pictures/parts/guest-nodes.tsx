@@ -1,0 +1,141 @@
+/** Nodes side by side, with their guests and free memory to scale. One of them gives up its guests. */
+import {
+  arrivalsOn,
+  evacuationsOf,
+  type Guest,
+  type GuestFacts,
+  type GuestNode,
+  gibOf,
+  nodesOf,
+  votesOf,
+} from '../../../../course/quiz/pictures/families/guest-cluster.ts';
+import {
+  type GuestRules,
+  guestFamily,
+  guestTexts,
+} from '../../../../course/quiz/pictures/families/guest-family.ts';
+import { At } from '../../../ui/drawings/cast/At.tsx';
+import { Block, type BlockState } from '../../../ui/drawings/cast/Block.tsx';
+import { type Box, between, type Point } from '../../../ui/drawings/cast/geometry.ts';
+import { Badge, Label } from '../../../ui/drawings/cast/Label.tsx';
+import { QDevice } from '../../../ui/drawings/cast/QDevice.tsx';
+import { FACEPLATE_HEIGHT, Server } from '../../../ui/drawings/cast/Server.tsx';
+import { eased } from '../../../ui/live-figure/time.ts';
+import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../scene.ts';
+
+const UNITS_PER_GIB = 2.7;
+/** The room below the guests, which the player's tag covers. */
+const FOOT = 12;
+
+/** When the played node goes off, and when its first guest leaves. */
+type Times = Readonly<Record<'offAt' | 'moveAt', number>>;
+
+const heightOf = ({ guests, free }: GuestNode): number =>
+  FACEPLATE_HEIGHT + 3 + (gibOf(guests) + free) * UNITS_PER_GIB + FOOT;
+
+function draw(
+  { facts, lang, time, chosen }: SceneInput<GuestFacts>,
+  rules: GuestRules,
+  times: Times,
+): Drawing {
+  const [text, nodes, all] = [guestTexts(lang), nodesOf(facts), evacuationsOf(facts)];
+  const { isQuorate, ...tally } = votesOf(facts);
+  const hasVotes = nodes.length % 2 === 0 || nodes.some(({ isOff }) => isOff);
+  const floor = (hasVotes ? 42 : 12) + Math.max(...nodes.map(heightOf));
+  // Four nodes need smaller letters.
+  const [width, size, scale] = nodes.length > 3 ? [73, 13, 0.87] : [93, 14, 1];
+  const xOf = ({ name }: GuestNode): number =>
+    2 + ((nodes.findIndex((one) => one.name === name) + 0.5) * (SCENE_WIDTH - 4)) / nodes.length;
+  const boxOf = (node: GuestNode, height = heightOf(node)): Box => ({
+    x: xOf(node) - width / 2,
+    y: floor - height,
+    width,
+    height,
+  });
+  const above = (node: GuestNode, below: readonly Guest[]): Point => ({
+    x: xOf(node),
+    y: floor - FOOT - gibOf(below) * UNITS_PER_GIB,
+  });
+  const block = (foot: Point, gib: number, lines: string, state: BlockState) => (
+    <At x={foot.x} y={foot.y - (gib * UNITS_PER_GIB) / 2} opacity={Number(gib > 0)}>
+      <Block x={0} y={0} width={width - 6} height={gib * UNITS_PER_GIB - 2.5} state={state} />
+      <Label x={0} y={gib > 8 ? -4 : 4.5} size={size} colour={state === 'free' ? 'muted' : 'ink'}>
+        {gib > 8 ? lines : lines.replace('\n', ' ')}
+      </Label>
+    </At>
+  );
+
+  const played = all.find(rules.decides) ?? all.find(({ node }) => chosen.includes(node.name)) ?? all[0];
+  const moves = played?.moves ?? [];
+  const shareOf = (move: number): number => eased(time, times.moveAt + move * 0.25, 0.8);
+  const arrived = moves.filter((_, at) => shareOf(at) > 0.8);
+  const isDown = ({ name, isOff }: GuestNode): boolean =>
+    isOff || (name === played?.node.name && time >= times.offAt);
+  const isFenced = !isQuorate && time >= times.offAt + 0.5;
+  const servers = nodes.map((node) => {
+    const [{ height, ...box }, guests] = [boxOf(node), arrivalsOn(node, arrived)];
+    const gib = isDown(node) && !node.isOff ? 0 : node.free - gibOf(guests);
+    const state = isDown(node) ? 'off' : isFenced ? 'fenced' : 'on';
+    return (
+      <>
+        <At {...box} scale={scale}>
+          <Server x={0} y={0} width={width / scale} height={height / scale} name={node.name} state={state} />
+        </At>
+        {block(above(node, [...node.guests, ...guests]), gib, text('block.free', { gib }), 'free')}
+        <Badge x={xOf(node)} y={floor} tone="unknown" opacity={Number(node.isOff)}>
+          {text('off')}
+        </Badge>
+      </>
+    );
+  });
+  // The guests that move are drawn last, so that they pass in front of the others.
+  const guests = all
+    .toSorted((a, b) => Number(a === played) - Number(b === played))
+    .map(({ node }) =>
+      node.guests.map((guest, at) => {
+        const home = above(node, node.guests.slice(0, at));
+        const move = moves.findIndex(([moved]) => moved === guest);
+        const to = moves[move]?.[1];
+        const goal = to && above(to, [...to.guests, ...arrivalsOn(to, moves.slice(0, move))]);
+        const isStopped = isFenced || (isDown(node) && !(goal && shareOf(move) === 1));
+        const label = text(`block.${guest.kind}`, { gib: guest.gib });
+        return block(
+          goal ? between(home, goal, shareOf(move), 18) : home,
+          guest.gib,
+          label,
+          isStopped ? 'damaged' : 'stored',
+        );
+      }),
+    );
+  const picture = (
+    <>
+      <At x={0} y={18} opacity={Number(hasVotes)}>
+        {facts.qdevice && <QDevice x={22} y={0} scale={0.7} isOff={facts.qdevice === 'off'} />}
+        <Label x={facts.qdevice ? 42 : 8} y={5} anchor="start">
+          {text(`qdevice.${facts.qdevice ?? 'none'}`)}
+        </Label>
+        <Badge x={230} y={0} tone={isQuorate ? 'healthy' : 'blocked'} opacity={eased(time, times.offAt, 0.3)}>
+          {text('votes', tally)}
+        </Badge>
+      </At>
+      {servers}
+      {guests}
+      <Label x={SCENE_WIDTH / 2} y={floor + 30} colour="muted" opacity={1 - eased(time, 2.1, 0.4)}>
+        {text(`${rules.id}.note`)}
+      </Label>
+      {all.map(({ node, verdict, values }) => (
+        <At key={node.name} x={xOf(node)} y={floor + 30} opacity={eased(time, 2.5, 0.4)}>
+          <Label x={0} y={0} size={size} colour={verdict === 'fine' ? 'healthy' : 'failed'} isBold>
+            {text(`verdict.${verdict}`, values)}
+          </Label>
+        </At>
+      ))}
+    </>
+  );
+  const targets = Object.fromEntries(all.map(({ node }) => [node.name, boxOf(node)]));
+  return { picture, height: floor + 54, targets };
+}
+
+export function guestScene(rules: GuestRules, times: Times): Scene<GuestFacts> {
+  return { family: guestFamily(rules), draw: (input) => draw(input, rules, times) };
+}

@@ -1,0 +1,5 @@
+/** A node's guests migrate away as far as they can, and then it reboots. */
+import { MAINTENANCE } from '../../../../course/quiz/pictures/families/maintenance.ts';
+import { guestScene } from '../parts/guest-nodes.tsx';
+
+export default guestScene(MAINTENANCE, { moveAt: 0.1, offAt: 1.6 });
