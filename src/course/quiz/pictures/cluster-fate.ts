@@ -11,7 +11,7 @@ export interface Network {
 }
 
 /** The votes as one node counts them. A node that is off has none. */
-export type Tally = Readonly<Record<'votes' | 'total' | 'needed', number>>;
+type Tally = Readonly<Record<'votes' | 'total' | 'needed', number>>;
 
 export const nodeName = (node: number): string => `PMX${node}`;
 export const nodeIds = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
@@ -51,7 +51,7 @@ export interface Situation extends Network {
 }
 
 type HomeFate = 'dead' | 'reset' | 'unreachable' | 'keeps' | 'keepsBlocked';
-export type NodeFate = HomeFate | 'notNeeded' | 'noQuorum' | 'noHa' | 'noReplica' | 'outranked' | 'takesOver';
+type NodeFate = HomeFate | 'notNeeded' | 'noQuorum' | 'noHa' | 'noReplica' | 'outranked' | 'takesOver';
 
 export function fateOf(situation: Situation, node: number): NodeFate {
   const { shop, ha, next } = situation;

@@ -166,7 +166,7 @@ function levelOf(facts: Failover): CaseLevel {
   return steps === 2 || fault === 'lan' || links === 'halved' || links === 'lan' ? 2 : 1;
 }
 
-const STAYING_TENTHS = { 1: 8, 2: 2, 3: 1 } as const;
+const STAYING_TENTHS = { 1: 7, 2: 4, 3: 2 } as const;
 
 function draw(level: CaseLevel, { pick, int }: Random): Failover | undefined {
   const isTrio = level === 3 && int(0, 3) > 0;
@@ -188,7 +188,7 @@ function draw(level: CaseLevel, { pick, int }: Random): Failover | undefined {
   // Most faults leave the shop where it is, which would make that a good guess. So only some such shapes are asked.
   const host = hostOf(situationOf(facts));
   if (host === facts.shop && (textSeed(shape(facts)) >>> 0) % 10 >= STAYING_TENTHS[level]) return undefined;
-  return (host && host !== facts.shop) || int(0, 9) === 0 ? facts : undefined;
+  return (host && host !== facts.shop) || int(0, 2) === 0 ? facts : undefined;
 }
 
 function shape(facts: Failover): string {

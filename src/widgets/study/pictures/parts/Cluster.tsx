@@ -10,6 +10,7 @@ import { type Cut, MarkedCable, routeOf } from './MarkedCable.tsx';
 export const CLUSTER_HEIGHT = 320;
 /** A node's children have the room below its faceplate, from y = 32. */
 export const NODE_SIZE = { width: 96, height: 68 } as const;
+export const DEVICE_PLACE = { x: 222, y: 156 } as const;
 const ROWS = [
   { top: 6, port: 74, elbow: 93, socket: 110, hub: 121, device: 140 },
   { top: 238, port: 238, elbow: 219, socket: 202, hub: 191, device: 172 },
@@ -67,7 +68,7 @@ export function Cluster({ rows, cut, qdevice }: Props): ComponentChildren {
       ))}
       {qdevice && (
         <>
-          <QDevice x={222} y={156} scale={0.85} isOff={qdevice.isOff} />
+          <QDevice {...DEVICE_PLACE} scale={0.85} isOff={qdevice.isOff} />
           <Label x={245} y={qdevice.label.includes('\n') ? 152 : 161} anchor="start">
             {qdevice.label}
           </Label>

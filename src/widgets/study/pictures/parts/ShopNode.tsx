@@ -20,6 +20,8 @@ interface Props extends Box {
   readonly time: number;
   /** Whether the node was off before the fault. */
   readonly wasOff: boolean;
+  /** Whether the fault takes the shop's only disk. */
+  readonly hasLostDisk?: boolean;
   /** Of the shop, which stands right below the faceplate. */
   readonly scale: number;
   readonly children: ComponentChildren;
@@ -39,12 +41,14 @@ export function stateAt({
 
 /** A node with the shop or its replica, as it goes through a fault. */
 export function ShopNode(props: Props): ComponentChildren {
-  const { situation, node, time, wasOff, scale, children, ...box } = props;
+  const { situation, node, time, wasOff, hasLostDisk, scale, children, ...box } = props;
   const fate = fateOf(situation, node);
   const isHome = node === situation.shop;
   const place = { x: box.width / 2, y: 38, scale };
   const closed =
-    fate === 'dead' || fate === 'reset' ? eased(time, PHASES[fate === 'dead' ? 'fault' : 'reset'], 0.5) : 0;
+    fate === 'dead' || fate === 'reset' || hasLostDisk
+      ? eased(time, PHASES[fate === 'reset' ? 'reset' : 'fault'], 0.5)
+      : 0;
   const arrived = fate === 'takesOver' || fate === 'unreachable' ? eased(time, PHASES.start - 0.3, 0.3) : 0;
   const tone = fate === 'unreachable' && time >= PHASES.count ? 'degraded' : undefined;
   return (

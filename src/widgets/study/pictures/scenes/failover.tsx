@@ -61,7 +61,7 @@ function Lan({ facts, lang, time }: Input): ComponentChildren {
       </Label>
       <Customers x={48} y={44} areTurnedAway={!isServed && time >= closesAt} />
       <LanPath route={routeOf([86, 44], [118, 44])} />
-      <Label x={160} y={18} colour="muted">
+      <Label x={facts.links === 'lan' ? 152 : 160} y={18} colour="muted">
         {facts.links === 'lan' ? 'LAN + Corosync' : 'LAN'}
       </Label>
       <NetworkSwitch x={160} y={44} width={84} />

@@ -1,0 +1,187 @@
+/** Quorum: which nodes may still act after the network has split? */
+import * as z from 'zod/mini';
+import de from '#content/i18n/picture-quorum.de.json' with { type: 'json' };
+import en from '#content/i18n/picture-quorum.en.json' with { type: 'json' };
+import type { Lang } from '../../../../i18n/language.ts';
+import { formatList } from '../../../../i18n/list.ts';
+import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import {
+  contenders,
+  hasDeviceVote,
+  hasQuorum,
+  type Network,
+  nodeIds,
+  nodeName,
+  tallyOf,
+} from '../cluster-fate.ts';
+import {
+  type AskedCase,
+  type CaseLevel,
+  type CaseSource,
+  type Family,
+  NONE,
+  type Random,
+  type Twin,
+} from '../family.ts';
+
+export const quorumTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
+
+const nodeList = z.array(z.int()).check(z.maxLength(3));
+const fields = z.strictObject({
+  /** The nodes on each of the two switches. */
+  upper: nodeList,
+  lower: nodeList,
+  off: nodeList,
+  /** The nodes whose cables are cut. */
+  cut: nodeList,
+  /** Whether the cable between the switches is cut. */
+  split: z.boolean(),
+  /** The switches that have a way to the QDevice. */
+  qdevice: z.enum(['none', 'both', 'upper', 'lower', 'off']),
+});
+export type Quorum = z.infer<typeof fields>;
+
+/** Proxmox VE supports a QDevice only for an even number of nodes. */
+function canAsk({ upper, lower, off, cut, qdevice }: Quorum): boolean {
+  const [all, hit] = [
+    [...upper, ...lower],
+    [...off, ...cut],
+  ];
+  const hasRows =
+    upper.length > 0 &&
+    lower.length > 0 &&
+    all.length <= 5 &&
+    nodeIds(all.length).every((id) => all.includes(id));
+  const hasFaults =
+    hit.length < all.length && hit.every((id, at) => all.includes(id) && hit.indexOf(id) === at);
+  return hasRows && hasFaults && (qdevice === 'none' || all.length % 2 === 0);
+}
+
+export function networkOf({ upper, lower, off, cut, split, qdevice }: Quorum): Network {
+  const side = (row: readonly number[]): number[] =>
+    (split ? row : [...upper, ...lower]).filter((id) => !off.includes(id) && !cut.includes(id));
+  const [top, bottom] = [side(upper), side(lower)];
+  return {
+    nodes: upper.length + lower.length,
+    groups: [top, ...(split ? [bottom] : []), ...cut.map((id) => [id])],
+    deviceClients: { none: undefined, off: [], upper: top, lower: bottom, both: [...top, ...bottom] }[
+      qdevice
+    ],
+  };
+}
+
+function actingNodes(facts: Quorum): number[] {
+  const network = networkOf(facts);
+  return nodeIds(network.nodes).filter((id) => hasQuorum(network, id));
+}
+
+function ask(facts: Quorum, lang: Lang): AskedCase {
+  const text = quorumTexts(lang);
+  const { upper, lower, off, cut, split, qdevice } = facts;
+  const network = networkOf(facts);
+  const acting = actingNodes(facts);
+  const names = (ids: readonly number[]): string => formatList(ids.map(nodeName), lang);
+  const isTie = contenders(network).length > 1;
+  const why = (id: number): string => {
+    const group = network.groups.find((one) => one.includes(id))?.filter((one) => one !== id);
+    if (!group) return text('why.off', { node: nodeName(id) });
+    const voters = formatList(
+      [text('own'), ...group.map(nodeName), ...(hasDeviceVote(network, id) ? ['QDevice'] : [])],
+      lang,
+    );
+    const sum = text(`why.${acting.includes(id)}`, { ...tallyOf(network, id), node: nodeName(id), voters });
+    const isRefused = network.deviceClients?.includes(id) && !hasDeviceVote(network, id);
+    return isRefused ? `${sum} ${text(isTie ? 'note.tie' : 'note.minority')}` : sum;
+  };
+  const [best] = nodeIds(network.nodes)
+    .map((id) => tallyOf(network, id))
+    .toSorted((a, b) => b.votes - a.votes);
+  const note = isTie ? 'note.tie' : (off.length > 0 || qdevice === 'off') && 'note.off';
+  const count = text(`cause.${acting.length > 0}`, best);
+  const result =
+    acting.length > 0 ? text.plural('result', acting.length, { nodes: names(acting) }) : text('result.none');
+  const cuts = cut.length + Number(split);
+  const description = [
+    text('is.rows', { upper: names(upper), lower: names(lower) }),
+    text(`is.qdevice.${qdevice}`),
+    off.length > 0 && text.plural('is.off', off.length, { nodes: names(off) }),
+    split && text('is.split'),
+    cut.length > 0 && text.plural('is.cut', cut.length, { nodes: names(cut) }),
+  ];
+  return {
+    question: [cuts > 0 && text.plural('cuts', cuts), qdevice !== 'none' && text('lowest'), text('question')]
+      .filter(Boolean)
+      .join(' '),
+    description: description.filter(Boolean).join(' '),
+    action: cuts > 0 ? text.plural('action', cuts) : text('action.count'),
+    isMultiple: true,
+    options: [
+      ...[...upper, ...lower].map((id) => ({
+        id: nodeName(id),
+        text: nodeName(id),
+        right: acting.includes(id),
+        why: why(id),
+      })),
+      { id: NONE, text: text('none'), right: acting.length === 0, why: count },
+    ],
+    result,
+    cause: note ? `${text(note)} ${count}` : count,
+  };
+}
+
+function twin(facts: Quorum, lang: Lang): Twin<Quorum> | undefined {
+  const text = quorumTexts(lang);
+  const toggled = (list: 'off' | 'cut', id: number): Twin<Quorum> => {
+    const isIn = facts[list].includes(id);
+    const ids = isIn ? facts[list].filter((one) => one !== id) : [...facts[list], id];
+    return { facts: { ...facts, [list]: ids }, label: text(`twin.${list}.${!isIn}`, { node: nodeName(id) }) };
+  };
+  const devices = facts.qdevice === 'none' ? [] : (['both', 'upper', 'lower', 'off'] as const);
+  const acting = actingNodes(facts);
+  const twins = [
+    ...devices.map((qdevice) => ({ facts: { ...facts, qdevice }, label: text(`twin.qdevice.${qdevice}`) })),
+    ...facts.off.map((id) => toggled('off', id)),
+    ...facts.cut.map((id) => toggled('cut', id)),
+    ...acting.map((id) => toggled('off', id)),
+    { facts: { ...facts, split: !facts.split }, label: text(`twin.split.${!facts.split}`) },
+  ].filter(
+    (one) => quorum.schema.safeParse(one.facts).success && actingNodes(one.facts).join() !== acting.join(),
+  );
+  // A majority that appears or vanishes teaches more than one that gains or loses a node.
+  return twins.find((one) => !actingNodes(one.facts).some((id) => acting.includes(id))) ?? twins[0];
+}
+
+export const quorum: Family<Quorum> = { schema: fields.check(z.refine(canAsk)), ask, twin };
+
+/** Level 1 has a split or up to two lost nodes, level 2 both or three of them, and level 3 a QDevice. */
+function draw(level: CaseLevel, { int, pick, shuffle }: Random): Quorum | undefined {
+  const ids = shuffle(nodeIds(level === 3 ? pick([2, 4, 4]) : int(2, 5)));
+  const [row, hit, offCount] = [int(1, 3), shuffle(ids).slice(0, pick([0, 0, 1, 1, 2, 3])), int(0, 2)];
+  const facts: Quorum = {
+    upper: ids.slice(0, row).toSorted(),
+    lower: ids.slice(row).toSorted(),
+    off: hit.slice(0, offCount).toSorted(),
+    cut: hit.slice(offCount).toSorted(),
+    split: int(0, 2) > 0,
+    qdevice: level === 3 ? pick(['both', 'both', 'upper', 'lower', 'off']) : 'none',
+  };
+  const weight = hit.length + 2 * Number(facts.split);
+  const fits = weight > 0 && (level === 3 || weight > 2 === (level === 2));
+  return fits && quorum.schema.safeParse(facts).success ? facts : undefined;
+}
+
+function shape(facts: Quorum): string {
+  const { upper, lower, off, cut, split, qdevice } = facts;
+  const row = (ids: readonly number[], name?: string): string =>
+    `${ids.map((id) => Number(off.includes(id)) + 2 * Number(cut.includes(id))).toSorted()} ${qdevice === name}`;
+  const rows = split ? [row(upper, 'upper'), row(lower, 'lower')].toSorted() : row([...upper, ...lower]);
+  return [rows, qdevice === 'upper' ? 'lower' : qdevice].join();
+}
+
+export const quorumCases: CaseSource<Quorum> = {
+  family: quorum,
+  draw,
+  shape,
+  brokenParts: ({ off, cut, split, qdevice }) =>
+    off.length + cut.length + Number(split) + Number(qdevice === 'off'),
+};

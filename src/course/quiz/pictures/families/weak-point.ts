@@ -1,0 +1,247 @@
+/** Single point of failure: which part of a dual node closes the shop until somebody repairs it? */
+import * as z from 'zod/mini';
+import de from '#content/i18n/picture-weak-point.de.json' with { type: 'json' };
+import en from '#content/i18n/picture-weak-point.en.json' with { type: 'json' };
+import type { Lang } from '../../../../i18n/language.ts';
+import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { contenders, deciderOf, fateOf, hostOf, nodeName, type Situation, tallyOf } from '../cluster-fate.ts';
+import {
+  type AskedCase,
+  type CaseLevel,
+  type CaseSource,
+  type Family,
+  NONE,
+  type Random,
+  type Twin,
+} from '../family.ts';
+
+type Key = keyof typeof en;
+export const weakPointTexts = (lang: Lang): Texts<Key> => textsFor(lang, { de, en });
+
+/** In reading order. A cable or disk is the first of that node, and `link2` can only be broken already. */
+const PARTS = [
+  'qdevice',
+  'switch1',
+  'switch2',
+  'cable1',
+  'cable2',
+  'node1',
+  'link1',
+  'link2',
+  'node2',
+  'disk1',
+  'ups1',
+  'ups2',
+  'disk2',
+] as const;
+export type Part = (typeof PARTS)[number];
+/** The values of each fact of the design, the safest first. */
+const DESIGNS = {
+  lan: ['switches', 'bond', 'single'],
+  ups: ['own', 'shared'],
+  qdevice: ['own', 'vm1', 'vm2', 'none'],
+  replica: [true, false],
+  links: [2, 1, 0],
+  disks: [2, 1],
+} as const;
+
+const fields = z.strictObject({
+  shop: z.literal([1, 2]),
+  /** Each node has a cable to each of two switches, two cables to one switch, or a single cable. */
+  lan: z.enum(DESIGNS.lan),
+  ups: z.enum(DESIGNS.ups),
+  /** A machine of its own, or a VM on that node. */
+  qdevice: z.enum(DESIGNS.qdevice),
+  replica: z.boolean(),
+  /** Without a link of its own, Corosync uses the LAN. */
+  links: z.literal(DESIGNS.links),
+  disks: z.literal(DESIGNS.disks),
+  broken: z.optional(z.enum(PARTS)),
+  /** The parts on offer, of which at most one closes the shop. */
+  parts: z.array(z.enum(PARTS)).check(z.minLength(3), z.maxLength(4)),
+});
+export type WeakPoint = z.infer<typeof fields>;
+
+function partsOf({ lan, ups, qdevice, links }: Omit<WeakPoint, 'parts'>): Part[] {
+  const lacks: Partial<Record<Part, boolean>> = {
+    qdevice: qdevice !== 'own',
+    switch2: lan !== 'switches',
+    link1: links < 1,
+    link2: links < 2,
+    ups2: ups === 'shared',
+  };
+  return PARTS.filter((part) => !lacks[part]);
+}
+
+/** The cluster once this part has failed too. */
+export function situationOf(facts: WeakPoint, part?: Part): Situation {
+  const { lan, qdevice, links } = facts;
+  const works = (name: string): boolean => name !== part && name !== facts.broken;
+  const running = [1, 2].filter(
+    (id) => works(`node${id}`) && works(facts.ups === 'own' ? `ups${id}` : 'ups1'),
+  );
+  const isWired = (id: number): boolean =>
+    lan === 'switches'
+      ? (works(`cable${id}`) && works(`switch${id}`)) || works(`switch${3 - id}`)
+      : works('switch1') && (lan === 'bond' || works(`cable${id}`));
+  const onLan = running.filter(isWired);
+  const areJoined = links === 0 ? onLan.length === 2 : works('link1') || (links === 2 && works('link2'));
+  const isDeviceUp = qdevice === 'own' ? works('qdevice') : onLan.includes(qdevice === 'vm1' ? 1 : 2);
+  return {
+    nodes: 2,
+    groups: areJoined ? [running] : running.map((id) => [id]),
+    deviceClients: qdevice === 'none' ? undefined : onLan.filter(() => isDeviceUp),
+    onLan,
+    shop: facts.shop,
+    ha: true,
+    replica: facts.replica,
+  };
+}
+
+export const losesDisk = ({ shop, disks }: WeakPoint, part?: Part): boolean =>
+  disks === 1 && part === `disk${shop}`;
+const closes = (facts: WeakPoint, part: Part): boolean =>
+  losesDisk(facts, part) || !hostOf(situationOf(facts, part));
+export const weakPointOf = (facts: WeakPoint): Part | undefined =>
+  facts.parts.find((part) => closes(facts, part));
+
+function canAsk(facts: WeakPoint): boolean {
+  const { shop, qdevice, links, disks, broken, parts } = facts;
+  const [present, before] = [partsOf(facts), situationOf(facts)];
+  const offered = present.filter((part) => parts.includes(part) && part !== broken && part !== 'link2');
+  const isWhole = before.groups.length === 1 || broken === `node${3 - shop}`;
+  if (offered.join() !== parts.join() || !isWhole || hostOf(before) !== shop) return false;
+  if (broken && (!present.includes(broken) || /disk|ups/.test(broken))) return false;
+  // After a split, a QDevice that is a VM could stop halfway through the failover.
+  if (qdevice.startsWith('vm') && (links < 2 || broken)) return false;
+  // The short course does not say whether a node outlives its only disk, so the answer must not depend on that.
+  const isUnclear = (id: 1 | 2): boolean =>
+    parts.includes(`disk${id}`) && closes(facts, `disk${id}`) !== closes(facts, `node${id}`);
+  if (disks === 1 && (isUnclear(1) || isUnclear(2))) return false;
+  return parts.filter((part) => closes(facts, part)).length <= 1;
+}
+
+function nameOf({ lan, ups }: WeakPoint, part: Part, lang: Lang): string {
+  const isOnly = (part === 'switch1' && lan !== 'switches') || (part === 'ups1' && ups === 'shared');
+  return weakPointTexts(lang)(isOnly ? `only.${part}` : `part.${part}`);
+}
+
+const TOLD_FATES = ['keeps', 'dead', 'reset', 'unreachable', 'noQuorum', 'noReplica'] as const;
+
+function whyOf(facts: WeakPoint, part: Part, lang: Lang): string {
+  const text = weakPointTexts(lang);
+  const situation = situationOf(facts, part);
+  const node = deciderOf(situation);
+  const fate = fateOf(situation, node);
+  const values = { ...tallyOf(situation, node), node: nodeName(node) };
+  if (part === `disk${facts.shop}`) return text(`why.disks.${facts.disks}`, values);
+  if (part.startsWith('disk')) return text('why.otherDisk', values);
+  if (!facts.broken && JSON.stringify(situation) === JSON.stringify(situationOf(facts)))
+    return text('why.doubled', values);
+  if (situation.onLan.length === 0 && part.startsWith('switch')) return text('why.noLan');
+  const reason = text(`why.${TOLD_FATES.find((one) => one === fate) ?? 'takesOver'}`, values);
+  if (contenders(situation).length > 1) return `${text('why.tie')} ${reason}`;
+  return facts.qdevice.startsWith('vm') && values.votes === 1 ? `${text('why.vm')} ${reason}` : reason;
+}
+
+function ask(facts: WeakPoint, lang: Lang): AskedCase {
+  const text = weakPointTexts(lang);
+  const { shop, lan, ups, qdevice, replica, links, disks, broken, parts } = facts;
+  const weak = weakPointOf(facts);
+  const design = [
+    `lan.${lan}`,
+    `ups.${ups}`,
+    `qdevice.${qdevice}`,
+    `replica.${replica}`,
+    `links.${links}`,
+    `disks.${disks}`,
+  ] as const;
+  const cause = weak ? whyOf(facts, weak, lang) : text('cause.none');
+  const description = [
+    text('is.shop', { node: nodeName(shop) }),
+    ...design.map((fact) => text(`is.${fact}`)),
+    broken && text('is.broken', { part: nameOf(facts, broken, lang) }),
+  ];
+  return {
+    question: text('question'),
+    description: description.filter(Boolean).join(' '),
+    action: text('action'),
+    isMultiple: false,
+    options: [
+      ...parts.map((id) => ({
+        id,
+        text: nameOf(facts, id, lang),
+        right: id === weak,
+        why: whyOf(facts, id, lang),
+      })),
+      {
+        id: NONE,
+        text: text('none'),
+        right: !weak,
+        why: weak ? `${nameOf(facts, weak, lang)}: ${cause}` : cause,
+      },
+    ],
+    result: weak ? text('result', { part: nameOf(facts, weak, lang) }) : text('result.none'),
+    cause,
+  };
+}
+
+function twin(facts: WeakPoint, lang: Lang): Twin<WeakPoint> | undefined {
+  const text = weakPointTexts(lang);
+  const { broken, ...repaired } = facts;
+  const weak = weakPointOf(facts);
+  const changes = Object.entries(DESIGNS).flatMap(([name, values]) =>
+    values.map((value) => ({
+      facts: { ...facts, [name]: value },
+      label: text(`twin.${name}.${value}` as Key),
+    })),
+  );
+  const twins = [{ facts: repaired, label: text('twin.repaired') }, ...changes].filter(
+    (one) => weakPointOf(one.facts) !== weak && canAsk(one.facts),
+  );
+  // The best twin removes the weak point.
+  return twins.find((one) => !weakPointOf(one.facts)) ?? twins[0];
+}
+
+export const weakPoint: Family<WeakPoint> = { schema: fields.check(z.refine(canAsk)), ask, twin };
+
+const RARE_KINDS = ['qdevice', 'cable', 'link'] as const;
+
+/** Level 1 leaves out cables and links, level 2 has them, and in level 3 a part is broken already. */
+function draw(level: CaseLevel, { pick, shuffle }: Random): WeakPoint | undefined {
+  const design: WeakPoint = {
+    shop: pick([1, 2]),
+    lan: level === 1 ? pick(['switches', 'single']) : pick(DESIGNS.lan),
+    ups: pick(['own', 'own', 'shared']),
+    qdevice: pick(['own', 'own', 'own', 'own', ...DESIGNS.qdevice]),
+    replica: pick([true, true, true, false]),
+    links: level === 1 ? 2 : pick(DESIGNS.links),
+    disks: pick([2, 2, 1]),
+    ...(level === 3 && { broken: pick(PARTS) }),
+    parts: [],
+  };
+  const offered = shuffle(partsOf(design)).filter(
+    (part) => part !== design.broken && part !== 'link2' && (level > 1 || !/cable|link/.test(part)),
+  );
+  const wanted = pick([NONE, 'switch', 'node', 'disk', 'ups', ...RARE_KINDS, ...RARE_KINDS, ...RARE_KINDS]);
+  const weak = offered.filter((part) => part.startsWith(wanted) && closes(design, part)).slice(0, 1);
+  if (weak.length === 0 && wanted !== NONE) return undefined;
+  const chosen = [...weak, ...offered.filter((part) => !closes(design, part))].slice(0, 4);
+  const facts = { ...design, parts: PARTS.filter((part) => chosen.includes(part)) };
+  return chosen.length === 4 && canAsk(facts) ? facts : undefined;
+}
+
+function shape(facts: WeakPoint): string {
+  const { shop, lan, ups, qdevice, replica, links, disks, broken } = facts;
+  const role = (name = ''): string => name.replace(/(?<!link)\d/, (id) => `${Number(id) === shop}`);
+  const weak = weakPointOf(facts);
+  const isOnly = (weak === 'switch1' && lan !== 'switches') || (weak === 'ups1' && ups === 'shared');
+  return [lan, ups, role(qdevice), replica, links, disks, role(broken), isOnly ? weak : role(weak)].join();
+}
+
+export const weakPointCases: CaseSource<WeakPoint> = {
+  family: weakPoint,
+  draw,
+  shape,
+  brokenParts: ({ broken }) => Number(broken !== undefined),
+};
