@@ -64,13 +64,14 @@ test('the placement test works by keyboard, survives a reload and moves the star
     await page.keyboard.type(key);
     if (key !== '0') await page.keyboard.press('Enter');
   }
-  await expect(page.getByRole('heading', { name: 'Result' })).toBeFocused();
+  await expect(page.getByRole('heading', { name: /^\d+ of \d+ correct$/ })).toBeFocused();
   await expect(page.locator('.quiz-score')).toHaveText(
     `You can skip ${SKIPPED.length} of ${LESSONS.length} lessons.`,
   );
   const next = await page.locator('[data-control=next-step]').innerText();
   expect(next).toBe('Start the short course');
   await expect(page.locator('.placement-parts strong')).toHaveText([/^1\. /, /^2\. /, /^3\. /, /^4\. /]);
+  await page.getByText('Your answers and how they count').press('Enter');
   await expect(page.locator('.answer-review summary')).toHaveCount(keys.filter((key) => key === '0').length);
   await page.locator('.answer-review summary').first().press('Enter');
   await expect(page.locator('.answer-review .question')).toBeVisible();

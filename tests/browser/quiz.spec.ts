@@ -16,12 +16,13 @@ const QUIZ = 'availability/quiz/';
 async function openRound(page: Page, root: string, keys: readonly string[]): Promise<Locator> {
   const stored = JSON.stringify({ version: 1, round: startRound(keys, 1) });
   await page.addInitScript((text) => localStorage.setItem('quorate.quiz.mixed', text), stored);
-  await page.goto(`${root}quiz/`);
+  await page.goto(`${root}practice/#?quiz=part:0`);
   await expect(quizOf(page).locator('form')).toBeVisible();
   return quizOf(page);
 }
 
 const quizOf = (page: Page): Locator => page.locator('.quiz');
+const stepsOf = (page: Page): Locator => page.locator('.question-steps').getByRole('img');
 const questionText = (quiz: Locator): Promise<string> => quiz.locator('.quiz-question').innerText();
 
 /** Finds the displayed question in the bank by its text. */
@@ -93,9 +94,8 @@ test('a quiz works by keyboard through a wrong answer, a reload and a retry', as
   const third = await questionText(quiz);
 
   await page.reload();
-  await expect(quiz.locator('.quiz-notice')).toContainText('Es geht weiter');
+  await expect(stepsOf(page)).toHaveAccessibleName(`Frage 3 von ${SIZE}`);
   expect(await questionText(quiz)).toBe(third);
-  await expect(quiz.locator('.question-label')).toContainText('3');
   await expect(quiz.locator('legend')).toBeFocused();
   while ((await quiz.locator('form').count()) > 0) {
     await answerByKeyboard(page, 'de', true);
@@ -103,7 +103,7 @@ test('a quiz works by keyboard through a wrong answer, a reload and a retry', as
   }
 
   await expect(quiz.locator('.quiz-result-title')).toBeFocused();
-  await expect(quiz.locator('.quiz-score')).toContainText(`${SIZE - 1} von ${SIZE}`);
+  await expect(quiz.locator('.quiz-result-title')).toHaveText(`${SIZE - 1} von ${SIZE}`);
   const again = quiz.locator('.quiz-result li a');
   await expect(again).toHaveCount(1);
   const place = new URL((await again.getAttribute('href')) ?? '', page.url());
@@ -112,20 +112,18 @@ test('a quiz works by keyboard through a wrong answer, a reload and a retry', as
   );
   await expect(quiz.locator('.quiz-missed')).toContainText(wrong);
   expect(await quiz.innerText()).not.toMatch(/M\d+-Q\d|quorate\./);
-  await page.keyboard.press('Tab');
-  await expect(quiz.locator('.button-primary')).toBeFocused();
+  await expect(quiz.locator('.quiz-weakest a')).toHaveAttribute('href', place.pathname);
+  await expect(quiz.locator('.button-primary')).toBeInViewport({ ratio: 1 });
   await expect(quiz.locator('.button-primary')).toHaveAttribute('href', '/clustering/what-a-cluster-is/');
   await expect(page.locator('.page-end')).toBeHidden();
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter');
+  const retry = quiz.getByRole('button', { name: 'Falsche wiederholen' });
+  await retry.press('Enter');
   await expect(quiz.locator('.question-label')).toContainText(/1 von 1$/);
   expect(await questionText(quiz)).toBe(wrong);
   await answerByKeyboard(page, 'de', true);
   await page.keyboard.press('Enter');
-  await expect(quiz.locator('.quiz-result')).toContainText('Alle Fragen');
-
-  await page.goto('/flash-cards/');
-  await expect(page.locator('.card legend')).toContainText(wrong);
+  await expect(quiz.locator('.quiz-result-title')).toBeFocused();
+  await expect(retry).toHaveCount(0);
 });
 
 test('each type of question passes axe and fits 320 px, before and after its answer', async ({ page }) => {
@@ -191,9 +189,9 @@ test('a round saved by an earlier release opens with its questions, and a second
   await expect(quizOf(page).locator('label:has(:checked)')).toContainText('RAID 6 instead of RAID 1');
   const other = await context.newPage();
   await other.goto('/stages/quiz/');
-  await expect(quizOf(other).locator('.question-label')).toHaveText('Frage 3 von 9');
-  await quizOf(page).getByRole('button').click();
-  await expect(quizOf(other).locator('.question-label')).toHaveText('Frage 4 von 9');
+  await expect(stepsOf(other)).toHaveAccessibleName('Frage 3 von 9');
+  await quizOf(page).locator('.button-primary').click();
+  await expect(stepsOf(other)).toHaveAccessibleName('Frage 4 von 9');
 });
 
 test('a check in a lesson keeps its answer in the other language', async ({ page }) => {
@@ -206,21 +204,17 @@ test('a check in a lesson keeps its answer in the other language', async ({ page
   await expect(check).toHaveAttribute('data-verdict', 'wrong');
 });
 
-test('the map leads to a part’s quiz under Review, which keeps its round beside the mixed one', async ({
-  page,
-}) => {
-  const label = quizOf(page).locator('.question-label');
+test('the map opens a part’s quiz, whose question and button fit a phone’s screen', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/course/');
   await page.locator('#part-3 summary').click();
   await page.getByRole('link', { name: 'Quiz: ZFS', exact: true }).click();
-  await expect(page.getByRole('radio', { name: '3. ZFS' })).toBeChecked();
-  await quizOf(page).getByRole('button').click();
-  await expect(label).toHaveText('Frage 1 von 8');
-  await page.locator('.choice').getByText('Alle Teile').click();
-  await quizOf(page).getByRole('button', { name: 'Quiz starten' }).click();
-  await expect(label).toHaveText('Frage 1 von 12');
-  await page.locator('.choice').getByText('3. ZFS').click();
-  await expect(label).toHaveText('Frage 1 von 8');
+  await expect(stepsOf(page)).toHaveAccessibleName('Frage 1 von 8');
+  await expect(quizOf(page).locator('legend')).toBeFocused();
+  await expect.poll(async () => (await quizOf(page).locator('legend').boundingBox())?.y).toBeLessThan(140);
+  await expect(quizOf(page).locator('.button-primary')).toBeInViewport({ ratio: 1 });
+  await page.locator('.question-steps button').click();
+  await expect(page.getByRole('button', { name: '3. ZFS Fortsetzen' })).toBeFocused();
 });
 
 test.describe('without JavaScript', () => {
@@ -248,7 +242,7 @@ test('after the last lesson, the closing quiz finishes the short course', async 
   await expect(page.locator('.site-progress')).toContainText(/(\d+) of \1/);
   await answerByKeyboard(page, 'en', true);
   await quizOf(page).getByRole('button', { name: 'Show result' }).click();
-  await expect(page.locator('.quiz-result-title')).toHaveText('You have finished the short course');
+  await expect(page.locator('.quiz-score')).toHaveText('You have finished the short course.');
   await expect(page.locator('.core-heading p')).toContainText('finished');
   await expect(page.locator('.site-progress')).toContainText(/Short course\s✓/);
   await expect(page.locator('.quiz .button-primary')).toHaveText(/^Now build it yourself/);

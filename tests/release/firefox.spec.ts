@@ -53,7 +53,7 @@ test('the landing page, a lab, a quiz and the deck work in Firefox', async ({ ng
     await select.select(await select.evaluate((element, at) => element.options[at].value, index + 1));
   await click('.quiz button[type=submit]');
   await click('.quiz button[type=button].button-primary');
-  await see('.quiz progress[value="1"], .quiz-result-title');
+  await see('.question-steps i:nth-child(2)[data-reached], .quiz-result-title');
 
   await page.goto(nginx + DECK);
   const first = await (await see('.slide[data-place=current]'))?.evaluate(({ id }) => id);

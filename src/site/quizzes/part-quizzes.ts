@@ -5,7 +5,7 @@ import type { Lang } from '../../i18n/language.ts';
 import type { ListedQuiz } from '../../widgets/study/quiz/PartQuizzes.tsx';
 import { quizTexts } from '../../widgets/study/quiz/texts.ts';
 import { PARTS } from '../course/course-map.ts';
-import { partTitle } from '../navigation/course-items.ts';
+import { navigationTexts } from '../navigation/texts.ts';
 import { localBank } from './bank.ts';
 
 const modulesOf = (pool: readonly BankQuestion[]): string[] => [...new Set(pool.map(({ module }) => module))];
@@ -18,7 +18,7 @@ export function partQuizzes(lang: Lang): { readonly lang: Lang; readonly quizzes
   const parts = PARTS.map((part) => {
     const lessons = part.lessons.map(({ id }) => id);
     const modules = modulesOf(questionsOn(bank, lessons));
-    const title = partTitle(lang, part);
+    const title = navigationTexts(lang)('part', { number: part.number, title: part.title[lang] });
     return { quiz: part.quiz, title, modules, lessons, size: CORE_QUIZ_SIZE, hasPictures: true };
   });
   return { lang, quizzes: [mixed, ...parts] };

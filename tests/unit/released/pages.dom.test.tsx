@@ -8,6 +8,7 @@ import { CORE_LESSONS, COURSE, PARTS, PLACEMENT_QUESTIONS } from '../../../src/s
 import { courseOutline } from '../../../src/site/course/progress-outline.ts';
 import { ticketSummaries } from '../../../src/site/exercises/tickets.ts';
 import { localBank } from '../../../src/site/quizzes/bank.ts';
+import { partQuizzes } from '../../../src/site/quizzes/part-quizzes.ts';
 import { placementModules } from '../../../src/site/quizzes/placement.ts';
 import DrillList from '../../../src/widgets/activities/drill/DrillList.tsx';
 import Exam from '../../../src/widgets/activities/exam/Exam.tsx';
@@ -17,8 +18,8 @@ import FromAToB from '../../../src/widgets/explorables/zfs/pool-tool/FromAToB.ts
 import RemoveCheck from '../../../src/widgets/explorables/zfs/pool-tool/RemoveCheck.tsx';
 import Placement from '../../../src/widgets/study/placement/Placement.tsx';
 import Progress from '../../../src/widgets/study/progress/Progress.tsx';
+import PartQuizzes from '../../../src/widgets/study/quiz/PartQuizzes.tsx';
 import Quiz from '../../../src/widgets/study/quiz/Quiz.tsx';
-import ReviewQuiz from '../../../src/widgets/study/quiz/ReviewQuiz.tsx';
 import { adoptParts, writeAnchor } from '../../../src/widgets/ui/frame/address.ts';
 import { parseFragment } from '../../../src/widgets/ui/frame/fragment.ts';
 import { localBackend } from '../../../src/widgets/ui/record/backend.ts';
@@ -40,25 +41,15 @@ const coreQuiz = {
   lessons: idsOf(CORE_LESSONS),
   size: CORE_QUIZ_SIZE,
 };
-const zfsQuiz = { quiz: 'zfs', modules: ['M5'], size: MODULE_QUIZ_SIZE, pool: MODULE_QUIZ_SIZE };
-const reviewQuizzes = (lang) =>
-  [
-    { quiz: 'mixed', title: '', modules: idsOf(COURSE) },
-    ...PARTS.map((part) => ({
-      quiz: part.quiz,
-      title: `${part.number}. ${part.title[lang]}`,
-      modules: idsOf(COURSE),
-      lessons: idsOf(part.lessons),
-    })),
-  ].map((quiz) => ({ ...quiz, lang, size: CORE_QUIZ_SIZE, pool: CORE_QUIZ_SIZE }));
+const zfsQuiz = { quiz: 'zfs', modules: ['M5'], size: MODULE_QUIZ_SIZE };
 
 const WIDGETS = {
   '/progress/': (lang) => <Progress lang={lang} course={course} />,
   '/exam/final/': (lang) => <Exam lang={lang} course={exam} />,
   '/drills/': (lang) => <DrillList lang={lang} tickets={tickets} />,
-  '/course/quiz/': (lang) => <Quiz lang={lang} {...coreQuiz} pool={CORE_QUIZ_SIZE} />,
+  '/course/quiz/': (lang) => <Quiz lang={lang} {...coreQuiz} />,
   '/zfs/quiz/': (lang) => <Quiz lang={lang} {...zfsQuiz} />,
-  '/quiz/': (lang) => <ReviewQuiz lang={lang} quizzes={reviewQuizzes(lang)} />,
+  '/quiz/': (lang) => <PartQuizzes {...partQuizzes(lang)} />,
   '/placement/': (lang) => (
     <Placement
       lang={lang}
@@ -110,7 +101,9 @@ test.each(OPENED.pages)('$name', async (sample) => {
   await vi.waitFor(() => {
     if (sample.unfolds) for (const fold of document.querySelectorAll('details:not([open])')) fold.open = true;
     expectTexts(readText(), sample);
-    expect(readSettings()).toEqual(
+    // A part's quiz used to be chosen with a radio button. Now the open quiz has the part's name.
+    const openQuiz = squeeze(document.querySelector('.quiz')?.getAttribute('aria-label') ?? '');
+    expect([...readSettings(), openQuiz]).toEqual(
       expect.arrayContaining([...settings, ...answer.flatMap((one) => one.split('|'))].map(squeeze)),
     );
     for (const count of counts) expect(readText()).toMatch(new RegExp(count.replace('/', ' (of|von) ')));

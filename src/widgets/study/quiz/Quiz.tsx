@@ -1,6 +1,6 @@
 /** A complete quiz: the start screen, the questions one by one, and the result. Wrong answers can be retried. */
 import type { JSX } from 'preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { currentQuestionId } from '../../../course/quiz/round.ts';
 import { CORE_QUIZ } from '../../../course/record/core-progress.ts';
 import { passMark } from '../../../course/record/progress.ts';
@@ -31,7 +31,7 @@ function Quiz(props: Props): JSX.Element {
   const question = round && questions.get(currentQuestionId(round) ?? '');
   const [isOpening, setOpening] = useState(onClose !== undefined);
   const [isPaused, setPaused] = useState(false);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!isOpening || !isReady) return;
     // A round that cannot be read is replaced only after the learner has seen the notice.
     const needsRound = round ? skipsOldResult && !question : !notice;

@@ -2,7 +2,7 @@
  * Runs one round of a quiz: loads its questions and keeps its progress in the learner record. Answers given in
  * another browser tab show up at once.
  */
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { drawAcrossLessons, drawQuiz } from '../../../course/quiz/draw.ts';
 import { drawPartQuiz } from '../../../course/quiz/draw-part.ts';
 import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
@@ -80,7 +80,7 @@ export function useRound(spec: QuizSpec) {
       () => setFailed(true),
     );
   };
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!hasLoadedQuestions) load();
   }, [hasLoadedQuestions, stored?.seed]);
 

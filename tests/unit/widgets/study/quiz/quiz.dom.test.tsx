@@ -15,9 +15,10 @@ const settle = () => act(() => vi.advanceTimersByTimeAsync(100));
 /** Opens a quiz of one question. Downloads are cached for the whole process, so each test makes up its own module. */
 function openQuiz(module: string, props = {}) {
   const file = JSON.parse(JSON.stringify([MATCH]).replaceAll('M3-Q1', `${module}-Q1`));
+  file[0].variants[0].place = { slug: 'stages/single', name: 'One server › Its limits' };
   const download = vi.fn(async () => ({ ok: true, json: async () => file }));
   vi.stubGlobal('fetch', download);
-  open(<Quiz lang="en" quiz="stages" modules={[module]} size={1} pool={1} {...props} />);
+  open(<Quiz lang="en" quiz="stages" modules={[module]} size={1} {...props} />);
   return download;
 }
 
@@ -37,7 +38,7 @@ it('reports a failed download, and tries it again', async () => {
   press('Try again');
   await settle();
   await settle();
-  expect(shown('.question-label')).toBe('Question 1 of 1');
+  expect(shown('legend')).toBe(MATCH.variants[0].question);
 });
 
 it('shows a wrong match beside the correct entry', async () => {
@@ -54,8 +55,27 @@ it('offers only a retry while the closing quiz is not passed', async () => {
   openQuiz('M92', { quiz: CORE_QUIZ, lessons });
   await answerWrongly();
   press('Show result');
-  expect(shown('.quiz-result-title')).toBe('Not passed yet');
+  expect(shown('.quiz-result-title')).toBe('0 of 1');
+  expect(shown('.quiz-score')).toBe('You have not passed yet.');
   expect(shown('.quiz-result')).toContain('To pass');
   expect(shown('.button-primary')).toMatch(/^Retry/);
-  expect(document.querySelector('.quiz-actions a')).toBeNull();
+  expect(document.querySelector('.quiz-result a.button')).toBeNull();
+});
+
+it('names the lesson of a miss as the weakest topic, and folds the list of misses', async () => {
+  openQuiz('M93');
+  await answerWrongly();
+  press('Show result');
+  expect(shown('.quiz-weakest')).toBe('Your weakest topic: One server');
+  expect(document.querySelector('details').open).toBe(false);
+  expect(document.activeElement.textContent).toBe('0 of 1');
+});
+
+it('keeps a closed round, and continues it from the start screen', async () => {
+  openQuiz('M94');
+  await answerWrongly();
+  press('Close');
+  expect(document.activeElement.textContent).toBe('Continue');
+  press('Continue');
+  expect(document.querySelector('form').dataset.verdict).toBe('wrong');
 });

@@ -1,0 +1,97 @@
+import { expect, it, vi } from 'vitest';
+import { evidenceOf } from '../../../../../src/course/advice/evidence.ts';
+import { idOfKey, isPictureKey } from '../../../../../src/course/quiz/key.ts';
+import { startRound } from '../../../../../src/course/quiz/round.ts';
+import { toSavedRound } from '../../../../../src/course/quiz/saved-round.ts';
+import { readSection } from '../../../../../src/course/record/record.ts';
+import { courseOutline } from '../../../../../src/site/course/progress-outline.ts';
+import { partQuizzes } from '../../../../../src/site/quizzes/part-quizzes.ts';
+import { builtPictureQuestion, pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
+import { pictureTexts } from '../../../../../src/widgets/study/pictures/texts.ts';
+import PartQuizzes from '../../../../../src/widgets/study/quiz/PartQuizzes.tsx';
+import { recordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { LOADING, serveQuestions } from '../../../released/questions.ts';
+import { button, open, press, shown, tick } from '../../explorables/widget-page.ts';
+import { prepareRecord } from '../record.ts';
+
+prepareRecord();
+
+const PROPS = partQuizzes('en');
+const { quiz: ZFS } = PROPS.quizzes[3];
+const POOL = pictureEntries('en').find(({ family }) => family === 'pool');
+const FINISHED = toSavedRound({
+  ...startRound([POOL.example], 1),
+  at: 1,
+  given: { [POOL.example]: { kind: 'choice', chosen: [0] } },
+});
+
+const see = (selector: string) =>
+  vi.waitFor(() => expect(document.querySelector(selector)).not.toBeNull(), LOADING);
+const queue = () => recordStore.get('quizzes', ZFS).round.queue;
+
+/** Selecting a family's cases takes seconds, so its examples stand in for them. */
+async function serve(url: string) {
+  const entries = pictureEntries('en').filter(({ family }) => url.endsWith(`/${family}.json`));
+  if (entries.length === 0) return serveQuestions(url);
+  const facts = entries.map(({ id }) => builtPictureQuestion(id, 'en').facts);
+  return { ok: true, json: async () => ({ 1: facts, 2: facts, 3: facts }) };
+}
+
+function openList(): void {
+  vi.stubGlobal('fetch', serve);
+  open(<PartQuizzes {...PROPS} />);
+}
+
+it('opens a quiz with pictures at its first question, and keeps the round when it is closed', async () => {
+  openList();
+  expect(shown('ul')).not.toContain('All parts');
+  press('3. ZFS');
+  await see('legend');
+  const keys = queue();
+  expect([keys.length, keys.filter(isPictureKey).length]).toEqual([8, 3]);
+  press('Close');
+  expect(document.activeElement).toBe(button('3. ZFS Continue'));
+  press('3. ZFS');
+  await see('legend');
+  expect(queue()).toEqual(keys);
+});
+
+it('shows the best result, and starts a new round in place of a finished one', async () => {
+  recordStore.set('quizzes', ZFS, FINISHED);
+  recordStore.set('scores', ZFS, { right: 7, total: 8 });
+  openList();
+  press('3. ZFS Best: 7 of 8');
+  await see('legend');
+  expect(queue()).toHaveLength(8);
+});
+
+it('keeps the round of a newer version until the learner starts another', async () => {
+  recordStore.set('quizzes', ZFS, { version: 99 });
+  openList();
+  press('3. ZFS');
+  await see('.quiz-start');
+  expect(shown('.quiz-notice')).toContain('newer version');
+  expect(recordStore.get('quizzes', ZFS)).toEqual({ version: 99 });
+});
+
+it('counts a missed picture for its lesson and names its topic, but makes no card of it', async () => {
+  recordStore.set('quizzes', ZFS, toSavedRound(startRound([POOL.example], 1)));
+  const { options, action } = builtPictureQuestion(POOL.example, 'en');
+  openList();
+  press('3. ZFS');
+  await see('legend');
+  tick(options.find(({ right }) => !right).text);
+  press(action, 'Show result');
+  expect(shown('.quiz-result-title')).toBe('0 of 1');
+  expect(shown('.quiz-weakest')).toContain(pictureTexts('en')('topic.pool'));
+  expect(readSection(recordStore.record, 'cards').size).toBe(0);
+  expect(evidenceOf(recordStore.record, await courseOutline('en', () => true))).toMatchObject([
+    { id: idOfKey(POOL.example), lesson: POOL.lesson, score: 0 },
+  ]);
+});
+
+it('lists the mixed quiz of earlier releases while it is unfinished', () => {
+  recordStore.set('quizzes', 'mixed', toSavedRound(startRound(['M5-Q1'], 1)));
+  openList();
+  expect(shown('ul')).toContain('All parts Continue');
+});
