@@ -6,6 +6,7 @@ import { NONE } from '../../../course/quiz/pictures/family.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { type EventState, PictureStage } from './PictureStage.tsx';
+import { pictureTexts } from './texts.ts';
 import './lettered-picture.css';
 
 export const optionLetter = (at: number): string => String.fromCharCode(65 + at);
@@ -19,12 +20,15 @@ interface Props {
 }
 
 export function LetteredPicture({ lang, question, event, children }: Props): JSX.Element {
+  const texts = pictureTexts(lang);
+  // An audience cannot tap a slide.
+  const wording = question.question.replace(texts('verb.tap'), texts('verb.name'));
   const last = question.options.at(-1);
   return (
     <div class="lettered-picture">
       <div class="lettered-text">
         <p class="lettered-question">
-          <InlineMarkdown text={question.question} />
+          <InlineMarkdown text={wording} />
         </p>
         {last?.id === NONE ? (
           <p>
