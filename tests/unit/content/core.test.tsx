@@ -6,6 +6,7 @@ import { LANGUAGES } from '../../../src/i18n/language.ts';
 import { findLesson } from '../../../src/site/course/course-map.ts';
 import { GLOSSARY } from '../../../src/site/glossary/catalogue.ts';
 import { questionOf } from '../../../src/site/quizzes/bank.ts';
+import { builtPictureQuestion, pictureEntries } from '../../../src/site/quizzes/pictures.ts';
 import {
   elementsOf,
   lessonSlugs,
@@ -29,11 +30,15 @@ function figureText(name, view, lang) {
   return render(<View lang={lang} />).replace(/<samp\b.*?<\/samp>|<[^>]*>/g, ' ');
 }
 
+const askedQuestion = (id, lang) => builtPictureQuestion(id, lang) ?? localQuestion(questionOf(id), lang);
+
 function questionText(id, lang) {
-  const { question, options, items, pairs, why, typical } = localQuestion(questionOf(id), lang);
-  return stringsIn({ question, options, items, pairs, why, typical })
+  const { question, description, options, items, pairs, why, typical, cause } = askedQuestion(id, lang);
+  // The ids of a picture's options are not shown, and a snapshot's name is a literal like code.
+  const answers = options?.map(({ text, why }) => [text, why]);
+  return stringsIn({ question, description, answers, items, pairs, why, typical, cause })
     .join('\n')
-    .replace(/`[^`]*`/g, '');
+    .replace(/`[^`]*`|@\w+/g, '');
 }
 
 /** Every point on the talk's slides 5 to 14, as a pattern for German and for English. */
@@ -114,8 +119,14 @@ describe.each(LANGUAGES)('the core (%s)', (lang) => {
 
   it.each(pages)('$slug asks only questions that its unfolded sections answer', (page) => {
     const checks = unfoldedElements(page).filter(({ name }) => name === 'Check');
-    const lessons = checks.map(({ attributes }) => questionOf(attributes.id).lesson);
+    const lessons = checks.map(({ attributes }) => askedQuestion(attributes.id, lang).lesson);
     expect(new Set(lessons)).toEqual(new Set([page.frontMatter.id]));
+  });
+
+  it.each(pages)('$slug ends with a picture question if it has one', (page) => {
+    const own = pictureEntries(lang).flatMap(({ id, lesson }) => (lesson === page.frontMatter.id ? id : []));
+    const last = unfoldedElements(page).findLast(({ name }) => name === 'Check');
+    expect(own.includes(last.attributes.id)).toBe(own.length > 0);
   });
 
   it.each(Object.entries(TALK))('has every point of slide %s', (slide, points) => {

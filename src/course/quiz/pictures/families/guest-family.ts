@@ -39,7 +39,10 @@ function ask(facts: GuestFacts, rules: GuestRules, lang: Lang): AskedCase {
     const list = guests.map(({ kind, gib }) => text(`guest.${kind}`, { gib })).join(', ');
     return text(isOff ? 'describe.off' : 'describe.node', { node: name, guests: list, free });
   });
-  const notes = [text(`describe.qdevice.${facts.qdevice ?? 'none'}`), text(`${id}.note`).replace('\n', ' ')];
+  // Three running nodes need no QDevice, and are asked before the course explains it.
+  const qdevice =
+    nodes.length === 3 && faultsOf(facts) === 0 ? [] : [text(`describe.qdevice.${facts.qdevice ?? 'none'}`)];
+  const notes = [...qdevice, text(`${id}.note`).replace('\n', ' ')];
   const whyOf = ({ verdict, values }: Evacuation): string => text(`why.${verdict}`, values);
   const deciding = all.find(rules.decides);
   const cause = deciding ? whyOf(deciding) : text(`${id}.cause.none`);

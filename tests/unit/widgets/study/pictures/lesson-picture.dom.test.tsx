@@ -1,0 +1,76 @@
+import { fireEvent, render } from '@testing-library/preact/pure';
+import { expect, it } from 'vitest';
+import { readSection } from '../../../../../src/course/record/record.ts';
+import { trackReadingProgress } from '../../../../../src/site/client/reading-progress.ts';
+import { builtPictureQuestion, pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
+import LessonPicture from '../../../../../src/widgets/study/pictures/LessonPicture.tsx';
+import { recordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { find, openPage, storeRecord } from '../../../site/client/record-page.ts';
+
+const ID = 'M5-P1';
+const entry = pictureEntries('en').find(({ id }) => id === ID);
+const question = builtPictureQuestion(ID, 'en');
+const RIGHT = question.options.findIndex(({ right }) => right);
+const WRONG = question.options.findIndex(({ right }) => !right);
+const stored = (at, key = question.id) => ({
+  isRight: at === RIGHT,
+  key,
+  answer: { kind: 'choice', chosen: [at] },
+});
+
+async function open(answers = {}) {
+  storeRecord(Object.entries(answers).map(([id, value]) => ['answers', id, value]));
+  const lesson = `<div class="check" data-question="M5-Q22"></div><div class="check" data-question="${ID}"></div>
+    <div data-mark-read="L5.5"></div>`;
+  openPage(lesson, trackReadingProgress);
+  await LessonPicture.prepare({ entry });
+  return render(<LessonPicture lang="en" entry={entry} />, { container: find(`[data-question="${ID}"]`) });
+}
+
+function answer(at) {
+  fireEvent.click(find(`input[value="${at}"]`));
+  fireEvent.submit(find('form'));
+}
+
+const event = () => find('.picture-stage').dataset.event;
+
+it('stores the answer, remembers a miss after another try, and makes no flash card', async () => {
+  const { getByText } = await open();
+  expect(find('.button-primary')).toBeNull();
+  answer(WRONG);
+  expect([event(), recordStore.get('answers', ID)]).toEqual(['playing', stored(WRONG)]);
+  fireEvent.click(getByText('Try again'));
+  expect([event(), find('input:checked'), document.activeElement]).toEqual(['waiting', null, find('legend')]);
+  answer(RIGHT);
+  expect(recordStore.get('answers', ID)).toEqual({ ...stored(RIGHT), wasMissed: true });
+  expect(readSection(recordStore.record, 'cards').size).toBe(0);
+});
+
+it('shows a stored answer without playing the event, and does not store the twin’s', async () => {
+  const { getByText } = await open({ [ID]: stored(WRONG) });
+  expect([event(), find('input:checked').value]).toEqual(['over', String(WRONG)]);
+  fireEvent.click(getByText(question.twin.label));
+  answer(RIGHT);
+  expect([event(), recordStore.get('answers', ID)]).toEqual(['playing', stored(WRONG)]);
+});
+
+it.each([
+  ['to another case', stored(RIGHT, `${ID}~pool-eyJ9`)],
+  ['that is damaged', { ...stored(RIGHT), answer: { chosen: 'sda' } }],
+])('asks again after an answer %s', async (_, value) => {
+  await open({ [ID]: value });
+  expect(event()).toBe('waiting');
+});
+
+it.each([
+  [true, { 'M5-Q21': { isRight: true }, 'M5-Q22': { isRight: false } }],
+  [undefined, { 'M5-Q21': { isRight: true } }],
+])(
+  'counts as one of the lesson’s questions, and keeps the answer to a former one',
+  async (isRead, answers) => {
+    await open(answers);
+    answer(WRONG);
+    expect(recordStore.get('lessons', 'L5.5')).toBe(isRead);
+    expect(recordStore.get('answers', 'M5-Q21')).toEqual({ isRight: true });
+  },
+);
