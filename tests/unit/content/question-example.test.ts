@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { checkBank, variantOf } from '../../../src/course/quiz/bank.ts';
 import { localQuestion } from '../../../src/course/quiz/local-question.ts';
@@ -18,4 +19,10 @@ it.each(['de', 'en'] as const)('the question in the manual can be asked (%s)', (
     (heading) => `#${textOf(lang, heading).trim().toLowerCase().replace(':', '').replaceAll(' ', '-')}`,
   );
   expect(anchors).toContain(question.anchor);
+});
+
+it('the picture question in the manual is one of the bank', () => {
+  const file = 'content/quizzes/pictures/pool.yaml';
+  const [example] = readQuiz('pool', docExample('docs/authoring/questions.md', file)).data;
+  expect(readQuiz('pool', readFileSync(file, 'utf8')).data).toContainEqual(example);
 });
