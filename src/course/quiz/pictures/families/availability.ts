@@ -180,7 +180,7 @@ export const availabilitySource: CaseSource<AvailabilityFacts> = {
       const percent = { percent: pick(PERCENTS) };
       const yearly = { outages: pick([1, 2, 3, 4]), minutes: pick([15, 30, 60, 120, 240, 480]) };
       const means = { years: pick([2, 3, 4]), minutes: pick([240, 480, 720, 1440]) };
-      const figure = level === 2 ? pick([percent, yearly]) : pick([percent, yearly, means]);
+      const figure = [percent, yearly, means][int(0, level - 1)];
       return { part, ...figure, ...(doubled.includes(part) && { doubled: true }) };
     });
     return schema.safeParse({ form: 'chain', rows }).data;

@@ -119,14 +119,25 @@ function hasOneAnswer(facts: OutputFacts): boolean {
 function ask(facts: OutputFacts, lang: Lang): AskedCase {
   const text = outputTexts(lang);
   const right = decidingLine(facts);
-  const spoken = (line: string): string => line.trim().replace(/ +/g, ' ');
+  const [head = ''] = facts.lines;
+  const columns = kindOf(head)?.[0] === 'title' ? head.split(/ +/) : [];
+  // A listener cannot look up a column, so each value gets its title.
+  const spoken = (line: string): string =>
+    line
+      .trim()
+      .split(/ +/)
+      .map((word, at) => (columns[at] ? `${columns[at]} ${word}` : word))
+      .join(columns.length > 0 ? ', ' : ' ');
   const why = ({ id, kind, values }: Line): string => {
     if (facts.ask !== 'alone' || kind === 'absent') return text(`why.${kind}`, values);
     return text(id === right?.id ? 'alone.result' : 'why.paired', values);
   };
   return {
     question: text(`${facts.ask}.question`),
-    description: text('description', { command: facts.command, lines: facts.lines.map(spoken).join('; ') }),
+    description: text('description', {
+      command: facts.command,
+      lines: facts.lines.slice(Math.sign(columns.length)).map(spoken).join('; '),
+    }),
     action: text('action'),
     isMultiple: false,
     options: tappableLines(facts.lines).map((line) => ({

@@ -105,16 +105,16 @@ const VIEWS: Readonly<Record<OutputFacts['command'], View>> = {
           title: `mirror-${at}`,
           disks: disks.map(({ kind, values }) => ({
             label: values.disk ?? '',
-            state: kind === 'online' ? 'present' : kind === 'absent' ? 'missing' : 'broken',
+            // A disk with errors still works, so it gets the warning sign and no crack.
+            state: kind === 'online' ? 'present' : kind === 'absent' ? 'missing' : 'resilvering',
           })),
+          ...(disks.some(({ kind }) => kind === 'absent') && { note: 'DEGRADED', tone: 'degraded' }),
         }))}
       />
       <Label x={160} y={133}>
         {lines
           .flatMap(({ kind, values }) =>
-            kind === 'silent' || kind === 'reported' || kind === 'absent'
-              ? text(`label.${kind}`, values)
-              : [],
+            kind === 'silent' || kind === 'reported' ? text(`label.${kind}`, values) : [],
           )
           .join('\n')}
       </Label>
@@ -127,15 +127,21 @@ function draw({ facts, lang, time, chosen }: SceneInput<OutputFacts>): Drawing {
   const lines = tappableLines(facts.lines);
   const kept = [decidingLine(facts)?.id, ...chosen];
   const [faded, folded, shown] = [eased(time, 0.1, 0.5), eased(time, 0.5, 0.8), eased(time, 1.3, 0.8)];
+  const pitch = (HEIGHT - ROWS.top - 4 - (facts.lines.length - lines.length) * ROWS.title) / lines.length;
   let [before, after] = [ROWS.top, ROWS.top];
   const rows = facts.lines.map((content, at) => {
     const line = lines.find((one) => one.at === at);
-    const height = line ? ROWS.line : ROWS.title;
+    const [tall, low] = line ? [pitch, ROWS.line] : [ROWS.title, ROWS.title];
     // Of the titles, only that of the columns stays.
     const stays = line ? kept.includes(line.id) : at === 0;
-    const box = { x: 4, y: mix(before, after, folded), width: SCENE_WIDTH - 8, height: height - 2 };
-    before += height;
-    after += stays ? height : 0;
+    const box = {
+      x: 4,
+      y: mix(before, after, folded),
+      width: SCENE_WIDTH - 8,
+      height: mix(tall, low, folded) - 2,
+    };
+    before += tall;
+    after += stays ? low : 0;
     return { content, line, box, opacity: stays ? 1 : 1 - faded };
   });
   const picture = (
