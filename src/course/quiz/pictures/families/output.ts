@@ -150,7 +150,7 @@ function ask(facts: OutputFacts, lang: Lang): AskedCase {
       facts.ask === 'verdict' && right?.kind === 'blocked' ? 'blocked.result' : `${facts.ask}.result`,
       right?.values,
     ),
-    cause: text(`cause.${facts.command}`),
+    cause: text(`cause.${facts.ask === 'alone' ? 'alone' : facts.command}`),
   };
 }
 
