@@ -5,7 +5,7 @@ import en from '../../../../../content/i18n/picture-expansion.en.json' with { ty
 import type { Lang } from '../../../../i18n/language.ts';
 import { formatList } from '../../../../i18n/list.ts';
 import { type Texts, textsFor } from '../../../../i18n/texts.ts';
-import { type AskedCase, answerOf, type CaseSource, type Family, NONE } from '../family.ts';
+import { type AskedCase, answerOf, type CaseSource, type Family, NONE, type Random } from '../family.ts';
 import { isHelper, isUsualWidth, parityOf, toleranceOf } from '../vdev-kinds.ts';
 
 export const expansionTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
@@ -200,53 +200,41 @@ export const expansion: Family<ExpansionFacts> = {
   },
 };
 
+function drawGrowth(level: number, { int, pick }: Random): Task<'grow'> {
+  const survived = level === 3 ? int(1, 2) : 1;
+  const vdevs = Array.from({ length: int(level === 3 ? 2 : 1, level === 1 ? 2 : 3) }, (): Vdev => {
+    const kind = int(0, 2) > 0 ? 'mirror' : survived === 1 ? 'raidz1' : 'raidz2';
+    const size = pick([2, 4]);
+    const length = kind === 'mirror' ? survived + 1 : int(3, 4);
+    return { kind, disks: Array.from({ length }, () => (level === 1 ? size : pick([2, 4]))) };
+  });
+  const newTb = level === 1 ? pick([4, 8]) : pick([2, 4, 4, 8]);
+  return { task: 'grow', vdevs, newDisks: pick([1, 2]), newTb, pve: level === 1 ? 9 : pick([8, 9]) };
+}
+
+function drawRemoval(level: number, { int, pick }: Random): Task<'remove'> {
+  const vdevOf = (kind: Vdev['kind'], count: number): Vdev => ({
+    kind,
+    disks: Array<Vdev['disks'][number]>(count).fill(pick(SIZES)),
+  });
+  const vdevs = [int(0, 3) === 0 ? vdevOf('raidz1', 3) : vdevOf('mirror', 2)];
+  if (int(0, 1) === 0) vdevs.push(vdevOf('mirror', 2));
+  const last = int(0, 2) === 0 ? vdevOf('disk', 1) : vdevOf('mirror', 2);
+  vdevs.push(level === 3 && int(0, 1) === 0 ? { ...last, ashift: 9 } : last);
+  if (level > 1 && int(0, 2) > 0) vdevs.push({ kind: pick(['log', 'cache']), disks: [1] });
+  return { task: 'remove', vdevs, usedTb: int(1, poolTb(vdevs) - 1) };
+}
+
 export const expansionCases: CaseSource<ExpansionFacts> = {
   family: expansion,
-  draw(level, { int, pick }) {
-    const vdevOf = (kind: Vdev['kind'], count: number, isMixed = false): Vdev => {
-      const size = pick([2, 4]);
-      return { kind, disks: Array.from({ length: count }, () => (isMixed ? pick([2, 4]) : size)) };
-    };
-    if (int(0, 1) === 0) {
-      const extra = level === 3 ? int(0, 1) : 0;
-      const vdevs = Array.from({ length: level === 1 ? int(1, 2) : int(level - 1, 3) }, () =>
-        int(0, 2) > 0
-          ? vdevOf('mirror', 2 + extra, level > 1)
-          : vdevOf(extra ? 'raidz2' : 'raidz1', int(3, 4), level > 1),
-      );
-      const newTb = pick(level === 1 ? [4, 8] : [2, 4, 4, 8]);
-      return schema.safeParse({
-        task: 'grow',
-        vdevs,
-        newDisks: int(1, 2),
-        newTb,
-        pve: level === 1 ? 9 : int(8, 9),
-      }).data;
-    }
-    const first = int(0, 3) === 0 ? vdevOf('raidz1', 3) : vdevOf('mirror', 2);
-    const last = int(0, 2) === 0 ? vdevOf('disk', 1) : vdevOf('mirror', 2);
-    const middle = Array.from(
-      { length: int(0, 1) },
-      (): Vdev => ({
-        kind: 'mirror',
-        disks: pick([
-          [1, 1],
-          [2, 2],
-          [8, 8],
-        ]),
-      }),
-    );
-    const helpers = level === 1 || int(0, 2) === 0 ? [] : [{ kind: pick(['log', 'cache']), disks: [1] }];
-    const data = [first, ...middle, level === 3 && int(0, 1) ? { ...last, ashift: 9 as const } : last];
-    return schema.safeParse({
-      task: 'remove',
-      vdevs: [...data, ...helpers],
-      usedTb: int(1, poolTb(data) - 1),
-    }).data;
+  draw: (level, random) =>
+    schema.safeParse((random.int(0, 1) ? drawGrowth : drawRemoval)(level, random)).data,
+  shape(facts) {
+    const places = placesOf(facts, 'en').map(({ id, reason, disks }) => {
+      const sizes = reason === 'raidz' || reason === 'ashift' ? [] : disks.toSorted();
+      return `${id.split('-')[0]} ${reason} ${sizes}`;
+    });
+    return `${facts.task === 'grow' && facts.newDisks} ${places.toSorted()}`;
   },
-  shape: (facts) =>
-    `${facts.task === 'grow' ? [facts.newDisks, facts.pve] : []} ${placesOf(facts, 'en')
-      .map(({ id, reason, disks }) => `${id.split('-')[0]} ${reason} ${disks.toSorted()}`)
-      .toSorted()}`,
   brokenParts: () => 0,
 };

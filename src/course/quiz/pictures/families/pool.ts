@@ -54,6 +54,8 @@ function isAskable(facts: PoolFacts): boolean {
     fitsPicture(facts) &&
     troubled.length === facts.failed.length + facts.resilvering.length &&
     vdevs.some(({ kind }) => kind === 'mirror' || parityOf(kind) > 0) &&
+    // A log holds so little that its resilver is over at once.
+    vdevs.every(({ kind, disks }) => kind !== 'log' || disks.every(({ state }) => state !== 'resilvering')) &&
     vdevs.every(({ kind, disks, margin }) => margin >= 0 && isUsualWidth(kind, disks.length))
   );
 }
