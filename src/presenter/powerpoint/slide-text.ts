@@ -29,7 +29,8 @@ export interface TextBox {
 }
 
 /** Text that is part of a drawing, a widget or a terminal, and stays in the picture. */
-const DRAWN = 'svg, pre, .katex, .widget, .pic, .picture-stage, .sr-only, noscript, style, script';
+const DRAWN =
+  'svg, pre, .katex, .widget, .pic, .picture-stage, .picture-letter, .sr-only, noscript, style, script';
 /** A paragraph with one of these stays in the picture too, because its words must stay around them. */
 const DRAWN_INLINE = 'svg, img, code, kbd, .katex, .badge, .picture-letter';
 /** The element that hides lifted text. No style sheet selects it. */
