@@ -5,6 +5,7 @@ import type { FamilyCases } from '../quiz/pictures/entry.ts';
 import type { FamilyId } from '../quiz/pictures/family.ts';
 import { startRound } from '../quiz/round.ts';
 import { answerableDraws, candidatesOf, type Item, type Kind, type Request } from './candidates.ts';
+import { isCardId } from './catalog.ts';
 import { type PracticeRound, readRound } from './practice-round.ts';
 import { type CaseDraw, keyOfDraw, puzzleOf, puzzleState } from './puzzle.ts';
 import { readinessOf } from './readiness.ts';
@@ -54,7 +55,8 @@ export function planRound(request: Request): Plan {
       : candidates[kind].filter(({ key }) => !items.some((item) => idOfKey(item.key) === idOfKey(key)));
   const openKinds = [...KINDS];
   for (const _ of KINDS) {
-    const fits = (item: Item): boolean => !isSameTopic(item, items.at(-1));
+    // A card that is due must not lose its place to a new one on another topic.
+    const fits = (item: Item): boolean => isCardId(item.key) || !isSameTopic(item, items.at(-1));
     const kind = openKinds.find((one) => unused(one).some(fits));
     // When a kind runs out, another stands in, and at last a further case of the family that was asked least.
     const countOf = (item: Item): number => items.filter(({ key }) => key === item.key).length;

@@ -6,9 +6,10 @@ import type { PracticeRound } from '../../../course/practice/practice-round.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
 import { weakestTopic } from '../../../course/quiz/weakest-topic.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { pictureTexts } from '../pictures/texts.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { NextStepButton } from '../progress/NextStepButton.tsx';
-import { QuestionLinks } from '../quiz/QuestionLinks.tsx';
+import { ResultScreen, topicOf } from '../quiz/ResultScreen.tsx';
+import { quizTexts } from '../quiz/texts.ts';
 import { writeView } from './link.ts';
 import { useItem } from './load.ts';
 import { Readiness } from './Readiness.tsx';
@@ -35,57 +36,34 @@ function weakestKey({ pictures, lessons }: Catalog, { asked, round }: PracticeRo
   return weakestTopic(questions, round.missed)?.id;
 }
 
-function WeakestTopic({
-  lang,
-  questionKey,
-}: {
-  readonly lang: Lang;
-  readonly questionKey: string;
-}): JSX.Element | null {
-  const item = useItem(lang, questionKey);
-  if (typeof item !== 'object' || !('type' in item)) return null;
-  const [lesson] = item.place?.name.split(' › ') ?? [];
-  const topic = item.type === 'picture' ? pictureTexts(lang)(`topic.${item.family}`) : lesson;
-  return (
-    <div>
-      <p>
-        {practiceTexts(lang)('weakest')} <strong>{topic}</strong>
-      </p>
-      <QuestionLinks lang={lang} question={item} />
-    </div>
-  );
-}
-
 export function RoundResult(props: Props): JSX.Element {
   const { lang, catalog, practice, blockNames, onMore, onClose, children } = props;
   const text = practiceTexts(lang);
-  const heading = useRef<HTMLHeadingElement>(null);
+  const screen = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     // A reload must not start another round.
     writeView({ kind: 'home' });
-    scrollTo(0, 0);
-    heading.current?.focus({ preventScroll: true });
+    screen.current?.firstElementChild?.scrollIntoView({ behavior: 'instant' });
+    screen.current?.querySelector('h2')?.focus({ preventScroll: true });
   }, []);
   const { size, missed } = practice.round;
-  const weakest = weakestKey(catalog, practice);
+  const weakest = useItem(lang, weakestKey(catalog, practice));
   return (
-    <div class="practice-result">
-      <h2 ref={heading} tabIndex={-1}>
-        {text('score', { right: Math.max(0, size - missed.length), count: size })}
-      </h2>
-      <p>{text(missed.length > 0 ? 'enough' : 'allRight')}</p>
-      {weakest ? <WeakestTopic lang={lang} questionKey={weakest} /> : null}
-      <Readiness lang={lang} blockNames={blockNames} before={practice.before} />
-      {children}
-      <p class="practice-links">
-        <button type="button" class="button-link" onClick={onMore}>
-          {text('more')}
-        </button>
-        <button type="button" class="button-link" onClick={onClose}>
-          {text('overview')}
-        </button>
-      </p>
-      <NextStepButton lang={lang} />
+    <div class="quiz practice-result" ref={screen}>
+      <ResultScreen
+        lang={lang}
+        score={quizTexts(lang)('score', { right: Math.max(0, size - missed.length), count: size })}
+        outcome={text(missed.length > 0 ? 'enough' : 'allRight')}
+        weakest={typeof weakest === 'object' && 'type' in weakest ? topicOf(weakest, lang) : undefined}
+        nextStep={<NextStepButton lang={lang} />}
+      >
+        <Readiness lang={lang} blockNames={blockNames} before={practice.before} />
+        {children}
+        <div class="button-row">
+          <Button onClick={onMore}>{text('more')}</Button>
+          <Button onClick={onClose}>{text('overview')}</Button>
+        </div>
+      </ResultScreen>
     </div>
   );
 }

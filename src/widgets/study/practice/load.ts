@@ -26,14 +26,15 @@ export function preloadItems(lang: Lang, keys: readonly string[]): void {
 }
 
 /** Undefined until the item has arrived. */
-export function useItem(lang: Lang, key: string): LoadedItem | undefined {
+export function useItem(lang: Lang, key: string | undefined): LoadedItem | undefined {
   const [loaded, setLoaded] = useState<ReadonlyMap<string, LoadedItem>>(new Map());
   useLayoutEffect(() => {
+    if (key === undefined) return;
     void loadWithRetry(() => loadItem(lang, key)).then((item) =>
       setLoaded((others) => new Map(others).set(key, item)),
     );
   }, [key]);
-  return loaded.get(key);
+  return loaded.get(key ?? '');
 }
 
 /** Requests the cases of a round together with what its first question needs. */

@@ -93,6 +93,7 @@ export function Totals(props: Props) {
   const firstHour = labStatus(record, course.path.firstHour.id);
   const coreIds = course.path.steps.filter((step) => step.core).map(({ id }) => id);
   const core = countIn(record, 'lessons', coreIds);
+  const cards = [...readSection(record, 'cards').values()];
   const hasAny = (section: Section): boolean => readSection(record, section).size > 0;
   const isBegun = {
     firstHour: firstHour !== 'new',
@@ -100,6 +101,7 @@ export function Totals(props: Props) {
     lessons: lessons.value > core.done,
     labs: labs.done + guideLabs.done > 0,
     drills: hasAny('drills'),
+    cards: cards.length > 0,
     exam: hasAny('exams') || hasAny('grades'),
     hardware: true,
   };
@@ -119,6 +121,12 @@ export function Totals(props: Props) {
       notes: [text('of', { total: labs.total }), text('guideLabs', { ...guideLabs })],
     },
     { slug: 'drills', name: 'drills', ...drillTile(props) },
+    {
+      slug: 'practice',
+      name: 'cards',
+      value: cards.filter((card) => 'last_review' in card).length,
+      notes: [text('learned', { learned: cards.length })],
+    },
     { slug: 'exam/final', name: 'exam', ...examTile(props) },
     ...hardwareTiles(props),
   ] as const;

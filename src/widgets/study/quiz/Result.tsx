@@ -6,13 +6,11 @@ import { isQuizPassed, passMark } from '../../../course/record/progress.ts';
 import type { Score } from '../../../course/record/sections.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { pagePath } from '../../ui/frame/page-path.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { NextStepButton } from '../progress/NextStepButton.tsx';
 import { QuestionLinks } from './QuestionLinks.tsx';
-import { ResultScreen } from './ResultScreen.tsx';
+import { ResultScreen, topicOf } from './ResultScreen.tsx';
 import { quizTexts } from './texts.ts';
-import { topicName } from './topic-name.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -57,7 +55,7 @@ export function Result(props: Props): JSX.Element {
       lang={lang}
       score={text('score', { right, count: round.size })}
       outcome={hasEverPassed ? passText : text('notPassed')}
-      weakest={weakest?.place && { name: topicName(weakest, lang), href: pagePath(lang, weakest.place.slug) }}
+      weakest={weakest && topicOf(weakest, lang)}
       nextStep={needsRetry || needsRestart ? again : <NextStepButton lang={lang} />}
     >
       {hasEverPassed ? null : <p>{text('passMark', { count: passMark(round.size) })}</p>}

@@ -1,16 +1,34 @@
 /** The screen after the last question: the score, the weakest topic and one next step. */
 import type { ComponentChildren, JSX } from 'preact';
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
+import { pictureTexts } from '../pictures/texts.ts';
 import './quiz.css';
 import { quizTexts } from './texts.ts';
+
+interface Topic {
+  readonly name: string;
+  /** Leads to the topic's lesson. */
+  readonly href: string;
+}
+
+/** A picture question's topic is its family, and that of any other question is its lesson. */
+export function topicOf(question: LocalQuestion, lang: Lang): Topic | undefined {
+  const { place } = question;
+  if (!place) return undefined;
+  const [lesson = ''] = place.name.split(' › ');
+  const name = question.type === 'picture' ? pictureTexts(lang)(`topic.${question.family}`) : lesson;
+  return { name, href: pagePath(lang, place.slug) };
+}
 
 interface Props {
   readonly lang: Lang;
   readonly score: string;
   /** What the score means for the learner. */
   readonly outcome: string;
-  /** Undefined if nothing was missed. `href` leads to the topic's lesson. */
-  readonly weakest: { readonly name: string; readonly href: string } | undefined;
+  /** Undefined if nothing was missed. */
+  readonly weakest: Topic | undefined;
   readonly nextStep: ComponentChildren;
   readonly children: ComponentChildren;
 }

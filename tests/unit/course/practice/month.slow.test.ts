@@ -2,6 +2,7 @@
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { expect, it } from 'vitest';
+import { isCardId } from '../../../../src/course/practice/catalog.ts';
 import { readRound } from '../../../../src/course/practice/practice-round.ts';
 import { readinessOf } from '../../../../src/course/practice/readiness.ts';
 import { shuffledIndexes } from '../../../../src/course/quiz/shuffle.ts';
@@ -38,8 +39,8 @@ async function practise(learner, seed, days = DAYS, block = undefined) {
     record = await play(plan, (question) => learner(question, int), 4);
     const { asked, round } = readRound(record);
     expect([asked.length, round.size]).toEqual([8, 8]);
-    for (const [place, { lesson, draw }] of plan.items.slice(1).entries()) {
-      expect(lesson).not.toBe(plan.items[place].lesson);
+    for (const [place, { key, lesson, draw }] of plan.items.slice(1).entries()) {
+      if (!isCardId(key)) expect(lesson).not.toBe(plan.items[place].lesson);
       if (draw) expect(draw.entry.family).not.toBe(plan.items[place].draw?.entry.family);
     }
     const bytes = JSON.stringify(record.sections.practice).length;

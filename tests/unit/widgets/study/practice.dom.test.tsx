@@ -69,7 +69,7 @@ it('leads a newcomer through a round with a second try, which survives a reload 
   await see('form.question', 'Second try');
   await answerPicture(currentKey(), right);
   press('Show result');
-  await see('.practice-result', 'weakest topic in this round: Failover');
+  await see('.practice-result', 'weakest topic: Failover');
   expect([document.activeElement.textContent, location.hash]).toEqual(['7 of 8', '']);
   reload();
   expect(shown('.practice-start')).toContain('You have practised today');

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { readSection } from '../../../../../src/course/record/record.ts';
 import { trackReadingProgress } from '../../../../../src/site/client/reading-progress.ts';
 import { builtPictureQuestion, pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
-import LessonPicture from '../../../../../src/widgets/study/pictures/LessonPicture.tsx';
+import LessonPicture from '../../../../../src/widgets/study/quiz/LessonPicture.tsx';
 import { recordStore } from '../../../../../src/widgets/ui/record/store.ts';
 import { find, openPage, storeRecord } from '../../../site/client/record-page.ts';
 

@@ -1,5 +1,5 @@
 /** A picture question in a form: the learner taps the answer in the picture, and then sees the event and its cause. */
-import { Check, X } from 'lucide-preact';
+import { Check, CircleAlert, X } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { Answer, Grade } from '../../../course/quiz/grade.ts';
@@ -8,12 +8,12 @@ import { NONE, type Target } from '../../../course/quiz/pictures/family.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
-import { optionState } from '../quiz/answer-state.ts';
-import { withOption } from '../quiz/model.ts';
-import { QuestionFieldset } from '../quiz/QuestionFieldset.tsx';
-import { quizTexts } from '../quiz/texts.ts';
-import { PictureStage } from './PictureStage.tsx';
-import { pictureTexts } from './texts.ts';
+import { PictureStage } from '../pictures/PictureStage.tsx';
+import { pictureTexts } from '../pictures/texts.ts';
+import { optionState } from './answer-state.ts';
+import { withOption } from './model.ts';
+import { QuestionFieldset } from './QuestionFieldset.tsx';
+import { quizTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -29,11 +29,13 @@ interface Props {
 }
 
 /** The reason for a wrong choice, or else for a target that the learner left out. More would not fit a phone. */
-function reasonOf({ options }: PictureQuestion, given: readonly Target[]): string | undefined {
-  const mistake =
-    given.find(({ right }) => !right) ?? options.find((one) => one.right && !given.includes(one));
-  return mistake?.why;
+function reasonOf({ options, cause }: PictureQuestion, given: readonly Target[]): string | undefined {
+  const missed = options.filter((option) => option.right && !given.includes(option));
+  const wrong = given.filter(({ right }) => !right);
+  return (wrong.length > 0 ? wrong : missed).find(({ why }) => !cause.includes(why))?.why;
 }
+
+const BADGES = { right: Check, wrong: X, missed: Check, leftOut: CircleAlert };
 
 export function PictureFields(props: Props): JSX.Element {
   const { lang, id, question, label, answer, verdict, onChange, children } = props;
@@ -45,6 +47,8 @@ export function PictureFields(props: Props): JSX.Element {
   const [replays, setReplays] = useState(0);
   const chosen = answer.kind === 'choice' ? answer.chosen : [];
   const given = chosen.flatMap((at) => options[at] ?? []);
+  const rights = options.filter(({ right }) => right);
+  const found = given.filter(({ right }) => right).length;
   const choose = (at: number): void => {
     // "None" and the targets exclude each other.
     const isNone = (one: number): boolean => options[one]?.id === NONE;
@@ -57,8 +61,10 @@ export function PictureFields(props: Props): JSX.Element {
   };
   const target = (option: Target, at: number, isInPicture: boolean): JSX.Element => {
     const state = isSettled ? optionState(option.right, chosen.includes(at)) : undefined;
+    const mark = state === 'missed' && rights.length > 1 ? 'leftOut' : state;
+    const Badge = BADGES[mark ?? 'right'];
     return (
-      <label key={option.id} class="picture-target" data-state={state}>
+      <label key={option.id} class="picture-target" data-state={mark}>
         <input
           type={isMultiple ? 'checkbox' : 'radio'}
           name={id}
@@ -70,7 +76,9 @@ export function PictureFields(props: Props): JSX.Element {
         />
         <span class="sr-only">{state && `${quizText(`mark.${state}`)} `}</span>
         <span class={isInPicture ? 'sr-only' : undefined}>{option.text}</span>
-        <span class="picture-badge">{state === 'wrong' ? <X /> : <Check />}</span>
+        <span class="picture-badge">
+          <Badge />
+        </span>
         {isSettled && at === Math.min(...chosen) ? (
           <span class="picture-tag" aria-hidden="true">
             {quizText('answer')}
@@ -79,7 +87,9 @@ export function PictureFields(props: Props): JSX.Element {
       </label>
     );
   };
-  const reason = reasonOf(question, given);
+  const count =
+    rights.length > 1 && found < rights.length ? text('found', { found, count: rights.length }) : '';
+  const remark = `${count} ${reasonOf(question, given) ?? ''}`.trim();
   const result = isSettled && (
     <span class="picture-result" data-state={verdict}>
       {verdict === 'right' ? <Check /> : <X />}
@@ -110,9 +120,9 @@ export function PictureFields(props: Props): JSX.Element {
               <p>
                 <InlineMarkdown text={question.cause} />
               </p>
-              {reason ? (
+              {remark ? (
                 <p class="answer-why">
-                  <InlineMarkdown text={reason} />
+                  <InlineMarkdown text={remark} />
                 </p>
               ) : null}
             </>

@@ -9,10 +9,10 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { recordStore } from '../../ui/record/store.ts';
-import { saveCheckAnswer } from '../quiz/check-answer.ts';
-import { QuestionForm } from '../quiz/QuestionForm.tsx';
-import { loadedScene, loadScene } from './load-scene.ts';
-import { pictureTexts } from './texts.ts';
+import { loadedScene, loadScene } from '../pictures/load-scene.ts';
+import { pictureTexts } from '../pictures/texts.ts';
+import { saveCheckAnswer } from './check-answer.ts';
+import { QuestionForm } from './QuestionForm.tsx';
 
 type Entry = Omit<PictureEntry, 'levels' | 'only'>;
 
