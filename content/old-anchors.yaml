@@ -62,13 +62,6 @@ nested-lab:
     take-a-snapshot-before-the-first-lab: [before-the-first-exercise]
     further-reading: [read-on]
 
-# The former page `quiz` leads to the list of quizzes.
-practice:
-  de:
-    _end: [quiz]
-  en:
-    _end: [quiz]
-
 raid/index:
   en:
     what-you-will-learn: [afterwards-you-can]

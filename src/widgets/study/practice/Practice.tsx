@@ -13,7 +13,7 @@ import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { loadWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
-import PartQuizzes, { type ListedQuiz } from '../quiz/PartQuizzes.tsx';
+import PartQuizzes, { type ListedQuiz, QUIZ_ANCHOR } from '../quiz/PartQuizzes.tsx';
 import '../quiz/quiz.css';
 import { Home } from './Home.tsx';
 import { type View, viewInAddress, writeView } from './link.ts';
@@ -124,7 +124,7 @@ function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
           <Readiness lang={lang} blockNames={blockNames} onPractise={start} />
         </section>
         {puzzleBox}
-        <section>
+        <section id={QUIZ_ANCHOR}>
           <h2>{text('quizzes')}</h2>
           <PartQuizzes lang={lang} quizzes={quizzes} />
         </section>

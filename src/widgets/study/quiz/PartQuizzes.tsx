@@ -6,6 +6,7 @@ import { parseRound } from '../../../course/quiz/saved-round.ts';
 import { readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { linkCodec, whole } from '../../ui/controls/link-fields.ts';
+import { anchorInAddress } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLinkedSettings } from '../../ui/frame/useLinkedSettings.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
@@ -23,6 +24,9 @@ interface Props {
   /** The mixed quiz of earlier releases, and then those of the parts. Links name a quiz by its position. */
   readonly quizzes: readonly ListedQuiz[];
 }
+
+/** Where the former page `/quiz/` leads. */
+export const QUIZ_ANCHOR = 'quiz';
 
 const MIXED = 0;
 const NONE_OPEN = -1;
@@ -46,10 +50,16 @@ function PartQuizzes({ lang, quizzes }: Props): JSX.Element {
       pressed.current = undefined;
     }
   }, [opened]);
-  const rows = quizzes.map(({ quiz, title }, part) => {
+  const isBegun = quizzes.map(({ quiz }) => {
     const saved = parseRound(readEntry(record, 'quizzes', quiz));
-    const isBegun = saved.kind === 'found' && saved.round.at < saved.round.queue.length;
-    if (part === MIXED && !isBegun) return null;
+    return saved.kind === 'found' && saved.round.at < saved.round.queue.length;
+  });
+  // That page showed the mixed quiz unless its link named a part.
+  useLayoutEffect(() => {
+    if (isBegun[MIXED] && !opened && anchorInAddress() === QUIZ_ANCHOR) linked.change({ part: MIXED });
+  }, [isLoaded]);
+  const rows = quizzes.map(({ quiz, title }, part) => {
+    if (part === MIXED && !isBegun[part]) return null;
     const best = readEntry(record, 'scores', quiz);
     const result = best ? text('bestShort', { right: best.right, count: best.total }) : '';
     return (
@@ -63,7 +73,7 @@ function PartQuizzes({ lang, quizzes }: Props): JSX.Element {
             linked.change({ part });
           }}
         >
-          <strong>{title}</strong> <span>{isBegun ? text('continue') : result}</span>
+          <strong>{title}</strong> <span>{isBegun[part] ? text('continue') : result}</span>
           <ChevronRight />
         </button>
       </li>

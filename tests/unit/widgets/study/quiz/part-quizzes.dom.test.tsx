@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { evidenceOf } from '../../../../../src/course/advice/evidence.ts';
 import { idOfKey, isPictureKey } from '../../../../../src/course/quiz/key.ts';
 import { startRound } from '../../../../../src/course/quiz/round.ts';
@@ -9,6 +9,7 @@ import { partQuizzes } from '../../../../../src/site/quizzes/part-quizzes.ts';
 import { builtPictureQuestion, pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
 import { pictureTexts } from '../../../../../src/widgets/study/pictures/texts.ts';
 import PartQuizzes from '../../../../../src/widgets/study/quiz/PartQuizzes.tsx';
+import { writeAnchor } from '../../../../../src/widgets/ui/frame/address.ts';
 import { recordStore } from '../../../../../src/widgets/ui/record/store.ts';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
 import { button, open, press, shown, tick } from '../../explorables/widget-page.ts';
@@ -94,4 +95,13 @@ it('lists the mixed quiz of earlier releases while it is unfinished', () => {
   recordStore.set('quizzes', 'mixed', toSavedRound(startRound(['M5-Q1'], 1)));
   openList();
   expect(shown('ul')).toContain('All parts Continue');
+});
+
+it('continues the mixed quiz at the address of its former page', async () => {
+  recordStore.set('quizzes', 'mixed', toSavedRound(startRound(['M5-Q1'], 1)));
+  writeAnchor('quiz');
+  onTestFinished(() => writeAnchor(''));
+  openList();
+  await see('form.question');
+  expect(location.hash).toContain('part:0');
 });
