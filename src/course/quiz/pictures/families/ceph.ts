@@ -93,40 +93,44 @@ export function cephNotes(facts: CephFacts, lang: Lang): readonly string[] {
   const [text, { disks, osds }] = [cephTexts(lang), stateWithout(facts)];
   const rule = text(`rule.${wordingOf(facts)}`, { size: facts.size, minSize: facts.minSize });
   if (disks === facts.size) return wordingOf(facts) === 'plain' ? [rule, text('note.majority')] : [rule];
-  const past = facts.noout ? [text('note.noout')] : osds < disks ? [text('note.healed')] : [];
-  return [rule, text('note.spread'), ...past];
+  if (facts.noout) return [rule, text('note.spread'), text('note.noout')];
+  if (osds < facts.size) return [rule, text('note.everywhere')];
+  return [rule, text('note.spread'), ...(osds < disks ? [text('note.healed')] : [])];
 }
 
 function ask(facts: CephFacts, lang: Lang): AskedCase {
   const [text, wording, failures] = [cephTexts(lang), wordingOf(facts), failuresOf(facts)];
   const stoppers = failures.flatMap(({ node, stops }) => (stops ? node.name : []));
-  const nodes = cephNodesOf(facts).map(({ name, isOff, hasMonitor, disk }) => {
-    const parts = [...(hasMonitor && wording === 'full' ? [text('has.monitor')] : []), text(`has.${disk}`)];
-    return text(isOff ? 'describe.off' : 'describe.on', { node: name, parts: formatList(parts, lang) });
+  const nameOf = ({ name, hasMonitor, disk }: CephNode): string =>
+    text(hasMonitor && wording === 'full' ? 'node.monitor' : 'node', {
+      node: name,
+      disk: text(`has.${disk}`),
+    });
+  const faults = cephNodesOf(facts).flatMap((node) => {
+    if (node.isOff) return text('describe.off', { node: nameOf(node) });
+    return node.disk === 'failed' ? text('describe.failed', { node: node.name }) : [];
   });
   const options = failures.map(({ node, stops, hasCopies, values }) => {
     const reason = hasCopies ? (`${stops ? 'majority' : 'writes'}.${wording}` as const) : 'copies';
     const why = text(`why.${reason}`, { ...values, left: text.plural('left', values.copies) });
-    return { id: node.name, text: node.name, right: stops, why };
+    return { id: node.name, text: nameOf(node), right: stops, why };
   });
-  const outcome = stoppers.length === 0 ? 'none' : 'some';
-  const lack = failures.every(({ hasCopies }) => hasCopies) ? (`majority.${wording}` as const) : 'copies';
-  const [now, list] = [stateWithout(facts).values, formatList(stoppers, lang, 'disjunction')];
-  const values = { ...now, left: text.plural('left', now.copies), nodes: list };
-  const none = {
-    id: NONE,
-    text: text('none'),
-    right: outcome === 'none',
-    why: text(`none.${outcome}`, values),
-  };
+  const { disks, values: now } = stateWithout(facts);
+  const nodes = formatList(stoppers, lang, 'disjunction');
+  const values = { ...now, left: text.plural('left', now.copies), nodes, count: facts.nodes.length, disks };
+  const [isSafe, hasCopies] = [stoppers.length === 0, failures.every((one) => one.hasCopies)];
+  const shortage = facts.noout && now.copies < facts.size ? 'noout' : 'copies';
+  const lack = hasCopies ? (`majority.${wording}` as const) : shortage;
+  const cause = text(`cause.${isSafe ? 'none' : lack}`, values);
+  const why = isSafe ? cause : text(hasCopies ? 'none.majority' : `none.${shortage}`);
   return {
     question: text('question'),
-    description: [...nodes, ...cephNotes(facts, lang)].join(' '),
+    description: [text(`describe.${wording}`, values), ...faults, ...cephNotes(facts, lang)].join(' '),
     action: text('action'),
     isMultiple: true,
-    options: [...options, none],
-    result: text(`result.${stoppers.length === failures.length ? 'all' : outcome}`, values),
-    cause: text(`cause.${outcome === 'none' ? outcome : lack}`, values),
+    options: [...options, { id: NONE, text: text('none'), right: isSafe, why }],
+    result: text(`result.${isSafe ? 'none' : stoppers.length === failures.length ? 'all' : 'some'}`, values),
+    cause: facts.minSize === 1 ? `${cause} ${text('warning')}` : cause,
   };
 }
 
@@ -142,7 +146,7 @@ function twin(facts: CephFacts, lang: Lang): Twin<CephFacts> | undefined {
     { facts: noout ? healed : { ...facts, noout: true }, label: text(noout ? 'twin.healed' : 'twin.noout') },
     ...changed('off', 'on'),
     ...changed('failed', 'osd'),
-    ...[2, 1, 3].map((minSize) => ({ facts: { ...facts, minSize }, label: text('twin.min', { minSize }) })),
+    ...[2, 3, 1].map((minSize) => ({ facts: { ...facts, minSize }, label: text('twin.min', { minSize }) })),
     ...changed('osd', 'failed'),
   ];
   // The change must decide about a node other than the changed one.

@@ -5,7 +5,7 @@ import { majorityOf } from '../../../../simulator/quorum/votequorum.ts';
 const KINDS = ['vm', 'ct', 'usb', 'pci'] as const;
 
 export interface GuestFacts {
-  /** Each node's guests and free memory in GiB, such as `ct16 vm8 free24` or `off free32`. */
+  /** Each node's guests and free memory in GiB, such as `ct16 vm8 free24`, or `off`. */
   readonly nodes: readonly string[];
   readonly qdevice?: 'on' | 'off' | undefined;
 }
@@ -27,18 +27,18 @@ export const gibOf = (guests: readonly Guest[]): number => guests.reduce((sum, {
 export function nodesOf({ nodes }: GuestFacts): readonly GuestNode[] {
   return nodes.map((node, at) => ({
     name: `PMX${at + 1}`,
-    isOff: node.startsWith('off'),
+    isOff: node === 'off',
     guests: node.split(' ').flatMap((word) => {
       const kind = KINDS.find((one) => word.startsWith(one));
       return kind ? { kind, gib: Number(word.slice(kind.length)) } : [];
     }),
-    free: Number(node.split('free')[1]),
+    free: Number(node.split('free')[1] ?? 0),
   }));
 }
 
 /** The votes that remain when one more node is off. */
 export function votesOf({ nodes, qdevice }: GuestFacts): { votes: number; all: number; isQuorate: boolean } {
-  const votes = nodes.filter((node) => !node.startsWith('off')).length - 1 + Number(qdevice === 'on');
+  const votes = nodes.filter((node) => node !== 'off').length - 1 + Number(qdevice === 'on');
   const all = nodes.length + Number(qdevice !== undefined);
   return { votes, all, isQuorate: votes >= majorityOf(all) };
 }
@@ -62,31 +62,30 @@ export interface Evacuation {
   readonly node: GuestNode;
   /** The placement that saves the most memory. */
   readonly moves: readonly Move[];
-  /** The first obstacle: a guest that cannot move live, too little memory, enough but in pieces, or too few votes. */
-  readonly verdict: Exclude<Guest['kind'], 'vm'> | 'room' | 'split' | 'quorum' | 'fine';
+  /** The first obstacle: a guest that cannot move live, too little memory, or too few votes. */
+  readonly verdict: Exclude<Guest['kind'], 'vm'> | 'room' | 'quorum' | 'fine';
+  /** The free memory would be enough in total, but its pieces are too small. */
+  readonly isSplit: boolean;
   /** The guests fit, but a careless placement leaves one over. */
   readonly needsCare: boolean;
-  /** For the texts. Memory is in GiB, and `left` finds no room. */
-  readonly values: Readonly<Record<'node' | 'needed' | 'free' | 'left' | 'votes' | 'all', string | number>>;
+  /** The most memory that one other node has free, in GiB. */
+  readonly gap: number;
 }
-
-const sumText = (terms: readonly number[]): string => terms.filter(Boolean).join('\u00a0+\u00a0') || '0';
 
 export function evacuationsOf(facts: GuestFacts): readonly Evacuation[] {
   const running = nodesOf(facts).filter(({ isOff }) => !isOff);
-  const { isQuorate, ...tally } = votesOf(facts);
+  const { isQuorate } = votesOf(facts);
   return running.map((node) => {
     const others = running.filter((other) => other !== node);
     const movable = node.guests.filter(({ kind }) => kind === 'vm');
     const leftBy = (moves: Move[]): number => gibOf(node.guests) - gibOf(moves.map(([guest]) => guest));
     const all = placements(movable, others);
     const moves = all.reduce((best, one) => (leftBy(one) < leftBy(best) ? one : best));
-    const [left, gaps] = [leftBy(moves), others.map(({ free }) => free)];
-    const lack = gaps.reduce((sum, gib) => sum + gib, 0) < gibOf(node.guests) ? 'room' : 'split';
+    const [fits, gaps] = [leftBy(moves) === 0, others.map(({ free }) => free)];
     const pinned = node.guests.map(({ kind }) => kind).find((kind) => kind !== 'vm');
-    const verdict = pinned ?? (left > 0 ? lack : isQuorate ? 'fine' : 'quorum');
-    const needed = sumText(node.guests.map(({ gib }) => gib));
-    const values = { ...tally, node: node.name, needed, free: sumText(gaps), left };
-    return { node, moves, verdict, needsCare: left === 0 && all.some((one) => leftBy(one) > 0), values };
+    const verdict = pinned ?? (fits ? (isQuorate ? 'fine' : 'quorum') : 'room');
+    const isSplit = verdict === 'room' && gaps.reduce((sum, gib) => sum + gib, 0) >= gibOf(node.guests);
+    const needsCare = fits && all.some((one) => leftBy(one) > 0);
+    return { node, moves, verdict, isSplit, needsCare, gap: Math.max(...gaps) };
   });
 }

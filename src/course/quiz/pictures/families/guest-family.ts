@@ -3,13 +3,22 @@ import * as z from 'zod/mini';
 import de from '#content/i18n/picture-guests.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-guests.en.json' with { type: 'json' };
 import type { Lang } from '../../../../i18n/language.ts';
+import { formatList } from '../../../../i18n/list.ts';
 import { type Texts, textsFor } from '../../../../i18n/texts.ts';
 import { type AskedCase, type Family, NONE, type Random, type Twin } from '../family.ts';
-import { type Evacuation, evacuationsOf, type GuestFacts, gibOf, nodesOf } from './guest-cluster.ts';
+import {
+  arrivalsOn,
+  type Evacuation,
+  evacuationsOf,
+  type GuestFacts,
+  gibOf,
+  nodesOf,
+  votesOf,
+} from './guest-cluster.ts';
 
 export const guestTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
 
-const NODE = /^(off |(vm8 |(vm|ct|usb|pci)(16|24|32|40) ){1,3})free(0|8|16|24|32|40|48|56)$/;
+const NODE = /^(off|(vm8 |(vm|ct|usb|pci)(16|24|32|40) ){1,2}free(0|8|16|24|32|40|48|56))$/;
 const NODE_GIB_MAX = 64;
 
 export interface GuestRules {
@@ -23,7 +32,10 @@ const answerIn = (facts: GuestFacts, { decides }: GuestRules): string =>
   evacuationsOf(facts).find((one) => decides(one) && one.verdict !== 'quorum')?.node.name ?? NONE;
 
 export const faultsOf = ({ nodes, qdevice }: GuestFacts): number =>
-  [...nodes, qdevice].filter((part) => part?.startsWith('off')).length;
+  [...nodes, qdevice].filter((part) => part === 'off').length;
+
+/** Three running nodes need no QDevice, and are asked before the course explains it. */
+export const showsVotes = (facts: GuestFacts): boolean => facts.nodes.length !== 3 || faultsOf(facts) > 0;
 
 function canAsk(facts: GuestFacts, rules: GuestRules): boolean {
   const [nodes, all] = [nodesOf(facts), evacuationsOf(facts)];
@@ -32,29 +44,42 @@ function canAsk(facts: GuestFacts, rules: GuestRules): boolean {
   return canDraw && isUsual && all.every(rules.canAsk) && all.filter(rules.decides).length <= 1;
 }
 
-function ask(facts: GuestFacts, rules: GuestRules, lang: Lang): AskedCase {
-  const [text, all, answer] = [guestTexts(lang), evacuationsOf(facts), answerIn(facts, rules)];
-  const { id } = rules;
-  const nodes = nodesOf(facts).map(({ name, isOff, guests, free }) => {
-    const list = guests.map(({ kind, gib }) => text(`guest.${kind}`, { gib })).join(', ');
-    return text(isOff ? 'describe.off' : 'describe.node', { node: name, guests: list, free });
+/** Names the target of each guest, because the free memory of several nodes does not add up. */
+function whyOf(facts: GuestFacts, { id }: GuestRules, evacuation: Evacuation, lang: Lang): string {
+  const [text, { node, moves, verdict, gap }] = [guestTexts(lang), evacuation];
+  const places = nodesOf(facts).flatMap((to) => {
+    const gib = gibOf(arrivalsOn(to, moves));
+    return gib > 0 ? text('place', { node: to.name, gib }) : [];
   });
-  // Three running nodes need no QDevice, and are asked before the course explains it.
-  const qdevice =
-    nodes.length === 3 && faultsOf(facts) === 0 ? [] : [text(`describe.qdevice.${facts.qdevice ?? 'none'}`)];
-  const notes = [...qdevice, text(`${id}.note`).replace('\n', ' ')];
-  const whyOf = ({ verdict, values }: Evacuation): string => text(`why.${verdict}`, values);
+  const gib = Math.max(...node.guests.map((guest) => guest.gib));
+  const left = gibOf(node.guests) - gibOf(moves.map(([guest]) => guest));
+  const { votes, all } = votesOf(facts);
+  const values = { node: node.name, places: formatList(places, lang), gib, gap, left, votes, all };
+  if (verdict === 'fine') return text(`${id}.why.fine`, values);
+  return text(verdict === 'room' && gib > gap ? 'why.large' : `why.${verdict}`, values);
+}
+
+function ask(facts: GuestFacts, rules: GuestRules, lang: Lang): AskedCase {
+  const [text, all, answer, { id }] = [guestTexts(lang), evacuationsOf(facts), answerIn(facts, rules), rules];
+  const nodes = nodesOf(facts).map(({ name, isOff, free }) =>
+    text(isOff ? 'describe.off' : 'describe.node', { node: name, free }),
+  );
+  const qdevice = showsVotes(facts) ? [text(`describe.qdevice.${facts.qdevice ?? 'none'}`)] : [];
   const deciding = all.find(rules.decides);
-  const cause = deciding ? whyOf(deciding) : text(`${id}.cause.none`);
-  const option = (id: string, text: string, why: string) => ({ id, text, why, right: id === answer });
-  const whyNone = answer === NONE ? cause : text(`${id}.none.wrong`, deciding?.values);
-  const targets = all.map((one) => option(one.node.name, one.node.name, whyOf(one)));
+  const cause = deciding ? whyOf(facts, rules, deciding, lang) : text(`${id}.cause.none`);
+  const targets = all.map((one) => {
+    const guests = one.node.guests.map(({ kind, gib }) => text(`guest.${kind}`, { gib }));
+    const name = text('option', { node: one.node.name, guests: formatList(guests, lang) });
+    return { id: one.node.name, text: name, why: whyOf(facts, rules, one, lang) };
+  });
+  const whyNone = answer === NONE ? cause : text(`${id}.none.wrong`, { node: answer });
+  const options = [...targets, { id: NONE, text: text(`${id}.none`), why: whyNone }];
   return {
     question: text(`${id}.question`),
-    description: [...nodes, ...notes].join(' '),
+    description: [...nodes, ...qdevice, text(`${id}.note`).replace('\n', ' ')].join(' '),
     action: text(`${id}.action`),
     isMultiple: false,
-    options: [...targets, option(NONE, text(`${id}.none`), whyNone)],
+    options: options.map((option) => ({ ...option, right: option.id === answer })),
     result: text(`${id}.result.${answer === NONE ? 'none' : 'node'}`, { node: answer }),
     cause,
   };
@@ -63,19 +88,18 @@ function ask(facts: GuestFacts, rules: GuestRules, lang: Lang): AskedCase {
 /** Every single change: of the votes, of a guest's kind, and then of a node's free memory, the smallest first. */
 function changesOf(facts: GuestFacts, lang: Lang): readonly Twin<GuestFacts>[] {
   const text = guestTexts(lang);
-  const changed = (key: 'on' | 'vm' | 'usb' | 'free', old: RegExp, word: string, step = 0) =>
+  const changed = (key: 'vm' | 'usb' | 'free', old: RegExp, step = 0) =>
     nodesOf(facts).map(({ name, free }, at) => {
-      const node = facts.nodes[at]?.replace(old, step ? `${word}${free + step}` : word) ?? '';
+      const node = facts.nodes[at]?.replace(old, step ? `${key}${free + step}` : key) ?? '';
       const label = text(`twin.${key}`, { node: name, gib: free + step });
       return { facts: { ...facts, nodes: facts.nodes.with(at, node) }, label };
     });
   const qdevice = facts.qdevice === 'on' ? 'off' : 'on';
   return [
     { facts: { ...facts, qdevice }, label: text(`twin.qdevice.${qdevice}`) },
-    ...changed('on', /^off/, 'ct16'),
-    ...changed('vm', /ct|usb|pci/, 'vm'),
-    ...[8, -8, 16, -16, 24, -24].flatMap((step) => changed('free', /free.*/, 'free', step)),
-    ...changed('usb', /vm(?!8)/, 'usb'),
+    ...changed('vm', /ct|usb|pci/),
+    ...[8, -8, 16, -16, 24, -24].flatMap((step) => changed('free', /free.*/, step)),
+    ...changed('usb', /vm(?!8)/),
   ];
 }
 
@@ -86,24 +110,21 @@ export function guestFamily(rules: GuestRules): Family<GuestFacts> {
   const schema = cluster.check(z.refine((facts) => canAsk(facts, rules)));
   const twin = (facts: GuestFacts, lang: Lang): Twin<GuestFacts> | undefined => {
     const answer = answerIn(facts, rules);
-    const changes = changesOf(facts, lang);
-    return changes.find(
+    return changesOf(facts, lang).find(
       (one) => answerIn(one.facts, rules) !== answer && schema.safeParse(one.facts).success,
     );
   };
   return { schema, twin, ask: (facts, lang) => ask(facts, rules, lang) };
 }
 
-/** A node with up to so many guests, of which the first is of this kind. */
-export function drawNode(random: Random, guestsMax: number, kind = 'vm'): string {
-  const small = Array.from({ length: random.int(0, guestsMax - 1) }, () => random.pick([8, 8, 16]));
-  const first = random.pick(small.length > 1 ? [16, 24] : [16, 16, 24, 32, 40]);
-  const room = NODE_GIB_MAX - small.reduce<number>((sum, gib) => sum + gib, first);
-  const free = Math.min(room, random.pick([0, 8, 8, 16, 16, 24, 24, 32, 40]));
-  return [`${kind}${first}`, ...small.map((gib) => `vm${gib}`), `free${free}`].join(' ');
+/** A node with one or two guests, of which the first is of this kind. */
+export function drawNode(random: Random, kind = 'vm'): string {
+  const [first, second] = [random.pick([16, 16, 24, 32, 40]), random.pick([0, 0, 0, 8, 8, 16])];
+  const free = Math.min(NODE_GIB_MAX - first - second, random.pick([0, 8, 8, 16, 16, 24, 24, 32, 40]));
+  return `${kind}${first} ${second > 0 ? `vm${second} ` : ''}free${free}`;
 }
 
 export function guestShape({ nodes, qdevice }: GuestFacts): string {
-  const like = nodes.map((node) => node.replace(/^off.*/, 'off').replace('pci', 'usb'));
-  return JSON.stringify([like.map((node) => node.split(' ').toSorted()).toSorted(), qdevice]);
+  const like = nodes.map((node) => node.replace('pci', 'usb').split(' ').toSorted());
+  return JSON.stringify([like.toSorted(), qdevice]);
 }

@@ -7,7 +7,7 @@ export const MAINTENANCE: GuestRules = {
   id: 'maintenance',
   decides: ({ verdict }) => verdict === 'fine' || verdict === 'quorum',
   // If memory is free only in pieces, moving other guests first might make room.
-  canAsk: ({ verdict }) => verdict !== 'split',
+  canAsk: ({ isSplit }) => !isSplit,
 };
 
 export const maintenanceCases: CaseSource<GuestFacts> = {
@@ -15,8 +15,8 @@ export const maintenanceCases: CaseSource<GuestFacts> = {
   draw(level, random) {
     const count = random.pick(level === 1 ? [3] : level === 2 ? [2, 2, 3, 4] : [4]);
     const kind = (): string => random.pick(['vm', 'vm', 'vm', 'vm', 'ct', 'ct', 'usb', 'pci']);
-    const nodes = Array.from({ length: count }, () => drawNode(random, level === 3 ? 3 : 2, kind()));
-    if (level > 1 && count > 2 && random.int(0, 2) > 0) nodes[random.int(0, count - 1)] = 'off free32';
+    const nodes = Array.from({ length: count }, () => drawNode(random, kind()));
+    if (level > 1 && count > 2 && random.int(0, 2) > 0) nodes[random.int(0, count - 1)] = 'off';
     const qdevice = count % 2 === 0 && random.pick(['on', 'on', 'off', false]);
     const facts = this.family.schema.safeParse({ nodes, ...(qdevice && { qdevice }) }).data;
     const all = facts ? evacuationsOf(facts) : [];

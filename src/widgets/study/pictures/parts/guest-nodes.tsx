@@ -13,6 +13,7 @@ import {
   type GuestRules,
   guestFamily,
   guestTexts,
+  showsVotes,
 } from '../../../../course/quiz/pictures/families/guest-family.ts';
 import { At } from '../../../ui/drawings/cast/At.tsx';
 import { Block, type BlockState } from '../../../ui/drawings/cast/Block.tsx';
@@ -30,8 +31,8 @@ const FOOT = 12;
 /** When the played node goes off, and when its first guest leaves. */
 type Times = Readonly<Record<'offAt' | 'moveAt', number>>;
 
-const heightOf = ({ guests, free }: GuestNode): number =>
-  FACEPLATE_HEIGHT + 3 + (gibOf(guests) + free) * UNITS_PER_GIB + FOOT;
+const heightOf = ({ guests, free, isOff }: GuestNode): number =>
+  FACEPLATE_HEIGHT + 3 + (isOff ? 16 : gibOf(guests) + free) * UNITS_PER_GIB + FOOT;
 
 function draw(
   { facts, lang, time, chosen }: SceneInput<GuestFacts>,
@@ -40,17 +41,17 @@ function draw(
 ): Drawing {
   const [text, nodes, all] = [guestTexts(lang), nodesOf(facts), evacuationsOf(facts)];
   const { isQuorate, ...tally } = votesOf(facts);
-  const hasVotes = nodes.length % 2 === 0 || nodes.some(({ isOff }) => isOff);
+  const hasVotes = showsVotes(facts);
   const floor = (hasVotes ? 42 : 12) + Math.max(...nodes.map(heightOf));
   // Four nodes need smaller letters.
-  const [width, size, scale] = nodes.length > 3 ? [73, 13, 0.87] : [93, 14, 1];
+  const [width, size, scale] = nodes.length > 3 ? [72, 13, 0.87] : [93, 14, 1];
   const xOf = ({ name }: GuestNode): number =>
-    2 + ((nodes.findIndex((one) => one.name === name) + 0.5) * (SCENE_WIDTH - 4)) / nodes.length;
-  const boxOf = (node: GuestNode, height = heightOf(node)): Box => ({
-    x: xOf(node) - width / 2,
-    y: floor - height,
-    width,
-    height,
+    ((nodes.findIndex((one) => one.name === name) + 0.5) * SCENE_WIDTH) / nodes.length;
+  const boxOf = (node: GuestNode, margin = 0): Box => ({
+    x: xOf(node) - width / 2 - margin,
+    y: floor - heightOf(node) - margin,
+    width: width + 2 * margin,
+    height: heightOf(node) + 2 * margin,
   });
   const above = (node: GuestNode, below: readonly Guest[]): Point => ({
     x: xOf(node),
@@ -58,7 +59,7 @@ function draw(
   });
   const block = (foot: Point, gib: number, lines: string, state: BlockState) => (
     <At x={foot.x} y={foot.y - (gib * UNITS_PER_GIB) / 2} opacity={Number(gib > 0)}>
-      <Block x={0} y={0} width={width - 6} height={gib * UNITS_PER_GIB - 2.5} state={state} />
+      <Block x={0} y={0} width={width - 5} height={gib * UNITS_PER_GIB - 2.5} state={state} />
       <Label x={0} y={gib > 8 ? -4 : 4.5} size={size} colour={state === 'free' ? 'muted' : 'ink'}>
         {gib > 8 ? lines : lines.replace('\n', ' ')}
       </Label>
@@ -74,7 +75,7 @@ function draw(
   const isFenced = !isQuorate && time >= times.offAt + 0.5;
   const servers = nodes.map((node) => {
     const [{ height, ...box }, guests] = [boxOf(node), arrivalsOn(node, arrived)];
-    const gib = isDown(node) && !node.isOff ? 0 : node.free - gibOf(guests);
+    const gib = isDown(node) ? 0 : node.free - gibOf(guests);
     const state = isDown(node) ? 'off' : isFenced ? 'fenced' : 'on';
     return (
       <>
@@ -82,7 +83,7 @@ function draw(
           <Server x={0} y={0} width={width / scale} height={height / scale} name={node.name} state={state} />
         </At>
         {block(above(node, [...node.guests, ...guests]), gib, text('block.free', { gib }), 'free')}
-        <Badge x={xOf(node)} y={floor} tone="unknown" opacity={Number(node.isOff)}>
+        <Badge x={xOf(node)} y={floor - 29} tone="unknown" opacity={Number(node.isOff)}>
           {text('off')}
         </Badge>
       </>
@@ -99,14 +100,12 @@ function draw(
         const goal = to && above(to, [...to.guests, ...arrivalsOn(to, moves.slice(0, move))]);
         const isStopped = isFenced || (isDown(node) && !(goal && shareOf(move) === 1));
         const label = text(`block.${guest.kind}`, { gib: guest.gib });
-        return block(
-          goal ? between(home, goal, shareOf(move), 18) : home,
-          guest.gib,
-          label,
-          isStopped ? 'damaged' : 'stored',
-        );
+        const place = goal ? between(home, goal, shareOf(move), 18) : home;
+        return block(place, guest.gib, label, isStopped ? 'damaged' : 'stored');
       }),
     );
+  const devices = ['usb', 'pci'].filter((kind) => facts.nodes.join().includes(kind)).join('/');
+  const legend = devices ? [text('legend', { devices: devices.toUpperCase() })] : [];
   const picture = (
     <>
       <At x={0} y={18} opacity={Number(hasVotes)}>
@@ -121,18 +120,22 @@ function draw(
       {servers}
       {guests}
       <Label x={SCENE_WIDTH / 2} y={floor + 30} colour="muted" opacity={1 - eased(time, 2.1, 0.4)}>
-        {text(`${rules.id}.note`)}
+        {[text(`${rules.id}.note`), ...legend].join('\n')}
       </Label>
-      {all.map(({ node, verdict, values }) => (
+      {all.map(({ node, verdict }) => (
         <At key={node.name} x={xOf(node)} y={floor + 30} opacity={eased(time, 2.5, 0.4)}>
           <Label x={0} y={0} size={size} colour={verdict === 'fine' ? 'healthy' : 'failed'} isBold>
-            {text(`verdict.${verdict}`, values)}
+            {text(
+              verdict === 'fine' || verdict === 'room'
+                ? `${rules.id}.verdict.${verdict}`
+                : `verdict.${verdict}`,
+            )}
           </Label>
         </At>
       ))}
     </>
   );
-  const targets = Object.fromEntries(all.map(({ node }) => [node.name, boxOf(node)]));
+  const targets = Object.fromEntries(all.map(({ node }) => [node.name, boxOf(node, 3.5)]));
   return { picture, height: floor + 54, targets };
 }
 

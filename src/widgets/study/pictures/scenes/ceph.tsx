@@ -1,4 +1,4 @@
-/** A Ceph node loses power. The next write then reaches the disks, or has to wait. */
+/** Ceph stores the copies of a write. A node then loses power, and the copies and monitors are counted. */
 import {
   type CephFacts,
   type CephFailure,
@@ -14,27 +14,27 @@ import { At } from '../../../ui/drawings/cast/At.tsx';
 import { Block } from '../../../ui/drawings/cast/Block.tsx';
 import { Disk } from '../../../ui/drawings/cast/Disk.tsx';
 import { type Box, between } from '../../../ui/drawings/cast/geometry.ts';
-import { Badge, Label } from '../../../ui/drawings/cast/Label.tsx';
+import { Label } from '../../../ui/drawings/cast/Label.tsx';
 import { Server } from '../../../ui/drawings/cast/Server.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
 import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../scene.ts';
 
 const CENTRE = SCENE_WIDTH / 2;
 const WIDTH = 96;
-const TOP = 34;
-const GAP = 18;
-const OFF_AT = 0.3;
-const WRITE_AT = 1.2;
+const TOP = 26;
+const GAP = 16;
+const OFF_AT = 1.3;
 
 function draw({ facts, lang, time, chosen }: SceneInput<CephFacts>): Drawing {
   const [text, wording, nodes] = [cephTexts(lang), wordingOf(facts), cephNodesOf(facts)];
   const [rule = '', ...notes] = cephNotes(facts, lang);
   const [columns, height] = [nodes.length === 4 ? 2 : 3, wording === 'full' ? 107 : 92];
-  const boxOf = ({ name }: CephNode): Box => {
+  const boxOf = ({ name }: CephNode, margin = 0): Box => {
     const at = nodes.findIndex((node) => node.name === name);
     const row = Math.floor(at / columns);
     const offset = (at % columns) - (Math.min(columns, nodes.length - row * columns) - 1) / 2;
-    return { x: CENTRE + offset * 106 - WIDTH / 2, y: TOP + row * (height + GAP), width: WIDTH, height };
+    const [x, y] = [CENTRE + offset * 106 - WIDTH / 2, TOP + row * (height + GAP)];
+    return { x: x - margin, y: y - margin, width: WIDTH + 2 * margin, height: height + 2 * margin };
   };
   const foot = TOP + Math.ceil(nodes.length / columns) * (height + GAP);
   const failures = failuresOf(facts);
@@ -46,61 +46,67 @@ function draw({ facts, lang, time, chosen }: SceneInput<CephFacts>): Drawing {
   const isDown = (node: CephNode): boolean =>
     node.isOff || (node.name === played.node.name && time >= OFF_AT);
   const servers = nodes.map((node) => {
-    const state = isDown(node) ? 'off' : stops && time >= WRITE_AT + 0.6 ? 'blocked' : 'on';
+    const state = isDown(node) ? 'off' : stops && time >= OFF_AT + 0.6 ? 'blocked' : 'on';
     const badge = node.isOff ? ({ tone: 'unknown', text: text('off') } as const) : undefined;
     const label = text(`disk.${node.disk}.${wording}`);
-    const disk = { x: 7, y: height - 51, width: WIDTH - 14, height: 39, label };
+    const disk = { x: 4, y: height - 51, width: WIDTH - 8, height: 39, label };
     return (
       <Server key={node.name} {...boxOf(node)} name={node.name} state={state} badge={badge}>
         <Label x={WIDTH / 2} y={50} isBold>
           {wording === 'full' && node.hasMonitor ? text('monitor') : ''}
         </Label>
         {node.disk !== 'none' && <Disk {...disk} state={node.disk === 'osd' ? 'present' : 'broken'} />}
-        <Label x={WIDTH / 2} y={height - 34} colour="muted">
+        <Label x={WIDTH / 2} y={wording === 'full' ? 80 : 54} colour="muted">
           {node.disk === 'none' ? label : ''}
         </Label>
       </Server>
     );
   });
-  // A write that cannot be stored sets off, and falls back.
-  const way = eased(time, WRITE_AT, 0.9) - Number(stops) * eased(time, WRITE_AT + 0.3, 0.9);
-  const writers = nodes.filter((node) => !isDown(node) && node.disk === 'osd').slice(0, values.copies);
-  const writes = writers.map((node) => {
+  // The write shown is one that the failure hits hardest.
+  const working = nodes.filter(({ isOff, disk }) => !isOff && disk === 'osd');
+  const kept = working.filter(({ name }) => name !== played.node.name).slice(0, values.copies);
+  const holders = working.filter((node) => kept.includes(node) || node.name === played.node.name);
+  const copies = holders.map((node) => {
     const { x, y } = boxOf(node);
-    const place = between({ x: CENTRE, y: 16 }, { x: x + WIDTH - 15, y: y + height - 44 }, way);
+    const place = between(
+      { x: CENTRE, y: TOP },
+      { x: x + WIDTH / 2, y: y + height - 28 },
+      eased(time, 0.1, 0.8),
+    );
+    const state = isDown(node) ? 'damaged' : 'new';
     return (
-      <Block key={node.name} {...place} width={18} height={13} state="new" opacity={eased(time, 0.9, 0.3)} />
+      <Block key={node.name} {...place} width={76} height={20} state={state} opacity={eased(time, 0, 0.2)}>
+        {text('copy')}
+      </Block>
     );
   });
-  const before = 1 - eased(time, OFF_AT, 0.4);
+  const verdict = text(played.hasMajority ? 'majority' : 'minority');
+  const findings = [
+    [played.hasCopies, text.plural('count.copies', values.copies, values)],
+    [played.hasMajority, text(`count.${wording}`, { ...values, verdict })],
+    [!stops, text(stops ? 'write.hangs' : 'write.stored', values)],
+  ] as const;
   const picture = (
     <>
-      <Label x={CENTRE} y={20} opacity={before} isBold>
+      <Label x={CENTRE} y={14} isBold>
         {rule}
       </Label>
-      <Label x={CENTRE} y={foot + 11} colour="muted" opacity={before}>
+      <Label x={CENTRE} y={foot + 12} colour="muted" opacity={1 - eased(time, OFF_AT - 0.3, 0.3)}>
         {notes.join('\n')}
       </Label>
       {servers}
-      {writes}
-      <Badge x={CENTRE} y={16} tone={stops ? 'blocked' : 'healthy'} opacity={eased(time, 2.3, 0.3)}>
-        {text(stops ? 'write.hangs' : 'write.stored', values)}
-      </Badge>
-      <At x={CENTRE} y={foot + 11} opacity={eased(time, 0.7, 0.3)}>
-        <Label x={0} y={0} colour={played.hasCopies ? 'healthy' : 'failed'} isBold>
-          {text.plural('count.copies', values.copies, values)}
-        </Label>
-        <Label x={0} y={17} colour={played.hasMajority ? 'healthy' : 'failed'} isBold>
-          {text(`count.${wording}`, {
-            ...values,
-            verdict: text(played.hasMajority ? 'majority' : 'minority'),
-          })}
-        </Label>
-      </At>
+      {copies}
+      {findings.map(([isGood, line], at) => (
+        <At key={line} x={CENTRE} y={foot + 10 + at * 17} opacity={eased(time, OFF_AT + at * 0.4, 0.3)}>
+          <Label x={0} y={0} colour={isGood ? 'healthy' : 'failed'} isBold={at === findings.length - 1}>
+            {line}
+          </Label>
+        </At>
+      ))}
     </>
   );
-  const targets = Object.fromEntries(failures.map(({ node }) => [node.name, boxOf(node)]));
-  return { picture, height: foot + 36, targets };
+  const targets = Object.fromEntries(failures.map(({ node }) => [node.name, boxOf(node, 3.5)]));
+  return { picture, height: foot + 48, targets };
 }
 
 export default { family: ceph, draw } satisfies Scene<CephFacts>;

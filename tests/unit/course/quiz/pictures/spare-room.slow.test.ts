@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { spareRoomCases } from '../../../../../src/course/quiz/pictures/families/spare-room.ts';
 import { answerOf, NONE } from '../../../../../src/course/quiz/pictures/family.ts';
 import { askedCases } from './asked-cases.ts';
-import { canFit, runningNodes, runsWithout } from './guest-clusters.ts';
+import { bankCases } from './cases.ts';
+import { playCase, runningNodes, runsWithout, targetsOf } from './guest-clusters.ts';
 
 const { family } = spareRoomCases;
 
@@ -27,12 +28,24 @@ describe('spare room', () => {
         runningNodes(facts)
           .flatMap((node) => (test(node) ? node.name : []))
           .join(' ') || NONE;
-      expect([namesOf((node) => !canFit(node)), namesOf(canBeStranded)], JSON.stringify(facts)).toEqual([
+      expect([namesOf((node) => !targetsOf(node)), namesOf(canBeStranded)], JSON.stringify(facts)).toEqual([
         answer,
         answer,
       ]);
     }
   });
+
+  it('restarts the guests of a node that may fail where they fit, and stops no other guest', () => {
+    for (const [at, { facts }] of bankCases('spare-room').entries()) {
+      const answer = answerOf(family.ask(facts, 'en'));
+      const harmless = runningNodes(facts).filter(({ name }) => name !== answer);
+      const guests = playCase(facts, harmless[at % harmless.length], { migrates: false });
+      expect(
+        guests.map(({ host, hasStopped }) => [host, hasStopped]),
+        JSON.stringify(facts),
+      ).toEqual(guests.map(({ home, target }) => [target ?? home, target !== undefined]));
+    }
+  }, 120_000);
 
   it('asks only about clusters in which HA restarts the guests of any failed node', () => {
     for (const facts of askedCases('spare-room', family))
@@ -45,7 +58,7 @@ describe('spare room', () => {
 
   it('explains a VM that is larger than every gap by the gaps, not by their sum', () => {
     const asked = family.ask({ nodes: ['vm16 free16', 'vm24 free16', 'vm16 free16'] }, 'en');
-    expect([answerOf(asked), asked.cause]).toEqual(['PMX2', expect.stringContaining('cannot be split')]);
+    expect([answerOf(asked), asked.cause]).toEqual(['PMX2', expect.stringContaining('on a single node')]);
   });
 
   it.each([
