@@ -28,6 +28,35 @@
         - 'Quorum:           2'
         - 'Flags:            Quorate'
 
+- id: M7-P10
+  type: picture
+  lesson: L7.3
+  source:
+    title: 'Proxmox VE Administration Guide: Cluster Manager'
+    url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
+  read:
+    de: '#das-qdevice-liefert-die-dritte-stimme'
+    en: '#the-qdevice-casts-the-third-vote'
+  levels: [3]
+  only: { command: pvecm }
+  example:
+    command: pvecm
+    ask: verdict
+    lines:
+      - 'Quorum provider:  corosync_votequorum'
+      - 'Expected votes:   3'
+      - 'Total votes:      1'
+      - 'Quorum:           2 Activity blocked'
+      - 'Flags:            Qdevice'
+    twin:
+      ask: verdict
+      lines:
+        - ''
+        - ''
+        - 'Total votes:      2'
+        - 'Quorum:           2'
+        - 'Flags:            Quorate Qdevice'
+
 - id: M7-P8
   type: picture
   lesson: L7.4

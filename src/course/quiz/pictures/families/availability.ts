@@ -13,6 +13,7 @@ import { type AskedCase, type CaseSource, type Family, NONE, type Twin } from '.
 export const availabilityTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
 
 const PARTS = ['ups', 'router', 'switch', 'server'] as const;
+const CITIES = ['Oslo', 'Riga', 'Bern'] as const;
 const MINUTES = [1, 2, 5, 10, 15, 20, 30, 60, 120, 180, 240, 360, 480, 720, 1440] as const;
 const OUTAGES = [1, 2, 3, 4, 6, 10, 12] as const;
 const PROMISES = [99.5, 99.9, 99.99] as const;
@@ -71,59 +72,63 @@ export function rightRow(facts: AvailabilityFacts): number | undefined {
 /** Whole minutes below two hours, and otherwise hours with up to three digits. */
 export function hoursText(hours: number, lang: Lang): string {
   if (hours * 3600 < 0.5) return availabilityTexts(lang)('instant');
-  if (hours < 2) return durationText(Math.round(hours * 60) * 60 || hours * 3600, ['min', 's']);
+  if (hours < 1.99) return durationText(Math.round(hours * 60) * 60 || hours * 3600, ['min', 's']);
   return availabilityTexts(lang)('hours', {
     hours: formatNumber(hours, lang, significant(hours < 10 ? 2 : 3)),
   });
 }
 
-export function rowTexts(row: Row, at: number, lang: Lang): { name: string; figure: string } {
+export function nameOf(row: Row, at: number, lang: Lang): string {
   const text = availabilityTexts(lang);
-  const name = 'part' in row ? text(row.part) : text('shop', { letter: 'ABC'.charAt(at) });
-  const named = isDoubled(row) ? text('doubled', { name }) : name;
-  if ('percent' in row)
-    return { name: named, figure: text('percent', { percent: formatNumber(row.percent, lang) }) };
-  const length = durationText(row.minutes * 60);
-  const figure =
-    'years' in row
-      ? text('means', { years: row.years, length })
-      : text.plural('part' in row ? 'yearly' : 'outages', row.outages, { length });
-  return { name: named, figure };
+  if (!('part' in row)) return text('shop', { city: CITIES[at] ?? '' });
+  return text(row.doubled ? `${row.part}.two` : row.part);
 }
 
-const nameOf = (facts: AvailabilityFacts, at: number, lang: Lang): string =>
-  facts.rows.map((row) => rowTexts(row, at, lang).name)[at] ?? '';
+export function figureOf(row: Row, lang: Lang): string {
+  const text = availabilityTexts(lang);
+  if ('percent' in row) return text('percent', { percent: formatNumber(row.percent, lang) });
+  const length = durationText(row.minutes * 60);
+  if ('years' in row) return text('means', { years: row.years, length });
+  return text.plural('part' in row ? 'yearly' : 'outages', row.outages, { length });
+}
 
 function ask(facts: AvailabilityFacts, lang: Lang): AskedCase {
   const text = availabilityTexts(lang);
   const { form } = facts;
   const right = rightRow(facts);
   const hours = facts.rows.map((row) => (form === 'chain' ? savingOf(row) : downtimeOf(row)));
+  const best = hours.indexOf(form === 'chain' ? Math.max(...hours) : Math.min(...hours));
+  const names = facts.rows.map((row, at) => nameOf(row, at, lang));
   const common = {
-    winner: nameOf(facts, right ?? -1, lang),
-    best: hoursText(hours[right ?? -1] ?? Math.min(...hours), lang),
+    winner: names[best] ?? '',
+    best: hoursText(hours[best] ?? 0, lang),
     ...(form === 'promise' && {
       percent: formatNumber(facts.percent, lang),
       budget: hoursText(budgetOf(facts.percent), lang),
     }),
   };
   const options = facts.rows.map((row, at) => {
-    const values = { ...common, ...rowTexts(row, at, lang), total: hoursText(downtimeOf(row), lang) };
-    const verdict = at === right ? 'right' : 'wrong';
-    const why = text(isDoubled(row) ? 'chain.doubled' : `${form}.${verdict}`, values);
-    return { id: `row-${at + 1}`, text: `${values.name}: ${values.figure}`, right: at === right, why };
+    const [name, figure] = [names[at] ?? '', figureOf(row, lang)];
+    const key = isDoubled(row) ? 'chain.doubled' : (`${form}.${at === right ? 'right' : 'wrong'}` as const);
+    const why = text(key, { ...common, name, figure, total: hoursText(downtimeOf(row), lang) });
+    return { id: `row-${at + 1}`, text: `${name}: ${figure}`, right: at === right, why };
   });
-  const outcome = right === -1 ? 'none' : form;
-  const cause = text(`${outcome}.cause`, common);
-  const none = { id: NONE, text: text('none'), right: right === -1, why: cause };
+  const isNone = right === -1;
+  const none = {
+    id: NONE,
+    text: text('none'),
+    right: isNone,
+    why: text(isNone ? 'none.right' : 'none.wrong', common),
+  };
+  const outcome = form === 'chain' ? facts.rows[best]?.part : form;
   return {
     question: text(`${form}.question`, common),
-    description: text(`${form}.description`, { rows: options.map((option) => option.text).join('. ') }),
+    description: text(`${form}.description`),
     action: text(form === 'chain' ? 'chain.action' : 'action'),
     isMultiple: false,
     options: form === 'promise' ? [...options, none] : options,
-    result: text(`${outcome}.result`, common),
-    cause,
+    result: text(outcome && !isNone ? `${outcome}.result` : 'none.result', common),
+    cause: text(`${form}.cause`, common),
   };
 }
 
@@ -138,22 +143,23 @@ const schema = anyCase.check(
 function twin(facts: AvailabilityFacts, lang: Lang): Twin<AvailabilityFacts> | undefined {
   const text = availabilityTexts(lang);
   const rows: readonly Row[] = facts.rows;
-  const changes = rows.flatMap((row, at): { at: number; row: Row; size: number; label: () => string }[] => {
+  const changes = rows.flatMap((row, at): { at: number; row: Row; size: number }[] => {
     if (!('part' in row))
       return MINUTES.map((minutes) => ({
         at,
         row: { ...row, minutes },
         size: Math.abs(Math.log(minutes / row.minutes)),
-        label: () =>
-          text('twin.length', { name: nameOf(facts, at, lang), length: durationText(minutes * 60) }),
       }));
     const { doubled, ...single } = row;
-    const label = (): string => text(doubled ? 'twin.single' : 'twin.doubled', { name: text(row.part) });
-    return [{ at, row: doubled ? single : { ...row, doubled: true }, size: doubled ? 0 : 1, label }];
+    return [{ at, row: doubled ? single : { ...row, doubled: true }, size: doubled ? 0 : 1 }];
   });
-  for (const { at, row, label } of changes.toSorted((a, b) => a.size - b.size)) {
+  for (const { at, row } of changes.toSorted((a, b) => a.size - b.size)) {
     const other = schema.safeParse({ ...facts, rows: rows.with(at, row) }).data;
-    if (other && rightRow(other) !== rightRow(facts)) return { facts: other, label: label() };
+    if (!other || rightRow(other) === rightRow(facts)) continue;
+    if ('part' in row)
+      return { facts: other, label: text(`${row.part}.${row.doubled ? 'added' : 'removed'}`) };
+    const values = { name: nameOf(row, at, lang), length: durationText(row.minutes * 60) };
+    return { facts: other, label: text('twin.length', values) };
   }
   return undefined;
 }

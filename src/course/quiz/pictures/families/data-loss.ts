@@ -36,7 +36,7 @@ const isInOrder = ({ orders, runs }: DataLossFacts): boolean =>
       (state === 'running' ? end === orders : end <= orders),
   );
 
-type TimedRun = RunFacts & Run & { readonly from: string; readonly until: string };
+type TimedRun = RunFacts & Run & { readonly from: string };
 const clock = (seconds: number): string => clockText(seconds * 1000).slice(0, -3);
 
 /** The runs on the schedule of pvesr, and the run whose state the replica has after the crash. */
@@ -52,7 +52,7 @@ export function timelineOf(facts: DataLossFacts): {
     const lengthS = run.end > run.start ? TIMES.slow : TIMES.quick;
     const endS = startS + (run.state === 'running' ? TIMES.interval : lengthS);
     const failCount = run.state === 'failed' ? (before?.failCount ?? 0) + 1 : 0;
-    runs.push({ ...run, startS, endS, failCount, from: clock(startS), until: clock(endS) });
+    runs.push({ ...run, startS, endS, failCount, from: clock(startS) });
   }
   const crashS = (runs.at(-1)?.startS ?? 0) + TIMES.crash;
   const { lastSyncS } = lossAt(runs, crashS);
@@ -61,11 +61,6 @@ export function timelineOf(facts: DataLossFacts): {
 
 const lastCopied = (facts: DataLossFacts): number => timelineOf(facts).copy?.start ?? 0;
 
-export function runLabel({ start, end, state, from, until }: TimedRun, lang: Lang): string {
-  const time = end > start && state !== 'running' ? `${from}–${until}` : from;
-  return dataLossTexts(lang)(`run.${state}`, { time });
-}
-
 function ask(facts: DataLossFacts, lang: Lang): AskedCase {
   const text = dataLossTexts(lang);
   const { runs, crash, copy } = timelineOf(facts);
@@ -73,17 +68,19 @@ function ask(facts: DataLossFacts, lang: Lang): AskedCase {
   const why = (order: number): string => {
     const values = { order, last, time: copy?.from ?? '' };
     if (order === last) return text(last > 0 ? 'why.right' : 'why.none', values);
-    if (order < last) return text('why.more', values);
+    if (order < last) return text(order > 0 ? 'why.more' : 'why.some', values);
     if (copy && order <= copy.end) return text('why.during', values);
-    const next = runs.find(({ end }) => end >= order);
-    return next ? text(`why.${next.state}`, { order, time: next.from }) : text('why.later', values);
+    const next = runs.find(({ start }) => start >= order);
+    if (!next) return text('why.later', values);
+    return text(next.state === 'failed' ? 'why.failed' : 'why.running', { order, time: next.from });
   };
-  const placeOf = (count: number): string => (count > 0 ? text('after', { order: count }) : text('before'));
-  const described = runs.map((run) =>
-    text(run.end > run.start && run.state !== 'running' ? 'describe.slow' : 'describe.run', {
-      run: runLabel(run, lang),
-      start: placeOf(run.start),
-      end: placeOf(run.end),
+  const placeOf = (order: number): string =>
+    text(order === 0 ? 'before' : order < facts.orders ? 'between' : 'after', { order, next: order + 1 });
+  const described = runs.map(({ start, end, state, from }) =>
+    text(`describe.${state}`, {
+      time: from,
+      start: placeOf(start),
+      end: end > start ? ` ${placeOf(end)}` : '',
     }),
   );
   const orders = Array.from({ length: facts.orders }, (_, at) => at + 1);

@@ -9,7 +9,7 @@ import { decidingLine, differingLines, type OutputFacts, output, tappableLines }
 type Command = OutputFacts['command'];
 type Ask = OutputFacts['ask'];
 
-/** The state of each node, guest, job or disk, in the order of the output. */
+/** The state of each voter, guest, job or disk, in the order of the output. */
 type States = readonly string[];
 
 interface Situation {
@@ -36,19 +36,33 @@ export function situationOf(command: Command, states: States): Situation {
   // Without a snapshot in common, every further run of a job fails.
   const breakJob = (at: number): string => `PMX2# zfs destroy tank/vm-${IDS[at]}-disk-0@%`;
   switch (command) {
-    case 'pvecm':
+    case 'pvecm': {
+      const hasDevice = states.some((state) => state.startsWith('qdevice'));
       return {
-        start: { cluster: states.length === 2 ? 'pair' : `${states.length}-nodes` },
-        script: [...each('off', (at) => `@ fault power-off PMX${at + 1}`), '@ advance 40s'],
+        start: {
+          cluster: hasDevice ? 'pair-qdevice' : states.length === 2 ? 'pair' : `${states.length}-nodes`,
+        },
+        script: [
+          ...each('qdevice-off', () => '@ fault power-off zeuge'),
+          ...each('off', (at) => `@ fault power-off PMX${hasDevice ? at : at + 1}`),
+          '@ advance 90s',
+        ],
         shown: /^((?:Quorum|Expected|Total|Flags).*:.*)/,
       };
+    }
     case 'ha-manager':
       return {
-        // A further guest makes PMX1 the HA master. If the master fails too, `fence` is hardly ever visible.
-        start: withGuests(
-          '5-nodes',
-          [999, ...IDS].map((id, at) => ({ id, host: `PMX${at + 1}`, ha: true })),
-        ),
+        // PMX1 has no guest and becomes the HA master. If the master failed too, `fence` would hardly ever be visible.
+        start: {
+          ...withGuests(
+            '5-nodes',
+            IDS.map((id, at) => ({ id, host: `PMX${at + 2}`, ha: true })),
+          ),
+          setup: ['stop', 'start'].flatMap((verb) => [
+            ...IDS.map((_, at) => `PMX${at + 2}# systemctl ${verb} pve-ha-crm`),
+            '@ advance 30s',
+          ]),
+        },
         script: [
           ...each('stopped', (at) => `PMX1# ha-manager set vm:${IDS[at]} --state stopped`),
           ...each(
@@ -62,7 +76,7 @@ export function situationOf(command: Command, states: States): Situation {
           ...each('fence', (at) => `@ fault power-off PMX${at + 2}`),
           '@ advance 90s',
         ],
-        shown: /^(service (?!vm:999).*)/,
+        shown: /^(service .*)/,
       };
     case 'pvesr':
       return {
@@ -134,26 +148,32 @@ const RECIPES: Readonly<Record<CaseLevel, readonly [Recipe, ...Recipe[]]>> = {
     ['pvecm', ['verdict'], ''],
     ['ha-manager', ['fence', 'stopped'], 'started started stopped fence'],
     ['ha-manager', ['recovery', 'stopped'], 'started started stopped recovery'],
-    ['pvesr', ['oldest'], 'synced synced quarterly failing'],
+    ['pvesr', ['failing', 'oldest'], 'synced synced quarterly failing'],
     ['pvesr', ['oldest'], 'synced synced rare failedOnce'],
     ['zpool', ['silent', 'reported'], 'online offline silent reported'],
   ],
   3: [
-    ['ha-manager', ['fence', 'recovery'], 'started stopped fence recovery'],
+    ['pvecm', ['expected', 'total', 'needed', 'verdict'], 'qdevice'],
+    ['ha-manager', ['fence', 'recovery', 'stopped'], 'started stopped fence recovery'],
     ['pvesr', ['oldest'], 'synced rare failing failedOnce'],
     ['pvesr', ['oldest'], 'quarterly quarterly failing failedOnce'],
-    ['zpool', ['alone'], 'online online removed silent'],
-    ['zpool', ['alone'], 'online online offline reported'],
+    ['zpool', ['alone', 'silent'], 'online online removed silent'],
+    ['zpool', ['alone', 'reported'], 'online online offline reported'],
+    ['zpool', ['alone'], 'online offline silent reported'],
   ],
 };
 
 /** The states of a case and of its twin, in which the quorum is lost or regained, or two parts have changed places. */
 function drawStates([command, , recipe]: Recipe, { int, shuffle }: Random): readonly [States, States] {
   if (command === 'pvecm') {
-    const nodes = int(2, 5);
-    const [running, needed] = [int(1, nodes), majorityOf(nodes)];
+    // A QDevice stands between its two nodes.
+    const votes = recipe === 'qdevice' ? 3 : int(2, 5);
+    const [running, needed] = [int(1, votes), majorityOf(votes)];
     const first = (count: number): States =>
-      Array.from({ length: nodes }, (_, at) => (at < count ? 'on' : 'off'));
+      Array.from(
+        { length: votes },
+        (_, at) => (recipe && at === 1 ? 'qdevice-' : '') + (at < count ? 'on' : 'off'),
+      );
     return [first(running), first(running < needed ? needed : needed - 1)];
   }
   const states = shuffle(recipe.split(' '));
@@ -179,7 +199,8 @@ export const outputSource: CaseSource<OutputFacts> = {
     const parts = tappableLines(facts.lines).map(({ kind, values }) =>
       [kind, values.count, values.time].join(),
     );
-    return [facts.ask, decidingLine(facts)?.kind, ...parts.sort()].join(' ');
+    const hasDevice = facts.lines.some((line) => line.endsWith('Qdevice'));
+    return [facts.ask, decidingLine(facts)?.kind, hasDevice, ...parts.sort()].join(' ');
   },
   brokenParts: () => 0,
 };

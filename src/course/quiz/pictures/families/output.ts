@@ -21,7 +21,8 @@ const LINES = [
   ['needed', /^Quorum: +(?<count>[23])$/],
   ['blocked', /^Quorum: +(?<count>[23]) Activity blocked$/],
   ['flags', /^Flags:$/],
-  ['quorate', /^Flags: +Quorate$/],
+  ['qdevice', /^Flags: +Qdevice$/],
+  ['quorate', /^Flags: +Quorate( Qdevice)?$/],
   ['started', service('started')],
   ['stopped', service('stopped')],
   ['fence', service('fence')],
@@ -36,10 +37,11 @@ const LINES = [
 ] as const;
 type LineKind = Exclude<(typeof LINES)[number][0], 'title'>;
 
-/** The kinds of each command's lines, in their order, and what may be asked about them. */
+/** The kinds of each command's lines, in their order, and what may be asked about them. No guest is the only odd one. */
 const COMMANDS = {
-  pvecm: /^(expected|total|needed|verdict): provider expected total (blocked flags|needed quorate)$/,
-  'ha-manager': /^(fence|recovery|stopped):( (started|stopped|fence|recovery)){4}$/,
+  pvecm:
+    /^(expected|total|needed|verdict): provider expected total (blocked (flags|qdevice)|needed quorate)$/,
+  'ha-manager': /^(fence|recovery|stopped):(?!(.* started){3})( (started|stopped|fence|recovery)){4}$/,
   pvesr: /^(failing|oldest): title( (synced|failing)){4}$/,
   zpool: /^(silent|reported|alone): title( title( (online|silent|reported|absent)){2}){2}$/,
 } as const;
@@ -103,6 +105,12 @@ export function decidingLine({ ask, lines }: Excerpt): Line | undefined {
   return found.length === 1 ? found[0] : undefined;
 }
 
+/** The numbers in the lines of `pvecm status`. */
+export function votesOf(lines: readonly Line[]): Record<'expected' | 'total' | 'needed', number> {
+  const [, expected = 0, total = 0, needed = 0] = lines.map(({ values }) => Number(values.count));
+  return { expected, total, needed };
+}
+
 export const differingLines = (lines: readonly string[], others: readonly string[]): string[] =>
   lines.map((line, at) => (line === others[at] ? '' : line));
 
@@ -116,33 +124,31 @@ function hasOneAnswer(facts: OutputFacts): boolean {
   return COMMANDS[facts.command].test(`${facts.ask}: ${kinds}`) && decidingLine(facts) !== undefined;
 }
 
+const wordsOf = (line = ''): string[] => line.trim().split(/ +/);
+
 function ask(facts: OutputFacts, lang: Lang): AskedCase {
   const text = outputTexts(lang);
   const right = decidingLine(facts);
-  const [head = ''] = facts.lines;
-  const columns = kindOf(head)?.[0] === 'title' ? head.split(/ +/) : [];
-  // A listener cannot look up a column, so each value gets its title.
-  const spoken = (line: string): string =>
-    line
-      .trim()
-      .split(/ +/)
-      .map((word, at) => (columns[at] ? `${columns[at]} ${word}` : word))
-      .join(columns.length > 0 ? ', ' : ' ');
+  // A listener cannot look up a column or an indentation, so each value gets its title, and each disk its mirror.
+  const spoken = ({ at, text: line, values: { disk } }: Line): string => {
+    if (!facts.lines.some((one) => kindOf(one)?.[0] === 'title')) return wordsOf(line).join(' ');
+    const columns = wordsOf(facts.lines[0]);
+    const cells = wordsOf(line).map((word, column) => `${columns[column]} ${word}`);
+    const [vdev = ''] = wordsOf(facts.lines.slice(0, at).findLast((one) => one.includes('mirror')));
+    return (disk ? cells.with(0, text('member', { disk, vdev })) : cells).join(', ');
+  };
   const why = ({ id, kind, values }: Line): string => {
     if (facts.ask !== 'alone' || kind === 'absent') return text(`why.${kind}`, values);
-    return text(id === right?.id ? 'alone.result' : 'why.paired', values);
+    return text(id === right?.id ? 'why.alone' : 'why.paired', values);
   };
   return {
     question: text(`${facts.ask}.question`),
-    description: text('description', {
-      command: facts.command,
-      lines: facts.lines.slice(Math.sign(columns.length)).map(spoken).join('; '),
-    }),
+    description: text('description', { command: facts.command }),
     action: text('action'),
     isMultiple: false,
     options: tappableLines(facts.lines).map((line) => ({
       id: line.id,
-      text: spoken(line.text),
+      text: spoken(line),
       right: line.id === right?.id,
       why: why(line),
     })),
@@ -157,8 +163,9 @@ function ask(facts: OutputFacts, lang: Lang): AskedCase {
 export const output: Family<OutputFacts> = {
   schema: anyCase.check(z.refine((facts) => hasOneAnswer(facts) && hasOneAnswer(twinOf(facts)))),
   ask,
-  twin: (facts, lang) => ({
-    facts: twinOf(facts),
-    label: outputTexts(lang)(`twin.${facts.twin.ask === facts.ask ? facts.command : 'ask'}`),
-  }),
+  twin(facts, lang) {
+    const other = twinOf(facts);
+    const change = other.ask === facts.ask ? facts.command : 'ask';
+    return { facts: other, label: outputTexts(lang)(`twin.${change}`, votesOf(tappableLines(other.lines))) };
+  },
 };

@@ -1,15 +1,17 @@
 /** A row for each shop or part. After the answer, its outages join into one bar of downtime. */
+import type { JSX } from 'preact';
 import {
   type AvailabilityFacts,
   availability,
   availabilityTexts,
   budgetOf,
   downtimeOf,
+  figureOf,
   hoursText,
   isDoubled,
+  nameOf,
   type Row,
   rightRow,
-  rowTexts,
   savingOf,
 } from '../../../../course/quiz/pictures/families/availability.ts';
 import { At } from '../../../ui/drawings/cast/At.tsx';
@@ -20,9 +22,10 @@ import { Shop } from '../../../ui/drawings/cast/Shop.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
 import type { Drawing, Scene, SceneInput } from '../scene.ts';
 
-const ROW = { x: 3, top: 24, width: 314, height: 64, pitch: 74 } as const;
-const BAR = { x: 68, y: 45, width: 238, height: 9 } as const;
-const ICON_X = 35;
+const ROW = { x: 6, top: 25, width: 308, height: 63, pitch: 73 } as const;
+const BAR = { x: 72, y: 44, width: 232, height: 9 } as const;
+const ICON_X = 38;
+const CABLE = { stroke: 'var(--cable)', 'stroke-width': 3 } as const;
 const SYMBOLS = {
   ups: 'M-9-5h16v10h-16zM10-2v4M-5-2v4M-1-2v4',
   router: 'M-11-3h20l-4-3M11 3h-20l4 3',
@@ -46,112 +49,70 @@ function Icon({ row }: { readonly row: Row }) {
   );
 }
 
-/** A mark for each outage of the year. As `joined` rises, they grow to scale and form a bar of this width. */
-function Outages({
-  row,
-  width,
-  joined,
-}: {
-  readonly row: Row;
-  readonly width: number;
-  readonly joined: number;
-}) {
-  const [count, markWidth] = 'part' in row ? [1, 0] : [row.outages, 3];
+/** A shop has a mark for each outage of the year. As `joined` rises, the year fades and they form a bar of this width. */
+function outageMarks(row: Row, width: number, joined: number): JSX.Element {
+  const bar = { y: BAR.y, height: BAR.height, fill: 'var(--failed)' };
+  if ('part' in row) return <rect {...bar} x={BAR.x} width={Math.max(width, 1) * joined} />;
   return (
-    <At x={BAR.x} y={BAR.y}>
-      <rect
-        width={BAR.width}
-        height={BAR.height}
-        rx={2}
-        fill="var(--shutter)"
-        opacity={markWidth ? 1 : joined}
-      />
-      {Array.from({ length: count }, (_, at) => (
+    <>
+      <rect {...BAR} rx={2} fill="var(--shutter)" opacity={1 - joined} />
+      {Array.from({ length: row.outages }, (_, at) => (
         <rect
           key={at}
-          x={mix(markWidth && ((at + 0.5) * BAR.width) / count, (at * width) / count, joined)}
-          width={mix(markWidth, Math.max(width / count, 0.5), joined)}
-          height={BAR.height}
-          fill="var(--failed)"
+          {...bar}
+          x={BAR.x + mix((at + 0.5) * BAR.width, at * width, joined) / row.outages}
+          width={mix(3, Math.max(width / row.outages, 0.5), joined)}
         />
       ))}
-    </At>
+    </>
   );
 }
 
 function draw({ facts, lang, time }: SceneInput<AvailabilityFacts>): Drawing {
   const text = availabilityTexts(lang);
-  const rows = facts.rows.map((row, at) => ({
-    row,
-    at,
-    y: ROW.top + at * ROW.pitch,
-    hours: downtimeOf(row),
-  }));
+  const rows = facts.rows.map((row, at) => ({ row, at, y: ROW.top + at * ROW.pitch }));
   const budget = facts.form === 'promise' ? budgetOf(facts.percent) : 0;
-  const scale = BAR.width / Math.max(budget, ...rows.map(({ hours }) => hours));
+  const longest = Math.max(budget, ...rows.map(({ row }) => downtimeOf(row)));
+  const scale = BAR.width / longest;
+  const values = { budget: hoursText(budget, lang), longest: hoursText(longest, lang) };
   const [joined, summed, verdict] = [eased(time, 0.1, 1.3), eased(time, 1.3, 0.4), eased(time, 2, 0.7)];
   const height = ROW.top + rows.length * ROW.pitch;
   const right = rightRow(facts);
   const picture = (
     <>
       <Label x={160} y={15} colour={summed ? 'ink' : 'muted'}>
-        {text(`${facts.form}.${summed ? 'after' : 'before'}`, { budget: hoursText(budget, lang) })}
+        {text(`${facts.form}.${summed ? 'after' : 'before'}`, values)}
       </Label>
       {rows.map(({ at, y }) => (
         <rect key={at} x={ROW.x} y={y} width={ROW.width} height={ROW.height} rx={10} fill="var(--panel)" />
       ))}
-      {facts.form === 'chain' && (
-        <path d={`M${ICON_X} ${ROW.top + 32}V${height - 42}`} stroke="var(--cable)" stroke-width={3} />
-      )}
-      {rows.map(({ row, at, y, hours }) => {
-        const { name, figure } = rowTexts(row, at, lang);
+      {facts.form === 'chain' && <path d={`M${ICON_X} ${ROW.top + 32}V${height - 42}`} {...CABLE} />}
+      {rows.map(({ row, at, y }) => {
+        const hours = downtimeOf(row);
         const added = facts.form === 'chain' && at === right ? verdict : 0;
         const apart = isDoubled(row) ? 1 : added;
-        const isWinner = at === right && verdict > 0;
+        const colour = at === right && verdict > 0 ? 'healthy' : 'failed';
+        const saved = added * savingOf(row) * scale;
         return (
           <At key={at} x={0} y={y}>
-            {apart > 0 && (
-              <rect
-                x={ICON_X - 15}
-                y={13}
-                width={30}
-                height={38}
-                rx={6}
-                fill="var(--panel)"
-                stroke="var(--cable)"
-                stroke-width={3}
-              />
-            )}
+            {apart > 0 && <path d={`M${ICON_X - 15} 13h30v38h-30z`} fill="var(--panel)" {...CABLE} />}
             {(apart > 0 ? [1, -1] : [0]).map((side) => (
               <At key={side} x={ICON_X + side * 15 * apart} y={32} scale={mix(1, 0.56, apart)}>
                 <Icon row={row} />
               </At>
             ))}
             <Label x={BAR.x} y={19} anchor="start" isBold>
-              {name}
+              {nameOf(row, at, lang)}
             </Label>
             <Label x={BAR.x} y={37} anchor="start">
-              {figure}
+              {figureOf(row, lang)}
             </Label>
-            <Label
-              x={302}
-              y={19}
-              anchor="end"
-              colour={isWinner ? 'healthy' : 'failed'}
-              isBold
-              opacity={summed}
-            >
+            <Label x={298} y={19} anchor="end" colour={colour} isBold opacity={summed}>
               {added > 0 ? text('saved', { total: hoursText(savingOf(row), lang) }) : hoursText(hours, lang)}
             </Label>
-            <Outages row={row} width={(hours - added * savingOf(row)) * scale} joined={joined} />
-            {budget > 0 && (
-              <path
-                d={`M${BAR.x + budget * scale} 41v17`}
-                stroke="var(--ink)"
-                stroke-width={2.5}
-                opacity={summed}
-              />
-            )}
+            {outageMarks(row, hours * scale, joined)}
+            <rect {...BAR} x={BAR.x + hours * scale - saved} width={saved} fill="var(--healthy)" />
+            {budget > 0 && <path d={`M${BAR.x + budget * scale} 41v15`} {...CABLE} opacity={summed} />}
           </At>
         );
       })}
@@ -159,7 +120,7 @@ function draw({ facts, lang, time }: SceneInput<AvailabilityFacts>): Drawing {
   );
   const targets = rows.map(({ at, y }) => [
     `row-${at + 1}`,
-    { x: ROW.x, y, width: ROW.width, height: ROW.height },
+    { x: ROW.x - 3, y: y - 3, width: ROW.width + 6, height: ROW.height + 6 },
   ]);
   return { picture, height, targets: Object.fromEntries(targets) };
 }

@@ -3,18 +3,20 @@ import {
   type DataLossFacts,
   dataLoss,
   dataLossTexts,
-  runLabel,
   timelineOf,
 } from '../../../../course/quiz/pictures/families/data-loss.ts';
+import { At } from '../../../ui/drawings/cast/At.tsx';
 import { Order } from '../../../ui/drawings/cast/Disk.tsx';
 import { mix } from '../../../ui/drawings/cast/geometry.ts';
-import { Label, ToneSign, textWidth } from '../../../ui/drawings/cast/Label.tsx';
+import { Label, ToneSign } from '../../../ui/drawings/cast/Label.tsx';
 import { Server } from '../../../ui/drawings/cast/Server.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
-import type { Drawing, Scene, SceneInput } from '../scene.ts';
+import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../scene.ts';
 
 const ROW = { x: 12, y: 38, width: 288, height: 50 } as const;
-const RUNS = { y: 116, pitch: 41 } as const;
+const [RUNS_Y, REPLICA_Y] = [118, 188];
+/** Half the width of a run's label. */
+const REACH = 53;
 const END_X = 310;
 const TONES = { finished: 'healthy', failed: 'failed', running: 'degraded' } as const;
 
@@ -25,42 +27,38 @@ function draw({ facts, lang, time }: SceneInput<DataLossFacts>): Drawing {
   const pitch = ROW.width / facts.orders;
   const xAfter = (orders: number): number => ROW.x + orders * pitch;
   const orders = Array.from({ length: facts.orders }, (_, at) => ({ number: at + 1, x: xAfter(at + 0.5) }));
-  const replicaY = RUNS.y + runs.length * RUNS.pitch - 6;
+  const column = SCENE_WIDTH / runs.length;
   const [snapshot, verdict] = [eased(time, 0, 0.4), eased(time, 2.3, 0.5)];
   const server = { x: 2, width: 316 };
   const width = Math.max(47, pitch - 8);
   const picture = (
     <>
       <Server {...server} y={1} height={98} name={text('source')} state={time > 1.9 ? 'off' : 'on'} />
-      <Server {...server} y={replicaY} height={82} name={text('replica')} />
+      <Server {...server} y={REPLICA_Y} height={82} name={text('replica')} />
+      <path d={`M2 ${RUNS_Y}H318`} stroke="var(--line-strong)" stroke-width={1.5} />
       {runs.map((run, at) => {
-        const counts = run.state === 'running' ? [run.start] : [run.start, run.end];
-        const down = (count: number): string => `M${xAfter(count)} ${ROW.y}V${RUNS.y + at * RUNS.pitch}`;
-        return (
-          <g key={run.start} stroke-width={1.5}>
-            <path d={counts.map(down).join('')} stroke="var(--line-strong)" stroke-dasharray="1 4" />
-            {run === copy && (
-              <path d={down(last)} stroke="var(--healthy)" stroke-width={3} opacity={snapshot} />
-            )}
-          </g>
-        );
-      })}
-      {runs.map((run, at) => {
-        const [y, tone, label] = [RUNS.y + at * RUNS.pitch, TONES[run.state], runLabel(run, lang)];
+        const tone = TONES[run.state];
         const [from, to] = [xAfter(run.start), run.state === 'running' ? END_X : xAfter(run.end)];
-        const half = textWidth(label) / 2;
+        // Each label stays in a column of its own, and a line ties it to the start of its run.
+        const x = Math.max(at * column + REACH, Math.min(from, (at + 1) * column - REACH));
         return (
-          <g key={run.start} stroke="var(--sunken)" stroke-width={5} paint-order="stroke">
-            <Label x={Math.max(half + 2, Math.min((from + to) / 2, END_X - half))} y={y + 24} colour={tone}>
-              {label}
+          <At key={run.start} x={0} y={RUNS_Y} tone={tone}>
+            <g fill="none" stroke="var(--tone)">
+              <path d={`M${from} -28V8C${from} 22 ${x} 12 ${x} 26`} stroke-width={1.5} />
+              <path d={`M${from} 0H${to}`} stroke-width={8} />
+              {run === copy && (
+                <path d={`M${from} 0V${ROW.y - RUNS_Y}`} stroke-width={3} opacity={snapshot} />
+              )}
+            </g>
+            <circle cx={to} r={9} fill="var(--tone)" />
+            <ToneSign x={to} y={0} scale={0.85} tone={tone} colour="var(--panel)" />
+            <Label x={x} y={41} colour={tone}>
+              {text(`run.${run.state}`, { time: run.from })}
             </Label>
-            <path d={`M${from} ${y}H${to}`} stroke={`var(--${tone})`} stroke-width={8} />
-            <circle cx={to} cy={y} r={9} fill={`var(--${tone})`} stroke="none" />
-            <ToneSign x={to} y={y} scale={0.85} tone={tone} colour="var(--panel)" />
-          </g>
+          </At>
         );
       })}
-      <Label x={160} y={replicaY + 66} size={26} colour="muted" isBold opacity={1 - snapshot}>
+      <Label x={160} y={REPLICA_Y + 66} size={26} colour="muted" isBold opacity={1 - snapshot}>
         ?
       </Label>
       {orders.map(({ number, x }) => {
@@ -78,13 +76,13 @@ function draw({ facts, lang, time }: SceneInput<DataLossFacts>): Drawing {
             {isCopied ? (
               <Order
                 x={x}
-                y={mix(61, replicaY + 57, share)}
+                y={mix(61, REPLICA_Y + 57, share)}
                 scale={1.2}
                 number={number}
                 opacity={share * 4}
               />
             ) : (
-              <Order x={x} y={replicaY + 57} scale={1.2} number={number} state="lost" opacity={verdict} />
+              <Order x={x} y={REPLICA_Y + 57} scale={1.2} number={number} state="lost" opacity={verdict} />
             )}
           </g>
         );
@@ -92,7 +90,7 @@ function draw({ facts, lang, time }: SceneInput<DataLossFacts>): Drawing {
     </>
   );
   const targets = orders.map(({ number, x }) => [`order-${number}`, { ...ROW, x: x - width / 2, width }]);
-  return { picture, height: replicaY + 87, targets: Object.fromEntries(targets) };
+  return { picture, height: REPLICA_Y + 87, targets: Object.fromEntries(targets) };
 }
 
 export default { family: dataLoss, draw } satisfies Scene<DataLossFacts>;

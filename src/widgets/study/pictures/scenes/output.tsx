@@ -1,4 +1,4 @@
-/** A terminal with lines to tap. After the answer, the other lines make room for what they described. */
+/** A terminal with lines to tap. After the answer, they move together and make room for what they describe. */
 import type { ComponentChildren } from 'preact';
 import {
   decidingLine,
@@ -7,6 +7,7 @@ import {
   output,
   outputTexts,
   tappableLines,
+  votesOf,
 } from '../../../../course/quiz/pictures/families/output.ts';
 import { noBreakSpace } from '../../../../i18n/language.ts';
 import { At } from '../../../ui/drawings/cast/At.tsx';
@@ -20,10 +21,11 @@ import { Vdevs } from '../parts/Vdevs.tsx';
 import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../scene.ts';
 
 const HEIGHT = 320;
-const ROWS = { top: 28, line: 49, title: 22 };
-const VIEW_HEIGHT = 160;
+/** The heights of rows. A marked line keeps room for its badge and its tag. */
+const ROWS = { top: 26, title: 22, marked: 46, folded: 16 };
+const VIEW_Y = 166;
 
-/** What printed the lines, in a box that is `VIEW_HEIGHT` high. */
+/** What printed the lines, in a box that is 150 units high. */
 type View = (lines: readonly Line[], text: ReturnType<typeof outputTexts>) => ComponentChildren;
 
 function tile(at: number, columns: number, height: number): Box {
@@ -38,14 +40,20 @@ function tile(at: number, columns: number, height: number): Box {
 
 const VIEWS: Readonly<Record<OutputFacts['command'], View>> = {
   pvecm(lines, text) {
-    const [, expected = 0, total = 0, needed = 0] = lines.map(({ values }) => Number(values.count));
+    const { expected, total, needed } = votesOf(lines);
+    const names = lines.some((line) => line.text.endsWith('Qdevice')) ? ['PMX1', 'QDevice', 'PMX2'] : [];
     const state = total < needed ? 'blocked' : 'on';
     return (
-      <>
+      <At x={0} y={expected > 3 ? 2 : 30}>
         {Array.from({ length: expected }, (_, at) => (
-          <Server key={at} {...tile(at, 3, 62)} name={`PMX${at + 1}`} state={at < total ? state : 'off'}>
+          <Server
+            key={at}
+            {...tile(at, 3, 60)}
+            name={names[at] ?? `PMX${at + 1}`}
+            state={at < total ? state : 'off'}
+          >
             {at < total ? (
-              <Vote x={48} y={47} from={at ? 'node' : 'self'} />
+              <Vote x={48} y={46} scale={0.9} from={names[at] === 'QDevice' ? 'qdevice' : 'node'} />
             ) : (
               <Label x={48} y={52}>
                 {text('label.off')}
@@ -53,22 +61,22 @@ const VIEWS: Readonly<Record<OutputFacts['command'], View>> = {
             )}
           </Server>
         ))}
-        <Label x={160} y={expected > 3 ? 153 : 90} colour={total < needed ? 'blocked' : 'healthy'} isBold>
+        <Label x={160} y={expected > 3 ? 145 : 88} colour={total < needed ? 'blocked' : 'healthy'} isBold>
           {text('label.votes', { total, expected, needed })}
         </Label>
-      </>
+      </At>
     );
   },
   'ha-manager': (lines, text) =>
     lines.map(({ id, kind, values }, at) => (
       <Server
         key={id}
-        {...tile(at, 2, 74)}
+        {...tile(at, 2, 70)}
         name={values.node ?? ''}
         state={kind === 'fence' ? 'off' : kind === 'recovery' ? 'fenced' : 'on'}
       >
-        <Guest x={22} y={39} scale={0.4} open={Number(kind === 'started')} />
-        <Label x={44} y={50} anchor="start" size={13}>
+        <Guest x={22} y={37} scale={0.4} open={Number(kind === 'started')} />
+        <Label x={44} y={47} anchor="start" size={13}>
           {text(
             `label.${kind === 'stopped' || kind === 'fence' || kind === 'recovery' ? kind : 'started'}`,
             values,
@@ -78,10 +86,10 @@ const VIEWS: Readonly<Record<OutputFacts['command'], View>> = {
     )),
   pvesr: (lines, text) => (
     <>
-      <Server x={8} y={0} width={112} height={150} name="PMX1" />
-      <Server x={192} y={0} width={120} height={150} name="PMX2" />
+      <Server x={8} y={0} width={112} height={147} name="PMX1" />
+      <Server x={192} y={0} width={120} height={147} name="PMX2" />
       {lines.map(({ id, kind, values }, at) => (
-        <At key={id} x={0} y={49 + at * 28} tone={kind === 'failing' ? 'failed' : 'healthy'}>
+        <At key={id} x={0} y={48 + at * 27} tone={kind === 'failing' ? 'failed' : 'healthy'}>
           <Label x={64} y={5}>{`VM ${values.id}`}</Label>
           <path
             d={kind === 'failing' ? 'M124 0h24' : 'M124 0h62l-6-5m6 5l-6 5'}
@@ -97,52 +105,43 @@ const VIEWS: Readonly<Record<OutputFacts['command'], View>> = {
       ))}
     </>
   ),
-  zpool: (lines, text) => (
-    <>
-      <Vdevs
-        top={0}
-        vdevs={[lines.slice(0, 2), lines.slice(2)].map((disks, at) => ({
-          title: `mirror-${at}`,
-          disks: disks.map(({ kind, values }) => ({
-            label: values.disk ?? '',
-            // A disk with errors still works, so it gets the warning sign and no crack.
-            state: kind === 'online' ? 'present' : kind === 'absent' ? 'missing' : 'resilvering',
-          })),
-          ...(disks.some(({ kind }) => kind === 'absent') && { note: 'DEGRADED', tone: 'degraded' }),
-        }))}
-      />
-      <Label x={160} y={133}>
-        {lines
-          .flatMap(({ kind, values }) =>
-            kind === 'silent' || kind === 'reported' ? text(`label.${kind}`, values) : [],
-          )
-          .join('\n')}
-      </Label>
-    </>
+  zpool: (lines) => (
+    <Vdevs
+      top={36}
+      vdevs={[lines.slice(0, 2), lines.slice(2)].map((disks, at) => ({
+        title: `mirror-${at}`,
+        disks: disks.map(({ kind, values }) => ({
+          label: values.disk ?? '',
+          // A disk with errors still works, so it gets the warning sign and no crack.
+          state: kind === 'online' ? 'present' : kind === 'absent' ? 'missing' : 'resilvering',
+        })),
+        ...(disks.some(({ kind }) => kind === 'absent') && { note: 'DEGRADED', tone: 'degraded' }),
+      }))}
+    />
   ),
 };
 
 function draw({ facts, lang, time, chosen }: SceneInput<OutputFacts>): Drawing {
   const text = outputTexts(lang);
   const lines = tappableLines(facts.lines);
-  const kept = [decidingLine(facts)?.id, ...chosen];
-  const [faded, folded, shown] = [eased(time, 0.1, 0.5), eased(time, 0.5, 0.8), eased(time, 1.3, 0.8)];
+  const marked = [decidingLine(facts)?.id, ...chosen];
+  const [folded, shown] = [eased(time, 0.2, 1), eased(time, 1.3, 0.8)];
   const pitch = (HEIGHT - ROWS.top - 4 - (facts.lines.length - lines.length) * ROWS.title) / lines.length;
   let [before, after] = [ROWS.top, ROWS.top];
   const rows = facts.lines.map((content, at) => {
     const line = lines.find((one) => one.at === at);
-    const [tall, low] = line ? [pitch, ROWS.line] : [ROWS.title, ROWS.title];
-    // Of the titles, only that of the columns stays.
-    const stays = line ? kept.includes(line.id) : at === 0;
+    const isMarked = line !== undefined && marked.includes(line.id);
+    const tall = line ? pitch : ROWS.title;
+    const [y, height] = isMarked ? [after + 5, ROWS.marked - 13] : [after, ROWS.folded];
     const box = {
       x: 4,
-      y: mix(before, after, folded),
+      y: mix(before, y, folded),
       width: SCENE_WIDTH - 8,
-      height: mix(tall, low, folded) - 2,
+      height: mix(tall - 2, height, folded),
     };
     before += tall;
-    after += stays ? low : 0;
-    return { content, line, box, opacity: stays ? 1 : 1 - faded };
+    after += isMarked ? ROWS.marked : ROWS.folded;
+    return { content, line, box };
   });
   const picture = (
     <g class="picture-terminal">
@@ -152,20 +151,19 @@ function draw({ facts, lang, time, chosen }: SceneInput<OutputFacts>): Drawing {
       </Label>
       <g style={{ fontFamily: 'var(--mono)' }} font-size={13}>
         <Label x={10} y={19} anchor="start" colour="muted">{`root@PMX1:~# ${facts.command} status`}</Label>
-        {rows.map(({ content, line, box, opacity }, at) => (
+        {rows.map(({ content, line, box }, at) => (
           <Label
             key={at}
             x={10}
             y={box.y + box.height / 2 + 4}
             anchor="start"
             colour={line ? 'ink' : 'muted'}
-            opacity={opacity}
           >
             {content.replaceAll(' ', noBreakSpace)}
           </Label>
         ))}
       </g>
-      <At x={0} y={(after + HEIGHT - VIEW_HEIGHT) / 2 + 4 + 16 * (1 - shown)} opacity={shown}>
+      <At x={0} y={VIEW_Y} opacity={shown}>
         {VIEWS[facts.command](lines, text)}
       </At>
     </g>

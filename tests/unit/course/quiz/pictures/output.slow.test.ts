@@ -23,8 +23,12 @@ const JOBS = {
 
 function statesOf({ command, lines }) {
   const parts = tappableLines(lines);
-  if (command === 'pvecm')
-    return NODES.slice(0, parts[1].values.count).map((_, at) => (at < parts[2].values.count ? 'on' : 'off'));
+  if (command === 'pvecm') {
+    const device = (at) => (at === 1 && lines.at(-1).endsWith('Qdevice') ? 'qdevice-' : '');
+    return NODES.slice(0, parts[1].values.count).map(
+      (_, at) => device(at) + (at < parts[2].values.count ? 'on' : 'off'),
+    );
+  }
   if (command === 'pvesr') return parts.map(({ values }) => JOBS[`${values.time} ${values.count}`]);
   return parts.map(({ kind, text }) => (kind === 'absent' ? text.trim().split(/ +/)[1].toLowerCase() : kind));
 }
@@ -121,4 +125,14 @@ it('refuses lines that the command does not print, and a question with two answe
   expect(accepts('fence', 'stopped', 'fence', 'started')).toBe(false);
   expect(accepts('fence', 'stopped', 'asleep', 'started')).toBe(false);
   expect(accepts('fence', 'started', 'started', 'started')).toBe(false);
+});
+
+it('tells a listener which mirror a disk belongs to', () => {
+  const facts = askedCases('output', output).find(({ command }) => command === 'zpool');
+  expect(output.ask(facts, 'en').options.map(({ text }) => text.split(',')[0])).toEqual([
+    'sda in mirror-0',
+    'sdb in mirror-0',
+    'sdc in mirror-1',
+    'sdd in mirror-1',
+  ]);
 });
