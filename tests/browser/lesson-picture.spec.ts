@@ -20,7 +20,7 @@ test('it loads when the reader comes near, and an answer given before that count
   await expect(check.locator('astro-island[ssr]')).toBeAttached();
   download.resolve();
   await expect(check.locator('.picture-stage')).toHaveAttribute('data-event', 'over');
-  await expect(check.locator('.picture-result')).toHaveAttribute('data-state', 'right');
+  await expect(check.locator('.picture-outcome .picture-result')).toHaveAttribute('data-state', 'right');
   await expectNoViolations(page, { within: CHECK });
 });
 

@@ -19,9 +19,10 @@ async function answer(page: Page): Promise<void> {
   await form.locator('button[type="submit"]').press('Enter');
   await expect(form).toHaveAttribute('data-verdict', /right|wrong/);
   await expect(form.locator('.quiz-actions .button')).toBeFocused();
+  await expect(form.locator('[data-event="playing"]')).toHaveCount(0);
 }
 
-test('a round of pictures, questions and cards is played by keyboard, and continues after a reload', async ({
+test('a round of pictures, questions and cards is played by keyboard, and continues after Back and a reload', async ({
   page,
 }) => {
   const lessons = Object.fromEntries(['L1.1', 'L1.2', 'L2.1'].map((id) => [id, { at: 1, value: true }]));
@@ -39,6 +40,10 @@ test('a round of pictures, questions and cards is played by keyboard, and contin
   for (let step = 1; ; step++) {
     await expect(formOf(page).or(result)).toBeVisible();
     if (await result.isVisible()) break;
+    if (step === 2) {
+      await page.goBack();
+      await page.getByRole('button', { name: 'Continue the round' }).press('Enter');
+    }
     if (step === 3) await page.reload();
     await expect(stepsOf(page)).toHaveCount(step);
     await expect(formOf(page)).toBeVisible();

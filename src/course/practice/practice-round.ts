@@ -1,8 +1,9 @@
 /** The current round of practice in the learner record. Its second pass holds the twins of the missed pictures. */
 import * as z from 'zod/mini';
+import { daysBetween } from '../cards/days.ts';
 import type { Round } from '../quiz/round.ts';
 import { parseRound, toSavedRound } from '../quiz/saved-round.ts';
-import { type LearnerRecord, readEntry, withEntry } from '../record/record.ts';
+import { type LearnerRecord, readEntry, withEntry, writtenAt } from '../record/record.ts';
 import { RATINGS } from './readiness.ts';
 
 const keys = z.readonly(z.array(z.string()).check(z.maxLength(100)));
@@ -34,6 +35,24 @@ export function readRound(record: LearnerRecord): PracticeRound | undefined {
 }
 
 export const isFinished = ({ round }: PracticeRound): boolean => round.at === round.queue.length;
+
+/** A round that was begun on an earlier day continues only after a pause shorter than this. */
+const PAUSE_MAX_MS = 3 * 3_600_000;
+
+/** The round that the learner can continue. An older one gives way to today's, and its answers still count. */
+export function openRound(record: LearnerRecord, nowMs: number): PracticeRound | undefined {
+  const practice = readRound(record);
+  if (!practice || isFinished(practice)) return undefined;
+  const isRecent = nowMs - writtenAt(record, 'practice', 'round') < PAUSE_MAX_MS;
+  return isRecent || daysBetween(practice.startedAt, nowMs) === 0 ? practice : undefined;
+}
+
+/** The position of the current item, and the number of items with the second tries that are known so far. */
+export function progressOf({ round, twins }: PracticeRound): { readonly at: number; readonly count: number } {
+  return round.pass > 1
+    ? { at: round.size + round.at, count: round.size + round.queue.length }
+    : { at: round.at, count: round.size + twins.length };
+}
 
 /** Stores the round. After the first pass, it goes on to the second tries. */
 export function withRound(record: LearnerRecord, practice: PracticeRound, nowMs: number): LearnerRecord {

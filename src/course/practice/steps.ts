@@ -16,6 +16,9 @@ import { withPuzzleResult } from './puzzle.ts';
 import { withPossibleTimes } from './readiness.ts';
 import { withSkillResult } from './skills.ts';
 
+/** More would double the length of a bad round. The other missed families are due again anyway. */
+const SECOND_TRIES_MAX = 3;
+
 function roundAt(record: LearnerRecord, key: string): PracticeRound | undefined {
   const practice = readRound(record);
   return practice && currentQuestionId(practice.round) === key ? practice : undefined;
@@ -63,7 +66,7 @@ export function withPracticeAnswer(
     return withRound(record, { ...practice, round: { ...round, missed: practice.round.missed } }, nowMs);
   const isRight = isRightAnswer(question, answer);
   const twin = question.type === 'picture' && !isRight ? question.twin : undefined;
-  const twins = [...new Set([...practice.twins, ...(twin ? [twin.key] : [])])];
+  const twins = [...new Set([...practice.twins, ...(twin ? [twin.key] : [])])].slice(0, SECOND_TRIES_MAX);
   const next = withLogged(
     withRound(record, { ...practice, round, twins }, nowMs),
     question.id,

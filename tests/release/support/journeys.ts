@@ -60,7 +60,7 @@ export async function answerPictureQuestion(view: View): Promise<void> {
   await view.locator('[data-ready=true] .practice-start > button').click();
   await view.locator('.picture-question input').first().check();
   await view.locator('.question-screen button[type=submit]').click();
-  await expect(view.locator('.picture-result')).toBeVisible();
+  await expect(view.locator('.picture-headline .picture-result')).toBeVisible();
 }
 
 /** Searches for a word and opens the first hit. */

@@ -6,7 +6,6 @@ import type { Lang } from '../../../i18n/language.ts';
 import { textSeed } from '../../../simulator/kernel/random.ts';
 import { isObject, parseJson } from '../../base/json.ts';
 import { fromBase64Url, toBase64Url } from '../../files/base64-url.ts';
-import { idOfKey } from '../key.ts';
 import type { LessonAnchor, PictureQuestion } from '../local-question.ts';
 import { type CaseLevel, FAMILY_IDS, type Family, type FamilyId } from './family.ts';
 
@@ -89,11 +88,4 @@ export function pictureQuestion(
     ...(place && { place }),
     ...(twin && { twin: { key: caseKey(entry, twin.facts), label: twin.label } }),
   };
-}
-
-export function twinOf(question: PictureQuestion, family: Family, lang: Lang): PictureQuestion | undefined {
-  return (
-    question.twin &&
-    pictureQuestion(question.twin.key, { ...question, id: idOfKey(question.id) }, family, lang)
-  );
 }

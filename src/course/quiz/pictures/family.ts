@@ -53,6 +53,8 @@ export interface AskedCase {
   readonly result: string;
   /** One or two sentences on what caused it. */
   readonly cause: string;
+  /** The id of another entry, if its lesson explains this cause better than that of the case's own entry. */
+  readonly explainedWith?: string | undefined;
 }
 
 export interface Twin<Facts> {

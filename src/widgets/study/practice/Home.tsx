@@ -3,8 +3,8 @@ import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { lessonsOf } from '../../../course/practice/candidates.ts';
 import type { Plan } from '../../../course/practice/plan.ts';
+import { type PracticeRound, progressOf } from '../../../course/practice/practice-round.ts';
 import { hasPractisedToday } from '../../../course/practice/today.ts';
-import type { Round } from '../../../course/quiz/round.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Cable } from '../../ui/drawings/cast/Cable.tsx';
@@ -19,7 +19,7 @@ interface Props {
   readonly lang: Lang;
   /** The round that the button would start. Undefined until the record is read, and if a round is begun. */
   readonly plan: Plan | undefined;
-  readonly begun: Round | undefined;
+  readonly begun: PracticeRound | undefined;
   /** Set when the learner comes back from a question, whose buttons are gone. */
   readonly takesFocus: boolean;
   readonly onStart: () => void;
@@ -45,6 +45,7 @@ const CABLE = [
 
 export function Home({ lang, plan, begun, takesFocus, onStart }: Props): JSX.Element {
   const text = practiceTexts(lang);
+  const progress = begun && progressOf(begun);
   const button = useRef<HTMLButtonElement>(null);
   useLayoutEffect(() => {
     if (!takesFocus) return;
@@ -74,7 +75,7 @@ export function Home({ lang, plan, begun, takesFocus, onStart }: Props): JSX.Ele
         {text(begun ? 'continue' : plan && isDoneToday(plan) ? 'more' : 'start')}
       </Button>
       <p id="practice-holds">
-        {begun ? text.plural('holds.left', begun.queue.length - begun.at) : plan && contentsOf(plan, lang)}
+        {progress ? text.plural('holds.left', progress.count - progress.at) : plan && contentsOf(plan, lang)}
       </p>
     </div>
   );

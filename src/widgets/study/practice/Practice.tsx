@@ -4,7 +4,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Block } from '../../../course/exam/blueprint.ts';
 import type { Catalog } from '../../../course/practice/catalog.ts';
 import { type Plan, planRound } from '../../../course/practice/plan.ts';
-import { isFinished, readRound, withRound } from '../../../course/practice/practice-round.ts';
+import { isFinished, openRound, readRound, withRound } from '../../../course/practice/practice-round.ts';
 import { puzzleOf } from '../../../course/practice/puzzle.ts';
 import type { LearnerRecord } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -34,8 +34,8 @@ interface Props {
 }
 
 function hasOpenRound(record: LearnerRecord, block?: Block): boolean {
-  const practice = readRound(record);
-  return practice !== undefined && !isFinished(practice) && (!block || practice.block === block.id);
+  const practice = openRound(record, Date.now());
+  return practice !== undefined && (!block || practice.block === block.id);
 }
 
 const randomSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0] ?? 1;
@@ -55,6 +55,9 @@ function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
   };
 
   const show = (next: View | 'loading'): number => {
+    // A question gets a history entry of its own, so that Back returns to the home screen.
+    const isHome = next !== 'loading' && (next.kind === 'home' || next.kind === 'damaged');
+    if (!isHome && location.hash === '') history.pushState(null, '');
     writeView(next === 'loading' ? { kind: 'round' } : next);
     setView(next);
     return ++changes.current;
@@ -78,6 +81,7 @@ function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
     const key = puzzle && (await loadPuzzleKey(lang, puzzle));
     if (key && change === changes.current) show({ kind: 'puzzle', key });
   };
+  const close = (): void => void show({ kind: 'home' });
   useLayoutEffect(() => {
     const follow = (): void => {
       const linked = viewInAddress();
@@ -85,11 +89,16 @@ function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
       // A result is not in the address, and must outlast a link within the page.
       else if (linked.kind !== 'home' || changes.current === 0) show(linked);
     };
+    const onBack = (): void => void (location.hash === '' && close());
     follow();
-    return onAddressChange(follow);
+    addEventListener('popstate', onBack);
+    const stopFollowing = onAddressChange(follow);
+    return () => {
+      removeEventListener('popstate', onBack);
+      stopFollowing();
+    };
   }, []);
 
-  const close = (): void => void show({ kind: 'home' });
   const puzzleBox = <PuzzleBox lang={lang} entries={catalog.pictures} onPlay={playPuzzle} />;
   const screen = (): JSX.Element => {
     if (view === 'loading') return <LoadingScreen lang={lang} onClose={close} />;
@@ -115,7 +124,7 @@ function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
         <Home
           lang={lang}
           plan={view && isLoaded && !hasOpenRound(record) ? planFor() : undefined}
-          begun={hasOpenRound(record) ? practice?.round : undefined}
+          begun={openRound(record, Date.now())}
           takesFocus={changes.current > 1}
           onStart={() => start()}
         />

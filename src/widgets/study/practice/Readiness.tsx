@@ -1,8 +1,9 @@
 /** One bar for each block of the exam. */
 import { Star } from 'lucide-preact';
 import type { JSX } from 'preact';
-import { BLOCKS, type Block, CORE_PERCENT } from '../../../course/exam/blueprint.ts';
-import { RATINGS, type Rating, readinessOf } from '../../../course/practice/readiness.ts';
+import { BLOCKS, type Block, CORE_PERCENT, isInBlock } from '../../../course/exam/blueprint.ts';
+import type { PracticeRound } from '../../../course/practice/practice-round.ts';
+import { RATINGS, readinessOf } from '../../../course/practice/readiness.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { practiceTexts } from './texts.ts';
@@ -10,25 +11,26 @@ import { practiceTexts } from './texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly blockNames: readonly string[];
-  /** If given, only the bars that have moved since these ratings are shown. */
-  readonly before?: readonly Rating[];
+  /** If given, only the blocks that this round asked are shown, with their change. */
+  readonly after?: PracticeRound;
   readonly onPractise?: (block: Block) => void;
 }
 
-export function Readiness({ lang, blockNames, before, onPractise }: Props): JSX.Element {
+export function Readiness({ lang, blockNames, after, onPractise }: Props): JSX.Element {
   const text = practiceTexts(lang);
   const { record, isLoaded } = useRecord();
   const ratings = readinessOf(record, Date.now());
   const rows = BLOCKS.map((block, at) => {
-    const [rating = 'unknown', earlier] = [ratings[at], before?.[at]];
-    if (before && (!isLoaded || rating === earlier)) return null;
+    const [rating = 'unknown', earlier] = [ratings[at], after?.before[at]];
+    if (after && !after.asked.some((key) => isInBlock(block, key))) return null;
     const [filled, kept] = [RATINGS.indexOf(rating), RATINGS.indexOf(earlier ?? rating)];
     const word = text(`rating.${rating}`);
-    const from = earlier && earlier !== 'unknown' ? `${text(`rating.${earlier}`)} → ` : '';
+    const from =
+      earlier && earlier !== 'unknown' && earlier !== rating ? `${text(`rating.${earlier}`)} → ` : '';
     return (
       <li key={block.id}>
         <strong id={`block-${block.id}`}>
-          {blockNames[at]} {block.isCore && !before ? <Star role="img" aria-label={text('core')} /> : null}
+          {blockNames[at]} {block.isCore && !after ? <Star role="img" aria-label={text('core')} /> : null}
         </strong>
         <span>{isLoaded && from + word}</span>
         <div class="readiness-bar">
@@ -52,7 +54,7 @@ export function Readiness({ lang, blockNames, before, onPractise }: Props): JSX.
   return (
     <>
       {rows.some(Boolean) ? <ul class="readiness plain-list">{rows}</ul> : null}
-      {before ? null : (
+      {after ? null : (
         <p class="readiness-note">
           <Star /> {text('coreNote', { percent: CORE_PERCENT })}
         </p>

@@ -1,4 +1,4 @@
-/** The end of a round: the score, the weakest topic, the bars that moved, and one next step. */
+/** The end of a round: the score, the weakest topic, the bars of its topics, and one next step. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Catalog } from '../../../course/practice/catalog.ts';
@@ -57,7 +57,7 @@ export function RoundResult(props: Props): JSX.Element {
         weakest={typeof weakest === 'object' && 'type' in weakest ? topicOf(weakest, lang) : undefined}
         nextStep={<NextStepButton lang={lang} />}
       >
-        <Readiness lang={lang} blockNames={blockNames} before={practice.before} />
+        <Readiness lang={lang} blockNames={blockNames} after={practice} />
         {children}
         <div class="button-row">
           <Button onClick={onMore}>{text('more')}</Button>

@@ -1,7 +1,7 @@
 /** The current item of a round: a question or a card. */
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { PracticeRound } from '../../../course/practice/practice-round.ts';
+import { type PracticeRound, progressOf } from '../../../course/practice/practice-round.ts';
 import { withNextItem, withoutItem, withPracticeAnswer, withRating } from '../../../course/practice/steps.ts';
 import { matchesQuestionType } from '../../../course/quiz/grade.ts';
 import { currentQuestionId } from '../../../course/quiz/round.ts';
@@ -31,7 +31,7 @@ export function LoadingScreen({ lang, onClose }: Omit<Props, 'practice'>): JSX.E
 
 export function RoundScreen({ lang, practice, onClose }: Props): JSX.Element {
   const text = practiceTexts(lang);
-  const { round, twins, puzzle } = practice;
+  const { round, puzzle } = practice;
   const key = currentQuestionId(round) ?? '';
   const settled = round.given[key];
   const item = useItem(lang, key);
@@ -43,8 +43,7 @@ export function RoundScreen({ lang, practice, onClose }: Props): JSX.Element {
   }, [item, key]);
 
   const isSecondTry = round.pass > 1;
-  const at = round.at + (isSecondTry ? round.size : 0);
-  const count = round.size + (isSecondTry ? round.queue : twins).length;
+  const { at, count } = progressOf(practice);
   const body = (): JSX.Element => {
     if (typeof item !== 'object' || isLost) return <p role="status">{quizTexts(lang)('loading')}</p>;
     if (!('type' in item))

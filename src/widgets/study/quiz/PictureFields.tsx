@@ -1,7 +1,7 @@
 /** A picture question in a form: the learner taps the answer in the picture, and then sees the event and its cause. */
 import { Check, CircleAlert, X } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { Answer, Grade } from '../../../course/quiz/grade.ts';
 import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
 import { NONE, type Target } from '../../../course/quiz/pictures/family.ts';
@@ -23,6 +23,9 @@ interface Props {
   readonly answer: Answer;
   /** `unclear` after the button was pressed without a choice. */
   readonly verdict: Grade['verdict'] | undefined;
+  /** Shows the end of the event without playing it. */
+  readonly isSkipped: boolean;
+  readonly onReplay: () => void;
   readonly onChange: (answer: Answer) => void;
   /** The links that follow the explanation. */
   readonly children: ComponentChildren;
@@ -42,8 +45,6 @@ export function PictureFields(props: Props): JSX.Element {
   const { options, isMultiple } = question;
   const [text, quizText] = [pictureTexts(lang), quizTexts(lang)];
   const isSettled = verdict === 'right' || verdict === 'wrong';
-  const wasSettled = useRef(isSettled);
-  wasSettled.current &&= isSettled;
   const [replays, setReplays] = useState(0);
   const chosen = answer.kind === 'choice' ? answer.chosen : [];
   const given = chosen.flatMap((at) => options[at] ?? []);
@@ -56,7 +57,7 @@ export function PictureFields(props: Props): JSX.Element {
     onChange(withOption(compatible, at, isMultiple));
   };
   const replay = (): void => {
-    wasSettled.current = false;
+    props.onReplay();
     setReplays(replays + 1);
   };
   const target = (option: Target, at: number, isInPicture: boolean): JSX.Element => {
@@ -107,7 +108,7 @@ export function PictureFields(props: Props): JSX.Element {
         key={replays}
         lang={lang}
         question={question}
-        event={wasSettled.current ? 'over' : isSettled ? 'playing' : 'waiting'}
+        event={!isSettled ? 'waiting' : props.isSkipped ? 'over' : 'playing'}
         chosen={isSettled ? given.map((option) => option.id) : []}
       >
         {target}

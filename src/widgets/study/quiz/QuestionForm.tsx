@@ -2,13 +2,13 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
-import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
-import { twinOf } from '../../../course/quiz/pictures/entry.ts';
+import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { loadedScene } from '../pictures/load-scene.ts';
+import { loadWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { pictureTexts } from '../pictures/texts.ts';
 import { Verdict } from './AnswerCard.tsx';
 import type { QuestionProps } from './entry.ts';
+import { loadQuestions } from './load-bank.ts';
 import { blankAnswer, ungradableMessage } from './model.ts';
 import { PictureFields } from './PictureFields.tsx';
 import { QuestionFields } from './QuestionFields.tsx';
@@ -29,7 +29,7 @@ interface Props extends QuestionProps {
 
 interface FormProps extends Props {
   readonly isTwin: boolean;
-  readonly onTwin: (question: PictureQuestion) => void;
+  readonly onTwin: (key: string) => void;
 }
 
 function Form(props: FormProps): JSX.Element {
@@ -37,6 +37,8 @@ function Form(props: FormProps): JSX.Element {
   const text = quizTexts(lang);
   const [draft, setDraft] = useState<Answer>(() => blankAnswer(question, seed));
   const [unclear, setUnclear] = useState<Grade>();
+  // An answer that was given earlier shows its result at once.
+  const [isSkipped, setSkipped] = useState(settled !== undefined);
   const actionsRef = useRef<HTMLDivElement>(null);
   const formRef = useRef<HTMLFormElement>(null);
   const wasJustSubmitted = useRef(false);
@@ -72,6 +74,14 @@ function Form(props: FormProps): JSX.Element {
     onSettle(draft);
   };
   const shownGrade = graded ?? unclear;
+  const twin = question.type === 'picture' ? question.twin : undefined;
+  // The button leads on only once the learner has seen the result.
+  const skipEvent = (event: Event): void => {
+    if (!formRef.current?.querySelector('[data-event="playing"]')) return;
+    event.preventDefault();
+    event.stopPropagation();
+    setSkipped(true);
+  };
   const fields = { lang, id, label, answer: settled ?? draft, onChange: change };
   return (
     <form
@@ -85,12 +95,18 @@ function Form(props: FormProps): JSX.Element {
       }}
     >
       {question.type === 'picture' ? (
-        <PictureFields {...fields} question={question} verdict={shownGrade?.verdict}>
+        <PictureFields
+          {...fields}
+          question={question}
+          verdict={shownGrade?.verdict}
+          isSkipped={isSkipped}
+          onReplay={() => setSkipped(false)}
+        >
           {graded ? (
             <QuestionLinks lang={lang} question={question}>
-              {question.twin ? (
-                <button type="button" class="button-link" onClick={() => props.onTwin(question)}>
-                  {question.twin.label}
+              {twin ? (
+                <button type="button" class="button-link" onClick={() => props.onTwin(twin.key)}>
+                  {twin.label}
                 </button>
               ) : null}
             </QuestionLinks>
@@ -109,7 +125,7 @@ function Form(props: FormProps): JSX.Element {
           {graded ? <QuestionLinks lang={lang} question={question} /> : null}
         </>
       )}
-      <div class="quiz-actions" ref={actionsRef}>
+      <div class="quiz-actions" ref={actionsRef} onClickCapture={skipEvent}>
         {settled ? (
           children
         ) : (
@@ -125,7 +141,7 @@ function Form(props: FormProps): JSX.Element {
 /** The twin of a picture question that the learner is playing. Its answer is not passed on. */
 interface PlayedTwin {
   readonly ofKey: string;
-  readonly question: PictureQuestion;
+  readonly question: LocalQuestion;
   readonly answer?: Answer;
 }
 
@@ -133,8 +149,8 @@ export function QuestionForm(props: Props): JSX.Element {
   const { lang, question, settled } = props;
   const [played, setPlayed] = useState<PlayedTwin>();
   const twin = settled && played?.ofKey === question.id ? played : undefined;
-  const onTwin = (shown: PictureQuestion): void => {
-    const next = twinOf(shown, loadedScene(shown.family).family, lang);
+  const onTwin = async (key: string): Promise<void> => {
+    const next = (await loadWithRetry(() => loadQuestions(lang, [], [key]))).get(key);
     setPlayed(next && { ofKey: question.id, question: next });
   };
   const onSettle = (answer: Answer): void => {

@@ -55,7 +55,9 @@ async function loadPicture(lang: Lang, key: string): Promise<LocalQuestion | und
   if (!family) return undefined;
   const [entries, scene] = await Promise.all([loadPictureEntries(lang), loadScene(family)]);
   const entry = entries.find((one) => one.id === idOfKey(key) && one.family === family);
-  return entry && pictureQuestion(key, entry, scene.family, lang);
+  const question = entry && pictureQuestion(key, entry, scene.family, lang);
+  const other = entries.find(({ id }) => id === question?.explainedWith);
+  return question && other?.place ? { ...question, place: other.place, anchor: other.anchor } : question;
 }
 
 async function loadTextQuestions(

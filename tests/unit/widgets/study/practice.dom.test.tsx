@@ -26,8 +26,13 @@ prepareRecord();
 beforeEach(() => {
   vi.setSystemTime(noon());
   vi.stubGlobal('fetch', serveQuestions);
+  // With reduced motion, an event is over at once.
+  vi.stubGlobal('matchMedia', (query) =>
+    Object.assign(new EventTarget(), { matches: query.includes('reduce') }),
+  );
 });
 
+const HOUR_MS = 3_600_000;
 const NAMES = ['A', 'B', 'C', 'D', 'E', 'F'].map((id) => `Block ${id}`);
 const QUIZZES = [{ quiz: 'mixed', title: 'All parts', modules: [], size: 1 }];
 const EXAMPLE = CATALOG.pictures.find(({ family }) => family === 'failover').example;
@@ -50,6 +55,7 @@ async function answerPicture(key, answerTo) {
 }
 
 it('leads a newcomer through a round with a second try, which survives a reload and midnight', async () => {
+  vi.setSystemTime(noon() + 11.9 * HOUR_MS);
   openPage();
   expect(shown('.practice-start')).toContain('8 questions on the ideas of the tour');
   press('Today’s practice');
@@ -58,9 +64,9 @@ it('leads a newcomer through a round with a second try, which survives a reload 
   reload();
   await see('form.question[data-verdict="wrong"]');
   press('Next', 'Close');
-  vi.setSystemTime(noon(1));
+  vi.setSystemTime(noon() + 12.1 * HOUR_MS);
   reload();
-  expect(shown('.practice-start')).toContain('7 questions are left');
+  expect(shown('.practice-start')).toContain('8 questions are left');
   press('Continue');
   for (let left = 7; left > 0; left--) {
     await answerPicture(currentKey(), right);
@@ -73,6 +79,29 @@ it('leads a newcomer through a round with a second try, which survives a reload 
   expect([document.activeElement.textContent, location.hash]).toEqual(['7 of 8', '']);
   reload();
   expect(shown('.practice-start')).toContain('You have practised today');
+});
+
+it('offers a new round in place of one that was left yesterday', async () => {
+  const begun = await begin(planOf(recordStore.record));
+  recordStore.update(() => begun);
+  vi.setSystemTime(noon() + 8 * HOUR_MS);
+  openPage();
+  expect(shown('.practice-start')).toContain('Continue the round');
+  vi.setSystemTime(noon(1));
+  reload();
+  press('Today’s practice');
+  await see('form.question');
+  expect(stored().startedAt).toBeGreaterThanOrEqual(noon(1));
+});
+
+it('asks at most three second tries', async () => {
+  openPage(START_FRAGMENT);
+  await see('form.question');
+  for (let step = 0; step < 8; step++) {
+    await answerPicture(currentKey(), wrong);
+    press('Next');
+  }
+  expect(find('.question-steps [role="img"]').getAttribute('aria-label')).toBe('Question 9 of 11');
 });
 
 it('starts from a link, and shows what another tab has answered', async () => {
@@ -167,6 +196,10 @@ it('offers a retry if the questions cannot be loaded', async () => {
   openPage(START_FRAGMENT, 'de');
   await see('.download-notice');
   vi.stubGlobal('fetch', serveQuestions);
+  // With reduced motion, an event is over at once.
+  vi.stubGlobal('matchMedia', (query) =>
+    Object.assign(new EventTarget(), { matches: query.includes('reduce') }),
+  );
   fireEvent.click(find('.download-notice button'));
   await see('form.question');
 });

@@ -1,10 +1,11 @@
 import { fireEvent, render } from '@testing-library/preact/pure';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { readSection } from '../../../../../src/course/record/record.ts';
 import { trackReadingProgress } from '../../../../../src/site/client/reading-progress.ts';
 import { builtPictureQuestion, pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
 import LessonPicture from '../../../../../src/widgets/study/quiz/LessonPicture.tsx';
 import { recordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { LOADING, serveQuestions } from '../../../released/questions.ts';
 import { find, openPage, storeRecord } from '../../../site/client/record-page.ts';
 
 const ID = 'M5-P1';
@@ -40,6 +41,8 @@ it('stores the answer, remembers a miss after another try, and makes no flash ca
   answer(WRONG);
   expect([event(), recordStore.get('answers', ID)]).toEqual(['playing', stored(WRONG)]);
   fireEvent.click(getByText('Try again'));
+  expect(event()).toBe('over');
+  fireEvent.click(getByText('Try again'));
   expect([event(), find('input:checked'), document.activeElement]).toEqual(['waiting', null, find('legend')]);
   answer(RIGHT);
   expect(recordStore.get('answers', ID)).toEqual({ ...stored(RIGHT), wasMissed: true });
@@ -49,7 +52,9 @@ it('stores the answer, remembers a miss after another try, and makes no flash ca
 it('shows a stored answer without playing the event, and does not store the twin’s', async () => {
   const { getByText } = await open({ [ID]: stored(WRONG) });
   expect([event(), find('input:checked').value]).toEqual(['over', String(WRONG)]);
+  vi.stubGlobal('fetch', serveQuestions);
   fireEvent.click(getByText(question.twin.label));
+  await vi.waitFor(() => expect(event()).toBe('waiting'), LOADING);
   answer(RIGHT);
   expect([event(), recordStore.get('answers', ID)]).toEqual(['playing', stored(WRONG)]);
 });

@@ -82,7 +82,8 @@ it('counts a missed picture for its lesson and names its topic, but makes no car
   press('3. ZFS');
   await see('legend');
   tick(options.find(({ right }) => !right).text);
-  press(action, 'Show result');
+  // The first press skips the event.
+  press(action, 'Show result', 'Show result');
   expect(shown('.quiz-result-title')).toBe('0 of 1');
   expect(shown('.quiz-weakest')).toContain(pictureTexts('en')('topic.pool'));
   expect(readSection(recordStore.record, 'cards').size).toBe(0);

@@ -6,6 +6,7 @@ import { loadScene } from '../../../../../src/widgets/study/pictures/load-scene.
 import { EVENT_S } from '../../../../../src/widgets/study/pictures/scene.ts';
 import { QuestionForm } from '../../../../../src/widgets/study/quiz/QuestionForm.tsx';
 import { Button } from '../../../../../src/widgets/ui/controls/Button.tsx';
+import { LOADING, serveQuestions } from '../../../released/questions.ts';
 import { playFrames, setInView } from '../../../support/dom.ts';
 import { button, press } from '../../explorables/widget-page.ts';
 
@@ -15,7 +16,7 @@ const [FIRST, RIGHT, NONE] = [0, 2, 5];
 
 beforeAll(() => loadScene('pool'));
 
-function Asked({ given, onSettle }) {
+function Asked({ given, onSettle, onNext }) {
   const [settled, setSettled] = useState(given);
   const settle = (answer) => {
     onSettle(answer);
@@ -23,7 +24,7 @@ function Asked({ given, onSettle }) {
   };
   return (
     <QuestionForm lang="en" id="asked" question={POOL} seed={0} settled={settled} onSettle={settle}>
-      <Button>Next</Button>
+      <Button onClick={onNext}>Next</Button>
     </QuestionForm>
   );
 }
@@ -36,9 +37,9 @@ const states = () => inputs().map((input) => input.closest('label').dataset.stat
 const drawing = () => one('.cast').innerHTML;
 const event = () => one('.picture-stage').dataset.event;
 
-function ask(given = undefined) {
+function ask(given = undefined, onNext = undefined) {
   const onSettle = vi.fn();
-  render(<Asked given={given} onSettle={onSettle} />);
+  render(<Asked given={given} onSettle={onSettle} onNext={onNext} />);
   setInView(one('.picture-ground'));
   return onSettle;
 }
@@ -61,6 +62,17 @@ it('stands still until the answer is given, and then plays the event once', () =
   expect(drawing()).not.toBe(before);
   expect(one('[role="status"]').textContent).toBe(`Correct. ${POOL.result}${POOL.cause}`);
   expect(document.body.textContent).toContain('Topic: Pool redundancy');
+});
+
+it('shows the result before it leads on, if the learner does not wait for the event', () => {
+  const onNext = vi.fn();
+  ask(undefined, onNext);
+  tap(FIRST);
+  press(POOL.action, 'Next');
+  expect(event()).toBe('over');
+  expect(onNext).not.toHaveBeenCalled();
+  press('Next');
+  expect(onNext).toHaveBeenCalledOnce();
 });
 
 it('shows the last frame at once with reduced motion', () => {
@@ -98,11 +110,12 @@ it('shows an earlier wrong answer beside the truth, with its reason', () => {
   expect(event()).toBe('playing');
 });
 
-it('plays the twin without counting its answer', () => {
+it('plays the twin without counting its answer', async () => {
+  vi.stubGlobal('fetch', serveQuestions);
   const onSettle = ask({ kind: 'choice', chosen: [RIGHT] });
   const description = one('.cast').getAttribute('aria-label');
   press(POOL.twin.label);
-  expect(event()).toBe('waiting');
+  await vi.waitFor(() => expect(event()).toBe('waiting'), LOADING);
   expect(chosen()).toEqual([]);
   expect(one('.cast').getAttribute('aria-label')).not.toBe(description);
   expect(document.activeElement.textContent).toContain('not counted');
