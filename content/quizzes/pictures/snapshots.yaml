@@ -10,4 +10,4 @@
   levels: [1, 2, 3]
   example:
     versions: ['11', '12', '11', '12']
-    deleted: [orders]
+    deleted: [shop]

@@ -37,18 +37,10 @@ const usableTb = (one: Vdev): number =>
   isHelper(one.kind) ? 0 : Math.min(...one.disks) * (one.disks.length - tolerance(one));
 export const poolTb = (all: readonly Vdev[]): number => all.reduce((sum, one) => sum + usableTb(one), 0);
 
-const POSSIBLE = ['widened', 'replaced', 'added', 'helper', 'moved'] as const;
+const POSSIBLE = ['widened', 'replaced', 'added', 'moved', 'helper'] as const;
+type Refusal = 'copy' | 'small' | 'version' | 'single' | 'weaker' | 'raidz' | 'ashift' | 'full';
 interface Outcome {
-  readonly reason:
-    | (typeof POSSIBLE)[number]
-    | 'copy'
-    | 'small'
-    | 'version'
-    | 'single'
-    | 'weaker'
-    | 'raidz'
-    | 'ashift'
-    | 'full';
+  readonly reason: (typeof POSSIBLE)[number] | Refusal;
   /** The space that the pool gains, or for a removal the space that it has left. */
   readonly tb?: number;
   /** The places in the vdev that new disks take. */
@@ -96,9 +88,12 @@ function isAskable(facts: ExpansionFacts): boolean {
       new Set(vdevs.map(tolerance)).size === 1 &&
       vdevs.every((one) => tolerance(one) > 0 && !isHelper(one.kind) && !one.ashift)
     );
-  // If the data fills the rest exactly, the reserve of ZFS decides, and the picture does not show it.
-  const rests = data.map((one) => poolTb(vdevs) - usableTb(one));
-  return data.length > 1 && facts.usedTb < poolTb(vdevs) && !rests.includes(facts.usedTb);
+  // If the data nearly fills the rest, the reserve of ZFS may decide, and the picture does not show it.
+  const isClose = (one: Vdev): boolean => {
+    const share = facts.usedTb / (poolTb(vdevs) - usableTb(one));
+    return share > 0.8 && share <= 1;
+  };
+  return data.length > 1 && facts.usedTb < poolTb(vdevs) && !data.some(isClose);
 }
 const schema = shape.check(z.refine(isAskable));
 
@@ -123,45 +118,37 @@ function ask(facts: ExpansionFacts, lang: Lang): AskedCase {
   const text = expansionTexts(lang);
   const { task, vdevs, ...numbers } = facts;
   const places = placesOf(facts, lang);
-  const options = places.map(({ id, title, right, reason, tb = 0, disks }) => {
-    const why = text(`why.${reason}`, { ...numbers, vdev: title, tb, smallest: Math.min(...disks) });
-    return { id, text: title, right, why };
+  const nameOf = (title: string): string => (title === text('single') ? text('single.name') : title);
+  const options = places.map(({ id, title, detail, right, reason, tb = 0, disks }) => {
+    const sizes = [...new Set(task === 'grow' ? disks : [])].map((size) =>
+      text.plural('disks', disks.filter((one) => one === size).length, { tb: size }),
+    );
+    const why = text(`why.${reason}`, { ...numbers, vdev: nameOf(title), tb, smallest: Math.min(...disks) });
+    return { id, text: [title, formatList(sizes, lang), detail].filter(Boolean).join(', '), right, why };
   });
   const right = options.filter((option) => option.right);
-  const count = task === 'grow' ? facts.newDisks : 1;
-  // If only a log or a cache can go, what keeps the other vdevs in the pool matters more.
-  const deciding = places.findIndex((place) => place.right && place.reason !== 'helper');
-  const cause = options[Math.max(deciding, 0)]?.why ?? '';
-  const result =
-    right.length > 0
-      ? text.plural(`result.${task}`, right.length, { vdev: right[0]?.text ?? '' })
-      : text(`result.${task}.none`);
-  const rows = places.slice(0, vdevs.length).map(({ title, detail, disks }) => {
-    const sizes = formatList(
-      disks.map((tb) => text('size', { tb })),
-      lang,
-    );
-    return text.plural('row', disks.length, { vdev: detail ? `${title} (${detail})` : title, sizes });
-  });
-  const given =
-    task === 'grow'
-      ? text.plural('description.grow', count, numbers)
-      : text('description.remove', { ...numbers, tb: poolTb(vdevs) });
+  const causeOf = (reason: (typeof POSSIBLE)[number] | 'raidz' | 'ashift' | 'full'): string[] => {
+    const names = places.flatMap((place) => (place.reason === reason ? nameOf(place.title) : []));
+    return names.length > 0
+      ? [text(`cause.${reason}`, { vdevs: formatList(names, lang, 'disjunction') })]
+      : [];
+  };
+  // If no vdev with data can go, the cause says what keeps them in the pool.
+  const obstacles = causeOf('moved').length > 0 ? [] : (['raidz', 'ashift', 'full'] as const);
+  const cause = [...obstacles, ...POSSIBLE].flatMap(causeOf).join(' ') || text('cause.grow');
   return {
-    question: task === 'grow' ? text.plural('question.grow', count) : text('question.remove'),
-    description: [given, ...rows].join(' '),
+    question: text(`question.${task}`),
+    description:
+      task === 'grow'
+        ? text.plural('description.grow', facts.newDisks, numbers)
+        : text('description.remove', { ...numbers, tb: poolTb(vdevs) }),
     action: text(`action.${task}`),
     isMultiple: true,
     options: [
       ...options,
-      {
-        id: NONE,
-        text: text(`none.${task}`),
-        right: right.length === 0,
-        why: right[0]?.why ?? text(`why.none.${task}`),
-      },
+      { id: NONE, text: text(`none.${task}`), right: right.length === 0, why: right[0]?.why ?? cause },
     ],
-    result,
+    result: right.length > 0 ? text.plural(`result.${task}`, right.length) : text(`result.${task}.none`),
     cause,
   };
 }
@@ -203,7 +190,7 @@ export const expansion: Family<ExpansionFacts> = {
 function drawGrowth(level: number, { int, pick }: Random): Task<'grow'> {
   const survived = level === 3 ? int(1, 2) : 1;
   const vdevs = Array.from({ length: int(level === 3 ? 2 : 1, level === 1 ? 2 : 3) }, (): Vdev => {
-    const kind = int(0, 2) > 0 ? 'mirror' : survived === 1 ? 'raidz1' : 'raidz2';
+    const kind = int(0, 1) > 0 ? 'mirror' : survived === 1 ? 'raidz1' : 'raidz2';
     const size = pick([2, 4]);
     const length = kind === 'mirror' ? survived + 1 : int(3, 4);
     return { kind, disks: Array.from({ length }, () => (level === 1 ? size : pick([2, 4]))) };
@@ -217,18 +204,18 @@ function drawRemoval(level: number, { int, pick }: Random): Task<'remove'> {
     kind,
     disks: Array<Vdev['disks'][number]>(count).fill(pick(SIZES)),
   });
-  const vdevs = [int(0, 3) === 0 ? vdevOf('raidz1', 3) : vdevOf('mirror', 2)];
+  const vdevs = [int(0, 1) === 0 ? pick([vdevOf('raidz1', 3), vdevOf('raidz2', 4)]) : vdevOf('mirror', 2)];
   if (int(0, 1) === 0) vdevs.push(vdevOf('mirror', 2));
   const last = int(0, 2) === 0 ? vdevOf('disk', 1) : vdevOf('mirror', 2);
   vdevs.push(level === 3 && int(0, 1) === 0 ? { ...last, ashift: 9 } : last);
-  if (level > 1 && int(0, 2) > 0) vdevs.push({ kind: pick(['log', 'cache']), disks: [1] });
+  if (level > 1 && int(0, 3) > 0) vdevs.push({ kind: pick(['log', 'cache']), disks: [1] });
   return { task: 'remove', vdevs, usedTb: int(1, poolTb(vdevs) - 1) };
 }
 
 export const expansionCases: CaseSource<ExpansionFacts> = {
   family: expansion,
   draw: (level, random) =>
-    schema.safeParse((random.int(0, 1) ? drawGrowth : drawRemoval)(level, random)).data,
+    schema.safeParse((random.int(0, level + 1) === 0 ? drawGrowth : drawRemoval)(level, random)).data,
   shape(facts) {
     const places = placesOf(facts, 'en').map(({ id, reason, disks }) => {
       const sizes = reason === 'raidz' || reason === 'ashift' ? [] : disks.toSorted();

@@ -10,15 +10,14 @@ import { isHelper, isUsualWidth, parityOf, toleranceOf, VDEV_KINDS } from '../vd
 
 export const poolTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
 
-const diskNames = z.array(z.string()).check(z.maxLength(6));
 const shape = z.strictObject({
   vdevs: z
     .array(z.strictObject({ kind: z.enum(VDEV_KINDS), disks: z.literal([1, 2, 3, 4, 5, 6]) }))
     .check(z.minLength(2), z.maxLength(4)),
   /** The disks are named `sda`, `sdb` and so on, in the order of the vdevs. */
-  failed: diskNames,
-  /** New disks that have taken the place of failed ones. */
-  resilvering: diskNames,
+  failed: z.array(z.string()).check(z.maxLength(5)),
+  /** A new disk that has taken the place of a failed one. */
+  resilvering: z.array(z.string()).check(z.maxLength(1)),
 });
 export type PoolFacts = z.infer<typeof shape>;
 type VdevFacts = PoolFacts['vdevs'][number];
@@ -72,6 +71,14 @@ export function layoutNote({ kind, disks }: Vdev, lang: Lang): string {
   return kind !== 'mirror' && disks.length > 1 ? poolTexts(lang)('mirrored') : '';
 }
 
+/** One sentence on the failed disks among these, and one on the disk that is rebuilding. */
+export const troublesOf = (disks: Vdev['disks'], lang: Lang): string[] =>
+  (['broken', 'resilvering'] as const).flatMap((trouble) => {
+    const names = disks.flatMap(({ label, state }) => (state === trouble ? label : []));
+    const values = { disks: formatList(names, lang) };
+    return names.length > 0 ? poolTexts(lang).plural(`disk.${trouble}`, names.length, values) : [];
+  });
+
 function ask(facts: PoolFacts, lang: Lang): AskedCase {
   const text = poolTexts(lang);
   const vdevs = vdevsOf(facts);
@@ -81,22 +88,22 @@ function ask(facts: PoolFacts, lang: Lang): AskedCase {
       ? text(`name.${vdev.kind}`, { disk: vdev.intact.join() })
       : titleOf(vdev, lang);
   const why = (vdev: Vdev, disk: string): string => {
-    const { kind, margin, intact } = vdev;
-    const values = { disk, vdev: nameOf(vdev), parity: parityOf(kind) };
+    const { kind, margin, intact, disks } = vdev;
+    const missing = disks.length - intact.length + 1;
+    const values = { disk, missing, vdev: nameOf(vdev), parity: parityOf(kind) };
     if (kind === 'log' || kind === 'cache' || kind === 'disk') return text(`why.${kind}`, values);
     if (!intact.includes(disk)) return text('why.resilvering', values);
-    if (values.parity > 0)
-      return margin > 0
-        ? text.plural('why.parityLeft', margin, values)
-        : text.plural('why.parityUsed', values.parity, values);
-    if (margin > 0) return text.plural('why.copies', margin, values);
-    return text(kind === 'special' ? 'why.special' : 'why.lastCopy', values);
+    if (margin > 0)
+      return values.parity ? text.plural('why.parityLeft', missing, values) : text('why.copies', values);
+    const loss = values.parity ? 'parityUsed' : kind === 'special' ? 'special' : 'lastCopy';
+    const rebuilding = disks.filter(({ state }) => state === 'resilvering');
+    return [...troublesOf(rebuilding, lang), text(`why.${loss}`, values)].join(' ');
   };
-  const describe = (vdev: Vdev): string => {
-    const disks = vdev.disks.map(({ label, state }) => text(`disk.${state}`, { disk: label }));
+  const description = vdevs.flatMap((vdev) => {
+    const size = text.plural('description', vdev.disks.length, { vdev: titleOf(vdev, lang) });
     const note = layoutNote(vdev, lang);
-    return `${titleOf(vdev, lang)}${note && ` (${note})`}: ${formatList(disks, lang)}.`;
-  };
+    return [note ? `${size} (${note}).` : `${size}.`, ...troublesOf(vdev.disks, lang)];
+  });
   const options = vdevs.flatMap((vdev) =>
     vdev.disks
       .filter(({ state }) => state !== 'broken')
@@ -111,7 +118,7 @@ function ask(facts: PoolFacts, lang: Lang): AskedCase {
   const cause = weak.length > 0 ? text('cause', { vdevs: formatList(weak, lang) }) : text('cause.none');
   return {
     question: text('question'),
-    description: [text('description', { count: vdevs.length }), ...vdevs.map(describe)].join(' '),
+    description: description.join(' '),
     action: text('action'),
     isMultiple: true,
     options: [...options, { id: NONE, text: text('none'), right: fatal.length === 0, why: cause }],
@@ -125,15 +132,14 @@ export const pool: Family<PoolFacts> = {
   ask,
   twin(facts, lang) {
     const { failed, resilvering } = facts;
-    const without = (disks: string[], disk: string): string[] => disks.filter((other) => other !== disk);
     const intact = vdevsOf(facts).flatMap((vdev) => vdev.intact);
     const change = (key: 'resilvered' | 'intact' | 'failed', disk: string, changed: Partial<PoolFacts>) => ({
       facts: { ...facts, ...changed },
       label: poolTexts(lang)(`twin.${key}`, { disk }),
     });
     return [
-      ...resilvering.map((disk) => change('resilvered', disk, { resilvering: without(resilvering, disk) })),
-      ...failed.map((disk) => change('intact', disk, { failed: without(failed, disk) })),
+      ...resilvering.map((disk) => change('resilvered', disk, { resilvering: [] })),
+      ...failed.map((disk) => change('intact', disk, { failed: failed.filter((one) => one !== disk) })),
       ...intact.map((disk) => change('failed', disk, { failed: [...failed, disk].toSorted() })),
     ].find(
       (twin) =>
@@ -142,17 +148,17 @@ export const pool: Family<PoolFacts> = {
   },
 };
 
-/** Like vdevs for data, of which the last may have been added later with another layout. */
+/** Level 1 has only mirrors. Level 2 may add a vdev of another layout to like ones, and level 3 adds SSDs. */
 function drawVdevs(level: number, { int, pick, shuffle }: Random): VdevFacts[] {
   const drawData = (): VdevFacts => {
     const kind = level === 1 ? 'mirror' : pick(['mirror', 'raidz1', 'raidz2', 'raidz2', 'raidz3']);
     return { kind, disks: kind === 'mirror' ? pick([2, 2, 3]) : pick([3, 4, 5, 6]) };
   };
   const usual = drawData();
-  const data = Array.from({ length: int(1, level === 3 ? 2 : 3) }, () => usual);
-  if (level < 3) return [...data, pick([usual, drawData(), drawData(), { kind: 'disk', disks: 1 }])];
-  const kinds = shuffle(['special', 'log', 'cache'] as const).slice(int(0, 2));
-  const others = VDEV_KINDS.filter((kind) => kinds.some((one) => one === kind));
+  const data = Array.from({ length: int(1, level === 3 ? 2 : 3) }, () => (level === 1 ? drawData() : usual));
+  if (level === 1) return [...data, drawData()];
+  if (level === 2) return [...data, pick([usual, drawData(), drawData(), { kind: 'disk', disks: 1 }])];
+  const others = shuffle(['special', 'log', 'cache'] as const).slice(int(0, 2));
   return [...data, ...others.map((kind) => ({ kind, disks: pick([1, 2]) }))];
 }
 
@@ -161,10 +167,9 @@ export const poolCases: CaseSource<PoolFacts> = {
   draw(level, random) {
     const vdevs = drawVdevs(level, random);
     const disks = vdevsOf({ vdevs, failed: [], resilvering: [] }).flatMap(({ intact }) => intact);
-    const failed = random.shuffle(disks).slice(0, random.int(1, level === 1 ? 3 : 4));
+    const failed = random.shuffle(disks).slice(0, random.int(1, level === 1 ? 2 : 4));
     const resilvering = failed.splice(0, level === 1 ? 0 : random.int(0, 1));
-    const facts = { vdevs, failed: failed.toSorted(), resilvering };
-    return isAskable(facts) ? schema.safeParse(facts).data : undefined;
+    return schema.safeParse({ vdevs, failed: failed.toSorted(), resilvering }).data;
   },
   shape: (facts) =>
     vdevsOf(facts)

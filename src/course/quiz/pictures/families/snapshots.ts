@@ -11,12 +11,12 @@ export const snapshotsTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(l
 
 const SNAPSHOTS = ['mon', 'tue', 'wed'] as const;
 /** Each file has two positions. */
-export const FILES = ['orders', 'prices'] as const;
+export const FILES = ['shop', 'mail'] as const;
 const DELETABLE = [...SNAPSHOTS, ...FILES] as const;
 type Name = (typeof DELETABLE)[number];
 
 const shape = z.strictObject({
-  /** For each of the positions A to D, the block's version in each row. `112` was overwritten after the second snapshot. */
+  /** For each of the four positions, the block's version in each row. `112` was overwritten after the second snapshot. */
   versions: z.array(z.string().check(z.regex(/^(?=.{2,4}$)1+(2+(3+4?)?)?$/))).check(z.length(4)),
   deleted: z.array(z.enum(DELETABLE)).check(z.minLength(1), z.maxLength(3)),
 });
@@ -34,15 +34,17 @@ const schema = shape.check(
   ),
 );
 
+/** The blocks are numbered from 1, position by position. */
 export function blocksOf(facts: SnapshotsFacts) {
-  return facts.versions.flatMap((versions, column) => {
+  const blocks = facts.versions.flatMap((versions, column) => {
     const rows = [...snapshotsOf(facts), FILES[column < 2 ? 0 : 1]];
     return [...new Set(versions)].map((version) => {
       const holders = rows.filter((_, row) => versions[row] === version);
       const left = holders.filter((name) => !facts.deleted.includes(name));
-      return { id: `${'ABCD'[column]}${version}`, column, row: versions.indexOf(version), holders, left };
+      return { column, row: versions.indexOf(version), holders, left };
     });
   });
+  return blocks.map((block, at) => ({ ...block, id: `${at + 1}` }));
 }
 
 const freedOf = (facts: SnapshotsFacts): string[] =>
@@ -55,27 +57,26 @@ function ask(facts: SnapshotsFacts, lang: Lang): AskedCase {
       names.map((name) => text(`name.${name}`)),
       lang,
     );
-  const blocks = blocksOf(facts);
-  const freed = freedOf(facts);
-  const options = blocks.map(({ id, holders, left }) => ({
+  const options = blocksOf(facts).map(({ id, holders, left }) => ({
     id,
-    text: text('block', { id }),
+    text: text('block', { id, names: list(holders) }),
     right: left.length === 0,
     why:
       left.length === 0
         ? text.plural('why.freed', holders.length, { id, names: list(holders) })
         : text.plural('why.kept', left.length, { id, names: list(left) }),
   }));
-  const cause = freed.length > 0 ? text('cause', { blocks: formatList(freed, lang) }) : text('cause.none');
-  const holdings = blocks.map(({ id, holders }) =>
-    text.plural('holders', holders.length, { id, names: list(holders) }),
-  );
+  const freed = options.filter(({ right }) => right);
+  const cause = text(freed.length > 0 ? 'cause' : 'cause.none');
   return {
     question: text('question', { names: list(facts.deleted) }),
-    description: [text('description'), ...holdings].join(' '),
+    description: text('description'),
     action: text('action'),
     isMultiple: true,
-    options: [...options, { id: NONE, text: text('none'), right: freed.length === 0, why: cause }],
+    options: [
+      ...options,
+      { id: NONE, text: text('none'), right: freed.length === 0, why: freed[0]?.why ?? cause },
+    ],
     result: freed.length > 0 ? text.plural('result', freed.length) : text('result.none'),
     cause,
   };

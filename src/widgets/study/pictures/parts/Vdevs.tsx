@@ -1,15 +1,15 @@
 /** The vdevs of a pool with their disks, in rows of up to six disks. */
-import { At, type Placement } from '../../../ui/drawings/cast/At.tsx';
+import { At } from '../../../ui/drawings/cast/At.tsx';
 import { Disk } from '../../../ui/drawings/cast/Disk.tsx';
 import type { Box } from '../../../ui/drawings/cast/geometry.ts';
 import { Label, ToneSign } from '../../../ui/drawings/cast/Label.tsx';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { SCENE_WIDTH } from '../scene.ts';
 
-export interface DiskLook {
+interface DiskLook {
   /** Up to four letters, such as `sda`. */
   readonly label: string;
-  readonly state?: 'present' | 'missing' | 'broken' | 'resilvering' | 'new' | undefined;
+  readonly state?: 'present' | 'missing' | 'broken' | 'resilvering' | undefined;
 }
 
 export interface VdevLook {
@@ -54,27 +54,15 @@ export function VdevFrame({ tone, ...box }: Box & Pick<VdevLook, 'tone'>) {
   return <rect {...box} rx={9} fill="var(--panel)" stroke={stroke} stroke-width={tone ? 2 : 1} />;
 }
 
-/** A disk of 46 units in height, centred on the point. */
-export function PoolDisk(props: DiskLook & Placement & { readonly width?: number }) {
-  const { label, state, width = 40, ...place } = props;
-  const isResilvering = state === 'resilvering';
+/** A disk in its cell, with its name below it. */
+function PoolDisk({ label, state, x, y }: DiskLook & Box) {
   return (
-    <At {...place}>
-      <Disk
-        x={-width / 2}
-        y={-23}
-        width={width}
-        height={46}
-        state={isResilvering || state === 'new' ? 'present' : state}
-      />
-      <g stroke={state === 'broken' ? 'var(--failed-ground)' : 'none'} stroke-width={4} paint-order="stroke">
-        <Label x={0} y={4} colour={state === 'broken' ? 'failed' : 'ink'}>
-          {label}
-        </Label>
-      </g>
-      {state === 'new' && <path d="M-4 14h8M0 10v8" stroke="var(--ink)" stroke-width={2} />}
-      {isResilvering && <ToneSign x={0} y={14} scale={1.2} tone="degraded" />}
-      {state === 'broken' && <ToneSign x={-7} y={14} tone="failed" />}
+    <At x={x + CELL.width / 2} y={y}>
+      <Disk x={-18} y={4} width={36} height={33} state={state === 'resilvering' ? 'present' : state} />
+      {state === 'resilvering' && <ToneSign x={0} y={26} scale={1.2} tone="degraded" />}
+      <Label x={0} y={50} colour={state === 'broken' ? 'failed' : 'ink'}>
+        {label}
+      </Label>
     </At>
   );
 }
@@ -93,8 +81,8 @@ export function Vdevs({ vdevs, top }: { readonly vdevs: readonly VdevLook[]; rea
             <Label x={centre} y={box.y + 18} isBold>
               {title}
             </Label>
-            {cells.map(({ x, y, width, height }, at) => (
-              <PoolDisk key={at} x={x + width / 2} y={y + height / 2} label="" {...disks[at]} />
+            {cells.map((cell, at) => (
+              <PoolDisk key={at} {...cell} label="" {...disks[at]} />
             ))}
             <Label x={centre} y={box.y + ROW_HEIGHT - 7} colour={tone ?? 'muted'}>
               {note}

@@ -6,74 +6,58 @@ import {
   placesOf,
   poolTb,
 } from '../../../../course/quiz/pictures/families/expansion.ts';
-import { Block } from '../../../ui/drawings/cast/Block.tsx';
+import { Disk } from '../../../ui/drawings/cast/Disk.tsx';
 import { type Box, between, type Point } from '../../../ui/drawings/cast/geometry.ts';
 import { Label } from '../../../ui/drawings/cast/Label.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
-import { PoolDisk, VdevFrame } from '../parts/Vdevs.tsx';
+import { VdevFrame } from '../parts/Vdevs.tsx';
 import { type Drawing, EVENT_S, SCENE_WIDTH, type Scene, type SceneInput } from '../scene.ts';
 
-const rowAt = (row: number): Box => ({ x: 2, y: 52 + row * 66, width: SCENE_WIDTH - 4, height: 61 });
-/** Row -1 holds the new disks. */
+const rowAt = (row: number): Box => ({ x: 1, y: 50 + row * 67, width: SCENE_WIDTH - 2, height: 65 });
+/** The upper left corner of a disk. Row -1 holds the new disks. */
 const slotAt = (row: number, slot: number): Point => ({
-  x: 151 + slot * 36,
-  y: row < 0 ? 25 : rowAt(row).y + 30,
+  x: 130 + slot * 36,
+  y: row < 0 ? 2 : rowAt(row).y + 10,
 });
 
-function draw({ facts, lang, time, chosen }: SceneInput<ExpansionFacts>): Drawing {
+function draw({ facts, lang, time }: SceneInput<ExpansionFacts>): Drawing {
   const text = expansionTexts(lang);
   const places = placesOf(facts, lang);
   const turnS = EVENT_S / places.length;
-  const disk = (tb: number) => ({ label: text('size', { tb }), width: 34 });
-  // The pool may not have room to lose two vdevs, so only one is shown leaving.
-  const removable = places.filter(({ right }) => right && facts.task === 'remove');
-  const leaving = removable.find(({ id }) => chosen.includes(id)) ?? removable[0];
-  const receivers = facts.vdevs.flatMap((one, row) =>
-    poolTb([one]) > 0 && places[row] !== leaving ? row : [],
+  const disk = (place: Point, tb: number, isNew: boolean, opacity = 1) => (
+    <Disk {...place} width={34} height={44} opacity={opacity}>
+      <Label x={17} y={27}>
+        {text('size', { tb })}
+      </Label>
+      {isNew && <path d="M13 36h8M17 32v8" stroke="var(--ink)" stroke-width={2} />}
+    </Disk>
   );
-  const rows = places.map((place, row) => {
-    const { id, title, detail, disks, right, reason, tb = 0, slots = [] } = place;
+  const rows = places.map(({ id, title, detail, disks, right, reason, tb = 0, slots = [] }, row) => {
     const share = eased(time, row * turnS, turnS * 0.9);
     const tone = share < 1 ? undefined : right ? 'healthy' : 'failed';
-    const { x, y } = rowAt(row);
-    const isMoving = place === leaving && reason === 'moved' && share > 0 && share < 1;
+    const { x, y, width, height } = rowAt(row);
+    // Each vdev is judged on its own, so one that comes out is put back. The others only twitch.
+    const pulled = facts.task === 'remove' ? Math.sin(share * Math.PI) * (right ? 2 : 0.2) : 0;
     return (
       <g key={id}>
-        <VdevFrame {...rowAt(row)} tone={tone} />
-        <Label x={x + 7} y={y + 18} anchor="start" isBold>
+        <VdevFrame x={x + 4} y={y + 4} width={width - 8} height={height - 8} tone={tone} />
+        <Label x={x + 11} y={y + 21} anchor="start" isBold>
           {title}
         </Label>
-        <Label x={x + 7} y={y + 35} anchor="start" colour="muted">
+        <Label x={x + 11} y={y + 38} anchor="start" colour="muted">
           {detail}
         </Label>
-        {tone && (
-          <Label x={x + 7} y={y + 52} anchor="start" colour={tone}>
-            {text(`note.${reason}`, { tb })}
-          </Label>
+        <Label x={x + 11} y={y + 54} anchor="start" colour={tone} opacity={tone ? 1 : 0}>
+          {text(`note.${reason}`, { tb })}
+        </Label>
+        {disks.map((size, slot) =>
+          disk(slotAt(row, slot + pulled), size, false, slots.includes(slot) ? 1 - share : 1),
         )}
-        {disks.map((size, slot) => (
-          <PoolDisk
-            key={slot}
-            {...slotAt(row, slot)}
-            {...disk(size)}
-            state={place === leaving && tone ? 'missing' : 'present'}
-            opacity={slots.includes(slot) ? 1 - share : 1}
-          />
-        ))}
         {facts.task === 'grow' &&
           share > 0 &&
-          slots.map((slot, at) => (
-            <PoolDisk
-              key={slot}
-              {...between(slotAt(-1, 3 + at), slotAt(row, slot), share)}
-              {...disk(facts.newTb)}
-              state="new"
-            />
-          ))}
-        {isMoving &&
-          receivers.map((other) => (
-            <Block key={other} {...between(slotAt(row, 3), slotAt(other, 3), share)} />
-          ))}
+          slots.map((slot, at) =>
+            disk(between(slotAt(-1, 3 + at), slotAt(row, slot), share), facts.newTb, true),
+          )}
       </g>
     );
   });
@@ -87,19 +71,17 @@ function draw({ facts, lang, time, chosen }: SceneInput<ExpansionFacts>): Drawin
       </Label>
       {facts.task === 'grow' && (
         <>
-          <Label x={236} y={30} anchor="end" colour="muted">
+          <Label x={232} y={30} anchor="end" colour="muted">
             {text('tray')}
           </Label>
-          {Array.from({ length: facts.newDisks }, (_, at) => (
-            <PoolDisk key={at} {...slotAt(-1, 3 + at)} {...disk(facts.newTb)} state="new" />
-          ))}
+          {Array.from({ length: facts.newDisks }, (_, at) => disk(slotAt(-1, 3 + at), facts.newTb, true))}
         </>
       )}
       {rows}
     </>
   );
   const targets = Object.fromEntries(places.map(({ id }, row) => [id, rowAt(row)]));
-  return { picture, height: rowAt(places.length).y + 4, targets };
+  return { picture, height: rowAt(places.length).y, targets };
 }
 
 export default { family: expansion, draw } satisfies Scene<ExpansionFacts>;

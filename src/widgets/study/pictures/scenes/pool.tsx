@@ -1,16 +1,16 @@
-/** One disk of each vdev fails in turn, and is put back. The weakest vdev comes last, and its disk stays broken. */
+/** One disk of each vdev fails in turn, and is put back. What that showed about the vdev stays. */
 import {
   layoutNote,
   type PoolFacts,
   pool,
   poolTexts,
   titleOf,
+  troublesOf,
   type Vdev,
   vdevsOf,
 } from '../../../../course/quiz/pictures/families/pool.ts';
 import { isHelper } from '../../../../course/quiz/pictures/vdev-kinds.ts';
-import { At } from '../../../ui/drawings/cast/At.tsx';
-import { Badge, Label, ToneSign } from '../../../ui/drawings/cast/Label.tsx';
+import { Badge, Label, LINE_HEIGHT } from '../../../ui/drawings/cast/Label.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
 import { placeVdevs, type VdevLook, Vdevs } from '../parts/Vdevs.tsx';
 import { type Drawing, EVENT_S, SCENE_WIDTH, type Scene, type SceneInput } from '../scene.ts';
@@ -24,22 +24,20 @@ function draw({ facts, lang, time, chosen }: SceneInput<PoolFacts>): Drawing {
     facts.vdevs.map(({ disks }) => disks),
     TOP,
   );
-  const strength = ({ kind, margin }: Vdev): number => (isHelper(kind) ? vdevs.length : margin);
-  const order = vdevs.toSorted((a, b) => strength(b) - strength(a));
-  const turnS = EVENT_S / order.length;
-  const turn = Math.min(Math.ceil(time / turnS), order.length) - 1;
-  const tried = order[turn];
+  const turnS = EVENT_S / vdevs.length;
+  const turn = Math.floor((time / EVENT_S) * vdevs.length);
+  const tried = time > 0 ? vdevs[turn] : undefined;
   const victim = tried?.intact.find((disk) => chosen.includes(disk)) ?? tried?.intact[0];
   const isLost = Boolean(tried?.fatal.length);
   const lookOf = (vdev: Vdev): VdevLook => {
-    const { kind, margin, fatal } = vdev;
+    const { kind, at, fatal } = vdev;
     const title = titleOf(vdev, lang);
     const disks = vdev.disks.map((disk) =>
       disk.label === victim ? { ...disk, state: 'broken' as const } : disk,
     );
-    if (order.indexOf(vdev) > turn) return { title, disks, note: layoutNote(vdev, lang) };
-    const note = isHelper(kind) ? text('note.helper') : text('note.margin', { margin });
-    return { title, disks, note, tone: fatal.length > 0 ? 'failed' : 'healthy' };
+    if (at >= turn) return { title, disks, note: layoutNote(vdev, lang) };
+    if (fatal.length > 0) return { title, disks, note: text('note.fatal'), tone: 'failed' };
+    return { title, disks, note: text(isHelper(kind) ? 'note.helper' : 'note.redundant'), tone: 'healthy' };
   };
   const targets = vdevs.flatMap(({ disks }, index) =>
     (places.vdevs[index]?.disks ?? []).flatMap((box, at) => {
@@ -47,10 +45,10 @@ function draw({ facts, lang, time, chosen }: SceneInput<PoolFacts>): Drawing {
       return disk && disk.state !== 'broken' ? [[disk.label, box] as const] : [];
     }),
   );
-  const legend = [
-    ...(facts.failed.length > 0 ? (['failed'] as const) : []),
-    ...(facts.resilvering.length > 0 ? (['degraded'] as const) : []),
-  ];
+  const troubles = troublesOf(
+    vdevs.flatMap(({ disks }) => disks),
+    lang,
+  );
   const picture = (
     <>
       <Label x={8} y={21} anchor="start" isBold>
@@ -67,17 +65,16 @@ function draw({ facts, lang, time, chosen }: SceneInput<PoolFacts>): Drawing {
         </Badge>
       )}
       <Vdevs vdevs={vdevs.map(lookOf)} top={TOP} />
-      {legend.map((tone, at) => (
-        <At key={tone} x={14 + at * 84} y={places.bottom + 10}>
-          <ToneSign x={0} y={0} tone={tone} />
-          <Label x={11} y={5} anchor="start" colour="muted">
-            {text(`legend.${tone}`)}
-          </Label>
-        </At>
-      ))}
+      <Label x={SCENE_WIDTH / 2} y={places.bottom + 15}>
+        {troubles.join('\n')}
+      </Label>
     </>
   );
-  return { picture, height: places.bottom + 22, targets: Object.fromEntries(targets) };
+  return {
+    picture,
+    height: places.bottom + 5 + troubles.length * LINE_HEIGHT,
+    targets: Object.fromEntries(targets),
+  };
 }
 
 export default { family: pool, draw } satisfies Scene<PoolFacts>;

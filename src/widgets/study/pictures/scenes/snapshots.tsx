@@ -35,7 +35,7 @@ function draw({ facts, lang, time }: SceneInput<SnapshotsFacts>): Drawing {
   });
   const heading = (name: (typeof rows)[number], x: number, y: number) => (
     <Label key={name} x={x} y={y} colour={isDeleted(name) && gone > 0 ? 'failed' : 'ink'} isBold>
-      {text(`label.${name}`) +
+      {text(`name.${name}`) +
         (isDeleted(name) && gone > 0 && rows.includes(name) ? `\n${text('deleted')}` : '')}
     </Label>
   );
@@ -49,20 +49,20 @@ function draw({ facts, lang, time }: SceneInput<SnapshotsFacts>): Drawing {
       ))}
       {FILES.map((name, at) => heading(name, leftOf(at * 2) + 56, 19))}
       {blocks.map(({ id, box: { x, y, width, height }, holders, left }) => {
-        const tile = { x: x + width / 2, y: y + height / 2, width: width - 4, height: height - 4 };
+        const tile = { x: x + width / 2, y: y + height / 2, width: width - 8, height: height - 8 };
         const free = left.length === 0 ? freed : 0;
         return (
           <g key={id}>
             <Block {...tile} state="free" opacity={free} />
             <Block {...tile} opacity={1 - free} />
-            <Label x={tile.x - 2} y={y + 21} colour={free > 0.5 ? 'muted' : 'data-sector'} isBold>
+            <Label x={tile.x} y={y + 22} colour={free > 0.5 ? 'muted' : 'data-sector'} isBold>
               {id}
             </Label>
             <Label x={tile.x} y={y + 38} colour="healthy" opacity={free} isBold>
               {text('free')}
             </Label>
             {holders.map((name, at) => {
-              const [dot, lost] = [{ x: tile.x, y: y + at * ROW + 34 }, isDeleted(name) ? gone : 0];
+              const [dot, lost] = [{ x: tile.x, y: y + at * ROW + 35 }, isDeleted(name) ? gone : 0];
               return (
                 <g key={name} opacity={1 - free}>
                   <ToneSign {...dot} tone="healthy" colour="var(--data-sector)" opacity={1 - lost} />

@@ -95,6 +95,7 @@ describe('growing and shrinking a pool', () => {
       'data that fills the other vdevs exactly',
       { task: 'remove', vdevs: [mirror(2, 2), mirror(4, 4)], usedTb: 2 },
     ],
+    ['data that nearly fills them', { task: 'remove', vdevs: [mirror(8, 8), mirror(4, 4)], usedTb: 7 }],
     [
       'vdevs that differ in redundancy',
       { task: 'grow', vdevs: [mirror(2, 2), mirror(2, 2, 2)], newDisks: 2, newTb: 4, pve: 9 },

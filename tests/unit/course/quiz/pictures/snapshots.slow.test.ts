@@ -5,7 +5,7 @@ import { NONE } from '../../../../../src/course/quiz/pictures/family.ts';
 import { casesAndExamples, TB, ZfsHost } from './zfs-host.ts';
 
 const SNAPSHOTS = ['mon', 'tue', 'wed'];
-const POSITIONS = { orders: 'AB', prices: 'CD' };
+const FILE_OF_POSITION = ['shop', 'shop', 'mail', 'mail'];
 const MIB = 2 ** 20;
 
 /**
@@ -38,14 +38,14 @@ describe('the blocks that a deletion frees', () => {
     const played = new Map();
     for (const facts of casesAndExamples('snapshots')) {
       const freed = facts.versions.flatMap((versions, at) => {
-        const position = 'ABCD'[at];
-        const file = Object.keys(POSITIONS).find((name) => POSITIONS[name].includes(position));
+        const file = FILE_OF_POSITION[at];
+        const earlierBlocks = facts.versions.slice(0, at).reduce((sum, one) => sum + Number(one.at(-1)), 0);
         const isDeleted = [...SNAPSHOTS.slice(0, versions.length - 1), file].map((name) =>
           facts.deleted.includes(name),
         );
         const key = `${versions} ${isDeleted}`;
         if (!played.has(key)) played.set(key, freedVersions(empty, versions, isDeleted));
-        return played.get(key).map((version) => `${position}${version}`);
+        return played.get(key).map((version) => `${earlierBlocks + version}`);
       });
       const right = snapshots.ask(facts, 'en').options.flatMap(({ id, right }) => (right ? id : []));
       expect(right, JSON.stringify(facts)).toEqual(freed.length > 0 ? freed : [NONE]);
