@@ -3,8 +3,8 @@ import * as z from 'zod/mini';
 import de from '#content/i18n/picture-failover.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-failover.en.json' with { type: 'json' };
 import type { Lang } from '../../../../i18n/language.ts';
+import { formatList } from '../../../../i18n/list.ts';
 import { type Texts, textsFor } from '../../../../i18n/texts.ts';
-import { textSeed } from '../../../../simulator/kernel/random.ts';
 import {
   contenders,
   deciderOf,
@@ -29,7 +29,7 @@ type Key = keyof typeof en;
 export const failoverTexts = (lang: Lang): Texts<Key> => textsFor(lang, { de, en });
 
 /** `isolate` cuts all cables of a node, `lan` one of its LAN cables, `link` one Corosync link and `links` both. */
-const NODE_FAULTS = ['power', 'crash', 'isolate', 'lan'] as const;
+const NODE_FAULTS = ['power', 'isolate', 'lan'] as const;
 const FAULTS = [...NODE_FAULTS, 'link', 'links', 'qdevice'] as const;
 /** `halved` is two direct links of which one is broken already. With `lan`, Corosync has no link of its own. */
 const LINKS = ['two', 'one', 'halved', 'lan'] as const;
@@ -64,6 +64,10 @@ function canAsk({ shop, qdevice, links, fault, at, next, off }: Failover): boole
   );
 }
 
+/** The shop's own node has one id in all cases, so that `selectCases` counts "it stays" as a guess. */
+export const optionId = ({ shop }: Failover, node?: number): string =>
+  node === shop ? 'home' : node ? nodeName(node) : NONE;
+
 export const priorityOf = ({ shop, next }: Failover, node: number): number =>
   node === shop ? 30 : node === next ? 20 : 10;
 
@@ -95,7 +99,7 @@ function noteOf(facts: Failover, situation: Situation): Key | undefined {
 function ask(facts: Failover, lang: Lang): AskedCase {
   const text = failoverTexts(lang);
   const situation = situationOf(facts);
-  const { shop, fault, at = shop, next, off } = facts;
+  const { shop, fault, links, at = shop, next, off } = facts;
   const host = hostOf(situation);
   const names = { shop: nodeName(shop), at: nodeName(at), host: nodeName(host ?? shop) };
   const why = (node: number): string =>
@@ -103,25 +107,27 @@ function ask(facts: Failover, lang: Lang): AskedCase {
   const note = noteOf(facts, situation);
   const reason = why(deciderOf(situation));
   const ids = nodeIds(situation.nodes);
+  const others = formatList(ids.filter((id) => id !== shop).map(nodeName), lang);
   const description = [
-    text(next ? 'is.trio' : 'is.pair', names),
-    text(`is.ha.${facts.ha}`),
-    text(`is.replica.${facts.replica}`),
-    ...(next && facts.ha ? ids : []).map((id) =>
-      text('is.priority', { node: nodeName(id), priority: priorityOf(facts, id) }),
-    ),
+    text(`is.ha.${facts.ha}`, { ...names, nodes: ids.length }),
+    text(`is.replica.${facts.replica}`, { others }),
     off && text('is.off', { node: nodeName(off) }),
     text(`is.qdevice.${facts.qdevice}`),
-    text(`is.links.${facts.links}`),
-    text(`is.bond.${facts.bond}`),
+    fault !== 'power' && text(`is.links.${links}`),
+    fault === 'lan' && text(`is.bond.${facts.bond}`),
   ];
+  const nameOf = (id: number): string =>
+    next && facts.ha
+      ? text('is.priority', { node: nodeName(id), priority: priorityOf(facts, id) })
+      : nodeName(id);
+  const event: Key = fault === 'link' ? `fault.link.${links === 'lan' ? 'one' : links}` : `fault.${fault}`;
   return {
-    question: `${text(`fault.${fault}`, names)} ${text('question')}`,
+    question: `${text(event, names)} ${text('question')}`,
     description: description.filter(Boolean).join(' '),
     action: text(`action.${fault}`),
     isMultiple: false,
     options: [
-      ...ids.map((id) => ({ id: nodeName(id), text: nodeName(id), right: id === host, why: why(id) })),
+      ...ids.map((id) => ({ id: optionId(facts, id), text: nameOf(id), right: id === host, why: why(id) })),
       { id: NONE, text: text('none'), right: !host, why: reason },
     ],
     result: text(host ? (host === shop ? 'result.stays' : 'result.moves') : 'result.closed', names),
@@ -143,7 +149,6 @@ function twin(facts: Failover, lang: Lang): Twin<Failover> | undefined {
     ['twin.qdevice.off', { ...facts, qdevice: 'off' }],
     ['twin.ha.false', { ...facts, ha: false }],
     ...ids.map((at) => ['twin.at', { ...facts, at }, at] as const),
-    ...ids.map((shop) => ['twin.shop', { ...facts, shop }, shop] as const),
   ];
   const host = hostOf(situationOf(facts));
   const found = changes.find(([, other]) => canAsk(other) && hostOf(situationOf(other)) !== host);
@@ -166,8 +171,6 @@ function levelOf(facts: Failover): CaseLevel {
   return steps === 2 || fault === 'lan' || links === 'halved' || links === 'lan' ? 2 : 1;
 }
 
-const STAYING_TENTHS = { 1: 7, 2: 4, 3: 2 } as const;
-
 function draw(level: CaseLevel, { pick, int }: Random): Failover | undefined {
   const isTrio = level === 3 && int(0, 3) > 0;
   const node = (): Failover['shop'] => (isTrio ? pick([1, 2, 3]) : pick([1, 2]));
@@ -184,11 +187,7 @@ function draw(level: CaseLevel, { pick, int }: Random): Failover | undefined {
     ...(isTrio && { next: node() }),
     ...(isTrio && int(0, 2) === 0 && { off: node() }),
   };
-  if (!canAsk(facts) || levelOf(facts) !== level) return undefined;
-  // Most faults leave the shop where it is, which would make that a good guess. So only some such shapes are asked.
-  const host = hostOf(situationOf(facts));
-  if (host === facts.shop && (textSeed(shape(facts)) >>> 0) % 10 >= STAYING_TENTHS[level]) return undefined;
-  return (host && host !== facts.shop) || int(0, 2) === 0 ? facts : undefined;
+  return canAsk(facts) && levelOf(facts) === level ? facts : undefined;
 }
 
 function shape(facts: Failover): string {
@@ -196,19 +195,8 @@ function shape(facts: Failover): string {
   const role = (node?: number): string =>
     node === shop ? 'shop' : node && ha && node === next ? 'next' : `${!node}`;
   const isTie = contenders(situationOf(facts)).length > 1;
-  const event = fault === 'crash' ? 'power' : fault;
-  return [
-    ha,
-    replica,
-    qdevice,
-    links,
-    event,
-    !next,
-    role(at),
-    role(off),
-    isTie && shop,
-    fault === 'lan' && facts.bond,
-  ].join();
+  const design = [ha, replica, qdevice, links, !next, fault === 'lan' && facts.bond];
+  return [design, fault, role(at), role(off), isTie && shop].join();
 }
 
 export const failoverCases: CaseSource<Failover> = {

@@ -24,7 +24,8 @@ import {
   type Twin,
 } from '../family.ts';
 
-export const quorumTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
+type Key = keyof typeof en;
+export const quorumTexts = (lang: Lang): Texts<Key> => textsFor(lang, { de, en });
 
 const nodeList = z.array(z.int()).check(z.maxLength(3));
 const fields = z.strictObject({
@@ -43,30 +44,24 @@ export type Quorum = z.infer<typeof fields>;
 
 /** Proxmox VE supports a QDevice only for an even number of nodes. */
 function canAsk({ upper, lower, off, cut, qdevice }: Quorum): boolean {
-  const [all, hit] = [
-    [...upper, ...lower],
-    [...off, ...cut],
-  ];
-  const hasRows =
-    upper.length > 0 &&
-    lower.length > 0 &&
-    all.length <= 5 &&
-    nodeIds(all.length).every((id) => all.includes(id));
+  const all = [...upper, ...lower];
+  const hit = [...off, ...cut];
+  const hasRows = upper.length > 0 && lower.length > 0 && all.length <= 5;
+  const hasAll = nodeIds(all.length).every((id) => all.includes(id));
   const hasFaults =
     hit.length < all.length && hit.every((id, at) => all.includes(id) && hit.indexOf(id) === at);
-  return hasRows && hasFaults && (qdevice === 'none' || all.length % 2 === 0);
+  return hasRows && hasAll && hasFaults && (qdevice === 'none' || all.length % 2 === 0);
 }
 
 export function networkOf({ upper, lower, off, cut, split, qdevice }: Quorum): Network {
   const side = (row: readonly number[]): number[] =>
     (split ? row : [...upper, ...lower]).filter((id) => !off.includes(id) && !cut.includes(id));
   const [top, bottom] = [side(upper), side(lower)];
+  const clients = { none: undefined, off: [], upper: top, lower: bottom, both: [...top, ...bottom] };
   return {
     nodes: upper.length + lower.length,
     groups: [top, ...(split ? [bottom] : []), ...cut.map((id) => [id])],
-    deviceClients: { none: undefined, off: [], upper: top, lower: bottom, both: [...top, ...bottom] }[
-      qdevice
-    ],
+    deviceClients: clients[qdevice],
   };
 }
 
@@ -75,13 +70,20 @@ function actingNodes(facts: Quorum): number[] {
   return nodeIds(network.nodes).filter((id) => hasQuorum(network, id));
 }
 
+/** The fact that the count of votes leaves unsaid. */
+function noteOf({ off, qdevice }: Quorum, network: Network): Key | undefined {
+  const hasHalf = network.groups.some((group) => group.length * 2 === network.nodes);
+  if (qdevice === 'off') return 'note.deviceOff';
+  if (qdevice === 'none' || !hasHalf) return off.length > 0 ? 'note.off' : undefined;
+  return (['note.unreached', 'note.decides', 'note.tie'] as const)[contenders(network).length];
+}
+
 function ask(facts: Quorum, lang: Lang): AskedCase {
   const text = quorumTexts(lang);
   const { upper, lower, off, cut, split, qdevice } = facts;
   const network = networkOf(facts);
   const acting = actingNodes(facts);
   const names = (ids: readonly number[]): string => formatList(ids.map(nodeName), lang);
-  const isTie = contenders(network).length > 1;
   const why = (id: number): string => {
     const group = network.groups.find((one) => one.includes(id))?.filter((one) => one !== id);
     if (!group) return text('why.off', { node: nodeName(id) });
@@ -90,60 +92,59 @@ function ask(facts: Quorum, lang: Lang): AskedCase {
       lang,
     );
     const sum = text(`why.${acting.includes(id)}`, { ...tallyOf(network, id), node: nodeName(id), voters });
-    const isRefused = network.deviceClients?.includes(id) && !hasDeviceVote(network, id);
-    return isRefused ? `${sum} ${text(isTie ? 'note.tie' : 'note.minority')}` : sum;
+    const isMinority = network.deviceClients?.includes(id) && !contenders(network).flat().includes(id);
+    return isMinority ? `${sum} ${text('why.minority')}` : sum;
   };
   const [best] = nodeIds(network.nodes)
     .map((id) => tallyOf(network, id))
     .toSorted((a, b) => b.votes - a.votes);
-  const note = isTie ? 'note.tie' : (off.length > 0 || qdevice === 'off') && 'note.off';
+  const note = noteOf(facts, network);
   const count = text(`cause.${acting.length > 0}`, best);
-  const result =
-    acting.length > 0 ? text.plural('result', acting.length, { nodes: names(acting) }) : text('result.none');
   const cuts = cut.length + Number(split);
   const description = [
     text('is.rows', { upper: names(upper), lower: names(lower) }),
-    text(`is.qdevice.${qdevice}`),
-    off.length > 0 && text.plural('is.off', off.length, { nodes: names(off) }),
     split && text('is.split'),
     cut.length > 0 && text.plural('is.cut', cut.length, { nodes: names(cut) }),
+    off.length > 0 && text.plural('is.off', off.length, { nodes: names(off) }),
+    text(`is.qdevice.${qdevice}`),
   ];
+  const mayTie = split && qdevice === 'both';
+  const question = [cuts > 0 && text.plural('cuts', cuts), mayTie && text('lowest'), text('question')];
+  const placeOf = (id: number) =>
+    off.includes(id) ? 'off' : cut.includes(id) ? 'cut' : upper.includes(id) ? 'upper' : 'lower';
   return {
-    question: [cuts > 0 && text.plural('cuts', cuts), qdevice !== 'none' && text('lowest'), text('question')]
-      .filter(Boolean)
-      .join(' '),
+    question: question.filter(Boolean).join(' '),
     description: description.filter(Boolean).join(' '),
     action: cuts > 0 ? text.plural('action', cuts) : text('action.count'),
     isMultiple: true,
     options: [
       ...[...upper, ...lower].map((id) => ({
         id: nodeName(id),
-        text: nodeName(id),
+        text: text(`option.${placeOf(id)}`, { node: nodeName(id) }),
         right: acting.includes(id),
         why: why(id),
       })),
       { id: NONE, text: text('none'), right: acting.length === 0, why: count },
     ],
-    result,
+    result: acting[0] ? text.plural('result', acting.length, { nodes: names(acting) }) : text('result.none'),
     cause: note ? `${text(note)} ${count}` : count,
   };
 }
 
 function twin(facts: Quorum, lang: Lang): Twin<Quorum> | undefined {
-  const text = quorumTexts(lang);
-  const toggled = (list: 'off' | 'cut', id: number): Twin<Quorum> => {
-    const isIn = facts[list].includes(id);
-    const ids = isIn ? facts[list].filter((one) => one !== id) : [...facts[list], id];
-    return { facts: { ...facts, [list]: ids }, label: text(`twin.${list}.${!isIn}`, { node: nodeName(id) }) };
-  };
+  const { off, cut, split } = facts;
+  const changed = (change: Partial<Quorum>, key: Key, id = 0): Twin<Quorum> => ({
+    facts: { ...facts, ...change },
+    label: quorumTexts(lang)(key, { node: nodeName(id) }),
+  });
   const devices = facts.qdevice === 'none' ? [] : (['both', 'upper', 'lower', 'off'] as const);
   const acting = actingNodes(facts);
   const twins = [
-    ...devices.map((qdevice) => ({ facts: { ...facts, qdevice }, label: text(`twin.qdevice.${qdevice}`) })),
-    ...facts.off.map((id) => toggled('off', id)),
-    ...facts.cut.map((id) => toggled('cut', id)),
-    ...acting.map((id) => toggled('off', id)),
-    { facts: { ...facts, split: !facts.split }, label: text(`twin.split.${!facts.split}`) },
+    ...devices.map((qdevice) => changed({ qdevice }, `twin.qdevice.${qdevice}`)),
+    ...off.map((id, at) => changed({ off: off.toSpliced(at, 1) }, 'twin.off.false', id)),
+    ...cut.map((id, at) => changed({ cut: cut.toSpliced(at, 1) }, 'twin.uncut', id)),
+    ...acting.map((id) => changed({ off: [...off, id] }, 'twin.off.true', id)),
+    changed({ split: !split }, `twin.split.${!split}`),
   ].filter(
     (one) => quorum.schema.safeParse(one.facts).success && actingNodes(one.facts).join() !== acting.join(),
   );
@@ -166,7 +167,9 @@ function draw(level: CaseLevel, { int, pick, shuffle }: Random): Quorum | undefi
     qdevice: level === 3 ? pick(['both', 'both', 'upper', 'lower', 'off']) : 'none',
   };
   const weight = hit.length + 2 * Number(facts.split);
-  const fits = weight > 0 && (level === 3 || weight > 2 === (level === 2));
+  // One of four nodes that is merely off, beside a running QDevice, is too easy for level 3.
+  const isEasy = weight === 1 && ids.length === 4 && facts.cut.length === 0 && facts.qdevice !== 'off';
+  const fits = weight > 0 && (level === 3 ? !isEasy : weight > 2 === (level === 2));
   return fits && quorum.schema.safeParse(facts).success ? facts : undefined;
 }
 

@@ -121,66 +121,82 @@ function canAsk(facts: WeakPoint): boolean {
   return parts.filter((part) => closes(facts, part)).length <= 1;
 }
 
-function nameOf({ lan, ups }: WeakPoint, part: Part, lang: Lang): string {
-  const isOnly = (part === 'switch1' && lan !== 'switches') || (part === 'ups1' && ups === 'shared');
-  return weakPointTexts(lang)(isOnly ? `only.${part}` : `part.${part}`);
+function nameOf({ lan, ups, links, disks }: WeakPoint, part: Part, lang: Lang): string {
+  const isOnly = {
+    switch1: lan !== 'switches',
+    cable: lan === 'single',
+    link: links === 1,
+    disk: disks === 1,
+    ups: ups === 'shared',
+  };
+  const isSingle = Object.entries(isOnly).some(([kind, is]) => is && part.startsWith(kind));
+  const form = isSingle ? 'only' : lan === 'bond' && part.startsWith('cable') ? 'bond' : 'part';
+  return weakPointTexts(lang)(`${form}.${part}` as Key);
 }
 
+const capitalized = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
+const isTie = (facts: WeakPoint, part: Part): boolean => contenders(situationOf(facts, part)).length > 1;
 const TOLD_FATES = ['keeps', 'dead', 'reset', 'unreachable', 'noQuorum', 'noReplica'] as const;
 
-function whyOf(facts: WeakPoint, part: Part, lang: Lang): string {
+/** What the part's failure does, as the second half of a sentence. */
+function effectOf(facts: WeakPoint, part: Part, lang: Lang): string {
   const text = weakPointTexts(lang);
   const situation = situationOf(facts, part);
   const node = deciderOf(situation);
-  const fate = fateOf(situation, node);
   const values = { ...tallyOf(situation, node), node: nodeName(node) };
-  if (part === `disk${facts.shop}`) return text(`why.disks.${facts.disks}`, values);
-  if (part.startsWith('disk')) return text('why.otherDisk', values);
+  if (part === `disk${facts.shop}`) return text(`effect.disks.${facts.disks}`);
+  if (part.startsWith('disk')) return text('effect.otherDisk', values);
   if (!facts.broken && JSON.stringify(situation) === JSON.stringify(situationOf(facts)))
-    return text('why.doubled', values);
-  if (situation.onLan.length === 0 && part.startsWith('switch')) return text('why.noLan');
-  const reason = text(`why.${TOLD_FATES.find((one) => one === fate) ?? 'takesOver'}`, values);
-  if (contenders(situation).length > 1) return `${text('why.tie')} ${reason}`;
-  return facts.qdevice.startsWith('vm') && values.votes === 1 ? `${text('why.vm')} ${reason}` : reason;
+    return text(part === 'link1' ? 'effect.otherLink' : 'effect.otherCable');
+  if (situation.onLan.length === 0 && part.startsWith('switch')) return text('effect.noLan');
+  const fate = TOLD_FATES.find((one) => one === fateOf(situation, node)) ?? 'takesOver';
+  const effect = text(`effect.${fate}`, values);
+  if (isTie(facts, part)) return text('effect.tie', { effect });
+  return facts.qdevice.startsWith('vm') && values.votes === 1 ? text('effect.vm', { effect }) : effect;
+}
+
+/** Leaves out the facts on which no part on offer depends. */
+function descriptionOf(facts: WeakPoint, lang: Lang): string {
+  const text = weakPointTexts(lang);
+  const { shop, broken } = facts;
+  const concerns = (kinds: RegExp): boolean => kinds.test([...facts.parts, broken].join());
+  const sentences = [
+    text('is.shop', { node: nodeName(shop) }),
+    text(`is.replica.${facts.replica}`, { other: nodeName(3 - shop) }),
+    text(`is.qdevice.${facts.qdevice}`),
+    concerns(/switch|cable/) && text(`is.lan.${facts.lan}`),
+    concerns(/switch|cable|link/) && text(`is.links.${facts.links}`),
+    concerns(/ups/) && text(`is.ups.${facts.ups}`),
+    concerns(/disk/) && text(`is.disks.${facts.disks}`),
+    broken && capitalized(text('is.broken', { part: nameOf(facts, broken, lang) })),
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
+function causeOf(facts: WeakPoint, weak: Part, lang: Lang): string {
+  const text = weakPointTexts(lang);
+  const { broken, ...repaired } = facts;
+  const effect = effectOf(facts, weak, lang);
+  if (!broken || closes(repaired, weak)) return text('why', { part: nameOf(facts, weak, lang), effect });
+  return capitalized(text('cause.broken', { part: nameOf(facts, broken, lang), effect }));
 }
 
 function ask(facts: WeakPoint, lang: Lang): AskedCase {
   const text = weakPointTexts(lang);
-  const { shop, lan, ups, qdevice, replica, links, disks, broken, parts } = facts;
   const weak = weakPointOf(facts);
-  const design = [
-    `lan.${lan}`,
-    `ups.${ups}`,
-    `qdevice.${qdevice}`,
-    `replica.${replica}`,
-    `links.${links}`,
-    `disks.${disks}`,
-  ] as const;
-  const cause = weak ? whyOf(facts, weak, lang) : text('cause.none');
-  const description = [
-    text('is.shop', { node: nodeName(shop) }),
-    ...design.map((fact) => text(`is.${fact}`)),
-    broken && text('is.broken', { part: nameOf(facts, broken, lang) }),
-  ];
+  const cause = weak ? causeOf(facts, weak, lang) : text('cause.none');
+  const options = facts.parts.map((id) => {
+    const part = nameOf(facts, id, lang);
+    const why = text('why', { part, effect: effectOf(facts, id, lang) });
+    return { id, text: capitalized(part), right: id === weak, why };
+  });
+  const hasTie = facts.parts.some((part) => isTie(facts, part));
   return {
-    question: text('question'),
-    description: description.filter(Boolean).join(' '),
+    question: hasTie ? `${text('question.tie')} ${text('question')}` : text('question'),
+    description: descriptionOf(facts, lang),
     action: text('action'),
     isMultiple: false,
-    options: [
-      ...parts.map((id) => ({
-        id,
-        text: nameOf(facts, id, lang),
-        right: id === weak,
-        why: whyOf(facts, id, lang),
-      })),
-      {
-        id: NONE,
-        text: text('none'),
-        right: !weak,
-        why: weak ? `${nameOf(facts, weak, lang)}: ${cause}` : cause,
-      },
-    ],
+    options: [...options, { id: NONE, text: text('none'), right: !weak, why: cause }],
     result: weak ? text('result', { part: nameOf(facts, weak, lang) }) : text('result.none'),
     cause,
   };
@@ -225,7 +241,11 @@ function draw(level: CaseLevel, { pick, shuffle }: Random): WeakPoint | undefine
   );
   const wanted = pick([NONE, 'switch', 'node', 'disk', 'ups', ...RARE_KINDS, ...RARE_KINDS, ...RARE_KINDS]);
   const weak = offered.filter((part) => part.startsWith(wanted) && closes(design, part)).slice(0, 1);
-  if (weak.length === 0 && wanted !== NONE) return undefined;
+  // That the last running node must not fail is no question.
+  const isPlain = design.broken?.startsWith('node') && (wanted === 'node' || wanted === 'ups');
+  const isOfLevel1 = design.lan !== 'bond' && design.links === 2 && !/cable|link/.test(wanted);
+  if (level === 2 && isOfLevel1) return undefined;
+  if (isPlain || (weak.length === 0 && wanted !== NONE)) return undefined;
   const chosen = [...weak, ...offered.filter((part) => !closes(design, part))].slice(0, 4);
   const facts = { ...design, parts: PARTS.filter((part) => chosen.includes(part)) };
   return chosen.length === 4 && canAsk(facts) ? facts : undefined;

@@ -4,8 +4,11 @@ import { At, type Placement } from '../../../ui/drawings/cast/At.tsx';
 import { Cable, cutPoint } from '../../../ui/drawings/cast/Cable.tsx';
 import type { Point, Route } from '../../../ui/drawings/cast/geometry.ts';
 
-/** From 0, where a bolt marks the cable that is about to be cut, to 1. Undefined for a cable that stays whole. */
-export type Cut = number | undefined;
+interface Props {
+  readonly route: Route;
+  /** From 0, where a bolt marks the cable that is about to be cut, to 1. Undefined for a cable that stays whole. */
+  readonly cut: number | undefined;
+}
 type Corner = readonly [x: number, y: number];
 
 const pointOf = ([x, y]: Corner): Point => ({ x, y });
@@ -29,13 +32,7 @@ export function FaultMark(place: Placement): ComponentChildren {
   );
 }
 
-export function MarkedCable({
-  route,
-  cut,
-}: {
-  readonly route: Route;
-  readonly cut?: Cut;
-}): ComponentChildren {
+export function MarkedCable({ route, cut }: Props): ComponentChildren {
   return (
     <>
       <Cable route={route} cut={cut} tone={cut ? 'failed' : undefined} />

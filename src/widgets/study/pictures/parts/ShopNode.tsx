@@ -12,6 +12,12 @@ import { eased } from '../../../ui/live-figure/time.ts';
 
 /** The second of an event at which each phase begins. */
 export const PHASES = { fault: 0.3, count: 0.9, reset: 1.5, start: 2.1 } as const;
+export const STATE_COLOURS = { on: 'healthy', off: 'muted', blocked: 'blocked', fenced: 'fenced' } as const;
+
+/** A node's target, whose outline stands clear of the node's own. */
+export function around({ x, y, width, height }: Box): Box {
+  return { x: x - 4, y: y - 4, width: width + 8, height: height + 8 };
+}
 
 interface Props extends Box {
   /** The cluster after the fault. */
@@ -27,12 +33,8 @@ interface Props extends Box {
   readonly children: ComponentChildren;
 }
 
-export function stateAt({
-  situation,
-  node,
-  time,
-  wasOff,
-}: Pick<Props, 'situation' | 'node' | 'time' | 'wasOff'>): ServerState {
+export function stateAt(moment: Pick<Props, 'situation' | 'node' | 'time' | 'wasOff'>): ServerState {
+  const { situation, node, time, wasOff } = moment;
   const fate = fateOf(situation, node);
   if (fate === 'dead') return wasOff || time >= PHASES.fault ? 'off' : 'on';
   if (fate === 'reset' && time >= PHASES.reset) return 'fenced';

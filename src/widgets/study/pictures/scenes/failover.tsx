@@ -6,13 +6,13 @@ import {
   hasDeviceVote,
   hostOf,
   nodeIds,
-  nodeName,
   tallyOf,
 } from '../../../../course/quiz/pictures/cluster-fate.ts';
 import {
   type Failover,
   failover,
   failoverTexts,
+  optionId,
   priorityOf,
   situationOf,
 } from '../../../../course/quiz/pictures/families/failover.ts';
@@ -25,9 +25,8 @@ import { NetworkSwitch } from '../../../ui/drawings/cast/Server.tsx';
 import { Stopwatch } from '../../../ui/drawings/cast/Timer.tsx';
 import { Vote } from '../../../ui/drawings/cast/Vote.tsx';
 import { eased, timeLapse } from '../../../ui/live-figure/time.ts';
-import { around } from '../parts/Cluster.tsx';
 import { FaultMark, MarkedCable, routeOf } from '../parts/MarkedCable.tsx';
-import { PHASES, ShopNode, stateAt } from '../parts/ShopNode.tsx';
+import { around, PHASES, ShopNode, STATE_COLOURS, stateAt } from '../parts/ShopNode.tsx';
 import { type Drawing, EVENT_S, type Scene, type SceneInput } from '../scene.ts';
 
 type Input = SceneInput<Failover>;
@@ -41,10 +40,9 @@ const CLOCK = [
   [PHASES.start, 150],
   [EVENT_S, 300],
 ] as const;
-const COLOURS = { on: 'healthy', off: 'muted', blocked: 'blocked', fenced: 'fenced' } as const;
 
 function boxOf({ next }: Failover, node: number): Box {
-  const [width, pitch] = next ? [98, 106] : [118, 192];
+  const [width, pitch] = next ? [98, 106] : [114, 196];
   return { x: 5 + (node - 1) * pitch, y: TOP, width, height: 148 };
 }
 
@@ -84,19 +82,17 @@ function Lan({ facts, lang, time }: Input): ComponentChildren {
 }
 
 function Links({ facts: { links, fault }, time }: Input): ComponentChildren {
-  const heights = { two: [176, 212], halved: [176, 212], one: [190], lan: [] }[links];
+  const heights = { two: [162, 226], halved: [162, 226], one: [190], lan: [] }[links];
   return heights.map((y, at) => {
-    const route = routeOf([123, y], [197, y]);
+    const route = routeOf([119, y], [201, y]);
     const isHit = fault === 'isolate' || fault === 'links' || (fault === 'link' && at === 0);
     const cut = links === 'halved' && at === 1 ? 1 : isHit ? eased(time, 0, 0.5) : undefined;
-    const isSilent = (fault === 'power' || fault === 'crash') && time >= PHASES.fault;
+    const isSilent = fault === 'power' && time >= PHASES.fault;
     return (
       <g key={y}>
-        {at === 0 && (
-          <Label x={160} y={y - 20} colour="muted">
-            Corosync
-          </Label>
-        )}
+        <Label x={160} y={y - 18} colour="muted">
+          Corosync
+        </Label>
         <MarkedCable route={route} cut={cut} />
         {cut === undefined && !isSilent && <Heartbeats route={route} time={time} />}
       </g>
@@ -113,11 +109,14 @@ function Node({ facts, lang, time, node }: Input & { readonly node: number }): C
   const side = Math.sign(box.x + middle - 160);
   const fate = fateOf(moment.situation, node);
   const hasVote = time > PHASES.fault && hasDeviceVote(moment.situation, node);
-  const rank = facts.next && facts.ha ? text('label.priority', { priority: priorityOf(facts, node) }) : '';
+  const isRanked = facts.next !== undefined && facts.ha;
+  // What settles a tie: the priority in the HA rule, or for the QDevice the ID.
+  const id = facts.qdevice === 'on' ? text('label.id', { node }) : '';
+  const rank = isRanked ? text('label.priority', { priority: priorityOf(facts, node) }) : id;
   const lack = fateOf(moment.situation, deciderOf(moment.situation));
   const isMissed = time >= PHASES.start && lack === (node === facts.shop ? 'noHa' : 'noReplica');
-  const isRanked = rank !== '' && (fate === 'takesOver' || fate === 'outranked') && time >= PHASES.reset;
-  const isCounted = (state !== 'on' || time >= PHASES.count) && !isRanked;
+  const isChosen = isRanked && (fate === 'takesOver' || fate === 'outranked') && time >= PHASES.reset;
+  const isCounted = (state !== 'on' || time >= PHASES.count) && !isChosen;
   const role = node === facts.shop ? (`ha.${facts.ha}` as const) : (`replica.${facts.replica}` as const);
   return (
     <>
@@ -134,12 +133,12 @@ function Node({ facts, lang, time, node }: Input & { readonly node: number }): C
         <Label x={middle} y={115} colour={isMissed ? 'failed' : 'ink'}>
           {text(`label.${state === 'fenced' ? 'reset' : role}`)}
         </Label>
-        <Label x={middle} y={132} colour={isCounted ? COLOURS[state] : 'ink'}>
+        <Label x={middle} y={132} colour={isCounted ? STATE_COLOURS[state] : 'ink'}>
           {isCounted
             ? text(state === 'off' ? 'label.off' : 'label.votes', tallyOf(moment.situation, node))
             : rank}
         </Label>
-        {fate === 'dead' && state === 'on' && <FaultMark x={box.width - 14} y={52} />}
+        {fate === 'dead' && state === 'on' && <FaultMark x={box.width - 12} y={52} />}
       </ShopNode>
       {hasVote && (
         <Vote
@@ -156,7 +155,9 @@ function draw(input: Input): Drawing {
   const ids = nodeIds(input.facts.next ? 3 : 2);
   return {
     height: 304,
-    targets: Object.fromEntries(ids.map((node) => [nodeName(node), around(boxOf(input.facts, node))])),
+    targets: Object.fromEntries(
+      ids.map((node) => [optionId(input.facts, node), around(boxOf(input.facts, node))]),
+    ),
     picture: (
       <>
         <Lan {...input} />

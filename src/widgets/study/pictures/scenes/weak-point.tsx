@@ -20,7 +20,7 @@ import { QDevice } from '../../../ui/drawings/cast/QDevice.tsx';
 import { NetworkSwitch } from '../../../ui/drawings/cast/Server.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
 import { MarkedCable, routeOf } from '../parts/MarkedCable.tsx';
-import { PHASES, ShopNode } from '../parts/ShopNode.tsx';
+import { around, PHASES, ShopNode, stateAt } from '../parts/ShopNode.tsx';
 import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../scene.ts';
 
 interface Props extends SceneInput<WeakPoint> {
@@ -28,30 +28,25 @@ interface Props extends SceneInput<WeakPoint> {
   readonly failing: Part | undefined;
 }
 
-/** The fates whose cause a node's label shows. */
-const LACKS = ['noQuorum', 'reset', 'noReplica'] as const;
-
 /** The picture is symmetric, so positions are given for the side of PMX1. */
 const sideX = (node: number, x: number): number => (node === 1 ? x : SCENE_WIDTH - x);
 const switchX = ({ lan }: WeakPoint, node: number): number => (lan === 'switches' ? sideX(node, 108) : 160);
 const upsX = ({ ups }: WeakPoint, node: number): number => (ups === 'own' ? sideX(node, 134) : 160);
-const boxAt = (x: number, y: number, width: number, height = 47): Box => ({
-  x: x - width / 2,
-  y,
-  width,
-  height,
-});
+
+function boxAt(centre: number, y: number, width: number, height = 47): Box {
+  return { x: centre - width / 2, y, width, height };
+}
+
+const nodeBox = (node: number): Box => boxAt(sideX(node, 62), 148, 114, 104);
 
 function targetOf(facts: WeakPoint, part: Part): Box {
   const node = part.endsWith('2') ? 2 : 1;
   if (part === 'qdevice') return boxAt(262, 1, 110);
   if (part.startsWith('switch')) return boxAt(switchX(facts, node), 50, 84);
   if (part.startsWith('cable')) return boxAt(sideX(node, 46), 97, 68);
-  if (part.startsWith('node')) return boxAt(sideX(node, 63), 145, 120, 110);
-  if (part.startsWith('link')) return boxAt(160, 154, 72, 52);
-  return part.startsWith('disk')
-    ? boxAt(sideX(node, 30), 261, 52, 49)
-    : boxAt(upsX(facts, node), 261, 50, 49);
+  if (part.startsWith('node')) return around(nodeBox(node));
+  if (part.startsWith('link')) return boxAt(160, 148, 72, 50);
+  return boxAt(part.startsWith('disk') ? sideX(node, 28) : upsX(facts, node), 257, 50);
 }
 
 /** From 0 to 1 as the part fails. Undefined while it works. */
@@ -66,13 +61,13 @@ function Side(props: Props & { readonly node: number }): ComponentChildren {
   const x = (at: number): number => sideX(node, at);
   const [own, far, ups] = [switchX(facts, node), switchX(facts, 3 - node), upsX(facts, node)];
   const outwards = node === 1 ? -1 : 1;
-  const hasUps = node === 1 || facts.ups === 'own';
   const socket = facts.lan === 'bond' ? x(144) : far + outwards * 16;
   const isSwitchDead = damageOf(props, `switch${node}`) !== undefined;
   const situation = situationOf(facts, failing);
-  const wasOff = facts.broken === `node${node}`;
-  const role = node === facts.shop ? 'ha' : (`replica.${facts.replica}` as const);
-  const lack = time >= PHASES.count && LACKS.find((one) => one === fateOf(situation, node));
+  const moment = { situation, node, time, wasOff: facts.broken === `node${node}` };
+  const role = moment.wasOff ? 'dead' : node === facts.shop ? 'ha' : (`replica.${facts.replica}` as const);
+  const fate = time >= PHASES.count && fateOf(situation, node);
+  const lacksVotes = fate === 'noQuorum' || fate === 'reset';
   return (
     <>
       <MarkedCable
@@ -84,10 +79,7 @@ function Side(props: Props & { readonly node: number }): ComponentChildren {
       )}
       {(node === 1 || facts.lan === 'switches') && (
         <>
-          <LanPath
-            route={routeOf([160, 44], [own + (own === 160 ? 0 : -outwards * 30), 68])}
-            opacity={Number(own !== 160)}
-          />
+          {own !== 160 && <LanPath route={routeOf([160, 44], [x(138), 68])} />}
           {isSwitchDead ? (
             <Block x={own} y={82} width={72} height={22} state="lost" />
           ) : (
@@ -99,53 +91,50 @@ function Side(props: Props & { readonly node: number }): ComponentChildren {
         </>
       )}
       <Cable
-        route={routeOf([x(108), 252], [x(108), 258], [ups + outwards * 8, 258], [ups + outwards * 8, 272])}
+        route={routeOf([x(108), 252], [x(108), 258], [ups + outwards * 8, 258], [ups + outwards * 8, 266])}
         weight={2}
         plugs="none"
       />
-      {hasUps && (
-        <Block x={ups} y={285} width={42} height={28} state={damageOf(props, `ups${node}`) ? 'lost' : 'old'}>
+      {(node === 1 || facts.ups === 'own') && (
+        <Block
+          x={ups}
+          y={281}
+          width={40}
+          height={28}
+          state={damageOf(props, `ups${node}`) ? 'damaged' : 'old'}
+        >
           {text('label.ups')}
         </Block>
       )}
-      {[30, 78].slice(0, facts.disks).map((at, index) => (
+      {[28, 78].slice(0, facts.disks).map((at, index) => (
         <g key={at}>
           <Cable route={routeOf([x(at), 252], [x(at), 268])} weight={2} plugs="none" />
           <Disk
             x={x(at) - 21}
-            y={265}
+            y={262}
             width={42}
-            height={38}
-            label="Disk"
-            state={index === 0 && damageOf(props, `disk${node}`) ? 'broken' : 'present'}
+            height={37}
+            {...(index === 0 && damageOf(props, `disk${node}`) ? { state: 'broken' } : { label: 'Disk' })}
           />
         </g>
       ))}
+      {facts.disks === 2 && (
+        <>
+          <path d={`M${x(53) - 36} 301v10h10m52 0h10v-10`} fill="none" stroke="var(--line-strong)" />
+          <Label x={x(53)} y={316}>
+            Mirror
+          </Label>
+        </>
+      )}
       <Label x={x(60)} y={128} colour="muted">
         LAN
       </Label>
-      <ShopNode
-        {...boxAt(x(63), 148, 114, 104)}
-        situation={situation}
-        node={node}
-        time={time}
-        wasOff={wasOff}
-        scale={0.55}
-        hasLostDisk={losesDisk(facts, failing)}
-      >
+      <ShopNode {...nodeBox(node)} {...moment} scale={0.55} hasLostDisk={losesDisk(facts, failing)}>
         {facts.qdevice === `vm${node}` && (
-          <QDevice
-            x={97}
-            y={58}
-            scale={0.6}
-            isOff={time >= PHASES.fault && !situation.groups.flat().includes(node)}
-          />
+          <QDevice x={97} y={58} scale={0.6} isOff={stateAt(moment) === 'off'} />
         )}
-        <Label x={57} y={92} colour={lack ? 'failed' : 'ink'}>
-          {text(
-            `label.${lack === 'noQuorum' || lack === 'reset' ? 'votes' : wasOff ? 'dead' : role}`,
-            tallyOf(situation, node),
-          )}
+        <Label x={57} y={92} colour={lacksVotes || fate === 'noReplica' ? 'failed' : 'ink'}>
+          {text(`label.${lacksVotes ? 'votes' : role}`, tallyOf(situation, node))}
         </Label>
       </ShopNode>
     </>
@@ -179,13 +168,13 @@ function draw(input: SceneInput<WeakPoint>): Drawing {
         >
           {text(`label.qdevice.${isDeviceOff ? 'off' : facts.qdevice}`)}
         </Label>
-        {facts.links > 0 && (
-          <Label x={160} y={177} colour="muted">
-            Corosync
-          </Label>
-        )}
-        {[189, 222].slice(0, facts.links).map((y, at) => (
-          <MarkedCable key={y} route={routeOf([120, y], [200, y])} cut={damageOf(props, `link${at + 1}`)} />
+        {[179, 232].slice(0, facts.links).map((y, at) => (
+          <g key={y}>
+            <Label x={160} y={y - 11} colour="muted">
+              Corosync
+            </Label>
+            <MarkedCable route={routeOf([119, y], [201, y])} cut={damageOf(props, `link${at + 1}`)} />
+          </g>
         ))}
         {facts.lan === 'switches' && <Cable route={routeOf([144, 82], [176, 82])} />}
         <Side {...props} node={1} />

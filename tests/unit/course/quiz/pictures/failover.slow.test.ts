@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { factsOfKey } from '../../../../../src/course/quiz/pictures/entry.ts';
 import { failover } from '../../../../../src/course/quiz/pictures/families/failover.ts';
-import { answerOf } from '../../../../../src/course/quiz/pictures/family.ts';
+import { answerOf, CASE_LEVELS } from '../../../../../src/course/quiz/pictures/family.ts';
 import { pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
 import { bankCases } from './cases.ts';
 import { NICS, powerOff, shopOutcomes, unplug, WITNESS } from './played-cluster.ts';
@@ -11,7 +11,6 @@ function faultsOf({ fault, at, bond }) {
   const host = `PMX${at}`;
   return {
     power: [powerOff(host)],
-    crash: [powerOff(host)],
     isolate: Object.values(NICS).map((nic) => unplug(host, nic)),
     lan: bond ? [] : [unplug(host, NICS.lan)],
     link: [unplug('PMX1', NICS.link1)],
@@ -39,7 +38,7 @@ function outcomesOf(facts) {
   return shopOutcomes(design, earlier.filter(Boolean), faultsOf(facts), 5);
 }
 
-const answerTo = (facts) => answerOf(failover.ask(facts, 'en'));
+const answerTo = (facts) => answerOf(failover.ask(facts, 'en')).replace('home', `PMX${facts.shop}`);
 
 describe('the shop’s fate', () => {
   it('agrees with the simulator, whichever node is the HA master and whenever the fault comes', () => {
@@ -51,11 +50,11 @@ describe('the shop’s fate', () => {
       expect.soft(outcomesOf(facts), JSON.stringify(facts)).toEqual([answerTo(facts)]);
   }, 300_000);
 
-  it('does not reward the guess that the shop stays where it is', () => {
-    const cases = bankCases('failover').map(({ facts }) => facts);
+  it.each(CASE_LEVELS)('does not reward the guess that the shop stays where it is (level %i)', (level) => {
+    const cases = bankCases('failover').flatMap((one) => (one.level === level ? one.facts : []));
     const hits = cases.filter((facts) => answerTo(facts) === `PMX${facts.shop}`).length;
     const chance = cases.reduce((sum, { next }) => sum + (next ? 1 / 4 : 1 / 3), 0);
-    expect((hits - chance) / cases.length).toBeLessThan(0.1);
+    expect((hits - chance) / cases.length).toBeLessThan(0.07);
   });
 
   it('refuses a fault in a part that the picture does not have', () => {
