@@ -49,7 +49,7 @@ function stateWithout(facts: CephFacts, node?: CephNode) {
   const [monitors = 0, all = 0] = [running, nodes].map((some) => some.filter((one) => one.hasMonitor).length);
   const [hasCopies, hasMajority] = [copies >= minSize, monitors >= majorityOf(all)];
   const isQuorate = running.length >= majorityOf(nodes.length);
-  const values = { node: node?.name ?? '', copies, minSize, monitors, all };
+  const values = { node: node?.name ?? '', copies, minSize, monitors, all, disks, osds };
   return { hasCopies, hasMajority, stops: !hasCopies || !hasMajority, isQuorate, disks, osds, values };
 }
 
@@ -57,8 +57,6 @@ export type CephFailure = ReturnType<typeof stateWithout> & { readonly node: Cep
 
 export const failuresOf = (facts: CephFacts): readonly CephFailure[] =>
   cephNodesOf(facts).flatMap((node) => (node.isOff ? [] : { node, ...stateWithout(facts, node) }));
-
-const stopsAt = (facts: CephFacts, at: number): boolean => stateWithout(facts, cephNodesOf(facts)[at]).stops;
 
 /**
  * Refuses what the picture cannot decide. Without Corosync's quorum, HA may reset the nodes. A single OSD cannot get a
@@ -71,11 +69,8 @@ function canAsk(facts: CephFacts): boolean {
   const now = stateWithout(facts);
   const isDrawn = wordingOf(facts) === 'full' || (now.disks === 3 && size === 3 && minSize === 2);
   const canWrite = writes(now) && now.disks >= size + (noout ? 1 : 0);
-  return (
-    isDrawn &&
-    canWrite &&
-    failuresOf(facts).every((one) => (one.stops ? one.node.disk === 'osd' : writes(one)))
-  );
+  const isClear = (one: CephFailure): boolean => (one.stops ? one.node.disk === 'osd' : writes(one));
+  return isDrawn && canWrite && failuresOf(facts).every(isClear);
 }
 
 const nodeSchema = z.string().check(z.regex(/^(on|off)( mon)?( osd| failed)?$/));
@@ -102,22 +97,18 @@ function ask(facts: CephFacts, lang: Lang): AskedCase {
   const [text, wording, failures] = [cephTexts(lang), wordingOf(facts), failuresOf(facts)];
   const stoppers = failures.flatMap(({ node, stops }) => (stops ? node.name : []));
   const nameOf = ({ name, hasMonitor, disk }: CephNode): string =>
-    text(hasMonitor && wording === 'full' ? 'node.monitor' : 'node', {
-      node: name,
-      disk: text(`has.${disk}`),
-    });
-  const faults = cephNodesOf(facts).flatMap((node) => {
-    if (node.isOff) return text('describe.off', { node: nameOf(node) });
-    return node.disk === 'failed' ? text('describe.failed', { node: node.name }) : [];
-  });
+    text(`node.${disk}`, { node: name }) + (hasMonitor && wording === 'full' ? text('node.monitor') : '');
+  const off = cephNodesOf(facts).flatMap((one) =>
+    one.isOff ? text('describe.off', { node: nameOf(one) }) : [],
+  );
   const options = failures.map(({ node, stops, hasCopies, values }) => {
     const reason = hasCopies ? (`${stops ? 'majority' : 'writes'}.${wording}` as const) : 'copies';
     const why = text(`why.${reason}`, { ...values, left: text.plural('left', values.copies) });
     return { id: node.name, text: nameOf(node), right: stops, why };
   });
-  const { disks, values: now } = stateWithout(facts);
+  const now = stateWithout(facts).values;
   const nodes = formatList(stoppers, lang, 'disjunction');
-  const values = { ...now, left: text.plural('left', now.copies), nodes, count: facts.nodes.length, disks };
+  const values = { ...now, left: text.plural('left', now.copies), nodes, count: facts.nodes.length };
   const [isSafe, hasCopies] = [stoppers.length === 0, failures.every((one) => one.hasCopies)];
   const shortage = facts.noout && now.copies < facts.size ? 'noout' : 'copies';
   const lack = hasCopies ? (`majority.${wording}` as const) : shortage;
@@ -125,7 +116,7 @@ function ask(facts: CephFacts, lang: Lang): AskedCase {
   const why = isSafe ? cause : text(hasCopies ? 'none.majority' : `none.${shortage}`);
   return {
     question: text('question'),
-    description: [text(`describe.${wording}`, values), ...faults, ...cephNotes(facts, lang)].join(' '),
+    description: [text(`describe.${wording}`, values), ...off, ...cephNotes(facts, lang)].join(' '),
     action: text('action'),
     isMultiple: true,
     options: [...options, { id: NONE, text: text('none'), right: isSafe, why }],
@@ -151,10 +142,9 @@ function twin(facts: CephFacts, lang: Lang): Twin<CephFacts> | undefined {
   ];
   // The change must decide about a node other than the changed one.
   const decides = (other: CephFacts): boolean =>
-    facts.nodes.some(
-      (node, at) =>
-        node === other.nodes[at] && node.startsWith('on') && stopsAt(facts, at) !== stopsAt(other, at),
-    );
+    cephNodesOf(facts)
+      .filter(({ isOff }, at) => !isOff && facts.nodes[at] === other.nodes[at])
+      .some((node) => stateWithout(facts, node).stops !== stateWithout(other, node).stops);
   return changes.find((one) => schema.safeParse(one.facts).success && decides(one.facts));
 }
 

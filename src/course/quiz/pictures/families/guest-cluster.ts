@@ -68,8 +68,6 @@ export interface Evacuation {
   readonly isSplit: boolean;
   /** The guests fit, but a careless placement leaves one over. */
   readonly needsCare: boolean;
-  /** The most memory that one other node has free, in GiB. */
-  readonly gap: number;
 }
 
 export function evacuationsOf(facts: GuestFacts): readonly Evacuation[] {
@@ -81,11 +79,12 @@ export function evacuationsOf(facts: GuestFacts): readonly Evacuation[] {
     const leftBy = (moves: Move[]): number => gibOf(node.guests) - gibOf(moves.map(([guest]) => guest));
     const all = placements(movable, others);
     const moves = all.reduce((best, one) => (leftBy(one) < leftBy(best) ? one : best));
-    const [fits, gaps] = [leftBy(moves) === 0, others.map(({ free }) => free)];
+    const fits = leftBy(moves) === 0;
     const pinned = node.guests.map(({ kind }) => kind).find((kind) => kind !== 'vm');
     const verdict = pinned ?? (fits ? (isQuorate ? 'fine' : 'quorum') : 'room');
-    const isSplit = verdict === 'room' && gaps.reduce((sum, gib) => sum + gib, 0) >= gibOf(node.guests);
+    const isSplit =
+      verdict === 'room' && others.reduce((sum, { free }) => sum + free, 0) >= gibOf(node.guests);
     const needsCare = fits && all.some((one) => leftBy(one) > 0);
-    return { node, moves, verdict, isSplit, needsCare, gap: Math.max(...gaps) };
+    return { node, moves, verdict, isSplit, needsCare };
   });
 }

@@ -6,15 +6,7 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { formatList } from '../../../../i18n/list.ts';
 import { type Texts, textsFor } from '../../../../i18n/texts.ts';
 import { type AskedCase, type Family, NONE, type Random, type Twin } from '../family.ts';
-import {
-  arrivalsOn,
-  type Evacuation,
-  evacuationsOf,
-  type GuestFacts,
-  gibOf,
-  nodesOf,
-  votesOf,
-} from './guest-cluster.ts';
+import { type Evacuation, evacuationsOf, type GuestFacts, gibOf, nodesOf, votesOf } from './guest-cluster.ts';
 
 export const guestTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
 
@@ -46,17 +38,12 @@ function canAsk(facts: GuestFacts, rules: GuestRules): boolean {
 
 /** Names the target of each guest, because the free memory of several nodes does not add up. */
 function whyOf(facts: GuestFacts, { id }: GuestRules, evacuation: Evacuation, lang: Lang): string {
-  const [text, { node, moves, verdict, gap }] = [guestTexts(lang), evacuation];
-  const places = nodesOf(facts).flatMap((to) => {
-    const gib = gibOf(arrivalsOn(to, moves));
-    return gib > 0 ? text('place', { node: to.name, gib }) : [];
-  });
-  const gib = Math.max(...node.guests.map((guest) => guest.gib));
-  const left = gibOf(node.guests) - gibOf(moves.map(([guest]) => guest));
-  const { votes, all } = votesOf(facts);
-  const values = { node: node.name, places: formatList(places, lang), gib, gap, left, votes, all };
-  if (verdict === 'fine') return text(`${id}.why.fine`, values);
-  return text(verdict === 'room' && gib > gap ? 'why.large' : `why.${verdict}`, values);
+  const [text, { node, moves, verdict }, { votes, all }] = [guestTexts(lang), evacuation, votesOf(facts)];
+  const places = moves.map(([{ gib }, to]) => text('place', { node: to.name, gib }));
+  const gib = node.guests.find((guest) => moves.every(([moved]) => moved !== guest))?.gib ?? 0;
+  const reason = verdict === 'room' && moves.length === 0 ? 'large' : verdict;
+  const values = { node: node.name, places: formatList(places, lang), gib, votes, all };
+  return text(reason === 'fine' ? `${id}.why.fine` : `why.${reason}`, values);
 }
 
 function ask(facts: GuestFacts, rules: GuestRules, lang: Lang): AskedCase {
@@ -110,9 +97,8 @@ export function guestFamily(rules: GuestRules): Family<GuestFacts> {
   const schema = cluster.check(z.refine((facts) => canAsk(facts, rules)));
   const twin = (facts: GuestFacts, lang: Lang): Twin<GuestFacts> | undefined => {
     const answer = answerIn(facts, rules);
-    return changesOf(facts, lang).find(
-      (one) => answerIn(one.facts, rules) !== answer && schema.safeParse(one.facts).success,
-    );
+    const decides = (other: GuestFacts): boolean => answerIn(other, rules) !== answer;
+    return changesOf(facts, lang).find((one) => decides(one.facts) && schema.safeParse(one.facts).success);
   };
   return { schema, twin, ask: (facts, lang) => ask(facts, rules, lang) };
 }

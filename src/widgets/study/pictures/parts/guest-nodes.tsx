@@ -28,17 +28,10 @@ const UNITS_PER_GIB = 2.7;
 /** The room below the guests, which the player's tag covers. */
 const FOOT = 12;
 
-/** When the played node goes off, and when its first guest leaves. */
-type Times = Readonly<Record<'offAt' | 'moveAt', number>>;
-
 const heightOf = ({ guests, free, isOff }: GuestNode): number =>
   FACEPLATE_HEIGHT + 3 + (isOff ? 16 : gibOf(guests) + free) * UNITS_PER_GIB + FOOT;
 
-function draw(
-  { facts, lang, time, chosen }: SceneInput<GuestFacts>,
-  rules: GuestRules,
-  times: Times,
-): Drawing {
+function draw({ facts, lang, time, chosen }: SceneInput<GuestFacts>, rules: GuestRules): Drawing {
   const [text, nodes, all] = [guestTexts(lang), nodesOf(facts), evacuationsOf(facts)];
   const { isQuorate, ...tally } = votesOf(facts);
   const hasVotes = showsVotes(facts);
@@ -68,11 +61,13 @@ function draw(
 
   const played = all.find(rules.decides) ?? all.find(({ node }) => chosen.includes(node.name)) ?? all[0];
   const moves = played?.moves ?? [];
-  const shareOf = (move: number): number => eased(time, times.moveAt + move * 0.25, 0.8);
+  // Guests leave before a reboot, but only after a failure.
+  const [moveAt, offAt] = rules.id === 'maintenance' ? [0.1, 1.6] : [0.9, 0.2];
+  const shareOf = (move: number): number => eased(time, moveAt + move * 0.25, 0.8);
   const arrived = moves.filter((_, at) => shareOf(at) > 0.8);
   const isDown = ({ name, isOff }: GuestNode): boolean =>
-    isOff || (name === played?.node.name && time >= times.offAt);
-  const isFenced = !isQuorate && time >= times.offAt + 0.5;
+    isOff || (name === played?.node.name && time >= offAt);
+  const isFenced = !isQuorate && time >= offAt + 0.5;
   const servers = nodes.map((node) => {
     const [{ height, ...box }, guests] = [boxOf(node), arrivalsOn(node, arrived)];
     const gib = isDown(node) ? 0 : node.free - gibOf(guests);
@@ -90,20 +85,26 @@ function draw(
     );
   });
   // The guests that move are drawn last, so that they pass in front of the others.
-  const guests = all
-    .toSorted((a, b) => Number(a === played) - Number(b === played))
-    .map(({ node }) =>
-      node.guests.map((guest, at) => {
-        const home = above(node, node.guests.slice(0, at));
-        const move = moves.findIndex(([moved]) => moved === guest);
-        const to = moves[move]?.[1];
-        const goal = to && above(to, [...to.guests, ...arrivalsOn(to, moves.slice(0, move))]);
-        const isStopped = isFenced || (isDown(node) && !(goal && shareOf(move) === 1));
-        const label = text(`block.${guest.kind}`, { gib: guest.gib });
-        const place = goal ? between(home, goal, shareOf(move), 18) : home;
-        return block(place, guest.gib, label, isStopped ? 'damaged' : 'stored');
-      }),
+  const layers = all.toSorted((a, b) => Number(a === played) - Number(b === played));
+  const guests = layers.map(({ node }) =>
+    node.guests.map((guest, at) => {
+      const home = above(node, node.guests.slice(0, at));
+      const move = moves.findIndex(([moved]) => moved === guest);
+      const to = moves[move]?.[1];
+      const goal = to ? above(to, [...to.guests, ...arrivalsOn(to, moves.slice(0, move))]) : home;
+      const state = isFenced || (isDown(node) && !(to && shareOf(move) === 1)) ? 'damaged' : 'stored';
+      const place = between(home, goal, shareOf(move), to ? 18 : 0);
+      return block(place, guest.gib, text(`block.${guest.kind}`, { gib: guest.gib }), state);
+    }),
+  );
+  const verdicts = all.map(({ node, verdict }) => {
+    const place = { x: xOf(node), y: floor + 30, opacity: eased(time, 2.5, 0.4) };
+    return (
+      <Label key={node.name} {...place} size={size} colour={verdict === 'fine' ? 'healthy' : 'failed'} isBold>
+        {text(verdict === 'room' || verdict === 'fine' ? `${rules.id}.${verdict}` : `verdict.${verdict}`)}
+      </Label>
     );
+  });
   const devices = ['usb', 'pci'].filter((kind) => facts.nodes.join().includes(kind)).join('/');
   const legend = devices ? [text('legend', { devices: devices.toUpperCase() })] : [];
   const picture = (
@@ -113,7 +114,7 @@ function draw(
         <Label x={facts.qdevice ? 42 : 8} y={5} anchor="start">
           {text(`qdevice.${facts.qdevice ?? 'none'}`)}
         </Label>
-        <Badge x={230} y={0} tone={isQuorate ? 'healthy' : 'blocked'} opacity={eased(time, times.offAt, 0.3)}>
+        <Badge x={230} y={0} tone={isQuorate ? 'healthy' : 'blocked'} opacity={eased(time, offAt, 0.3)}>
           {text('votes', tally)}
         </Badge>
       </At>
@@ -122,23 +123,13 @@ function draw(
       <Label x={SCENE_WIDTH / 2} y={floor + 30} colour="muted" opacity={1 - eased(time, 2.1, 0.4)}>
         {[text(`${rules.id}.note`), ...legend].join('\n')}
       </Label>
-      {all.map(({ node, verdict }) => (
-        <At key={node.name} x={xOf(node)} y={floor + 30} opacity={eased(time, 2.5, 0.4)}>
-          <Label x={0} y={0} size={size} colour={verdict === 'fine' ? 'healthy' : 'failed'} isBold>
-            {text(
-              verdict === 'fine' || verdict === 'room'
-                ? `${rules.id}.verdict.${verdict}`
-                : `verdict.${verdict}`,
-            )}
-          </Label>
-        </At>
-      ))}
+      {verdicts}
     </>
   );
   const targets = Object.fromEntries(all.map(({ node }) => [node.name, boxOf(node, 3.5)]));
   return { picture, height: floor + 54, targets };
 }
 
-export function guestScene(rules: GuestRules, times: Times): Scene<GuestFacts> {
-  return { family: guestFamily(rules), draw: (input) => draw(input, rules, times) };
+export function guestScene(rules: GuestRules): Scene<GuestFacts> {
+  return { family: guestFamily(rules), draw: (input) => draw(input, rules) };
 }

@@ -13,7 +13,7 @@ import {
 import { At } from '../../../ui/drawings/cast/At.tsx';
 import { Block } from '../../../ui/drawings/cast/Block.tsx';
 import { Disk } from '../../../ui/drawings/cast/Disk.tsx';
-import { type Box, between } from '../../../ui/drawings/cast/geometry.ts';
+import type { Box } from '../../../ui/drawings/cast/geometry.ts';
 import { Label } from '../../../ui/drawings/cast/Label.tsx';
 import { Server } from '../../../ui/drawings/cast/Server.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
@@ -45,6 +45,11 @@ function draw({ facts, lang, time, chosen }: SceneInput<CephFacts>): Drawing {
   const { stops, values } = played;
   const isDown = (node: CephNode): boolean =>
     node.isOff || (node.name === played.node.name && time >= OFF_AT);
+  // The copies shown are those of the data that the failure hits hardest.
+  const kept = nodes.filter(({ name, isOff, disk }) => !isOff && disk === 'osd' && name !== values.node);
+  const holders = [...kept.slice(0, values.copies), played.node].filter(({ disk }) => disk === 'osd');
+  const stored = eased(time, 0.1, 0.7);
+  const copy = { x: WIDTH / 2, y: height - 48 + 20 * stored, width: 76, height: 20, children: text('copy') };
   const servers = nodes.map((node) => {
     const state = isDown(node) ? 'off' : stops && time >= OFF_AT + 0.6 ? 'blocked' : 'on';
     const badge = node.isOff ? ({ tone: 'unknown', text: text('off') } as const) : undefined;
@@ -59,25 +64,10 @@ function draw({ facts, lang, time, chosen }: SceneInput<CephFacts>): Drawing {
         <Label x={WIDTH / 2} y={wording === 'full' ? 80 : 54} colour="muted">
           {node.disk === 'none' ? label : ''}
         </Label>
+        {holders.some(({ name }) => name === node.name) && (
+          <Block {...copy} state={isDown(node) ? 'damaged' : 'new'} opacity={stored} />
+        )}
       </Server>
-    );
-  });
-  // The write shown is one that the failure hits hardest.
-  const working = nodes.filter(({ isOff, disk }) => !isOff && disk === 'osd');
-  const kept = working.filter(({ name }) => name !== played.node.name).slice(0, values.copies);
-  const holders = working.filter((node) => kept.includes(node) || node.name === played.node.name);
-  const copies = holders.map((node) => {
-    const { x, y } = boxOf(node);
-    const place = between(
-      { x: CENTRE, y: TOP },
-      { x: x + WIDTH / 2, y: y + height - 28 },
-      eased(time, 0.1, 0.8),
-    );
-    const state = isDown(node) ? 'damaged' : 'new';
-    return (
-      <Block key={node.name} {...place} width={76} height={20} state={state} opacity={eased(time, 0, 0.2)}>
-        {text('copy')}
-      </Block>
     );
   });
   const verdict = text(played.hasMajority ? 'majority' : 'minority');
@@ -95,7 +85,6 @@ function draw({ facts, lang, time, chosen }: SceneInput<CephFacts>): Drawing {
         {notes.join('\n')}
       </Label>
       {servers}
-      {copies}
       {findings.map(([isGood, line], at) => (
         <At key={line} x={CENTRE} y={foot + 10 + at * 17} opacity={eased(time, OFF_AT + at * 0.4, 0.3)}>
           <Label x={0} y={0} colour={isGood ? 'healthy' : 'failed'} isBold={at === findings.length - 1}>

@@ -2,4 +2,4 @@
 import { MAINTENANCE } from '../../../../course/quiz/pictures/families/maintenance.ts';
 import { guestScene } from '../parts/guest-nodes.tsx';
 
-export default guestScene(MAINTENANCE, { moveAt: 0.1, offAt: 1.6 });
+export default guestScene(MAINTENANCE);

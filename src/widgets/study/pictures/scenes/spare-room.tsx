@@ -2,4 +2,4 @@
 import { SPARE_ROOM } from '../../../../course/quiz/pictures/families/spare-room.ts';
 import { guestScene } from '../parts/guest-nodes.tsx';
 
-export default guestScene(SPARE_ROOM, { offAt: 0.2, moveAt: 0.9 });
+export default guestScene(SPARE_ROOM);
