@@ -35,7 +35,6 @@ const entrySchema = z.strictObject({
 /** @throws Error that names the file and the field */
 function readEntries(family: FamilyId) {
   const source = CASE_SOURCES[family];
-  if (!source) return [];
   const file = readQuiz(family, readFileSync(`${process.cwd()}/${FOLDER}/${family}.yaml`, 'utf8'), FOLDER);
   if ('problem' in file) throw new Error(file.problem);
   const parsed = z.array(entrySchema.extend({ example: source.family.schema })).safeParse(file.data);
@@ -60,15 +59,19 @@ export function pictureEntries(lang: Lang): readonly PictureEntry[] {
 /** The question with this key, or for an id such as `M7-P1` its example. */
 export function builtPictureQuestion(key: string, lang: Lang): PictureQuestion | undefined {
   const entry = pictureEntries(lang).find(({ id }) => id === idOfKey(key));
-  const family = entry && CASE_SOURCES[entry.family]?.family;
-  return entry && family && pictureQuestion(key === entry.id ? entry.example : key, entry, family, lang);
+  if (!entry) return undefined;
+  return pictureQuestion(
+    key === entry.id ? entry.example : key,
+    entry,
+    CASE_SOURCES[entry.family].family,
+    lang,
+  );
 }
 
 const selected = new Map<FamilyId, FamilyCases>();
 
 export function familyCases(family: FamilyId): FamilyCases {
   const source = CASE_SOURCES[family];
-  if (!source) return { 1: [], 2: [], 3: [] };
   const cases =
     selected.get(family) ??
     buildResult(['question', family], () => ({

@@ -85,3 +85,17 @@ export function deciderOf(situation: Situation): number {
   const heir = heirs.find((node) => node === next) ?? heirs[0] ?? shop;
   return fate === 'dead' || (fate === 'reset' && hasQuorum(situation, heir)) ? heir : shop;
 }
+
+/** The entries whose lessons teach the votes, replication, HA, fencing and the networks. */
+const EXPLAINED_WITH: Readonly<Partial<Record<NodeFate, string>>> = {
+  noQuorum: 'M7-P4',
+  noReplica: 'M7-P2',
+  noHa: 'M7-P1',
+  reset: 'M8-P1',
+  takesOver: 'M8-P1',
+  unreachable: 'M7-P5',
+};
+
+/** The id of the entry whose lesson explains the shop's fate, unless the shop simply runs on. */
+export const explainedWith = (situation: Situation): string | undefined =>
+  EXPLAINED_WITH[fateOf(situation, deciderOf(situation))];

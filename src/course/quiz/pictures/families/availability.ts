@@ -166,7 +166,7 @@ function twin(facts: AvailabilityFacts, lang: Lang): Twin<AvailabilityFacts> | u
 
 export const availability: Family<AvailabilityFacts> = { schema, ask, twin };
 
-export const availabilitySource: CaseSource<AvailabilityFacts> = {
+export const availabilityCases: CaseSource<AvailabilityFacts> = {
   family: availability,
   draw(level, { int, pick, shuffle }) {
     if (level === 1 || (level === 2 && int(0, 1) === 0)) {

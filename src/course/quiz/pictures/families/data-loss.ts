@@ -124,7 +124,7 @@ export const dataLoss: Family<DataLossFacts> = {
 const countOf = (runs: readonly RunFacts[], wanted: RunFacts['state']): number =>
   runs.filter(({ state }) => state === wanted).length;
 
-export const dataLossSource: CaseSource<DataLossFacts> = {
+export const dataLossCases: CaseSource<DataLossFacts> = {
   family: dataLoss,
   draw(level, { int, pick, shuffle }) {
     const orders = int(4, 6);

@@ -8,6 +8,7 @@ import { type Texts, textsFor } from '../../../../i18n/texts.ts';
 import {
   contenders,
   deciderOf,
+  explainedWith,
   fateOf,
   hostOf,
   nodeIds,
@@ -132,6 +133,7 @@ function ask(facts: Failover, lang: Lang): AskedCase {
     ],
     result: text(host ? (host === shop ? 'result.stays' : 'result.moves') : 'result.closed', names),
     cause: note ? `${text(note)} ${reason}` : reason,
+    explainedWith: explainedWith(situation),
   };
 }
 

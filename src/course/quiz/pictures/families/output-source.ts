@@ -181,7 +181,7 @@ function drawStates([command, , recipe]: Recipe, { int, shuffle }: Random): read
   return [states, states.with(a, states[b] ?? '').with(b, states[a] ?? '')];
 }
 
-export const outputSource: CaseSource<OutputFacts> = {
+export const outputCases: CaseSource<OutputFacts> = {
   family: output,
   draw(level, random) {
     const recipe = random.pick(RECIPES[level]);

@@ -4,7 +4,16 @@ import de from '#content/i18n/picture-weak-point.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-weak-point.en.json' with { type: 'json' };
 import type { Lang } from '../../../../i18n/language.ts';
 import { type Texts, textsFor } from '../../../../i18n/texts.ts';
-import { contenders, deciderOf, fateOf, hostOf, nodeName, type Situation, tallyOf } from '../cluster-fate.ts';
+import {
+  contenders,
+  deciderOf,
+  explainedWith,
+  fateOf,
+  hostOf,
+  nodeName,
+  type Situation,
+  tallyOf,
+} from '../cluster-fate.ts';
 import {
   type AskedCase,
   type CaseLevel,
@@ -199,6 +208,7 @@ function ask(facts: WeakPoint, lang: Lang): AskedCase {
     options: [...options, { id: NONE, text: text('none'), right: !weak, why: cause }],
     result: weak ? text('result', { part: nameOf(facts, weak, lang) }) : text('result.none'),
     cause,
+    explainedWith: weak && explainedWith(situationOf(facts, weak)),
   };
 }
 

@@ -69,6 +69,11 @@ describe.each(Object.entries(CASE_SOURCES))('%s', (id, source) => {
       expect(factsOfKey(caseKey({ id: 'M1-P1', family: id }, facts), family)).toEqual(facts);
   });
 
+  it('refers to no entry that the bank lacks', () => {
+    const named = new Set(withTwins().flatMap((facts) => family.ask(facts, 'en').explainedWith ?? []));
+    expect(pictureEntries('en').map((entry) => entry.id)).toEqual(expect.arrayContaining([...named]));
+  });
+
   it.each(LANGUAGES)('has one answer, and short texts that explain every option (%s)', (lang) => {
     for (const facts of withTwins()) {
       const asked = family.ask(facts, lang);
