@@ -101,6 +101,18 @@ test('a round of practice stays within 150 kB', async ({ page }) => {
   expect(await kilobytes()).toBeLessThanOrEqual(150);
 });
 
+test('no family of picture questions downloads the simulator', async ({ page }) => {
+  const entries = await (await page.request.get('/questions/pictures.json')).json();
+  const examples = new Map(entries.map(({ family, example }) => [family, example]));
+  const kilobytes = watchScripts(page);
+  for (const example of examples.values()) {
+    await page.goto(`/practice/#?practice=puzzle:${example}`);
+    await expect(page.locator('.picture-question')).toBeVisible();
+  }
+  // All twelve together are smaller than the page with the simulator would be.
+  expect(await kilobytes()).toBeLessThanOrEqual(200);
+});
+
 test('the terminal page stays within its budgets', async ({ page, network }) => {
   const kilobytes = watchScripts(page);
   await openFully(page, '/terminal/');

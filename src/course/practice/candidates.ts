@@ -4,7 +4,7 @@ import { daysBetween } from '../cards/days.ts';
 import { dueCards } from '../cards/due.ts';
 import { BLOCKS, type Block, isInBlock } from '../exam/blueprint.ts';
 import { idOfKey } from '../quiz/key.ts';
-import type { FamilyId } from '../quiz/pictures/family.ts';
+import { TOUR_FAMILIES } from '../quiz/pictures/family.ts';
 import { shuffledIndexes } from '../quiz/shuffle.ts';
 import type { LoggedAnswer } from '../record/answer-log.ts';
 import { skippableLessons } from '../record/progress.ts';
@@ -32,8 +32,6 @@ export interface Item {
   readonly isMissed?: boolean;
 }
 
-/** What the tour shows, in the order in which a newcomer is asked. */
-const TOUR_FAMILIES: readonly FamilyId[] = ['failover', 'quorum', 'data-loss', 'pool', 'weak-point'];
 /** With fewer families from the lessons that were read, the tour's are added. */
 const FAMILIES_MIN = 4;
 /** After so many days, a topic or question no longer counts as recently asked. */

@@ -43,6 +43,7 @@ const QUORUM_FIGURES = 'src/widgets/figures/quorum/QuorumFigures.tsx';
 const CEPH_MODEL = 'src/course/models/architecture/ceph-model.ts';
 const NEXT_STEP = 'src/widgets/study/progress/next-link.ts';
 const CALCULATOR = 'src/widgets/explorables/availability/calculator/Calculator.tsx';
+const PRACTICE = 'src/widgets/study/practice/Practice.tsx';
 const DEMO = 'src/widgets/activities/demo/Demo.tsx';
 const families = (...names: string[]): string[] =>
   names.map((name) => `src/shell/programs/families/${name}.ts`);
@@ -62,6 +63,9 @@ const RULES: readonly ChunkRule[] = [
     from: ['src/site/client/check-question.ts'],
     path: /format-number|text\/backticks|announce|quiz\/(key|missed|check-answer)\./,
   },
+  // Picture questions share these with the simulator, and would otherwise load its chunks.
+  { chunk: 'page-base', from: [PRACTICE, ...SIMULATOR], path: /i18n\/list\.|files\/base64-url/ },
+  { chunk: 'random', from: [PRACTICE], path: /kernel\/(random|fnv1a)|pure-rand/ },
   { chunk: 'simulator', from: SIMULATOR, alsoFrom: [...LAB, ...CLICK_RUNTIME, ...QM], isLazy: true },
   // The landing page needs the rest at once, and a lab only when a guest is replicated or migrated.
   { chunk: 'transfers', from: SIMULATOR, isLazy: true },
@@ -84,8 +88,8 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'next-step', from: [NEXT_STEP], path: /next-(step|link)|learning-path|\/path[.-]|standing/ },
   { chunk: 'zfs-basics', from: LAB, path: /simulator\/zfs\// },
   // The figures on Ceph would otherwise load the next chunk, and zod with it.
-  { chunk: 'host-rules', from: [CEPH_MODEL], alsoFrom: TERMINAL, path: /simulator\/|pure-rand/ },
-  { chunk: 'small-rules', from: TERMINAL, path: /simulator\/(?!scenarios)|pure-rand/ },
+  { chunk: 'host-rules', from: [CEPH_MODEL], alsoFrom: TERMINAL, path: /simulator\// },
+  { chunk: 'small-rules', from: TERMINAL, path: /simulator\/(?!scenarios)/ },
   { chunk: 'starts', from: TERMINAL, path: /\/(scenarios|course\/base|scene|lineeditor)\/|start\.ts/ },
   { chunk: 'saved-runs', from: TERMINAL, path: /course\/(run|files)\/|start\/.*schema|shell\/session\// },
   { chunk: 'shell-words', from: TERMINAL, path: /shell\/(language\/|limits|near-names)/ },
@@ -131,6 +135,14 @@ const RULES: readonly ChunkRule[] = [
     from: [QUORUM_FIGURES],
     path: /(live-figure|drawings\/cast\/|figures\/two-servers).*\.(tsx?|json)$/,
   },
+
+  // What all rounds of questions share, and what a widget needs to keep its settings in a link.
+  {
+    chunk: 'question-form',
+    from: [PRACTICE],
+    path: /(course\/quiz|study\/(quiz|pictures))\/(?!saved-round|weakest|PartQuiz|ResultScreen).*\.tsx?$|i18n\/pictures\./,
+  },
+  { chunk: 'linked-settings', from: [PRACTICE], path: /link-fields|useLinkedSettings|usePrinting/ },
 ];
 
 /** @throws for a path that no longer exists, which would otherwise change the chunks unnoticed. */

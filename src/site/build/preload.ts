@@ -1,6 +1,7 @@
 /** Lets a full-page workbench, the practice page and a lesson's demo request all scripts at once, instead of one import after the other. */
 
 import type { OutputBundle } from 'rolldown';
+import { TOUR_FAMILIES } from '../../course/quiz/pictures/family.ts';
 import { type Lang, languageFolder, splitLanguage } from '../../i18n/language.ts';
 import { builtInCatalog, labSlug } from '../exercises/catalog.ts';
 import { reachable } from './chunk-rules.ts';
@@ -103,6 +104,9 @@ function lazyModules(path: string, html: string): LazyModules {
   };
 }
 
+const withHeadAndEnd = (html: string, head: string, end: string): string =>
+  html.replace('</head>', () => `${head}</head>`).replace('</body>', () => `${end}${PAGE_END}</body>`);
+
 function withPreloads(
   html: string,
   base: string,
@@ -126,11 +130,10 @@ function withPreloads(
   const files = [...late.slice(0, LARGE_FILES), ...withImports(islands), ...late];
   const preloaded = new Set([...files, ...withImports(html.match(PAGE_SCRIPT) ?? [])]);
   const links = [...preloaded].map(linkTo);
-  const insert = (head: string, end: string): string =>
-    html.replace('</head>', () => `${head}</head>`).replace('</body>', () => `${end}${PAGE_END}</body>`);
   // Without a link to the demo, `client:reached` adds the links to the page when it starts the island.
   if (!isPage)
-    return insert(
+    return withHeadAndEnd(
+      html,
       `<template id="live-demo-scripts">${links.join('')}</template><script>${MARK_LINKED_DEMO}</script>`,
       `<script>${START_LINKED_DEMO}</script>`,
     );
@@ -141,29 +144,38 @@ function withPreloads(
       ? `<template>${more.map(linkTo).join('')}</template><script>${clickModeScript(isClickDefault)}</script>`
       : '',
   ];
-  return insert(HOLD_PAINT, end.join(''));
+  return withHeadAndEnd(html, HOLD_PAINT, end.join(''));
 }
 
 const SCENE_MODULE = /\/pictures\/scenes\/([a-z-]+)\.tsx$/;
-/** Activates the preload links of the family that a puzzle's link names in the key of its case. */
-const PRELOAD_LINKED_SCENE =
-  "document.head.append(document.getElementById('scene-'+/~([a-z-]+)-ey/.exec(location.hash)?.[1])?.content??'')";
+/** Activates the preload links of the family that a puzzle's link names, or else those of a newcomer's round. */
+const PRELOAD_SCENE =
+  "document.head.append(document.getElementById('scene-'+(/~([a-z-]+)-ey/.exec(location.hash)?.[1]??'first'))?.content??'')";
 
 function withPracticePreloads(html: string, lang: Lang, base: string, client: ClientFiles): string {
   const linksTo = (roots: readonly string[]): string[] =>
     [...reachable(roots, (file) => client.scripts.get(file)?.imports)].map(
       (file) => `<link rel="modulepreload" href="${base}${file}">`,
     );
+  const dataLink = (name: string): string =>
+    `<link rel="preload" as="fetch" crossorigin href="${base}${languageFolder(lang)}questions/${name}.json">`;
+  // Importing a scene waits for the style sheet of the figures' player, whose script has the functions of time.
+  const styles = [...client.styleSheets]
+    .filter((file) => file.includes('/live-figure.'))
+    .map((file) => `<link rel="preload" as="style" crossorigin href="${base}${file}">`);
   const links = linksTo((html.match(EAGER_ISLAND) ?? []).flatMap((tag) => tag.match(ISLAND_SCRIPT) ?? []));
   const scenes = [...client.scriptOf].flatMap(([id, file]) => {
     const family = SCENE_MODULE.exec(id)?.[1];
     if (!family) return [];
-    const more = linksTo([file]).filter((link) => !links.includes(link));
-    return `<template id="scene-${family}">${more.join('')}</template>`;
+    const own = linksTo([file])
+      .filter((link) => !links.includes(link))
+      .join('');
+    const first = `<template id="scene-first">${own}${TOUR_FAMILIES.map(dataLink).join('')}</template>`;
+    return [`<template id="scene-${family}">${own}</template>`, family === TOUR_FAMILIES[0] ? first : ''];
   });
-  const entries = `<link rel="preload" as="fetch" crossorigin href="${base}${languageFolder(lang)}questions/pictures.json">`;
-  const head = [...links, entries, ...scenes, `<script>${PRELOAD_LINKED_SCENE}</script>`];
-  return html.replace('</head>', () => `${head.join('')}</head>`);
+  const always = [...links, ...styles, dataLink('pictures')].join('');
+  const end = `${scenes.join('')}<template id="page-scripts">${always}</template><script>${ACTIVATE_PRELOADS};${PRELOAD_SCENE}</script>`;
+  return withHeadAndEnd(html, HOLD_PAINT, end);
 }
 
 /**

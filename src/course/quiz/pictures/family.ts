@@ -21,6 +21,9 @@ export const FAMILY_IDS = [
 ] as const;
 export type FamilyId = (typeof FAMILY_IDS)[number];
 
+/** What the tour shows, in the order in which a newcomer is asked. */
+export const TOUR_FAMILIES: readonly FamilyId[] = ['failover', 'quorum', 'data-loss', 'pool', 'weak-point'];
+
 /** A higher level has more faults or needs more steps of reasoning. */
 export const CASE_LEVELS = [1, 2, 3] as const;
 export type CaseLevel = (typeof CASE_LEVELS)[number];

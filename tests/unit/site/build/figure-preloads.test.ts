@@ -35,26 +35,33 @@ it('preloads nothing if the first figure follows a long text', () => {
   expect(preloadsAfter('<p>One sentence.</p>'.repeat(100))).toEqual([]);
 });
 
-it('preloads the practice page’s scripts, and a drawing’s only from a link that names its family', () => {
+it('preloads the practice page’s scripts, and the drawing of a linked puzzle or of a newcomer’s first question', () => {
   const files = emptyClientFiles();
   files.scripts.set('_astro/Practice.js', { imports: ['_astro/cast.js'], bytes: 1 });
   files.scripts.set('_astro/loss.js', { imports: ['_astro/cast.js', '_astro/orders.js'], bytes: 1 });
   files.scriptOf.set('/src/widgets/study/pictures/scenes/data-loss.tsx', '_astro/loss.js');
-  const html = '<head></head><astro-island client="load" component-url="/kurs/_astro/Practice.js">';
+  files.scriptOf.set('/src/widgets/study/pictures/scenes/failover.tsx', '_astro/failover.js');
+  const html = '<head></head><astro-island client="load" component-url="/kurs/_astro/Practice.js"></body>';
   const page = preloadedPage(html, 'en/practice/index.html', '/kurs/', files);
-  const [always, id, linked, script] = page.split(/<template id="(.*?)">|<\/template>/).filter(Boolean);
-  const namesIn = (part) => part.match(/(?<=href="\/kurs\/)[^"]+/g);
-  expect(namesIn(always)).toEqual(['_astro/Practice.js', '_astro/cast.js', 'en/questions/pictures.json']);
-  expect(namesIn(linked)).toEqual(['_astro/loss.js', '_astro/orders.js']);
+  const template = (id) => ({ content: new RegExp(`<template id="${id}">(.*?)</template>`).exec(page)?.[1] });
 
-  const appendedFor = (hash) => {
+  const preloadedFor = (hash) => {
     const append = vi.fn();
-    const getElementById = (one) => (one === id ? { content: linked } : null);
-    const context = { location: { hash }, document: { head: { append }, getElementById } };
-    runInNewContext(/<script>(.*)<\/script>/.exec(script)[1], context);
-    return append.mock.calls.join('');
+    const currentScript = { previousElementSibling: template('page-scripts') };
+    const document = { head: { append }, getElementById: template, currentScript };
+    runInNewContext(/<script>(.*)<\/script>/.exec(page)[1], { location: { hash }, document });
+    return append.mock.calls.join('').match(/(?<=href="\/kurs\/)[^"]+/g);
   };
+  const always = ['_astro/Practice.js', '_astro/cast.js', 'en/questions/pictures.json'];
   const puzzle = caseKey({ id: 'M7-P1', family: 'data-loss' }, { runs: 3 });
-  expect(appendedFor(fragmentTo('practice', { puzzle }))).toBe(linked);
-  expect(appendedFor('')).toBe('');
+  expect(preloadedFor(fragmentTo('practice', { puzzle }))).toEqual([
+    ...always,
+    '_astro/loss.js',
+    '_astro/orders.js',
+  ]);
+  expect(preloadedFor('').slice(0, 5)).toEqual([
+    ...always,
+    '_astro/failover.js',
+    'en/questions/failover.json',
+  ]);
 });
