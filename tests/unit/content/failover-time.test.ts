@@ -75,6 +75,8 @@ const OTHER_MEANINGS: readonly { readonly file: string; readonly part: RegExp }[
   // How long to wait when a cluster starts up.
   { file: 'how-to/shut-down-cluster.mdx', part: /^(?:After two minutes|Nach zwei Minuten)/ },
   { file: 'how-to/update-node.mdx', part: /^(?:Let two minutes pass|Lassen Sie nach dem Booten)/ },
+  // A planned reboot.
+  { file: 'picture-guests.de.json', part: /maintenance\.question/ },
   // How long a node waits for its HA lock.
   { file: 'docs/how-to/error-messages.mdx', part: /^Nach einem Neustart oder Fencing/ },
 ];
