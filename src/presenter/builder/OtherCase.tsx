@@ -23,11 +23,12 @@ export function OtherCase({
   const takeNext = async (level: CaseLevel): Promise<void> => {
     const cases = await loadWithRetry(() => loadCases(lang, entry.family));
     const keys = casesOf(entry, cases, level).map((facts) => caseKey(entry, facts));
-    const key = keys[(keys.indexOf(slide.key) + 1) % keys.length] ?? slide.key;
     // The slide may have been edited or removed during the download.
     change((deck) => {
       const current = deck.slides.find(({ id }) => id === slide.id);
-      return current?.kind === 'question' ? withSlide(deck, { ...current, key }) : deck;
+      if (current?.kind !== 'question') return deck;
+      const key = keys[(keys.indexOf(current.key) + 1) % keys.length] ?? current.key;
+      return withSlide(deck, { ...current, key });
     });
   };
   return (

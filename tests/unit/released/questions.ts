@@ -11,11 +11,13 @@ function contentOf(file: string, lang) {
     }));
   if (file === 'cards') return cardFaces(lang);
   if (file === 'retired') return retiredBank(lang);
+  // Selecting these cases plays the simulator for longer than a test waits. Without any, the examples are asked.
+  if (file === 'output') return { 1: [], 2: [], 3: [] };
   return /^M\d/.test(file) ? localBank(lang, file) : familyCases(file);
 }
 
 export async function serveQuestions(url: string) {
-  const [, folder, file] = /^(\/en)?\/questions\/([\w-]+)\.json$/.exec(url);
+  const [, folder, file] = /(\/en)?\/questions\/([\w-]+)\.json$/.exec(url);
   return { ok: true, json: async () => contentOf(file, folder ? 'en' : 'de') };
 }
 

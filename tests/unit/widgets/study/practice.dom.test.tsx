@@ -1,5 +1,5 @@
 import { act, fireEvent } from '@testing-library/preact/pure';
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { withGrade } from '../../../../src/course/cards/schedule.ts';
 import { readRound } from '../../../../src/course/practice/practice-round.ts';
 import { START_FRAGMENT } from '../../../../src/course/practice/today.ts';
@@ -191,15 +191,13 @@ it.each([
 });
 
 it('offers a retry if the questions cannot be loaded', async () => {
-  // No other test asks in German, so nothing is cached.
+  // Nothing is cached under this path.
+  vi.stubEnv('BASE_URL', '/unreachable/');
+  onTestFinished(() => void vi.unstubAllEnvs());
   vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')));
   openPage(START_FRAGMENT, 'de');
   await see('.download-notice');
   vi.stubGlobal('fetch', serveQuestions);
-  // With reduced motion, an event is over at once.
-  vi.stubGlobal('matchMedia', (query) =>
-    Object.assign(new EventTarget(), { matches: query.includes('reduce') }),
-  );
   fireEvent.click(find('.download-notice button'));
   await see('form.question');
 });

@@ -30,16 +30,8 @@ const see = (selector: string) =>
   vi.waitFor(() => expect(document.querySelector(selector)).not.toBeNull(), LOADING);
 const queue = () => recordStore.get('quizzes', ZFS).round.queue;
 
-/** Selecting a family's cases takes seconds, so its examples stand in for them. */
-async function serve(url: string) {
-  const entries = pictureEntries('en').filter(({ family }) => url.endsWith(`/${family}.json`));
-  if (entries.length === 0) return serveQuestions(url);
-  const facts = entries.map(({ id }) => builtPictureQuestion(id, 'en').facts);
-  return { ok: true, json: async () => ({ 1: facts, 2: facts, 3: facts }) };
-}
-
 function openList(): void {
-  vi.stubGlobal('fetch', serve);
+  vi.stubGlobal('fetch', serveQuestions);
   open(<PartQuizzes {...PROPS} />);
 }
 
