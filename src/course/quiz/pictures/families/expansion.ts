@@ -137,7 +137,7 @@ function ask(facts: ExpansionFacts, lang: Lang): AskedCase {
   const obstacles = causeOf('moved').length > 0 ? [] : (['raidz', 'ashift', 'full'] as const);
   const cause = [...obstacles, ...POSSIBLE].flatMap(causeOf).join(' ') || text('cause.grow');
   return {
-    question: text(`question.${task}`),
+    question: task === 'grow' ? text.plural('question.grow', facts.newDisks) : text('question.remove'),
     description:
       task === 'grow'
         ? text.plural('description.grow', facts.newDisks, numbers)

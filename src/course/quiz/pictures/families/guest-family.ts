@@ -56,7 +56,11 @@ function ask(facts: GuestFacts, rules: GuestRules, lang: Lang): AskedCase {
   const cause = deciding ? whyOf(facts, rules, deciding, lang) : text(`${id}.cause.none`);
   const targets = all.map((one) => {
     const guests = one.node.guests.map(({ kind, gib }) => text(`guest.${kind}`, { gib }));
-    const name = text('option', { node: one.node.name, guests: formatList(guests, lang) });
+    const name = text('option', {
+      node: one.node.name,
+      free: one.node.free,
+      guests: formatList(guests, lang),
+    });
     return { id: one.node.name, text: name, why: whyOf(facts, rules, one, lang) };
   });
   const whyNone = answer === NONE ? cause : text(`${id}.none.wrong`, { node: answer });

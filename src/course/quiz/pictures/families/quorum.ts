@@ -108,8 +108,8 @@ function ask(facts: Quorum, lang: Lang): AskedCase {
     off.length > 0 && text.plural('is.off', off.length, { nodes: names(off) }),
     text(`is.qdevice.${qdevice}`),
   ];
-  const mayTie = split && qdevice === 'both';
-  const question = [cuts > 0 && text.plural('cuts', cuts), mayTie && text('lowest'), text('question')];
+  const isTie = note === 'note.tie';
+  const question = [cuts > 0 && text.plural('cuts', cuts), isTie && text('lowest'), text('question')];
   const placeOf = (id: number) =>
     off.includes(id) ? 'off' : cut.includes(id) ? 'cut' : upper.includes(id) ? 'upper' : 'lower';
   return {

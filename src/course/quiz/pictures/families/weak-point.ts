@@ -170,6 +170,7 @@ function descriptionOf(facts: WeakPoint, lang: Lang): string {
   const { shop, broken } = facts;
   const concerns = (kinds: RegExp): boolean => kinds.test([...facts.parts, broken].join());
   const sentences = [
+    broken && capitalized(text('is.broken', { part: nameOf(facts, broken, lang) })),
     text('is.shop', { node: nodeName(shop) }),
     text(`is.replica.${facts.replica}`, { other: nodeName(3 - shop) }),
     text(`is.qdevice.${facts.qdevice}`),
@@ -177,7 +178,6 @@ function descriptionOf(facts: WeakPoint, lang: Lang): string {
     concerns(/switch|cable|link/) && text(`is.links.${facts.links}`),
     concerns(/ups/) && text(`is.ups.${facts.ups}`),
     concerns(/disk/) && text(`is.disks.${facts.disks}`),
-    broken && capitalized(text('is.broken', { part: nameOf(facts, broken, lang) })),
   ];
   return sentences.filter(Boolean).join(' ');
 }

@@ -27,7 +27,12 @@ function draw({ facts, lang, time }: SceneInput<DataLossFacts>): Drawing {
   const pitch = ROW.width / facts.orders;
   const xAfter = (orders: number): number => ROW.x + orders * pitch;
   const orders = Array.from({ length: facts.orders }, (_, at) => ({ number: at + 1, x: xAfter(at + 0.5) }));
-  const column = SCENE_WIDTH / runs.length;
+  // A label stands as close to the start of its run as the other labels allow.
+  const labelX = (at: number): number =>
+    Math.min(
+      Math.max(xAfter(runs[at]?.start ?? 0), at > 0 ? labelX(at - 1) + 2 * REACH : REACH),
+      SCENE_WIDTH - (2 * (runs.length - at) - 1) * REACH,
+    );
   const [snapshot, verdict] = [eased(time, 0, 0.4), eased(time, 2.3, 0.5)];
   const server = { x: 2, width: 316 };
   const width = Math.max(47, pitch - 8);
@@ -39,8 +44,7 @@ function draw({ facts, lang, time }: SceneInput<DataLossFacts>): Drawing {
       {runs.map((run, at) => {
         const tone = TONES[run.state];
         const [from, to] = [xAfter(run.start), run.state === 'running' ? END_X : xAfter(run.end)];
-        // Each label stays in a column of its own, and a line ties it to the start of its run.
-        const x = Math.max(at * column + REACH, Math.min(from, (at + 1) * column - REACH));
+        const x = labelX(at);
         return (
           <At key={run.start} x={0} y={RUNS_Y} tone={tone}>
             <g fill="none" stroke="var(--tone)">

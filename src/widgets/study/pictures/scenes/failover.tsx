@@ -138,7 +138,7 @@ function Node({ facts, lang, time, node }: Input & { readonly node: number }): C
             ? text(state === 'off' ? 'label.off' : 'label.votes', tallyOf(moment.situation, node))
             : rank}
         </Label>
-        {fate === 'dead' && state === 'on' && <FaultMark x={box.width - 12} y={52} />}
+        {fate === 'dead' && state === 'on' && <FaultMark x={box.width - 14} y={14} />}
       </ShopNode>
       {hasVote && (
         <Vote
