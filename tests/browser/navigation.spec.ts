@@ -40,7 +40,7 @@ test('each of the five sections is marked and has its own sidebar', async ({ pag
   await page.goto('/en/sandbox/');
   await page.getByRole('link', { name: 'First commands' }).click();
   await expect(page).toHaveURL('/en/terminal/');
-  await expect(sidebarOf(page).locator('[aria-current]')).toHaveText('Sandbox');
+  await expect(sectionsOf(page).locator('[aria-current]')).toHaveText('Practice');
 });
 
 test('the sidebar scrolls to a late lesson', async ({ page }) => {

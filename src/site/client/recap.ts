@@ -20,6 +20,5 @@ export function drawRecap(): void {
   const isDone = hasPractisedToday(record, Date.now());
   practice.textContent = practiceLabel(lang, isDone);
   practice.hash = isDone ? '' : START_FRAGMENT;
-  practice.classList.toggle('button-quiet', isDone);
   practice.hidden = Object.keys(record.sections).length === 0;
 }

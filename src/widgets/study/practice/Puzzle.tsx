@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { readRound } from '../../../course/practice/practice-round.ts';
 import { puzzleOf, puzzleState, withPuzzleResult } from '../../../course/practice/puzzle.ts';
+import { hasPractisedToday } from '../../../course/practice/today.ts';
 import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
 import type { PictureEntry } from '../../../course/quiz/pictures/entry.ts';
 import { type LearnerRecord, readSection } from '../../../course/record/record.ts';
@@ -102,7 +103,7 @@ export function PuzzleScreen({
       >
         {isLearner(recordStore.record) ? (
           <Button isPrimary onClick={onStart}>
-            {text('start')}
+            {text(hasPractisedToday(recordStore.record, Date.now()) ? 'more' : 'start')}
           </Button>
         ) : (
           <LinkButton isPrimary href={pagePath(lang, 'tour')}>

@@ -62,7 +62,7 @@ export function PictureFields(props: Props): JSX.Element {
   };
   const target = (option: Target, at: number, isInPicture: boolean): JSX.Element => {
     const state = isSettled ? optionState(option.right, chosen.includes(at)) : undefined;
-    const mark = state === 'missed' && rights.length > 1 ? 'leftOut' : state;
+    const mark = state === 'missed' && isMultiple && option.id !== NONE ? 'leftOut' : state;
     const Badge = BADGES[mark ?? 'right'];
     return (
       <label key={option.id} class="picture-target" data-state={mark}>
@@ -80,7 +80,7 @@ export function PictureFields(props: Props): JSX.Element {
         <span class="picture-badge">
           <Badge />
         </span>
-        {isSettled && at === Math.min(...chosen) ? (
+        {isSettled && chosen.includes(at) ? (
           <span class="picture-tag" aria-hidden="true">
             {quizText('answer')}
           </span>

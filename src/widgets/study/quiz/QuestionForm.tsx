@@ -46,7 +46,7 @@ function Form(props: FormProps): JSX.Element {
   const graded = submittedGrade?.verdict === 'unclear' ? undefined : submittedGrade;
   const revealVerdict = () =>
     formRef.current
-      ?.querySelector('.question-verdict, .picture-ground')
+      ?.querySelector('.question-verdict, .question-screen .picture-question legend, .picture-ground')
       ?.scrollIntoView({ block: 'nearest' });
   // Move the focus from Check to the button that replaces it, so that Enter continues.
   useLayoutEffect(() => {

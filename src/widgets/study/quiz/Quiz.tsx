@@ -77,7 +77,12 @@ function Quiz(props: Props): JSX.Element {
     if (round && !question) {
       const endsCore = quiz === CORE_QUIZ && lessons.every((id) => readEntry(record, 'lessons', id));
       return (
-        <Result {...{ lang, round, questions, best, endsCore, onClose }} onRetry={retry} onRestart={start} />
+        <Result
+          {...{ lang, round, questions, best, endsCore, onClose }}
+          title={onClose && title}
+          onRetry={retry}
+          onRestart={start}
+        />
       );
     }
     return (

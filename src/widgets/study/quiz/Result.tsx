@@ -14,6 +14,8 @@ import { quizTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
+  /** Names the quiz where the page's title does not. */
+  readonly title: string | undefined;
   readonly round: Round;
   readonly questions: Questions;
   readonly best: Score | undefined;
@@ -25,7 +27,7 @@ interface Props {
 }
 
 export function Result(props: Props): JSX.Element {
-  const { lang, round, questions, best, endsCore, onRetry, onRestart, onClose } = props;
+  const { lang, title, round, questions, best, endsCore, onRetry, onRestart, onClose } = props;
   const text = quizTexts(lang);
   const questionsOf = (keys: readonly string[]) => keys.flatMap((key) => questions.get(key) ?? []);
   const missed = questionsOf(round.missed);
@@ -36,8 +38,7 @@ export function Result(props: Props): JSX.Element {
   const canRetry = wrongIds(round, questions).length > 0;
   const needsRetry = canRetry && !hasEverPassed;
   // Until the closing quiz is passed, it is the next step itself.
-  const leadsOn = hasEverPassed || !endsCore;
-  const needsRestart = !leadsOn && !needsRetry;
+  const needsRestart = endsCore && !hasEverPassed && !needsRetry;
   const bestText = best ? text('best', { right: best.right, count: best.total }) : '';
   const passText = endsCore ? text('coreFinished') : isPassed ? text('passed') : bestText;
   const action = (
@@ -53,6 +54,7 @@ export function Result(props: Props): JSX.Element {
   return (
     <ResultScreen
       lang={lang}
+      title={title}
       score={text('score', { right, count: round.size })}
       outcome={hasEverPassed ? passText : text('notPassed')}
       weakest={weakest && topicOf(weakest, lang)}
@@ -77,7 +79,6 @@ export function Result(props: Props): JSX.Element {
       <div class="button-row">
         {canRetry && !needsRetry ? action('retry', onRetry) : null}
         {needsRestart ? null : action('restart', onRestart)}
-        {leadsOn && needsRetry ? <NextStepButton lang={lang} isPrimary={false} /> : null}
         {onClose ? action('back', onClose) : null}
       </div>
     </ResultScreen>

@@ -24,6 +24,7 @@ export function topicOf(question: LocalQuestion, lang: Lang): Topic | undefined 
 
 interface Props {
   readonly lang: Lang;
+  readonly title?: string | undefined;
   readonly score: string;
   /** What the score means for the learner. */
   readonly outcome: string;
@@ -33,9 +34,18 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-export function ResultScreen({ lang, score, outcome, weakest, nextStep, children }: Props): JSX.Element {
+export function ResultScreen({
+  lang,
+  title,
+  score,
+  outcome,
+  weakest,
+  nextStep,
+  children,
+}: Props): JSX.Element {
   return (
     <div class="quiz-result">
+      {title ? <p class="question-hint">{title}</p> : null}
       <h2 class="quiz-result-title" tabIndex={-1}>
         {score}
       </h2>

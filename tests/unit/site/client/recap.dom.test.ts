@@ -9,18 +9,18 @@ const DAY_MS = 86_400_000;
 function button() {
   drawRecap();
   const link = find('[data-practice]');
-  return link.hidden ? undefined : [link.textContent, link.hash, link.matches('.button-quiet')];
+  return link.hidden ? undefined : [link.textContent, link.hash];
 }
 
-it('offers a returning learner the round, and is quiet from its end until the next day', () => {
+it('offers a returning learner the round, and says that it is done from its end until the next day', () => {
   openPage(`<a class="button" href="/en/practice/" data-practice hidden></a>
     <p data-recap="${asAttribute({ lang: 'en', lessons: [] })}" hidden></p>`);
-  const offer = [expect.stringMatching(/^Today’s practice/), '#?practice=start:1', false];
+  const offer = [expect.stringMatching(/^Today’s practice/), '#?practice=start:1'];
   expect(button()).toBeUndefined();
   recordStore.set('tour', 'read', true);
   expect(button()).toEqual(offer);
   recordStore.set('practice', 'finished', { atMs: Date.now() });
-  expect(button()).toEqual(['You have practised today', '', true]);
+  expect(button()).toEqual(['Practice: done for today', '']);
   vi.setSystemTime(Date.now() + DAY_MS);
   expect(button()).toEqual(offer);
 });

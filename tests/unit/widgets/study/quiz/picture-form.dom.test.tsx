@@ -104,7 +104,7 @@ it('lets "none" and the targets exclude each other', () => {
 it('shows an earlier wrong answer beside the truth, with its reason', () => {
   ask({ kind: 'choice', chosen: [FIRST] });
   expect(event()).toBe('over');
-  expect(states()).toEqual(['wrong', undefined, 'missed', undefined, undefined, undefined]);
+  expect(states()).toEqual(['wrong', undefined, 'leftOut', undefined, undefined, undefined]);
   expect(one('[role="status"]').textContent).toContain(POOL.options[FIRST].why);
   press('Watch again');
   expect(event()).toBe('playing');
