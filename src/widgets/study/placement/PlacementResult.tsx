@@ -59,7 +59,13 @@ export function PlacementResult({ lang, course, result, children }: Props): JSX.
   const missed = [...wrong, ...unknown];
   const keys = [...missed, ...right];
   const asked = keys.map((id) => ({ id, lesson: course.lessonOf.question[idOfKey(id)] ?? id }));
-  const weakestLesson = weakestTopic(asked, missed)?.lesson;
+  // The lesson comes from the part with the most misses, so that it agrees with the scores below.
+  const missesIn = (questions: typeof asked): number =>
+    questions.filter(({ id }) => missed.includes(id)).length;
+  const [weakestPart = []] = course.path.parts
+    .map((part) => asked.filter(({ lesson }) => lessonsIn(course.path, part).some(({ id }) => id === lesson)))
+    .toSorted((a, b) => missesIn(b) - missesIn(a));
+  const weakestLesson = (weakestTopic(weakestPart, missed) ?? weakestTopic(asked, missed))?.lesson;
   const weakest = course.path.steps.find(({ id }) => id === weakestLesson);
   return (
     <ResultScreen

@@ -50,6 +50,8 @@ export function PictureFields(props: Props): JSX.Element {
   const given = chosen.flatMap((at) => options[at] ?? []);
   const rights = options.filter(({ right }) => right);
   const found = given.filter(({ right }) => right).length;
+  const isLeftOut = (option: Target): boolean =>
+    isMultiple && option.right && option.id !== NONE && !given.includes(option);
   const choose = (at: number): void => {
     // "None" and the targets exclude each other.
     const isNone = (one: number): boolean => options[one]?.id === NONE;
@@ -62,7 +64,7 @@ export function PictureFields(props: Props): JSX.Element {
   };
   const target = (option: Target, at: number, isInPicture: boolean): JSX.Element => {
     const state = isSettled ? optionState(option.right, chosen.includes(at)) : undefined;
-    const mark = state === 'missed' && isMultiple && option.id !== NONE ? 'leftOut' : state;
+    const mark = isSettled && isLeftOut(option) ? 'leftOut' : state;
     const Badge = BADGES[mark ?? 'right'];
     return (
       <label key={option.id} class="picture-target" data-state={mark}>
@@ -88,8 +90,7 @@ export function PictureFields(props: Props): JSX.Element {
       </label>
     );
   };
-  const count =
-    rights.length > 1 && found < rights.length ? text('found', { found, count: rights.length }) : '';
+  const count = rights.some(isLeftOut) ? text('found', { found, count: rights.length }) : '';
   const remark = `${count} ${reasonOf(question, given) ?? ''}`.trim();
   const result = isSettled && (
     <span class="picture-result" data-state={verdict}>

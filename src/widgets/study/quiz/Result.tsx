@@ -35,7 +35,8 @@ export function Result(props: Props): JSX.Element {
   const right = round.size - round.missed.length;
   const isPassed = isQuizPassed({ right, total: round.size });
   const hasEverPassed = isPassed || isQuizPassed(best);
-  const canRetry = wrongIds(round, questions).length > 0;
+  const wrong = wrongIds(round, questions).length;
+  const canRetry = wrong > 0;
   const needsRetry = canRetry && !hasEverPassed;
   // Until the closing quiz is passed, it is the next step itself.
   const needsRestart = endsCore && !hasEverPassed && !needsRetry;
@@ -60,6 +61,7 @@ export function Result(props: Props): JSX.Element {
       weakest={weakest && topicOf(weakest, lang)}
       nextStep={needsRetry || needsRestart ? again : <NextStepButton lang={lang} />}
     >
+      {round.pass > 1 ? <p>{canRetry ? text.plural('stillWrong', wrong) : text('allRight')}</p> : null}
       {hasEverPassed ? null : <p>{text('passMark', { count: passMark(round.size) })}</p>}
       {missed.length > 0 ? (
         <details>

@@ -1,5 +1,7 @@
 import { expect, it, vi } from 'vitest';
+import { lessonsIn } from '../../../../../src/course/record/learning-path.ts';
 import Placement from '../../../../../src/widgets/study/placement/Placement.tsx';
+import { PlacementResult } from '../../../../../src/widgets/study/placement/PlacementResult.tsx';
 import { course, MODULES } from '../../../course/advice/learners.ts';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
 import { open, press, shown } from '../../explorables/widget-page.ts';
@@ -30,4 +32,15 @@ it('ends with the score and the weakest lesson', async () => {
   expect(document.activeElement.textContent).toMatch(/^0 of \d+ correct$/);
   const titles = course.path.steps.filter(({ id }) => MODULE.lessons.includes(id)).map(({ label }) => label);
   expect(titles).toContain(document.querySelector('.quiz-weakest a').textContent);
+});
+
+it('takes the weakest lesson from the part with the most misses', () => {
+  const questionsOf = ({ id }) =>
+    Object.keys(course.lessonOf.question).filter((key) => course.lessonOf.question[key] === id);
+  const [[first], second] = course.path.parts.map((part) => lessonsIn(course.path, part));
+  const wrong = [...questionsOf(first).slice(0, 2), ...second.slice(0, 3).map((one) => questionsOf(one)[0])];
+  vi.stubGlobal('fetch', serveQuestions);
+  const result = { finishedAt: 1, right: [], wrong, unknown: [], skipped: [] };
+  open(<PlacementResult lang="en" course={course} result={result} />);
+  expect(shown('.quiz-weakest a')).toBe(second[0].label);
 });

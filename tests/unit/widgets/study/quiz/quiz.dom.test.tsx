@@ -79,3 +79,12 @@ it('keeps a closed round, and continues it from the start screen', async () => {
   press('Continue');
   expect(document.querySelector('form').dataset.verdict).toBe('wrong');
 });
+
+it('says after a retry how many questions are still wrong', async () => {
+  openQuiz('M95');
+  await answerWrongly();
+  press('Show result', 'Retry');
+  for (const list of document.querySelectorAll('select')) fireEvent.change(list, { target: { value: '0' } });
+  press('Check answer', 'Show result');
+  expect(shown('.quiz-result')).toContain('One question is still wrong.');
+});
