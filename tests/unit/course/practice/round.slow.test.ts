@@ -89,12 +89,12 @@ describe('a planned round', () => {
 });
 
 describe('playing a round', () => {
-  it('brings each missed picture back once as its twin, which counts for nothing', async () => {
+  it('brings up to three missed pictures back as their twins, which count for nothing', async () => {
     const record = await play(planOf(READ), wrong, 1);
     const { asked, round } = readRound(record);
     const pictures = asked.filter(isPictureKey);
     expect(round).toMatchObject({ pass: 2, size: 8, missed: asked });
-    expect(round.queue).toEqual(pictures.map((key) => questionOf(key).twin.key));
+    expect(round.queue).toEqual(pictures.slice(0, 3).map((key) => questionOf(key).twin.key));
     expect(logged(record)).toHaveLength(6);
     for (const key of pictures)
       expect(readEntry(record, 'practice', `skill/${questionOf(key).family}`).reps).toBe(1);

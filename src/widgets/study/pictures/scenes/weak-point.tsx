@@ -150,7 +150,7 @@ function draw(input: SceneInput<WeakPoint>): Drawing {
   const isWaiting = hostOf(situationOf(facts, failing)) !== facts.shop && time < PHASES.start + 0.4;
   const isDeviceOff = damageOf(props, 'qdevice') !== undefined;
   return {
-    height: 326,
+    height: 320,
     targets: Object.fromEntries(facts.parts.map((part) => [part, targetOf(facts, part)])),
     picture: (
       <>
@@ -176,7 +176,7 @@ function draw(input: SceneInput<WeakPoint>): Drawing {
             <MarkedCable route={routeOf([119, y], [201, y])} cut={damageOf(props, `link${at + 1}`)} />
           </g>
         ))}
-        <Label x={160} y={320} colour="muted">
+        <Label x={160} y={317} colour="muted">
           {text('label.bypass')}
         </Label>
         {facts.lan === 'switches' && <Cable route={routeOf([144, 82], [176, 82])} />}
