@@ -52,7 +52,8 @@ test('the landing page, a lab, a quiz and the deck work in Firefox', async ({ ng
   for (const [index, select] of (await page.$$('.quiz select')).entries())
     await select.select(await select.evaluate((element, at) => element.options[at].value, index + 1));
   await click('.quiz button[type=submit]');
-  await click('.quiz button[type=button].button-primary');
+  // A click at once on the same spot would count as a double click.
+  await (await see('.quiz button[type=button].button-primary'))?.press('Enter');
   await see('.question-steps i:nth-child(2)[data-reached], .quiz-result-title');
 
   await page.goto(nginx + DECK);
