@@ -150,7 +150,9 @@ async function answerAnyhow(quiz: Locator): Promise<void> {
   if ((await field.count()) > 0) await field.fill('1');
   const options = quiz.locator('.answer-card input');
   if ((await options.count()) > 0) await options.first().check();
-  await quiz.locator('.quiz-actions button').click();
+  // The button keeps its place, so two quick clicks would count as a double click.
+  await quiz.locator('.quiz-actions button').press('Enter');
+  await expect(quiz.locator('form')).toHaveAttribute('data-verdict', /right|wrong/);
 }
 
 test('steps are moved by buttons and by dragging', async ({ page }) => {
