@@ -2,7 +2,7 @@
  * Property tests use fixed seeds, so that a commit always gives the same result. `TEST_SEED=n` tries other cases in
  * all of them. The default is 1.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Keeps the seeds of a test with a thousand cases below 2 ** 31. */
 const ROUNDS = 1_000_003;

@@ -22,7 +22,7 @@ jobs:
     runs-on: ubuntu-latest
     # .ci/run installs Debian's packages as root.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --ipc=host
     timeout-minutes: 60
     steps:
@@ -37,7 +37,7 @@ jobs:
 
   audit:
     runs-on: ubuntu-latest
-    container: node:24-bookworm
+    container: node:26-bookworm
     timeout-minutes: 5
     steps:
       - uses: actions/checkout@v5

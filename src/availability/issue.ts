@@ -27,8 +27,7 @@ export interface FieldIssue {
 
 /** Either a value or the reason why there is none. */
 export type Checked<T, Problem = Issue> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly issue: Problem };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly issue: Problem };
 
 /** Creates a successful validation result. */
 export function accepted<T>(value: T): Checked<T> {

@@ -1,6 +1,5 @@
 #!/usr/bin/env node
 /** Entry point of the `quorate` command. */
-import './node-20.ts';
 import { main } from './main.ts';
 
 // Exit quietly if the program reading the output closes the pipe early, as `head` does.

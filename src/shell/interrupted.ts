@@ -20,7 +20,7 @@ export class Interrupted extends Error {
  */
 export function* withSharedInterrupt(run: ProgramRun): ProgramRun {
   try {
-    for (let step = run.next(); ; ) {
+    for (let step = run.next(); ;) {
       if (step.done) return step.value;
       let resume: Resume;
       try {

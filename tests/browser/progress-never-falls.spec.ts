@@ -1,6 +1,6 @@
 /** Doing more never shows less: reads every count, percentage and tick from the real pages while a random learner works. */
 import { expect, type Page } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, type LearnerRecord, readEntry, withEntry } from '../../src/course/record/record.ts';
 import { CORE_LESSONS, LESSONS } from '../../src/site/course/course-map.ts';
@@ -94,7 +94,7 @@ test('no count, percentage or tick on any page falls, in whatever order the lear
   );
   const risen = new Set<Page>();
   let nowMs = Date.now();
-  const property = fc.asyncProperty(randomWork, async (works) => {
+  const property = fc.property(randomWork, async (works) => {
     // Clearing drops the previous run's work. The bet is no progress, but makes this a returning learner.
     let record = withEntry({ ...EMPTY_RECORD, clearedAt: ++nowMs }, 'bet', 'bet', 'v1', nowMs);
     let before = await Promise.all(pages.map((page) => progressOn(page, record)));

@@ -54,7 +54,7 @@ async function showInFull(webkit: WebKit, id: string): Promise<void> {
 /** Widgets adapt to their size a frame after they appear. */
 async function settledLayout(webkit: WebKit, place: string): Promise<SlideLayout> {
   const nextFrame = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 0, true)));
-  for (let before = ''; ; ) {
+  for (let before = ''; ;) {
     await webkit.evaluate(nextFrame);
     const layout = await webkit.evaluate(slideLayout, place);
     if (JSON.stringify(layout) === before) return layout;

@@ -21,7 +21,7 @@ async function bundleCommand(folder: string): Promise<void> {
   await build({
     input: { quorate: 'src/cli/run.ts' },
     platform: 'node',
-    transform: { target: 'node20' },
+    transform: { target: 'node26' },
     plugins: [
       {
         name: 'lab-clusters',

@@ -74,7 +74,7 @@ function hasNoEffect(
 function drawFaults(draw: DrawInt, cluster: StormCluster): StormAction[] {
   const activeFaults: Required<FaultActions>[] = [];
   const actions: StormAction[] = [];
-  for (let faults = 0; faults < FAULTS; ) {
+  for (let faults = 0; faults < FAULTS;) {
     const isRepair = activeFaults.length > 0 && draw(1, MAX_ACTIVE_FAULTS) <= activeFaults.length;
     const [repaired] = isRepair ? activeFaults.splice(draw(0, activeFaults.length - 1), 1) : [];
     if (repaired !== undefined) {

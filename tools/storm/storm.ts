@@ -139,7 +139,7 @@ export function playStorm({ seed, steps }: Storm): StormOutcome {
  */
 export function minimizeStorm(storm: Storm): Storm {
   let { steps } = storm;
-  for (let length = Math.ceil(steps.length / 2); length > 0; ) {
+  for (let length = Math.ceil(steps.length / 2); length > 0;) {
     const before = steps.length;
     for (let at = steps.length - length; at >= 0; at -= length) {
       const fewer = steps.toSpliced(at, length);

@@ -56,13 +56,8 @@ function fieldProblem([issue]: readonly z.core.$ZodIssue[]): FileProblem {
 }
 
 export function parseFields<Fields>(schema: z.ZodMiniType<Fields>, data: unknown): Fields | FileProblem {
-  try {
-    const parsed = schema.safeParse(data);
-    return parsed.success ? parsed.data : fieldProblem(parsed.error.issues);
-  } catch {
-    // The library overflows the stack when it collects more than about 100,000 issues.
-    return { problem: 'damaged' };
-  }
+  const parsed = schema.safeParse(data);
+  return parsed.success ? parsed.data : fieldProblem(parsed.error.issues);
 }
 
 /** Returns a copy with all strings in Unicode NFC, because some editors and file services store umlauts decomposed. */

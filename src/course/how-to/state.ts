@@ -33,14 +33,7 @@ import {
  * - A verdict or Stop: `confirmed` when it is given. A verdict is `waiting` as long as it may still be.
  */
 export type PartState =
-  | 'ruled-out'
-  | 'open'
-  | 'waiting'
-  | 'done'
-  | 'stopped'
-  | 'skipped'
-  | 'settled'
-  | 'confirmed';
+  'ruled-out' | 'open' | 'waiting' | 'done' | 'stopped' | 'skipped' | 'settled' | 'confirmed';
 
 export interface GuideState {
   /** The state of each check, step, branch, verdict and Stop by its key, in the page's order. */

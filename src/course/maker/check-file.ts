@@ -30,8 +30,7 @@ export interface PlayProblem {
  * is empty.
  */
 export type CheckResult =
-  | { readonly refusal: StandaloneProblem }
-  | { readonly problems: readonly PlayProblem[] };
+  { readonly refusal: StandaloneProblem } | { readonly problems: readonly PlayProblem[] };
 
 export async function playExercise(
   file: ExerciseFile,

@@ -139,7 +139,7 @@ class ScriptWriter {
 
   #flush(): void {
     const keys = [...this.#keys];
-    for (let at = 0; at < keys.length; ) {
+    for (let at = 0; at < keys.length;) {
       let end = at + KEYS_PER_LINE;
       // The characters of an arrow key must arrive together.
       while (end < keys.length && keys.slice(end - 5, end).includes(ESCAPE) && keys[end] !== ESCAPE) end++;

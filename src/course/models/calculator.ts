@@ -32,8 +32,7 @@ export interface CalculatorSettings {
 }
 
 export type CalculatorView =
-  | { readonly kind: 'impossible'; readonly issues: readonly FieldIssue[] }
-  | CalculatorResult;
+  { readonly kind: 'impossible'; readonly issues: readonly FieldIssue[] } | CalculatorResult;
 
 export interface CalculatorResult {
   readonly kind: 'result';

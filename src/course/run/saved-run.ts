@@ -41,11 +41,7 @@ export interface UncheckedRun extends Omit<SavedRun, 'entries'> {
 
 /** The reason why a text cannot be decoded as a run. The page translates it. */
 export type SavedRunProblem =
-  | 'not-readable'
-  | 'newer-format'
-  | 'not-a-run'
-  | 'bad-start'
-  | `limit-${RunLimit}`;
+  'not-readable' | 'newer-format' | 'not-a-run' | 'bad-start' | `limit-${RunLimit}`;
 
 export type SavedRunResult =
   /** `isCut`: the run ends before an input that is too long. */

@@ -105,7 +105,7 @@ class Runner {
   }
 
   *until(conditions: readonly Condition[], row?: number): ScriptRun {
-    for (const endMs = this.#nowMs + this.#timeoutMs; ; ) {
+    for (const endMs = this.#nowMs + this.#timeoutMs; ;) {
       const reasons = conditions.filter(({ isMet }) => !isMet(this.#target.world)).map(({ text }) => text);
       if (reasons.length === 0) return undefined;
       if (this.#nowMs >= endMs) return { kind: 'check', reasons, row };
@@ -122,7 +122,7 @@ class Runner {
   }
 
   *#advance(ms: number): Generator<Pause, void, void> {
-    for (const endMs = this.#nowMs + ms; this.#nowMs < endMs; )
+    for (const endMs = this.#nowMs + ms; this.#nowMs < endMs;)
       yield { kind: 'wait', for: 'time', session: this.#host, maxMs: endMs - this.#nowMs };
   }
 
@@ -166,7 +166,7 @@ class Runner {
     const checked = this.#running.get(host);
     const limitMs = checked ? this.#timeoutMs : UNCHECKED_WAIT_MS;
     const unused = new Set(answers);
-    for (let endMs = this.#nowMs + limitMs; ; ) {
+    for (let endMs = this.#nowMs + limitMs; ;) {
       const { mode = 'closed', promptText = '' } = this.#session(host) ?? {};
       if (mode === 'prompt' || mode === 'closed') return checked && this.#checkEnd(checked);
       if (stopWhen?.isMet(this.#target.world)) {

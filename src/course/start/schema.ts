@@ -82,8 +82,7 @@ function describeIssue(issue: z.core.$ZodIssue, parent: readonly PropertyKey[] =
 }
 
 export type ParsedStart =
-  | { readonly ok: true; readonly start: Start }
-  | { readonly ok: false; readonly reason: string };
+  { readonly ok: true; readonly start: Start } | { readonly ok: false; readonly reason: string };
 
 /** Validates a Start without throwing. On failure, `reason` names the invalid field. */
 export function parseStart(data: unknown): ParsedStart {

@@ -15,9 +15,7 @@ import { isWebInterfaceUp, withResponses } from './press.ts';
  * for reading.
  */
 export type ClickPause =
-  | Pause
-  | { readonly kind: 'gesture'; readonly gesture: Gesture }
-  | { readonly kind: 'shown' };
+  Pause | { readonly kind: 'gesture'; readonly gesture: Gesture } | { readonly kind: 'shown' };
 export type ClickRun = Generator<ClickPause, ScriptFailure | undefined, void>;
 
 type ClickMove = ClickPathMove & { readonly kind: 'click' };

@@ -55,8 +55,7 @@ import { readZfsSync } from './zfs-sync.ts';
 import { readZpoolList, readZpoolStatus } from './zpool.ts';
 
 export type ParseResult =
-  | { readonly ok: true; readonly paste: Paste }
-  | { readonly ok: false; readonly refusal: Refusal };
+  { readonly ok: true; readonly paste: Paste } | { readonly ok: false; readonly refusal: Refusal };
 
 const READERS: readonly Reader[] = [
   readInterfaces,

@@ -41,7 +41,7 @@ export function longestGap(schedule: string): number | undefined {
 function measurePause(schedule: string, startS: number): number {
   const event = readCalendarEvent(schedule);
   let longest = 0;
-  for (let day = 0; day < YEAR_DAYS && !('problem' in event); ) {
+  for (let day = 0; day < YEAR_DAYS && !('problem' in event);) {
     const next = nextEvent(event, startS + (day + 1) * DAY_S - 1);
     if (next === undefined) break;
     const nextDay = Math.floor((next - startS) / DAY_S);

@@ -33,7 +33,7 @@ export function replacePattern(value: string, operator: string, pattern: Field, 
   const [glob, chars] = [parseGlob(patternOf(bare)), [...value]];
   if (value === '') return glob.length === 1 && glob[0] === '*' ? replacement : '';
   let result = '';
-  for (let at = 0; at < chars.length; ) {
+  for (let at = 0; at < chars.length;) {
     const length = matchLengths(glob, chars, at).at(-1);
     result = limitedText(result + (length ? replacement : chars[at]));
     at += length || 1;

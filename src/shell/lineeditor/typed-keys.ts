@@ -2,8 +2,7 @@
 import type { Key } from './key.ts';
 
 export type TerminalInput =
-  | { readonly kind: 'key'; readonly key: Key }
-  | { readonly kind: 'text'; readonly text: string };
+  { readonly kind: 'key'; readonly key: Key } | { readonly kind: 'text'; readonly text: string };
 
 const ESC = '\u001b';
 const plain = (name: string): Key => ({ name, ctrl: false, alt: false });

@@ -45,7 +45,7 @@ function pieceAt(text: string, at: number): { length: number; text: string | und
 
 export function wordsBefore(text: string): WordsBefore {
   const scan: Scan = { words: [], word: '', start: 0, isFileWanted: false };
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const piece = pieceAt(text, at);
     if (piece.text !== undefined) scan.word += piece.text;
     else {

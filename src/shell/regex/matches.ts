@@ -9,7 +9,7 @@ import type { Match, Regex } from './types.ts';
 export function* allMatches(regex: Regex, text: string): Generator<Match> {
   const find = regex.search(text);
   let previousEnd = -1;
-  for (let from = 0; from <= text.length; ) {
+  for (let from = 0; from <= text.length;) {
     const match = find(from);
     if (!match) return;
     if (match.end > previousEnd) yield match;

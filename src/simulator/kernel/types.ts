@@ -55,8 +55,7 @@ export type InputOf<K extends InputKind> = InputTable[K];
 export type Input = InputOf<InputKind>;
 /** A validated input, or the reason why it is invalid. */
 export type ParsedInput =
-  | { readonly ok: true; readonly input: Input }
-  | { readonly ok: false; readonly reason: string };
+  { readonly ok: true; readonly input: Input } | { readonly ok: false; readonly reason: string };
 
 export interface KernelState {
   /** Virtual milliseconds since the scenario began. */

@@ -132,8 +132,7 @@ export type Errno =
   | 'ENOTTY';
 
 export type FileResult<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly errno: Errno };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly errno: Errno };
 
 /** The result of `stat` for one path. */
 export interface FileStat extends FileNode {

@@ -6,13 +6,7 @@ import type { QuorumState } from './state.ts';
 export type { ConfiguredNode, CorosyncConfig, DeviceConfig, RingId } from './config-types.ts';
 
 export type QuorumFlag =
-  | 'Quorate'
-  | '2Node'
-  | 'WaitForAll'
-  | 'LastManStanding'
-  | 'AutoTieBreaker'
-  | 'AllowDowngrade'
-  | 'Qdevice';
+  'Quorate' | '2Node' | 'WaitForAll' | 'LastManStanding' | 'AutoTieBreaker' | 'AllowDowngrade' | 'Qdevice';
 
 export interface QuorumMember {
   readonly nodeId: number;

@@ -72,7 +72,7 @@ export function loggedWarnings(world: StorageWorld, host: string, afterMs: numbe
   for (const period of world.storageWarnings?.[host] ?? []) {
     const { pid, boot, lines, firstAtMs, endedAtMs = world.kernel.nowMs } = period;
     const count = roundsUntil(period, endedAtMs);
-    for (let round = roundsUntil(period, afterMs); round < count; ) {
+    for (let round = roundsUntil(period, afterMs); round < count;) {
       const omitted = round < FIRST_ROUNDS ? 0 : count - LAST_ROUNDS - round;
       const texts =
         omitted > 1 ? [`Quorate: ${omitted} more rounds with the same warnings are not shown`] : lines;

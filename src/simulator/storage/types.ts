@@ -76,8 +76,7 @@ export type StorageRefusal =
   | { readonly rule: 'storage.zfs-error'; readonly message: string };
 
 export type StorageResult<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly refusal: StorageRefusal };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly refusal: StorageRefusal };
 
 /** A period in which pvestatd logs the same lines in every round. */
 export interface WarningPeriod {

@@ -6,8 +6,7 @@ export type SizeProblem =
   | { readonly rule: 'size.too-large' };
 
 export type ParsedSize =
-  | { readonly ok: true; readonly value: bigint }
-  | { readonly ok: false; readonly problem: SizeProblem };
+  { readonly ok: true; readonly value: bigint } | { readonly ok: false; readonly problem: SizeProblem };
 
 const SUFFIXES = 'BKMGTPEZ';
 const LIMIT = 2n ** 64n;

@@ -27,10 +27,8 @@ export function checkQuizFiles(folder: string): CheckedBank {
   return { quizzes, problems: [...broken, ...problems] };
 }
 
-/**
- * The error that the front matter parser throws. The opening `---` is line 0, so the text's line numbers are 1-based.
- */
-const yamlError = z.object({ reason: z.string(), mark: z.object({ line: z.number() }) });
+/** The front matter parser's error. It counts the opening `---` as line 1, and appends that position to its message. */
+const yamlError = z.object({ message: z.string(), linePos: z.array(z.object({ line: z.number() })) });
 
 /** Parses a quiz file with the front matter parser. Returns its data, or the syntax error with its line. */
 export function readQuiz(
@@ -43,7 +41,8 @@ export function readQuiz(
     return { module, path, data: parseFrontmatter(`---\n${text}\n---\n`).frontmatter };
   } catch (error) {
     const known = yamlError.safeParse(error).data;
-    const what = known ? `line ${known.mark.line}: ${known.reason}` : String(error);
+    const [start] = known?.linePos ?? [];
+    const what = start ? `line ${start.line - 1}: ${known?.message.split(' at line ')[0]}` : String(error);
     return { problem: `${path}: this is no YAML: ${what}` };
   }
 }

@@ -38,7 +38,7 @@ const rounded = (ms: number): number => Math.round(ms / 100) * 100;
 /** Plays the player's current step, and returns its playing time up to the result. */
 function playStep(player: DemoPlayer, stage: ScriptTarget): number {
   let ms = readingMs(player.step, 'ready');
-  for (player.play(true); player.state.kind === 'playing'; ) {
+  for (player.play(true); player.state.kind === 'playing';) {
     const instruction = player.next();
     if (instruction.kind === 'wait') stage.apply({ kind: 'advance', ms: POLL_MS });
     ms += instruction.kind === 'wait' ? POLL_MS / TIME_LAPSE : cueMs(instruction);

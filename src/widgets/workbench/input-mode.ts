@@ -9,9 +9,11 @@ export const INPUT_MODES = ['click', 'type'] as const;
 export type InputMode = (typeof INPUT_MODES)[number];
 
 const KEY = 'quorate-input-mode';
+/** The build loads this module too, and Node warns about any use of its own `localStorage`. */
+const isClickStored = typeof window !== 'undefined' && readStorage(KEY) === 'click';
 
 /** The learner's current input mode. A component that is in the HTML must use `useInputMode` instead. */
-export const inputMode: Signal<InputMode> = signal(readStorage(KEY) === 'click' ? 'click' : 'type');
+export const inputMode: Signal<InputMode> = signal(isClickStored ? 'click' : 'type');
 
 /** Returns the input mode, but during hydration the one that the HTML was rendered in. */
 export function useInputMode(scene: ClusterScene): InputMode {

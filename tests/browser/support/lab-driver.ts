@@ -111,7 +111,7 @@ export class LabDriver {
     await this.#reach(this.#frame.locator('.term-entry input'));
     await this.#logIn();
     await this.#enter(line);
-    for (const left = new Set(answers); left.size > 0; ) {
+    for (const left = new Set(answers); left.size > 0;) {
       await expect(this.#prompt).toHaveText(oneOf([...left].map(({ to }) => to)), LONG_TIMEOUT);
       const question = (await this.#prompt.textContent()) ?? '';
       for (const answer of left) {

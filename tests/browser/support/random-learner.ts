@@ -1,5 +1,5 @@
 /** Random work in the real course, as changes to the learner record that the pages would make. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { startAttempt, withAttempt } from '../../../src/course/exam/attempt.ts';
 import { INCIDENTS_TO_PASS } from '../../../src/course/exam/blueprint.ts';
 import { drawExam } from '../../../src/course/exam/draw.ts';

@@ -26,7 +26,7 @@ export const fillStorage = (page: Page) =>
     tryToStore('filler', 0);
     for (let size = 2 ** 22; size >= 1; size /= 2) tryToStore(`filler ${size}`, size);
     // The last few characters are too few for another key.
-    for (let size = 1; tryToStore('filler', size); ) size++;
+    for (let size = 1; tryToStore('filler', size);) size++;
   });
 
 /** Whether the page prompts before leaving. Navigates to a 204 response, so that the page stays open either way. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fractionalNines, ninesOf, slideClasses, slideClassOf } from '../../../src/availability/classes.ts';
 import { fromAvailability } from '../../../src/availability/step.ts';
@@ -40,8 +40,8 @@ describe('class of nines', () => {
     expect(ninesOf(unavailabilityOf(0.9999))).toBe(4);
   });
 
-  it('n nines are class n, and a little less is class n − 1', () => {
-    fc.assert(
+  it('n nines are class n, and a little less is class n − 1', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 9 }), (n) => {
         expect(ninesOf(unavailabilityOf(Number(`0.${'9'.repeat(n)}`)))).toBe(n);
         expect(ninesOf(10 ** -n * 1.01)).toBe(n - 1);

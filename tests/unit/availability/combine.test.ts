@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   kOfNUnavailability,
@@ -41,8 +41,8 @@ describe('worked examples', () => {
 });
 
 describe('laws', () => {
-  it('n of n is series, 1 of n is parallel', () => {
-    fc.assert(
+  it('n of n is series, 1 of n is parallel', async () => {
+    await fc.assert(
       fc.property(unavailabilities(), (us) => {
         expect(kOfNUnavailability(us, us.length)).toBeCloseTo(seriesUnavailability(us), 10);
         expect(kOfNUnavailability(us, 1)).toBeCloseTo(parallelUnavailability(us), 10);
@@ -50,8 +50,8 @@ describe('laws', () => {
     );
   });
 
-  it('k of n equals the count over all outcomes', () => {
-    fc.assert(
+  it('k of n equals the count over all outcomes', async () => {
+    await fc.assert(
       fc.property(unavailabilities(), fc.nat(6), (us, offset) => {
         const required = 1 + (offset % us.length);
         let down = 0;
@@ -65,8 +65,8 @@ describe('laws', () => {
     );
   });
 
-  it('requiring one more member never raises availability, and adding a member never lowers it', () => {
-    fc.assert(
+  it('requiring one more member never raises availability, and adding a member never lowers it', async () => {
+    await fc.assert(
       fc.property(unavailabilities(2), (us) => {
         for (let k = 1; k < us.length; k++) {
           expect(kOfNUnavailability(us, k + 1)).toBeGreaterThanOrEqual(kOfNUnavailability(us, k) - 1e-12);
@@ -76,8 +76,8 @@ describe('laws', () => {
     );
   });
 
-  it('a parallel group lies between independence and its best member, growing with β', () => {
-    fc.assert(
+  it('a parallel group lies between independence and its best member, growing with β', async () => {
+    await fc.assert(
       fc.property(unavailabilities(2), fc.double({ min: 0, max: 1, noNaN: true }), (us, beta) => {
         const u = redundantUnavailability(us, 1, beta);
         expect(u).toBeGreaterThanOrEqual(parallelUnavailability(us) - 1e-12);

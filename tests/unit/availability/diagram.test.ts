@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type Diagram,
@@ -91,8 +91,8 @@ function numbered(diagram: Diagram, next = { id: 0 }): Diagram {
 }
 
 describe('every diagram', () => {
-  it('has steps whose expressions evaluate to their values', () => {
-    fc.assert(
+  it('has steps whose expressions evaluate to their values', async () => {
+    await fc.assert(
       fc.property(trees([0, 0.05, 1]), (diagram) => {
         expect(validateDiagram(diagram)).toEqual([]);
         for (const step of evaluateDiagram(diagram).steps)
@@ -101,8 +101,8 @@ describe('every diagram', () => {
     );
   });
 
-  it('gives availabilities from 0 to 1 for every node, and its own result under its id', () => {
-    fc.assert(
+  it('gives availabilities from 0 to 1 for every node, and its own result under its id', async () => {
+    await fc.assert(
       fc.property(trees([0, 0.05, 1]), (diagram) => {
         const result = evaluateDiagram(diagram);
         expect(result.nodes[diagram.id]?.availability).toBe(result.availability);
@@ -114,8 +114,8 @@ describe('every diagram', () => {
     );
   });
 
-  it('never loses availability by improving a block, if failures are independent', () => {
-    fc.assert(
+  it('never loses availability by improving a block, if failures are independent', async () => {
+    await fc.assert(
       fc.property(trees([0]), (diagram) => {
         for (const { savedIfHalvedHours } of rankImportance(diagram))
           expect(savedIfHalvedHours).toBeGreaterThan(-1e-6);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { normaliseOutages, observedAvailability } from '../../../src/availability/observed.ts';
 import { availabilityFromRepair } from '../../../src/availability/repair.ts';
@@ -46,8 +46,8 @@ describe('an observed timeline', () => {
     ]);
   });
 
-  it('counts each hour once for any set of outages', () => {
-    fc.assert(
+  it('counts each hour once for any set of outages', async () => {
+    await fc.assert(
       fc.property(outages, (drawn) => {
         const isDown = Array.from({ length: 100 }, (_, hour) =>
           drawn.some((o) => o.startHours <= hour && hour < o.startHours + o.lengthHours),
@@ -60,8 +60,8 @@ describe('an observed timeline', () => {
     );
   });
 
-  it('both MTBF conventions reproduce the observed availability', () => {
-    fc.assert(
+  it('both MTBF conventions reproduce the observed availability', async () => {
+    await fc.assert(
       fc.property(outages, (drawn) => {
         const { availability, mttfHours, mttrHours, cycleHours } = observedAvailability(drawn, 100);
         if (!mttfHours || !mttrHours || !cycleHours) return;

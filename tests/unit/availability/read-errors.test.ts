@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { expectedReadErrors, readErrorProbability, TERABYTE } from '../../../src/availability/read-errors.ts';
 
@@ -13,9 +13,9 @@ describe('read errors', () => {
     expect(readErrorProbability(1_000, 1e-7)).toBeCloseTo(1 - (1 - 1e-7) ** 8_000, 9);
   });
 
-  it('have a probability that grows with the amount read and stays below both 1 and the expected number of errors', () => {
+  it('have a probability that grows with the amount read and stays below both 1 and the expected number of errors', async () => {
     const amount = fc.double({ min: 0.01, max: 200, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(amount, amount, (one, two) => {
         const [less, more] = [one, two].sort((a, b) => a - b).map((tb) => tb * TERABYTE);
         const probability = readErrorProbability(less ?? 0, 1e-14);

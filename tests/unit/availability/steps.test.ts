@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { downtimeIn } from '../../../src/availability/downtime.ts';
 import { evaluateExpression } from '../../../src/availability/expression.ts';
@@ -9,8 +9,8 @@ import type { CalculationStep } from '../../../src/availability/step.ts';
 const hours = fc.double({ min: 0.01, max: 1e6, noNaN: true });
 const ratio = fc.double({ min: 0.001, max: 0.999_999, noNaN: true });
 
-it('every step shows the arithmetic that gives its value', () => {
-  fc.assert(
+it('every step shows the arithmetic that gives its value', async () => {
+  await fc.assert(
     fc.property(hours, hours, ratio, (a, b, goal) => {
       const longer = a + b;
       const steps: CalculationStep[] = [

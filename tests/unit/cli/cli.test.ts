@@ -1,10 +1,9 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { COMMANDS } from '../../../src/cli/commands.ts';
 import { main } from '../../../src/cli/main.ts';
-import { filesBelow } from '../../../tools/check/files.ts';
 
 async function run(...args: string[]) {
   const spies = [vi.spyOn(console, 'log'), vi.spyOn(console, 'error')].map((spy) =>
@@ -61,21 +60,4 @@ it('does not export over anything', async () => {
   expect((await run('export', folder)).err).toContain('is not empty');
   expect((await run('export', join(folder, '.hidden'))).err).toContain('is a file');
   expect(readdirSync(folder)).toEqual(['.hidden']);
-});
-
-it('bundles no code that needs more than Node 20 and src/cli/node-20.ts', () => {
-  const newer =
-    /Object\.groupBy|withResolvers|fromAsync|Promise\.try|RegExp\.escape|Iterator\.|(?<!\bz|\.\.)\.(union|intersection|difference|symmetricDifference|is(Subset|Superset)Of|isDisjointFrom)\(|\.(keys|values|entries)\(\)\.(?!next)\w+\(/;
-  const folders = [
-    'src/simulator',
-    'src/shell',
-    'src/course',
-    'src/availability',
-    'labs',
-    'src/cli',
-    'src/my-cluster',
-    'src/i18n',
-    'src/site/exercises',
-  ];
-  expect(filesBelow(folders, /\.ts$/).filter((file) => newer.test(readFileSync(file, 'utf8')))).toEqual([]);
 });

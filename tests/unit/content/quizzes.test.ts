@@ -91,7 +91,7 @@ it.each(COURSE.map(({ id }) => id))(
 
 it('reports the line of a YAML syntax error', () => {
   expect(readQuiz('raid', '- id: M4-Q1\n  type: single\n  id: M4-Q2\n')).toEqual({
-    problem: 'content/quizzes/raid.yaml: this is no YAML: line 3: duplicated mapping key',
+    problem: 'content/quizzes/raid.yaml: this is no YAML: line 3: Map keys must be unique',
   });
 });
 

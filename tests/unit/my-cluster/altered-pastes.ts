@@ -1,5 +1,5 @@
 /** Sound and risky pastes, the ways in which people and programs alter them, and what counts as a better report. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Outcome } from '../../../src/my-cluster/report/types.ts';
 import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
 import { foundText } from '../../../src/my-cluster/sentences/verdict-text.ts';
@@ -226,7 +226,7 @@ const reports = new Map<string, Report>();
 export function assertNeverBetter(
   alterations: fc.Arbitrary<{ name: string; alter: (text: string) => string }>,
   numRuns: number,
-): void {
+): Promise<void> {
   const property = fc.property(alterations, ({ name, alter }) => {
     const text = PASTES[name] ?? '';
     const before = reports.get(name) ?? reportOf(text);
@@ -234,5 +234,5 @@ export function assertNeverBetter(
     const found = improvements(before, reportOf(alter(text)));
     if (found.length > 0) throw new Error(`Better than before: ${found.join('; ')}`);
   });
-  fc.assert(property, { numRuns, unbiased: true, endOnFailure: true });
+  return fc.assert(property, { numRuns, plugins: [fc.unbiased()], endOnFailure: true });
 }

@@ -2,7 +2,7 @@
  * Generates random simulated clusters with common faults, and simulates failures on them as the ground truth for the
  * report.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { poolStateOf } from '../../../src/course/exercise/facts/pools.ts';
 import type { GuestSpec, Start } from '../../../src/course/start/start.ts';
 import { createShellEngine, typeLine } from '../../../src/course/worlds/start.ts';

@@ -1,5 +1,5 @@
 /** Fuzzes the readers with damaged copies of valid output. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseStart } from '../../../src/course/start/schema.ts';
 import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
@@ -13,7 +13,7 @@ import { testSeed } from '../../seed.ts';
 import { assertNeverBetter, remarked, rewrapped } from './altered-pastes.ts';
 import { REPORT } from './pvereport.ts';
 
-it('turns any mutated or truncated paste into a valid Start or a refusal', () => {
+it('turns any mutated or truncated paste into a valid Start or a refusal', async () => {
   const junk = fc.constantFrom(
     '',
     '\n',
@@ -54,7 +54,7 @@ it('turns any mutated or truncated paste into a valid Start or a refusal', () =>
       expect(playable.filter((failure) => faultsOf(cluster, failure).length === 0)).toEqual([]);
     },
   );
-  fc.assert(property, { seed: testSeed(25), numRuns: 600 });
+  await fc.assert(property, { seed: testSeed(25), numRuns: 600 });
 });
 
 it('never gives a better report for a paste with a remark', () => assertNeverBetter(remarked, 400), 300_000);

@@ -2,7 +2,7 @@
  * Runs the collecting command on simulated clusters, and compares the report's predictions with real failures in
  * those clusters.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
@@ -112,19 +112,19 @@ function falseAssumptions({ assumed, assumptions, inventory }: Report, { shape, 
   return assumed.filter((key) => untrue.includes(key));
 }
 
-function withoutSections(text: string, seed: number): string {
+async function withoutSections(text: string, seed: number): Promise<string> {
   const sections = text.split(/^(?=root@\S+:~# )/m);
-  const [keeps = []] = fc.sample(
-    fc.array(fc.nat(99), { minLength: sections.length, maxLength: sections.length }),
-    { seed, unbiased: true, numRuns: 1 },
+  const [keeps = []] = await fc.sample(
+    fc.noBias(fc.array(fc.nat(99), { minLength: sections.length, maxLength: sections.length })),
+    { seed, numRuns: 1 },
   );
   const percent = [8, 20, 40, 65][seed % CUTS] ?? 0;
   return sections.filter((_, at) => (keeps[at] ?? 0) >= percent).join('');
 }
 
-it.each([...SOUND, ...fc.sample(brokenDesign, { seed: SEED, numRuns: RUNS, unbiased: true })])(
+it.each([...SOUND, ...(await fc.sample(fc.noBias(brokenDesign), { seed: SEED, numRuns: RUNS }))])(
   'predicts the behaviour of the source cluster: $shape, $faults, seed $seed',
-  (design) => {
+  async (design) => {
     const { world: base } = simulationOf(startOf(design));
     const text = collect(base);
     const whole = reportOf(text);
@@ -140,7 +140,7 @@ it.each([...SOUND, ...fc.sample(brokenDesign, { seed: SEED, numRuns: RUNS, unbia
     if (design.faults.length === 0) expect(whole.verdict, JSON.stringify(whole.risks)).toBe('ok');
 
     for (let cut = 0; cut < CUTS; cut++) {
-      const shorter = withoutSections(text, design.seed + cut);
+      const shorter = await withoutSections(text, design.seed + cut);
       const part = reportOf(shorter);
       if (!part) continue;
       const label = `without ${text.match(/^root@.*/gm)?.filter((prompt) => !shorter.includes(`${prompt}\n`))}`;

@@ -1,5 +1,5 @@
 /** A remark, a blank line or a wrapped line must not erase facts, and a line that was not read rules out "ok". */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Inventory } from '../../../src/my-cluster/inventory.ts';
 import { assess } from '../../../src/my-cluster/sentences/report-text.ts';
@@ -30,8 +30,8 @@ const insertAfter = (text: string, line: RegExp, remark: string) =>
   text.replace(new RegExp(`${line.source}.*\n`), `$&${remark}\n`);
 
 describe('at any line of a sound or a risky cluster', () => {
-  it('a remark keeps the facts', () => {
-    fc.assert(
+  it('a remark keeps the facts', async () => {
+    await fc.assert(
       fc.property(places, fc.constantFrom(...REMARKS), ({ text, above, below }, remark) => {
         const changed = `${above}\n${remark}\n${below}`;
         expect(settingsOf(importOrThrow(changed).inventory)).toBe(settingsOf(importOrThrow(text).inventory));
@@ -40,8 +40,8 @@ describe('at any line of a sound or a risky cluster', () => {
     );
   });
 
-  it('a blank line or a comment changes nothing', () => {
-    fc.assert(
+  it('a blank line or a comment changes nothing', async () => {
+    await fc.assert(
       fc.property(places, fc.constantFrom('', '# since May'), ({ text, above, below }, line) => {
         expect(factsIn(`${above}\n${line}\n${below}`)).toEqual(factsIn(text));
       }),

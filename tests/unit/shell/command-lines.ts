@@ -1,5 +1,5 @@
 /** Generators of random command lines: mostly plausible ones, the rest noise. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const word = fc.constantFrom(
   'a',

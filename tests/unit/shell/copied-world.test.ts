@@ -1,8 +1,8 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { throughJson } from './copied-world.ts';
 
-it('the copy that tests resume from loses exactly what JSON loses', () => {
+it('the copy that tests resume from loses exactly what JSON loses', async () => {
   const anything = fc.anything({
     withBoxedValues: true,
     withDate: true,
@@ -10,10 +10,17 @@ it('the copy that tests resume from loses exactly what JSON loses', () => {
     withNullPrototype: true,
     withSet: true,
     withSparseArray: true,
-    withTypedArray: true,
+    // JSON refuses a BigInt, so the arrays that hold one are left out.
+    values: [
+      fc.jsonValue({ maxDepth: 0, stringUnit: 'binary' }),
+      fc.double(),
+      fc.constant(undefined),
+      fc.uint8Array(),
+      fc.float64Array(),
+    ],
     withUnicodeString: true,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(anything, (value) => {
       const world = { value, again: value, odd: [-0, Number.NaN, undefined], run() {} };
       const copy = throughJson(world);

@@ -1,5 +1,5 @@
 /** Generators of random input for several terminals, with long-running foreground programs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Input } from '../../../src/simulator/kernel/types.ts';
 import { terminalInput } from './command-lines.ts';
 

@@ -1,5 +1,5 @@
 /** Any moment of a run can be restored, by copying or rewinding, whatever runs in the foreground. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
@@ -40,10 +40,10 @@ function freshReplay({ entries, endMs }: Journal): Simulation<ShellWorld> {
 }
 
 describe('a random run with foreground programs', () => {
-  it('continues identically in a copy of the World taken at any moment', () => {
+  it('continues identically in a copy of the World taken at any moment', async () => {
     let copies = 0;
     let chances = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(randomInput, STEPS), (inputs) => {
         const copied = runWithCopies(definition, [...logins, ...inputs], COPY_INTERVAL_MS);
         const expected = runUninterrupted(definition, [...logins, ...inputs]);
@@ -56,8 +56,8 @@ describe('a random run with foreground programs', () => {
     expect(copies / chances).toBeGreaterThan(0.5);
   }, 240_000);
 
-  it('equals a fresh replay byte for byte after a rewind to any position or time, and continues identically', () => {
-    fc.assert(
+  it('equals a fresh replay byte for byte after a rewind to any position or time, and continues identically', async () => {
+    await fc.assert(
       fc.property(fc.array(randomInput, STEPS), fc.nat(40), fc.nat(1_000), (inputs, position, perMille) => {
         const simulation = played(inputs);
         const { entries, endMs } = simulation.journal;

@@ -2,7 +2,7 @@
  * Fuzzes the shell: no input may throw, hang or leak JavaScript internals into the output, and any moment can be
  * restored.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
@@ -47,9 +47,9 @@ function typeAll(simulation: Simulation<ShellWorld>, strokes: readonly Stroke[])
 }
 
 describe('random command lines on a running cluster', () => {
-  it(`run ${RUNS * LINES_PER_RUN} lines without crashing or leaking JavaScript internals`, () => {
+  it(`run ${RUNS * LINES_PER_RUN} lines without crashing or leaking JavaScript internals`, async () => {
     let commands = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(terminalInput, { minLength: LINES_PER_RUN, maxLength: LINES_PER_RUN }),
         (strokes) => {
@@ -73,8 +73,8 @@ describe('random command lines on a running cluster', () => {
     expect(commands).toBeGreaterThan(RUNS * LINES_PER_RUN * 0.7);
   }, 240_000);
 
-  it('give the same World again when rewound to any position, serialised or not', () => {
-    fc.assert(
+  it('give the same World again when rewound to any position, serialised or not', async () => {
+    await fc.assert(
       fc.property(
         fc.array(terminalInput, { minLength: 12, maxLength: 12 }),
         fc.nat(11),

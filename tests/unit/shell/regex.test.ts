@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { backtrackingRegex } from '../../../src/shell/regex/backtracking.ts';
 import { Console } from './programs/system/console.ts';
@@ -42,7 +42,7 @@ describe('matches', () => {
     ['echo =~ | cat', '=~'],
   ])('%s', (line, expected) => expect(output(line)).toBe(expected));
 
-  it('are the same with the step-counting matcher as with a native RegExp', () => {
+  it('are the same with the step-counting matcher as with a native RegExp', async () => {
     const atom = fc.constantFrom('a', 'b', '.', '[ab]', '(a|bc)', '(?:ab?)', '\\1');
     const term = fc.tuple(atom, fc.constantFrom('', '*', '+', '?', '{2}', '{1,2}', '+?', '(?!c)', '$'));
     const text = fc.string({ unit: fc.constantFrom('a', 'b', 'c') });
@@ -52,6 +52,6 @@ describe('matches', () => {
       const native = new RegExp(source).exec(subject);
       expect([found?.start, found?.groups[0]]).toEqual([native?.index, native?.[0]]);
     });
-    fc.assert(property, { numRuns: 1000 });
+    await fc.assert(property, { numRuns: 1000 });
   });
 });

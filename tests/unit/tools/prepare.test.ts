@@ -10,10 +10,10 @@ it.each([
 ])('npm %s in %s builds the package: %s', (command, place, builds) => {
   const { root } = tempProject(
     { 'tools/package/npm-files.ts': "export const buildNpmFiles = () => console.log('built');" },
-    ['package.json', 'tools/package/prepare.mjs', 'tools/node/install.mjs'],
+    ['package.json', 'tools/package/prepare.ts'],
   );
   const project = place === 'the checkout' ? root : tempProject({}).root;
   const env = { npm_command: command, npm_config_local_prefix: project };
-  const output = execFileSync(process.execPath, ['tools/package/prepare.mjs'], { cwd: root, env });
+  const output = execFileSync(process.execPath, ['tools/package/prepare.ts'], { cwd: root, env });
   expect(output.includes('built')).toBe(builds);
 });

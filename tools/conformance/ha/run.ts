@@ -113,7 +113,7 @@ export function runCase(
   log.note(0, 'hardware', 'starting simulation');
   let nextCommandAtS = 0;
   let lastCommandAtS = 0;
-  for (let loops = 0; cluster.nowS <= LONGEST_RUN_S; ) {
+  for (let loops = 0; cluster.nowS <= LONGEST_RUN_S;) {
     runRound(cluster, watch);
     if (cluster.nowS < nextCommandAtS) continue;
     if (loops % ROUNDS_PER_BATCH === 0) {

@@ -13,7 +13,7 @@ const pausesOf = memoize((schedule: string) => {
   const runAfter = (seconds: number) => Math.ceil((nextEvent(event, seconds) ?? NEVER) / 60) * 60;
   let last = runAfter(0);
   let longestS = last === NEVER ? NEVER : 0;
-  for (const end = last + WEEK_S; last < end; ) {
+  for (const end = last + WEEK_S; last < end;) {
     const next = runAfter(last);
     longestS = Math.max(longestS, next - last);
     last = next;

@@ -8,8 +8,7 @@ import type { Pool } from './pool.ts';
 import type { Rule } from './result.ts';
 
 export type Reversal =
-  | { readonly ok: true; readonly moves: readonly Move[] }
-  | { readonly ok: false; readonly rule: Rule };
+  { readonly ok: true; readonly moves: readonly Move[] } | { readonly ok: false; readonly rule: Rule };
 
 function oppositeOf(before: Pool, move: Move, after: Pool): Move[] {
   if (move.verb === 'add')

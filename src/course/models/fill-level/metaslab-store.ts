@@ -96,7 +96,7 @@ export function allocateBlocks(
   const extents: Extent[] = [];
   const metaslabs = [...store.metaslabs];
   let active = store.active;
-  for (let left = blocks; left > 0; ) {
+  for (let left = blocks; left > 0;) {
     active = chooseMetaslab({ ...store, metaslabs, ...(active ? { active } : {}) }, blockBytes);
     const metaslab = active && metaslabs[active.metaslab];
     if (!active || !metaslab) break;

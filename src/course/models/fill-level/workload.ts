@@ -75,7 +75,7 @@ function* fill(space: Space, { kind, seed, search }: Workload): Generator<FillSt
   const files: StoredFile[] = [];
   let store = emptyStore(space.metaslabs, space.metaslabBytes);
   let [usedBytes, percent] = [0, 0];
-  for (let isFull = false; !isFull; ) {
+  for (let isFull = false; !isFull;) {
     if (isFullerThan(usedBytes, percent, space)) {
       yield { store, files: [...files], usedBytes, isFull };
       percent++;

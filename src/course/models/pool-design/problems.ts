@@ -11,9 +11,7 @@ import type { Design, DesignVdev } from './design.ts';
 import { isEssential, SPECIAL_SINCE } from './purpose.ts';
 
 export type VdevRefusal =
-  | SpecRefusal
-  | MoveRefusal
-  | { readonly rule: 'special.version'; readonly since: string };
+  SpecRefusal | MoveRefusal | { readonly rule: 'special.version'; readonly since: string };
 
 /** An invalid vdev, by its index in the design. */
 export interface VdevProblem {

@@ -6,9 +6,7 @@ import { type CheckedCopy, isMismatch, unreadCopy, verifiedRead } from './self-h
 export const WRITTEN = '1000';
 
 export type MirrorAction =
-  | readonly ['set', disk: number, bit: number, value: number]
-  | readonly ['read']
-  | readonly ['scrub'];
+  readonly ['set', disk: number, bit: number, value: number] | readonly ['read'] | readonly ['scrub'];
 
 export interface Mirrors {
   readonly raid: readonly string[];

@@ -80,7 +80,7 @@ export function selectCases<Facts>(source: CaseSource<Facts>, level: CaseLevel):
     return true;
   };
   for (const mayRepeatShape of [false, true]) {
-    for (let failures = 0; cases.size < CASES_PER_LEVEL && failures < PATIENCE; ) {
+    for (let failures = 0; cases.size < CASES_PER_LEVEL && failures < PATIENCE;) {
       const facts = source.draw(level, random);
       failures = facts !== undefined && keep(facts, mayRepeatShape) ? 0 : failures + 1;
     }

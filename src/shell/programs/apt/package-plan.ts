@@ -71,7 +71,7 @@ export function unpackOrder(os: OsHost, plan: InstallPlan): readonly string[] {
 export function planRemoval(os: OsHost, names: readonly string[]): RemovalPlan {
   const wanted = [...new Set(names)];
   const removed = new Set(wanted.filter((name) => isInstalled(os, name)));
-  for (let before = -1; before !== removed.size; ) {
+  for (let before = -1; before !== removed.size;) {
     before = removed.size;
     for (const [name, facts] of Object.entries(packageCatalogue)) {
       if (isInstalled(os, name) && facts.dependsOn.some((needed) => removed.has(needed))) removed.add(name);
@@ -88,7 +88,7 @@ export function planRemoval(os: OsHost, names: readonly string[]): RemovalPlan {
 export function planAutoremove(os: OsHost, removed: readonly string[] = []): readonly string[] {
   const kept = new Set(Object.keys(os.packages).filter((name) => !removed.includes(name)));
   const unneeded: string[] = [];
-  for (let before = -1; before !== unneeded.length; ) {
+  for (let before = -1; before !== unneeded.length;) {
     before = unneeded.length;
     for (const name of [...kept]) {
       const isNeeded = [...kept].some((other) => packageCatalogue[other]?.dependsOn.includes(name));

@@ -26,7 +26,7 @@ function writeAt(process: Process, path: string, at: number, part: string): Part
   if (device && ctx.world.zfs[host]?.labels[device.medium])
     emitOverwritten(ctx, host, device, at, at + byteLength(part));
   const length = byteLength(part);
-  for (let bytes = 0; bytes < length; ) {
+  for (let bytes = 0; bytes < length;) {
     const written = writeFileAt(process, path, at + bytes, sliceContent(part, bytes));
     if (!written.ok) return { bytes, errno: written.errno };
     if (written.value === 0) return { bytes, errno: 'ENOSPC' };

@@ -29,7 +29,7 @@ function* runWithDeadline(
   run: ProgramRun,
 ): ProgramRun {
   try {
-    for (let step = run.next(); ; ) {
+    for (let step = run.next(); ;) {
       if (step.done) return step.value;
       const wait = step.value;
       const leftMs = untilMs - process.ctx.nowMs;

@@ -86,7 +86,7 @@ function* wait(
     const sentBytes = atMs >= lastsMs ? bytes : Math.floor((bytes * atMs) / lastsMs);
     process.out(meterLine({ name, bytes, sentBytes, lastsMs: atMs }, process.columns));
   };
-  for (let atMs = 0; atMs < lastsMs; ) {
+  for (let atMs = 0; atMs < lastsMs;) {
     const ms = Math.min(SECOND_MS, lastsMs - atMs);
     yield { for: 'time', ms };
     if (!isAnswering(process.ctx.world, host)) break;

@@ -23,13 +23,7 @@ import { linksCreatedText, linksRemovedText, maskUnit, unmaskUnit } from './unit
 import { findUnit, type UnitView, withSuffix } from './unit-view.ts';
 
 export type JobVerb =
-  | 'start'
-  | 'stop'
-  | 'restart'
-  | 'reload'
-  | 'try-restart'
-  | 'reload-or-restart'
-  | 'try-reload-or-restart';
+  'start' | 'stop' | 'restart' | 'reload' | 'try-restart' | 'reload-or-restart' | 'try-reload-or-restart';
 
 const STOP_MS = 120;
 const RELOAD_MS = 60;

@@ -27,8 +27,7 @@ export interface Delegation {
 }
 
 export type DelegationRefusal =
-  | DatasetRefusal
-  | { readonly rule: 'delegate.unknown-permission'; readonly name: string };
+  DatasetRefusal | { readonly rule: 'delegate.unknown-permission'; readonly name: string };
 
 function keysOf({ who, isLocal, isDescendent }: Delegation): readonly string[] {
   return who.flatMap((one) => {

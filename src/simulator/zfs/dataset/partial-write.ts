@@ -17,7 +17,7 @@ export function writeUntilFull(
   write: (from: number, to: number) => Errno | undefined,
 ): PartialWrite {
   let part = length;
-  for (let at = 0; at < length; ) {
+  for (let at = 0; at < length;) {
     const to = Math.min(length, at + part);
     const errno = write(at, to);
     if (errno === undefined) at = to;

@@ -103,8 +103,7 @@ export type PoolRefusal =
   | { readonly rule: 'split.is-required' };
 
 export type PoolResult<T = Record<never, never>> =
-  | ({ readonly ok: true } & T)
-  | { readonly ok: false; readonly refusal: PoolRefusal };
+  ({ readonly ok: true } & T) | { readonly ok: false; readonly refusal: PoolRefusal };
 
 export function refuse(refusal: PoolRefusal): { readonly ok: false; readonly refusal: PoolRefusal } {
   return { ok: false, refusal };

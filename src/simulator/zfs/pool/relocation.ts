@@ -49,7 +49,7 @@ export class Relocation {
     const known = this.#runs.get(run);
     if (known) return known;
     const parts: BlockRun[] = [];
-    for (let at = run.first; at < run.first + run.count; ) {
+    for (let at = run.first; at < run.first + run.count;) {
       const rest = cutRun(run, at, run.first + run.count);
       const count = blocksTogether(this.#mappings, this.#vdev, rest);
       const part = cutRun(rest, at, at + count);

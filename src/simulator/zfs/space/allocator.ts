@@ -81,7 +81,7 @@ export class Allocator {
   /** Allocates equal-sized blocks and returns their runs; undefined if there is not enough space. */
   allocate(request: BlockRequest): readonly BlockRun[] | undefined {
     const runs: BlockRun[] = [];
-    for (let done = 0; done < request.count; ) {
+    for (let done = 0; done < request.count;) {
       const run = this.#allocatePart(request, done);
       if (!run) return undefined;
       runs.push(run);

@@ -35,7 +35,7 @@ export function thickReservation(
       ? blocks * blockBytes
       : Math.max(...withParity.map((geometry) => scaledBytes(geometry, blocks, blockBytes)));
   let metadata = OWN_BLOCKS;
-  for (let count = blocks; count > 1; ) {
+  for (let count = blocks; count > 1;) {
     count = Math.ceil(count / POINTERS);
     metadata += count;
   }

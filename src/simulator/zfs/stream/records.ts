@@ -109,12 +109,7 @@ export interface PackageEndRecord {
 }
 
 export type StreamRecord =
-  | BeginRecord
-  | ObjectRecord
-  | WriteRecord
-  | EndRecord
-  | PackageRecord
-  | PackageEndRecord;
+  BeginRecord | ObjectRecord | WriteRecord | EndRecord | PackageRecord | PackageEndRecord;
 
 /** Size of a record without its payload. */
 export const RECORD_BYTES = 312;

@@ -63,7 +63,7 @@ function text(bytes: Uint8Array): string {
 export function unpackValues(bytes: Uint8Array): ReadonlyMap<string, bigint | string | true> | undefined {
   const found = new Map<string, bigint | string | true>();
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  for (let at = LIST_HEAD.length; ; ) {
+  for (let at = LIST_HEAD.length; ;) {
     if (at + 4 > bytes.length) return undefined;
     const size = view.getInt32(at, true);
     if (size === 0) return found;

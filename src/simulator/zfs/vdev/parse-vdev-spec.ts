@@ -98,7 +98,7 @@ export function resolveVdevSpecs<D>(
   const groups: SpecGroup<D>[] = [];
   const seen = new Set<string>();
   let purpose: AllocationClass = 'normal';
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     const word = words[at] ?? '';
     const kind = keywordKind(word);
     at++;

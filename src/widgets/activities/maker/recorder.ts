@@ -11,9 +11,7 @@ import { loadSetup } from '../../workbench/exercises.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
 
 export type Recording =
-  | RecordedExercise
-  | RecordProblem
-  | { readonly problem: 'error'; readonly detail: string };
+  RecordedExercise | RecordProblem | { readonly problem: 'error'; readonly detail: string };
 
 /**
  * Converts the run into an exercise, split at `marks` (its start and the end of each step). Returns a problem instead

@@ -34,7 +34,7 @@ export function* trySetup(
   now = () => performance.now(),
 ): Task<SetupProblem | undefined> {
   try {
-    for (let spentMs = 0; spentMs < SETUP_SECONDS_MAX * 1000; ) {
+    for (let spentMs = 0; spentMs < SETUP_SECONDS_MAX * 1000;) {
       const beforeMs = now();
       const step = build.next();
       if (step.done) return undefined;

@@ -89,7 +89,7 @@ export class TranscriptPlayer {
         continue;
       }
       const frameSpanMs = Math.max(FRAME_SPAN_MIN_MS, Math.ceil(input.ms / FRAMES_MAX));
-      for (let doneMs = 0; doneMs < input.ms; ) {
+      for (let doneMs = 0; doneMs < input.ms;) {
         const ms = Math.min(ADVANCE_MAX_MS, input.ms - doneMs, frameSpanMs - (doneMs % frameSpanMs));
         this.#scene.advance(ms);
         doneMs += ms;

@@ -7,8 +7,7 @@ import { publicAddress } from '../../ui/frame/public-address.ts';
 const PART = 'practice';
 
 export type View =
-  | { readonly kind: 'home' | 'damaged' | 'round' }
-  | { readonly kind: 'puzzle'; readonly key: string };
+  { readonly kind: 'home' | 'damaged' | 'round' } | { readonly kind: 'puzzle'; readonly key: string };
 
 export function viewInAddress(): View {
   const part = partInAddress(PART);

@@ -11,8 +11,7 @@ export type { Format };
 
 /** The values of a slider: an evenly spaced range, or a list in ascending order. */
 export type Stops =
-  | { readonly min: number; readonly max: number; readonly step?: number }
-  | readonly number[];
+  { readonly min: number; readonly max: number; readonly step?: number } | readonly number[];
 
 export const anyText: Format<string> = { read: String, write: String };
 

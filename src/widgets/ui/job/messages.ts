@@ -2,13 +2,7 @@
 export type JobMessage<Part> = { readonly isDone: false; readonly part: Part } | { readonly isDone: true };
 
 export type JobName =
-  | 'arena'
-  | 'years'
-  | 'my-cluster'
-  | 'lab-check'
-  | 'grade'
-  | 'exercise-check'
-  | 'shop-game';
+  'arena' | 'years' | 'my-cluster' | 'lab-check' | 'grade' | 'exercise-check' | 'shop-game';
 
 export interface JobRequest<Name extends JobName, Request> {
   readonly name: Name;

@@ -25,7 +25,7 @@ export const pressesOf = (actions: readonly Action[]): readonly Action[] =>
 /** The stops after `from`, up to the time `until`. */
 function stopsAfter(frameAt: FrameAt, from: Step, until = Number.POSITIVE_INFINITY): Step[] {
   const stops: Step[] = [];
-  for (let time = from.frame.nextStop; time !== undefined && time <= until && stops.length < STOPS_MAX; ) {
+  for (let time = from.frame.nextStop; time !== undefined && time <= until && stops.length < STOPS_MAX;) {
     const moment = { ...from.moment, time };
     const frame = frameAt(moment);
     stops.push({ moment, frame });

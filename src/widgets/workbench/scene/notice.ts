@@ -7,10 +7,7 @@ import type { SavedRunProblem } from '../../../course/run/saved-run.ts';
 
 /** The reason why a link could not be used. The `bench-` codes mean invalid ZFS sandbox settings or commands. */
 export type DamagedLink =
-  | SavedRunProblem
-  | 'other-scene'
-  | 'settings'
-  | `bench-${'version' | 'disks' | 'lines'}`;
+  SavedRunProblem | 'other-scene' | 'settings' | `bench-${'version' | 'disks' | 'lines'}`;
 
 export type Notice =
   /** The link or saved run could not be used; the scene began afresh. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatDuration, formatHours, readDuration } from '../../../../src/availability/notation/duration.ts';
 import { durationIn, hoursOf, timeUnits } from '../../../../src/availability/notation/time-unit.ts';
@@ -47,12 +47,12 @@ describe('parsing durations', () => {
     expect(read.ok ? read.value : read.issue.code).toBe(code);
   });
 
-  it('never throws', () => {
+  it('never throws', async () => {
     const anything = fc.oneof(
       fc.string(),
       fc.string({ unit: fc.constantFrom(...'0123456789.,-+ehmindas %') }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(anything, lang, (text, language) => {
         const read = readDuration(text, language, 'h');
         expect(read.ok && Number.isNaN(read.value.value)).toBe(false);
@@ -75,9 +75,9 @@ describe('formatting durations', () => {
     expect(plain(formatHours(hours, 'en'))).toBe(english);
   });
 
-  it('a formatted duration parses back to the same value and unit', () => {
+  it('a formatted duration parses back to the same value and unit', async () => {
     const value = fc.double({ min: 1e-6, max: 1e9, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(value, unit, lang, (x, unitName, language) => {
         const duration = { value: x, unit: unitName };
         expect(readDuration(formatDuration(duration, language), language, 's')).toEqual({
@@ -89,8 +89,8 @@ describe('formatting durations', () => {
     );
   });
 
-  it('changing the unit keeps the length', () => {
-    fc.assert(
+  it('changing the unit keeps the length', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 1e-6, max: 1e9, noNaN: true }), unit, (hours, unitName) => {
         expect(hoursOf(durationIn(unitName, hours)) / hours).toBeCloseTo(1, 12);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   formatAvailability,
@@ -59,10 +59,10 @@ describe('formatting percentages', () => {
     expect(plain(formatAvailability(unavailability, 'en'))).toBe(english);
   });
 
-  it('never rounds across the boundary of an availability class', () => {
+  it('never rounds across the boundary of an availability class', async () => {
     const limit = fc.constantFrom(0.9, 0.99, 0.995, 0.999, 0.9999, 0.99999, 0.999999);
     const offset = fc.integer({ min: -20_000, max: 20_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         limit,
         offset,
@@ -78,17 +78,17 @@ describe('formatting percentages', () => {
     );
   });
 
-  it('never shows 100 % for an unavailability above zero', () => {
-    fc.assert(
+  it('never shows 100 % for an unavailability above zero', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 1e-20, max: 1, noNaN: true }), lang, (u, language) => {
         expect(plain(formatAvailability(u, language))).not.toBe('100 %');
       }),
     );
   });
 
-  it('an exactly formatted percentage parses back to the same value', () => {
+  it('an exactly formatted percentage parses back to the same value', async () => {
     const share = fc.tuple(fc.integer({ min: 0, max: 10 ** 14 })).map(([n]) => n / 10 ** 14);
-    fc.assert(
+    await fc.assert(
       fc.property(share, lang, (x, language) => {
         expect(readPercent(formatPercentExactly(x, language), language)).toEqual({ ok: true, value: x });
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   exact,
@@ -79,12 +79,12 @@ describe('invalid numbers', () => {
     }
   });
 
-  it('never throws and never gives NaN', () => {
+  it('never throws and never gives NaN', async () => {
     const anything = fc.oneof(
       fc.string(),
       fc.string({ unit: fc.constantFrom(...'0123456789.,-+e% \u00a0') }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(anything, lang, (text, language) => {
         const read = readNumber(text, language);
         expect(read.ok && Number.isNaN(read.value)).toBe(false);
@@ -104,11 +104,11 @@ describe('formatting numbers', () => {
     expect(formatNumber(52.56, 'de', upToDecimals(1))).toBe('52,6');
   });
 
-  it('an exactly formatted number parses back to the same value', () => {
+  it('an exactly formatted number parses back to the same value', async () => {
     const value = fc
       .double({ min: -1e15, max: 1e15, noNaN: true })
       .filter((v) => v === 0 || Math.abs(v) > 1e-9);
-    fc.assert(
+    await fc.assert(
       fc.property(value, lang, (x, language) => {
         expect(readNumber(formatNumber(x, language, exact), language)).toEqual({ ok: true, value: x + 0 });
       }),
@@ -116,9 +116,9 @@ describe('formatting numbers', () => {
     );
   });
 
-  it('a number formatted with fewer digits parses back to the rounded value', () => {
+  it('a number formatted with fewer digits parses back to the rounded value', async () => {
     const value = fc.double({ min: 1e-6, max: 1e12, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(value, lang, fc.integer({ min: 1, max: 12 }), (x, language, digits) => {
         const read = readNumber(formatNumber(x, language, significant(digits)), language);
         const value = read.ok ? read.value : Number.NaN;

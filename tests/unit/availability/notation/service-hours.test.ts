@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { assert, expect, it } from 'vitest';
 import { periodHours } from '../../../../src/availability/downtime.ts';
 import { readServiceHours } from '../../../../src/availability/notation/service-hours.ts';
@@ -93,7 +93,7 @@ it.each([
   expect(readServiceHours(text)).toMatchObject({ issue: { code } });
 });
 
-it('accepts only hours that fit into a week', () => {
+it('accepts only hours that fit into a week', async () => {
   const piece = fc.constantFrom(
     'Mo',
     'So',
@@ -111,7 +111,7 @@ it('accepts only hours that fit into a week', () => {
     'x',
     'h',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), (pieces) => {
       const read = readServiceHours(pieces.join(''));
       if (!read.ok || !read.value) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { finishedStops, stopOf } from '../../../../src/course/record/learning-path.ts';
 import { nextStep } from '../../../../src/course/record/next-step.ts';
@@ -111,8 +111,8 @@ describe('the next step', () => {
       expect(nextStep(recordOf(...sessions, open(lesson)), path).id).toBe(expected);
   });
 
-  it('is never a lesson beyond the first unread one of the short course', () => {
-    fc.assert(
+  it('is never a lesson beyond the first unread one of the short course', async () => {
+    await fc.assert(
       fc.property(fc.shuffledSubarray(LESSONS), (lessons) => {
         const { kind, id } = nextStep(recordOf(FIRST_HOUR, ...lessons.map((one) => read(one))), path);
         if (kind === 'lesson') expect(id).toBe(CORE.find((one) => !lessons.includes(one)));
@@ -178,7 +178,7 @@ describe('the button', () => {
     const sessions: unknown[][] = [CORE_DONE, DRILLS];
     const steps = [...path.steps, ...path.parts.map(({ quiz }) => quiz)];
     const visited: string[] = [];
-    for (let href = '/en/clustering/central-management/'; href !== '/en/exam/final/'; ) {
+    for (let href = '/en/clustering/central-management/'; href !== '/en/exam/final/';) {
       const { kind, id, slug } = steps.find((step) => pagePath('en', step.slug) === href);
       visited.push(id);
       sessions.push(kind === 'lesson' ? read(id) : [score(id, 8)]);

@@ -21,7 +21,7 @@ const assignment = writeAssignment(ASSIGNMENT);
 const ada = writeHandIn(handInOf('Ada'));
 const edited = (fields: object) => JSON.stringify({ ...JSON.parse(ada), ...fields });
 
-const MANY_WRONG_FIELDS = { kind: 'choice', chosen: Array(1_000_000).fill('') };
+const MANY_WRONG_FIELDS = { kind: 'choice', chosen: Array(200_000).fill('') };
 
 const drop = (files: Record<string, string>, before = EMPTY_INBOX) =>
   withPinnedAssignment(
@@ -44,7 +44,7 @@ describe('dropped files', () => {
     ['empty', ' ', 'hand-in'],
     ['damaged', ada.slice(0, -9), 'hand-in'],
     ['damaged', assignment.slice(0, -9), 'assignment'],
-    ['damaged', edited({ work: { t1: { answers: { a: { answer: MANY_WRONG_FIELDS } } } } }), 'hand-in'],
+    ['invalid', edited({ work: { t1: { answers: { a: { answer: MANY_WRONG_FIELDS } } } } }), 'hand-in'],
     ['newer', edited({ version: 2 }), 'hand-in'],
     ['newer', assignment.replace('"version":1', '"version":3'), 'assignment'],
     ['foreign', '{"name":"Ada"}', 'hand-in'],

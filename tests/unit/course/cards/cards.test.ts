@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { daysBetween } from '../../../../src/course/cards/days.ts';
 import { parseCardHistory } from '../../../../src/course/cards/saved-cards.ts';
@@ -30,8 +30,8 @@ describe('the schedule of a card', () => {
     expect(days[3]).toBeGreaterThan(days[2] ?? 0);
   });
 
-  it('is never sooner for a better grade, and survives serialisation', () => {
-    fc.assert(
+  it('is never sooner for a better grade, and survives serialisation', async () => {
+    await fc.assert(
       fc.property(answers, (steps) => {
         const { learned, nowMs } = learn(steps);
         const dues = GRADES.map((grade) => withGrade(learned, grade, nowMs).due);
@@ -39,6 +39,12 @@ describe('the schedule of a card', () => {
         expect(parseCardHistory(JSON.parse(JSON.stringify(learned)))).toEqual(learned);
       }),
     );
+  });
+
+  it('returns within a year, also after a miss', () => {
+    const { learned, nowMs } = learn(Array(12).fill([4, 365 * DAY]));
+    const days = GRADES.map((grade) => withGrade(learned, grade, nowMs).scheduled_days);
+    expect(Math.max(...days)).toBe(365);
   });
 
   it('has a longer interval after each correct answer', () => {

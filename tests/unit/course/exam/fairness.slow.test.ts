@@ -1,5 +1,5 @@
 /** Takes the practical exam in random order and timing, and afterwards measures from terminal output only. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { candidate } from './candidate.ts';
 
@@ -128,9 +128,9 @@ function takeExam(plan: Plan) {
 
 it('passes figures that were measured as the task describes, and fails wrong ones', {
   timeout: RUNS * 15_000,
-}, () => {
+}, async () => {
   const seen = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(plans, (plan) => {
       for (const [name, value] of Object.entries(takeExam(plan))) seen.add(`${name} ${value}`);
     }),

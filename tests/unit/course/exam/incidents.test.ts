@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type Attempt,
@@ -35,7 +35,7 @@ import { TICKETS } from '../../labs/drills/play.ts';
 const DRILLS = TICKETS.flatMap(({ drills }) => drills);
 const DRAWABLE = DRILLS.filter((drill) => !FIXED_BLINDLY.includes(drill));
 /** Spread like those of real attempts. Consecutive seeds rank the drills alike, and so miss some. */
-const SEEDS = fc.sample(fc.nat(), { numRuns: 300, unbiased: true });
+const SEEDS = await fc.sample(fc.noBias(fc.nat()), { numRuns: 300 });
 const CLEAN = { isSolved: true, isHarmless: true };
 
 const ticketOf = (drill: string) => drill.replace(/-\d+$/, '');

@@ -1,6 +1,6 @@
 /** Whatever the learner does, the page and the trainer's replay of the hand-in give the same verdict and reasons. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readHandIn, writeHandIn } from '../../../../src/course/assignment/hand-in.ts';
 import { runAsync } from '../../../../src/course/base/task.ts';
@@ -66,7 +66,7 @@ async function handIn(task, work) {
 it('page and grader agree on tickets', { timeout: 300_000 }, async () => {
   const seen = new Set();
   const drill = fc.constantFrom(...tickets.flatMap(({ drills }) => drills));
-  const property = fc.asyncProperty(drill, moves, async (id, played) => {
+  const property = fc.property(drill, moves, async (id, played) => {
     const { task, incident } = await openDrill(id);
     const { attempt, work } = fakeBrowser();
     const scene = openScene('drill', { scenario: incident.start, lang: 'en' });
@@ -101,7 +101,7 @@ it.each(['maintenance', 'two-warnings'])(
     const lab = bindStandalone(readStandaloneExercise(file).file, 'en', checkSentences('en'));
     const names = { a: 'PMX1', b: 'PMX2', vm: 100, pool: 'tank', disk1: 'sda', disk2: 'sdb' };
     const seen = new Set();
-    const property = fc.asyncProperty(moves, async (played) => {
+    const property = fc.property(moves, async (played) => {
       const { visit, work } = fakeBrowser();
       const page = await visit(lab);
       page.guide.showHint();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type ExpectedNumber, gradeNumber, isTooHigh } from '../../../../src/course/quiz/grade-number.ts';
 
@@ -60,8 +60,8 @@ describe('a typed answer', () => {
     expect(gradeNumber('26,280', grouped, 'de')).toBe('right');
   });
 
-  it('accepts an answer exactly at the tolerance, and none beyond', () => {
-    fc.assert(
+  it('accepts an answer exactly at the tolerance, and none beyond', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0.01, max: 1e6, noNaN: true }), (answer) => {
         const expected: ExpectedNumber = { value: answer, tolerance: answer / 100, unit: '' };
         expect(gradeNumber(String(answer * 1.01), expected, 'en')).toBe('right');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Answer, grade, isSkipped } from '../../../../src/course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../../src/course/quiz/local-question.ts';
@@ -42,8 +42,8 @@ describe('a choice', () => {
     expect(grade(single, choice(), 'en')).toEqual({ verdict: 'unclear', reason: 'nothing' });
   });
 
-  it('of several needs all of the right ones and none of the others', () => {
-    fc.assert(
+  it('of several needs all of the right ones and none of the others', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.nat(3), { minLength: 1 }), (chosen) => {
         const isRight = chosen.length === 2 && chosen.includes(0) && chosen.includes(1);
         expect(grade(multiple, choice(...chosen), 'de')).toMatchObject({
@@ -114,8 +114,8 @@ it('an answer of the wrong kind throws a TypeError', () => {
 });
 
 describe('the shown order', () => {
-  it('is a permutation, the same for the same seed', () => {
-    fc.assert(
+  it('is a permutation, the same for the same seed', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const shown = shownOrder(multiple, seed);
         expect([...shown].sort()).toEqual([0, 1, 2, 3]);
@@ -124,8 +124,8 @@ describe('the shown order', () => {
     );
   });
 
-  it('of an order question is never its solution', () => {
-    fc.assert(
+  it('of an order question is never its solution', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         expect(shownOrder(order, seed)).not.toEqual([0, 1, 2]);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseJson } from '../../../../src/course/base/json.ts';
 import type { Answer } from '../../../../src/course/quiz/grade.ts';
@@ -60,8 +60,8 @@ function play(start: Round, isRight: (id: string) => boolean): Round {
 const seeds = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
 
 describe('a round', () => {
-  it('repeats only the wrongly answered questions, until none are left', () => {
-    fc.assert(
+  it('repeats only the wrongly answered questions, until none are left', async () => {
+    await fc.assert(
       fc.property(seeds, fc.subarray(ids), (seed, wrong) => {
         const first = play(startRound(ids, seed), (id) => !wrong.includes(id));
         expect([...wrongIds(first, bank)].sort()).toEqual([...wrong].sort());
@@ -113,8 +113,8 @@ describe('a round', () => {
 });
 
 describe('a saved round', () => {
-  it('is restored unchanged at any point', () => {
-    fc.assert(
+  it('is restored unchanged at any point', async () => {
+    await fc.assert(
       fc.property(seeds, fc.nat(40), fc.subarray(ids), (seed, steps, wrong) => {
         let round = startRound(ids, seed);
         for (let step = 0; step < steps; step++) {
@@ -148,8 +148,8 @@ describe('a saved round', () => {
     expect(withKnownQuestions(round, bank)).toEqual(play(startRound(['M2-Q1'], 1), () => false));
   });
 
-  it('never throws, whatever the storage holds', () => {
-    fc.assert(
+  it('never throws, whatever the storage holds', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),

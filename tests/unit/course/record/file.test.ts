@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readRecordFile } from '../../../../src/course/record/file.ts';
 import { formatRecord } from '../../../../src/course/record/format.ts';
@@ -46,8 +46,8 @@ it('skips an entry that is nested too deeply to be saved again', () => {
   expect(readRecordFile(Buffer.from(content))).toEqual({ kind: 'found', record, damagedEntries: 1 });
 });
 
-it('finds no record in arbitrary bytes', () => {
-  fc.assert(fc.property(fc.uint8Array(), (bytes) => readRecordFile(bytes).kind !== 'found'));
+it('finds no record in arbitrary bytes', async () => {
+  await fc.assert(fc.property(fc.uint8Array(), (bytes) => readRecordFile(bytes).kind !== 'found'));
 });
 
 it.each([

@@ -2,7 +2,7 @@
  * Plays random histories in three browsers with the course's own functions, and imports them into each other. The test
  * counts the learner's actions, so its measure of further work does not depend on the one that the import uses.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatRecord, parseRecord } from '../../../../src/course/record/format.ts';
 import { withImported } from '../../../../src/course/record/import.ts';
@@ -51,8 +51,8 @@ const browsers = fc
   });
 
 describe('importing', () => {
-  it('gives the same work in either order', () => {
-    fc.assert(
+  it('gives the same work in either order', async () => {
+    await fc.assert(
       fc.property(browsers, browsers, ({ record: a }, { record: b }) => {
         expect(workIn(merge(a, b))).toEqual(workIn(merge(b, a)));
       }),
@@ -60,8 +60,8 @@ describe('importing', () => {
     );
   });
 
-  it('gives the same work however three records are grouped', () => {
-    fc.assert(
+  it('gives the same work however three records are grouped', async () => {
+    await fc.assert(
       fc.property(browsers, browsers, browsers, ({ record: a }, { record: b }, { record: c }) => {
         expect(workIn(merge(merge(a, b), c))).toEqual(workIn(merge(a, merge(b, c))));
       }),
@@ -69,8 +69,8 @@ describe('importing', () => {
     );
   });
 
-  it('changes nothing the second time', () => {
-    fc.assert(
+  it('changes nothing the second time', async () => {
+    await fc.assert(
       fc.property(browsers, browsers, ({ record: a }, { record: b }) => {
         expect(merge(a, a)).toEqual(a);
         expect(merge(merge(a, b), b)).toEqual(merge(a, b));
@@ -79,8 +79,8 @@ describe('importing', () => {
     );
   });
 
-  it('keeps the further work of each activity', () => {
-    fc.assert(
+  it('keeps the further work of each activity', async () => {
+    await fc.assert(
       fc.property(browsers, browsers, (a, b) => {
         const merged = merge(a.record, b.record);
         for (const [at, { name, read }] of ACTIVITIES.entries())
@@ -90,8 +90,8 @@ describe('importing', () => {
     );
   });
 
-  it('is not undone by a tab that still holds the earlier record', () => {
-    fc.assert(
+  it('is not undone by a tab that still holds the earlier record', async () => {
+    await fc.assert(
       fc.property(browsers, browsers, ({ record: a }, { record: b }) => {
         expect(workIn(mergeRecords(a, merge(a, b)))).toEqual(workIn(merge(a, b)));
       }),
@@ -111,8 +111,8 @@ describe('a deletion', () => {
   it.each([
     ['of everything', (record) => clearRecord(record, later)],
     ['of single entries', removeAll],
-  ])('%s wins between tabs, and an import restores the work', (_, remove) => {
-    fc.assert(
+  ])('%s wins between tabs, and an import restores the work', async (_, remove) => {
+    await fc.assert(
       fc.property(browsers, ({ record }) => {
         const deleted = remove(record);
         expect(workIn(mergeRecords(record, deleted))).toEqual({});

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decodeRun, encodeRun, type SavedRun } from '../../../../src/course/run/saved-run.ts';
 import type { Input } from '../../../../src/simulator/kernel/types.ts';
@@ -25,8 +25,8 @@ const savedRun: fc.Arbitrary<SavedRun> = fc
   });
 
 describe('a saved run', () => {
-  test('survives encoding and decoding, and needs no escaping in a link', () => {
-    fc.assert(
+  test('survives encoding and decoding, and needs no escaping in a link', async () => {
+    await fc.assert(
       fc.property(savedRun, (run) => {
         const text = encodeRun(run);
         expect(text).toMatch(/^[\w-]*$/);
@@ -45,8 +45,8 @@ describe('a saved run', () => {
     expect(decodeRun(text)).toEqual({ ok: true, run: { scenario: 'toy', seed: 7, entries, endMs: 9000 } });
   });
 
-  test('never throws when damaged, and is refused with a known reason', () => {
-    fc.assert(
+  test('never throws when damaged, and is refused with a known reason', async () => {
+    await fc.assert(
       fc.property(savedRun, fc.nat(), fc.string({ maxLength: 3 }), (run, at, noise) => {
         const text = encodeRun(run);
         const cut = at % text.length;

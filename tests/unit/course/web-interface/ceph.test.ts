@@ -19,7 +19,7 @@ const pool = (clicker: Clicker, wanted: string) => cluster(clicker).pools.find((
 describe('Ceph by clicking', () => {
   test('the configuration step creates the first monitor, and the pages do the rest', async () => {
     const clicker = await openClicker({ cluster: 'trio-ceph-installed' });
-    expectRoundTrip(clicker, { action: configureCeph, ...NODE });
+    await expectRoundTrip(clicker, { action: configureCeph, ...NODE });
     clicker.clickThrough('PMX1# pveceph init --network 10.10.20.0/24\nPMX1# pveceph mon create');
     expect(clicker.stage.world.shell.requests).toMatchObject([{ exitCode: 0 }]);
     expect(cluster(clicker).monitors).toEqual([{ host: 'PMX1', address: '10.10.20.11' }]);
@@ -55,7 +55,7 @@ describe('Ceph by clicking', () => {
       { mark: 'warning', text: expect.stringMatching(/^Objects are degraded/) },
     ]);
     for (const action of [osds.startOsd, osds.markOsdIn, osds.destroyOsd])
-      expectRoundTrip(clicker, { action, ...NODE, row });
+      await expectRoundTrip(clicker, { action, ...NODE, row });
     clicker.clickThrough(`PMX1# ceph osd unset noout; pveceph osd destroy ${id} --cleanup`);
     expect(cluster(clicker).isNoout).toBeFalsy();
     expect(osd()).toBeUndefined();
@@ -78,10 +78,10 @@ describe('Ceph by clicking', () => {
   test('each dialog round-trips through its command', async () => {
     const clicker = await openClicker({ cluster: 'trio-ceph' });
     for (const action of [createMonitor, createManager, osds.createOsd, osds.manageFlags, createCephPool])
-      expectRoundTrip(clicker, { action, ...NODE });
+      await expectRoundTrip(clicker, { action, ...NODE });
     for (const action of [osds.stopOsd, osds.markOsdOut])
-      expectRoundTrip(clicker, { action, ...NODE, row: 'osd.1' });
-    expectRoundTrip(clicker, { action: editCephPool, ...NODE, row: 'vm_nvme' });
-    expectRoundTrip(clicker, { action: ADD_STORAGE.rbd, resource: 'datacenter' });
+      await expectRoundTrip(clicker, { action, ...NODE, row: 'osd.1' });
+    await expectRoundTrip(clicker, { action: editCephPool, ...NODE, row: 'vm_nvme' });
+    await expectRoundTrip(clicker, { action: ADD_STORAGE.rbd, resource: 'datacenter' });
   });
 });

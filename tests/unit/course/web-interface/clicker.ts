@@ -2,7 +2,7 @@
  * Test harness for the web interface: a simulated cluster to click in, and the dialog-to-command round trip that
  * every dialog must pass.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { runAsync } from '../../../../src/course/base/task.ts';
 import {
@@ -132,10 +132,10 @@ export interface RoundTrip extends Target {
  * Fills the dialog at random, converts its command back into a click, and expects that click to give the same
  * command.
  */
-export function expectRoundTrip(
+export async function expectRoundTrip(
   clicker: Clicker,
   { action, host = 'PMX1', values = {}, copied = '', ...target }: RoundTrip,
-): void {
+): Promise<void> {
   const context = clicker.context(target, host);
   expect(isEnabled(action, context), `${action.id} is enabled`).toBe(true);
   const check = (entered: Values) => {
@@ -162,25 +162,25 @@ export function expectRoundTrip(
     expect(refilled?.problems ?? {}).toEqual({});
     expect(action.request(again, refilled?.values ?? {})).toEqual(request);
   };
-  const fill = (seed: number) => {
+  const fill = async (seed: number) => {
     let draws = 0;
-    const draw = (arbitrary) =>
-      fc.sample(arbitrary, { seed: seed + draws++ * 7919, numRuns: 1, unbiased: true })[0];
+    const draw = async (arbitrary) =>
+      (await fc.sample(fc.noBias(arbitrary), { seed: seed + draws++ * 7919, numRuns: 1 }))[0];
     const entered: Record<string, string> = {};
     const open = () =>
       fillForm(action, context, entered)?.form.fields.find(
         (field) => isEditable(field) && !(field.name in entered),
       );
     for (let field = open(); field; field = open()) {
-      const value = draw(values[field.name] ?? arbitraryOf(field));
+      const value = await draw(values[field.name] ?? arbitraryOf(field));
       const problem = fillForm(action, context, { ...entered, [field.name]: value }).problems[field.name];
       entered[field.name] =
-        problem === undefined ? value : field.initial || (field.isRequired ? draw(WORD) : '');
+        problem === undefined ? value : field.initial || (field.isRequired ? await draw(WORD) : '');
     }
     return entered;
   };
-  fc.assert(
-    fc.property(fc.nat(), (seed) => check(fill(seed))),
+  await fc.assert(
+    fc.property(fc.nat(), async (seed) => check(await fill(seed))),
     { numRuns: action.form ? 40 : 1, endOnFailure: true, maxSkipsPerRun: 20 },
   );
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fillForm } from '../../../../src/course/web-interface/action.ts';
 import { createCluster } from '../../../../src/course/web-interface/actions/cluster/create.ts';
@@ -45,7 +45,10 @@ describe('creating a cluster by clicking', () => {
   });
 
   test('round-trips through its command', async () => {
-    expectRoundTrip(await openClicker({ cluster: 'empty-pair' }), { ...DATACENTER, action: createCluster });
+    await expectRoundTrip(await openClicker({ cluster: 'empty-pair' }), {
+      ...DATACENTER,
+      action: createCluster,
+    });
   });
 });
 
@@ -82,6 +85,6 @@ describe('joining by clicking', () => {
   test('round-trips through its command', async () => {
     const { clicker, copied } = await beforeJoin();
     const values = { assisted: fc.constant('1'), information: fc.constant(copied) };
-    expectRoundTrip(clicker, { ...DATACENTER, host: 'PMX2', action: joinCluster, values, copied });
+    await expectRoundTrip(clicker, { ...DATACENTER, host: 'PMX2', action: joinCluster, values, copied });
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   changedOptions,
@@ -8,8 +8,8 @@ import {
 import { statementsOf } from '../../../../src/course/web-interface/statements.ts';
 
 describe('command lines of dialogs', () => {
-  test('any text is quoted as a single argument', () => {
-    fc.assert(
+  test('any text is quoted as a single argument', async () => {
+    await fc.assert(
       fc.property(fc.string({ minLength: 1, unit: 'grapheme' }), (comment) => {
         const [statement, ...others] = statementsOf(commandLine(['pvesr', 'update'], { comment }));
         expect(others).toEqual([]);

@@ -1,5 +1,5 @@
 /** Fills each guest dialog at random. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { findAction } from '../../../../src/course/web-interface/actions/index.ts';
 import { expectRoundTrip, openClicker } from './clicker.ts';
@@ -18,17 +18,18 @@ test('each guest dialog round-trips through its command', async () => {
     expectRoundTrip(clicker, { ...VM, action: findAction(id), ...more });
   for (const resource of ['qemu/100', 'lxc/101']) {
     for (const id of ['guest.start', 'guest.migrate', 'guest.notes', 'snapshot.take'])
-      roundTrip(id, { resource });
-    for (const row of ['memory', 'cores', 'onboot', 'protection']) roundTrip('guest.edit', { resource, row });
+      await roundTrip(id, { resource });
+    for (const row of ['memory', 'cores', 'onboot', 'protection'])
+      await roundTrip('guest.edit', { resource, row });
   }
-  roundTrip('guest.remove', { values: { confirm: fc.constant('100') } });
-  roundTrip('guest.edit', { row: 'ide2' });
-  roundTrip('guest.remove-device', { row: 'net0' });
-  for (const id of ['guest.detach', 'guest.move-disk']) roundTrip(id, { row: 'scsi0' });
-  for (const id of ['snapshot.rollback', 'snapshot.remove']) roundTrip(id, { row: 'first' });
+  await roundTrip('guest.remove', { values: { confirm: fc.constant('100') } });
+  await roundTrip('guest.edit', { row: 'ide2' });
+  await roundTrip('guest.remove-device', { row: 'net0' });
+  for (const id of ['guest.detach', 'guest.move-disk']) await roundTrip(id, { row: 'scsi0' });
+  for (const id of ['snapshot.rollback', 'snapshot.remove']) await roundTrip(id, { row: 'first' });
   clicker.type('PMX1# qm start 100; pct start 101; qm suspend 100');
   for (const verb of ['shutdown', 'reboot', 'stop', 'migrate'])
-    roundTrip(`guest.${verb}`, { resource: 'lxc/101' });
+    await roundTrip(`guest.${verb}`, { resource: 'lxc/101' });
   for (const verb of ['shutdown', 'reboot', 'stop', 'migrate', 'reset', 'suspend', 'resume'])
-    roundTrip(`guest.${verb}`);
+    await roundTrip(`guest.${verb}`);
 });

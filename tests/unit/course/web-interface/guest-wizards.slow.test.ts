@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseSolution } from '../../../../src/course/script/script.ts';
 import { fillForm } from '../../../../src/course/web-interface/action.ts';
@@ -120,7 +120,7 @@ PMX2# qm create 102 --name web1`);
   test('round-trip a VM through its command', async () => {
     const clicker = await openClicker({ cluster: 'pair' }, STORAGE);
     const storage = fc.constant('vmdata');
-    expectRoundTrip(clicker, {
+    await expectRoundTrip(clicker, {
       ...HEADER,
       action: createVm,
       values: { cdimage: fc.constant(ISO), efiStorage: storage, tpmStorage: storage },
@@ -130,7 +130,7 @@ PMX2# qm create 102 --name web1`);
   test('round-trip a container through its command', async () => {
     const clicker = await openClicker({ cluster: 'pair' }, STORAGE);
     const password = fc.constant("it's $(secret)");
-    expectRoundTrip(clicker, {
+    await expectRoundTrip(clicker, {
       ...HEADER,
       action: createCt,
       values: {

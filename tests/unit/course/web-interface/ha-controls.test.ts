@@ -59,7 +59,7 @@ describe('CRS Settings', () => {
   test('replaces the whole line, without the greyed-out fields', async () => {
     const clicker = await openClicker(PAIR);
     const saved = () => datacenterConfig(clicker.stage.world, 'PMX1').crs;
-    expectRoundTrip(clicker, { action: findAction('ha.crs'), ...TARGET });
+    await expectRoundTrip(clicker, { action: findAction('ha.crs'), ...TARGET });
     for (const crs of [`${AUTO},ha-auto-rebalance-margin=0`, 'ha-rebalance-on-start=1', 'ha=static']) {
       clicker.clickThrough(`${SET} --crs ${crs}`);
       expect(saved()).toBe(crs);

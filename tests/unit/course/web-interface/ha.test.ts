@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseSolution } from '../../../../src/course/script/script.ts';
 import { fillForm } from '../../../../src/course/web-interface/action.ts';
@@ -144,8 +144,8 @@ test.each(['7.3', '8.4'] as const)('Proxmox VE %s has groups in place of rules',
     kindsOf(clicker, 'PMX1# ha-manager set vm:100 --failback 0\nPMX1# ha-manager rules remove a'),
   ).toEqual(['shell', 'shell']);
   for (const action of [createGroup, editGroup, removeGroup])
-    expectRoundTrip(clicker, { action, ...DATACENTER, row: 'home', values: NODES });
-  expectRoundTrip(clicker, { action: editResource, ...DATACENTER, row: 'vm:100' });
+    await expectRoundTrip(clicker, { action, ...DATACENTER, row: 'home', values: NODES });
+  await expectRoundTrip(clicker, { action: editResource, ...DATACENTER, row: 'vm:100' });
   clicker.clickThrough('PMX1# ha-manager groupremove home');
   expect(clicker.tab().error).toMatch(/used by service 'vm:100'/);
   clicker.clickThrough('PMX1# ha-manager set vm:100 --delete group; ha-manager groupremove home');
@@ -160,11 +160,11 @@ test('each dialog of Proxmox VE 9 round-trips through its command', async () => 
      PMX1# ha-manager rules add resource-affinity apart --resources vm:100,vm:101 --affinity negative`,
   );
   for (const action of [addResource, editResource, removeResource])
-    expectRoundTrip(clicker, { action, ...DATACENTER, row: 'vm:100' });
+    await expectRoundTrip(clicker, { action, ...DATACENTER, row: 'vm:100' });
   for (const action of Object.values(NODE_RULE_ACTIONS))
-    expectRoundTrip(clicker, { action, ...DATACENTER, row: 'home', values: NODES });
+    await expectRoundTrip(clicker, { action, ...DATACENTER, row: 'home', values: NODES });
   for (const action of Object.values(RESOURCE_RULE_ACTIONS))
-    expectRoundTrip(clicker, { action, ...DATACENTER, row: 'apart' });
+    await expectRoundTrip(clicker, { action, ...DATACENTER, row: 'apart' });
   expect(
     kindsOf(
       clicker,

@@ -38,7 +38,7 @@ describe('a node by clicking', () => {
     const clicker = await openClicker(PAIR);
     clicker.clickThrough('PMX2# systemctl stop corosync.service');
     expect(isUnitActive(clicker.stage.world, 'PMX2', 'corosync')).toBe(false);
-    expectRoundTrip(clicker, { action: startService, ...NODE, host: 'PMX2', row: 'corosync' });
+    await expectRoundTrip(clicker, { action: startService, ...NODE, host: 'PMX2', row: 'corosync' });
     clicker.clickThrough('PMX2# systemctl start corosync; systemctl restart pvestatd ssh');
     expect(isUnitActive(clicker.stage.world, 'PMX2', 'corosync')).toBe(true);
     const tasks = tasksOfNode(clicker.stage.world, 'PMX2').map(
@@ -72,7 +72,7 @@ describe('a node by clicking', () => {
   test('each button round-trips through its command', async () => {
     const clicker = await openClicker(PAIR);
     for (const action of [rebootNode, shutDownNode, stopService, restartService])
-      expectRoundTrip(clicker, { action, ...NODE, row: 'pve-ha-crm' });
+      await expectRoundTrip(clicker, { action, ...NODE, row: 'pve-ha-crm' });
   });
 
   test('the System Log ends with the same lines as journalctl', async () => {

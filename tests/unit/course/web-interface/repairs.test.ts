@@ -1,5 +1,5 @@
 /** The dialogs that remove a volume and change a node's address. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fillForm, isEnabled } from '../../../../src/course/web-interface/action.ts';
 import { applyNetwork, editInterface } from '../../../../src/course/web-interface/actions/node/network.ts';
@@ -27,9 +27,9 @@ describe('Remove under VM Disks', async () => {
     expect(clickPath([command], clicker.stage.world)).toMatchObject([{ kind: 'shell' }]);
   });
 
-  test('removes a replica once its ID is confirmed, also from another node’s tab', () => {
+  test('removes a replica once its ID is confirmed, also from another node’s tab', async () => {
     expect(fillForm(removeVolume, clicker.context(diskOn(b), a), { confirm: '1' }).isValid).toBe(false);
-    expectRoundTrip(clicker, {
+    await expectRoundTrip(clicker, {
       action: removeVolume,
       host: b,
       ...diskOn(b),
@@ -66,10 +66,10 @@ describe('Network', async () => {
     },
   );
 
-  test('Edit needs an interface with an address', () => {
+  test('Edit needs an interface with an address', async () => {
     expect(isEnabled(editInterface, clicker.context(place))).toBe(false);
     expect(isEnabled(editInterface, clicker.context({ ...place, row: 'eno1' }))).toBe(false);
-    expectRoundTrip(clicker, {
+    await expectRoundTrip(clicker, {
       ...place,
       action: editInterface,
       row: 'vmbr0',

@@ -80,9 +80,9 @@ describe('replication by clicking', () => {
 
   test('each dialog round-trips through its command', async () => {
     const clicker = await openClicker({ cluster: 'pair' }, JOB);
-    expectRoundTrip(clicker, { action: addJob, resource: 'datacenter' });
-    expectRoundTrip(clicker, { action: addJob, resource: 'qemu/100' });
+    await expectRoundTrip(clicker, { action: addJob, resource: 'datacenter' });
+    await expectRoundTrip(clicker, { action: addJob, resource: 'qemu/100' });
     for (const action of [editJob, removeJob, scheduleJob])
-      expectRoundTrip(clicker, { action, resource: 'node/PMX1', row: '100-0' });
+      await expectRoundTrip(clicker, { action, resource: 'node/PMX1', row: '100-0' });
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseSolution } from '../../../../src/course/script/script.ts';
 import { fillForm } from '../../../../src/course/web-interface/action.ts';
@@ -202,19 +202,19 @@ test('each dialog round-trips through its command', async () => {
   const devices = fc
     .shuffledSubarray(['sda', 'sdb', 'sdc', 'sdd', 'sde', 'sdf'], { minLength: 1 })
     .map((names) => names.map((name, at) => `/dev/${name}:${at + 1}`).join());
-  expectRoundTrip(clicker, { action: createPool, ...node, values: { devices } });
-  expectRoundTrip(clicker, {
+  await expectRoundTrip(clicker, { action: createPool, ...node, values: { devices } });
+  await expectRoundTrip(clicker, {
     action: destroyPool,
     ...node,
     row: 'tank',
     values: { confirm: fc.constant('tank') },
   });
-  expectRoundTrip(clicker, { action: initializeDisk, ...node, row: '/dev/sda' });
+  await expectRoundTrip(clicker, { action: initializeDisk, ...node, row: '/dev/sda' });
   for (const row of ['/dev/nvme0n1', '/dev/nvme0n1p1'])
-    expectRoundTrip(clicker, { action: wipeDisk, ...node, row });
+    await expectRoundTrip(clicker, { action: wipeDisk, ...node, row });
   for (const action of [ADD_STORAGE.zfspool, ADD_STORAGE.dir])
-    expectRoundTrip(clicker, { action, resource: 'datacenter' });
+    await expectRoundTrip(clicker, { action, resource: 'datacenter' });
   for (const row of ['tank', 'local'])
     for (const action of [editStorage, removeStorage])
-      expectRoundTrip(clicker, { action, resource: 'datacenter', row });
+      await expectRoundTrip(clicker, { action, resource: 'datacenter', row });
 });

@@ -18,12 +18,12 @@ describe('randomly drawn failures', () => {
     expect(perYear('zeuge')).toBeCloseTo(1 / 3, 1);
   });
 
-  it('share an episode exactly when they overlap', () => {
+  it('share an episode exactly when they overlap', async () => {
     const lengths = fc.record({
       from: fc.integer({ min: 0, max: 500 }),
       for: fc.integer({ min: 1, max: 50 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(lengths, { maxLength: 30 }), (drawn) => {
         const failures = drawn
           .map(
@@ -77,8 +77,8 @@ describe('an episode', () => {
 
   const waiting = { settleMs: 4 * 3_600_000, wholeMs: 1_200_000 };
 
-  it('has the same downtime without shortened waits, apart from the rounds of the HA daemons', () => {
-    fc.assert(
+  it('has the same downtime without shortened waits, apart from the rounds of the HA daemons', async () => {
+    await fc.assert(
       fc.property(failures, (drawn) => {
         const episode = drawn
           .map(

@@ -1,5 +1,5 @@
 /** Tries each value of the register in a sound cluster's output. `TEST_SEED` chooses cluster and occurrence. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { gapsOf } from '../../../../src/my-cluster/report/gaps.ts';
 import { verdictOf } from '../../../../src/my-cluster/report/verdict.ts';
@@ -16,7 +16,11 @@ interface Change {
   readonly after: string;
 }
 
-function change(command: string, { at, on = ['pair', 'ceph'], given = [] }: Probe, value: string): Change {
+async function change(
+  command: string,
+  { at, on = ['pair', 'ceph'], given = [] }: Probe,
+  value: string,
+): Promise<Change> {
   const occurrences = on.flatMap((name) =>
     soundOutputs(name, ...given).flatMap((output, index, outputs) =>
       (output.command === command ? [...output.text.matchAll(new RegExp(at, 'dgm'))] : []).map((match) => ({
@@ -32,7 +36,7 @@ function change(command: string, { at, on = ['pair', 'ceph'], given = [] }: Prob
   const seed = fc.hash(`${TEST_SEED} ${command} ${at} ${value}`);
   const [chosen] =
     occurrences.length > 0
-      ? fc.sample(fc.constantFrom(...occurrences), { seed, numRuns: 1, unbiased: true })
+      ? await fc.sample(fc.noBias(fc.constantFrom(...occurrences)), { seed, numRuns: 1 })
       : [];
   if (!chosen?.range) throw new Error(`No sound cluster has ${at} in ${command}`);
   const { name, outputs, output, index, range } = chosen;
@@ -63,7 +67,8 @@ for (const [command, fields] of Object.entries(REGISTER))
       for (const probe of typeof entry === 'string' ? [] : [entry].flat()) {
         const check = (values: Probe['bad'], claim: string, test: (change: Change) => void): void => {
           for (const value of values ?? [])
-            it(`${names}: ${JSON.stringify(value)} ${claim}`, () => test(change(command, probe, value)));
+            it(`${names}: ${JSON.stringify(value)} ${claim}`, async () =>
+              test(await change(command, probe, value)));
         };
         check(probe.bad, 'rules out "ok"', ({ place, before, after }) => {
           expectSound(before);

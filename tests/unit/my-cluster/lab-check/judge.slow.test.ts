@@ -1,5 +1,5 @@
 /** The verdicts from pasted output agree with the exercise's own grading of the cluster that printed it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bindExercise } from '../../../../src/course/exercise/bind.ts';
 import { CHECKS } from '../../../../src/course/exercise/checks/index.ts';
@@ -205,11 +205,11 @@ describe('incomplete output', () => {
     ],
   ])(
     'of %s is never judged wrongly',
-    (_, script) => {
+    async (_, script) => {
       const world = build('ha', script);
       const sections = sectionsOf(collect(world));
       const kept = fc.array(fc.nat(2), { minLength: sections.length, maxLength: sections.length });
-      for (const draw of fc.sample(kept, { seed: testSeed(5), numRuns: 15 })) {
+      for (const draw of await fc.sample(kept, { seed: testSeed(5), numRuns: 15 })) {
         const text = sections.filter((_, at) => draw[at] > 0).join('');
         if (importCluster(text).ok) judgeAndVerify(world, text);
       }

@@ -1,6 +1,6 @@
 /** Whatever is stopped or damaged, no Proxmox VE command ends in an internal exception. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ensureSession } from '../../../../src/course/script/directives.ts';
 import { kindOf } from '../../../../src/course/web-interface/menus.ts';
@@ -58,7 +58,7 @@ const damages = fc
   )
   .chain((all) => fc.shuffledSubarray(all, { minLength: all.length }));
 
-const [shuffled = []] = fc.sample(fc.noBias(damages), { numRuns: 1 });
+const [shuffled = []] = await fc.sample(fc.noBias(damages), { numRuns: 1 });
 const rounds = [
   ...MASKING.map((unit) => [`systemctl stop ${unit}`]),
   ...Array.from({ length: ROUNDS }, (_, round) => shuffled.filter((_line, at) => at % ROUNDS === round)),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compactJson, prettyJson } from '../../../../src/shell/pve-cli/perl-json.ts';
 import { fractionText } from '../../../../src/shell/pve-cli/renderers.ts';
@@ -96,8 +96,8 @@ describe('human-readable values', () => {
 describe('machine-readable output', () => {
   const data = fc.jsonValue({ maxDepth: 3, stringUnit: 'grapheme-ascii' });
 
-  it('round-trips through JSON.parse', () => {
-    fc.assert(
+  it('round-trips through JSON.parse', async () => {
+    await fc.assert(
       fc.property(data, (value) => {
         const plain: unknown = JSON.parse(JSON.stringify(value));
         expect(JSON.parse(compactJson(plain))).toEqual(plain);

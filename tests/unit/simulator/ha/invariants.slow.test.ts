@@ -85,8 +85,8 @@ describe('the HA tester with random commands', () => {
   it.each([
     ['faults', cmdlist],
     ['disarming and maintenance', batches(disarming, ...withoutWatchdog, ...others)],
-  ])('runs no service twice and has one master at most: %s', (_, list) => {
-    fc.assert(
+  ])('runs no service twice and has one master at most: %s', async (_, list) => {
+    await fc.assert(
       fc.property(list, policy, fc.boolean(), (given, shutdownPolicy, hasRule) => {
         runCase(filesOf(given, shutdownPolicy, hasRule), expectInvariants);
       }),
@@ -94,8 +94,8 @@ describe('the HA tester with random commands', () => {
     );
   });
 
-  it('gives the same log for the same case', () => {
-    fc.assert(
+  it('gives the same log for the same case', async () => {
+    await fc.assert(
       fc.property(cmdlist, policy, (given, shutdownPolicy) => {
         const files = filesOf(given, shutdownPolicy, true);
         expect(runCase(files)).toEqual(runCase(structuredClone(files)));

@@ -106,12 +106,12 @@ describe('TOPSIS', () => {
     ).toEqual([0, 0]);
   });
 
-  it('does not depend on the unit of a criterion', () => {
+  it('does not depend on the unit of a criterion', async () => {
     const rows = fc.array(fc.tuple(fc.integer({ min: 1, max: 99 }), fc.integer({ min: 1, max: 99 })), {
       minLength: 2,
       maxLength: 6,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(rows, (values) => {
         const scaled = topsisScores(
           values.map(([a, b]) => [a * 1024, b]),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { emptyKernelWorld } from '../../../../src/simulator/kernel/engine.ts';
 import { cloneWorld, Simulation } from '../../../../src/simulator/kernel/simulation.ts';
@@ -21,16 +21,16 @@ function played(inputs: readonly Input[]) {
 }
 
 describe('a run', () => {
-  test('is a function of its inputs', () => {
-    fc.assert(
+  test('is a function of its inputs', async () => {
+    await fc.assert(
       fc.property(run, (inputs) => {
         expect(played(inputs).world).toEqual(played(inputs).world);
       }),
     );
   });
 
-  test('does not depend on how time advances are split', () => {
-    fc.assert(
+  test('does not depend on how time advances are split', async () => {
+    await fc.assert(
       fc.property(run, (inputs) => {
         const pieces = inputs.flatMap((one): Input[] =>
           one.kind === 'advance'
@@ -45,8 +45,8 @@ describe('a run', () => {
     );
   });
 
-  test('rewound to any position or time equals a fresh replay', () => {
-    fc.assert(
+  test('rewound to any position or time equals a fresh replay', async () => {
+    await fc.assert(
       fc.property(run, fc.nat(100), fc.nat(1_000), (inputs, position, perMille) => {
         const simulation = played(inputs);
         const { entries, endMs } = simulation.journal;
@@ -66,8 +66,8 @@ describe('a run', () => {
     );
   });
 
-  test('reaches the same World when rewound and advanced to its end', () => {
-    fc.assert(
+  test('reaches the same World when rewound and advanced to its end', async () => {
+    await fc.assert(
       fc.property(run, fc.nat(100), (inputs, position) => {
         const simulation = played(inputs);
         const whole = structuredClone(simulation.world);
@@ -79,8 +79,8 @@ describe('a run', () => {
     );
   });
 
-  test('is plain JSON at every moment', () => {
-    fc.assert(
+  test('is plain JSON at every moment', async () => {
+    await fc.assert(
       fc.property(run, (inputs) => {
         const { world } = played(inputs);
         expect(JSON.parse(JSON.stringify(world))).toEqual(world);
@@ -90,10 +90,10 @@ describe('a run', () => {
 });
 
 describe('a copy of a World', () => {
-  test('is equal to it, and shares nothing that can change', () => {
+  test('is equal to it, and shares nothing that can change', async () => {
     const objectsIn = (value: unknown): readonly object[] =>
       typeof value === 'object' && value !== null ? [value, ...Object.values(value).flatMap(objectsIn)] : [];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.jsonValue(), (json) => {
         const world = { ...emptyKernelWorld(1, 0), json };
         const copy = cloneWorld(world, []);

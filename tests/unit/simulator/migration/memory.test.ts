@@ -6,16 +6,16 @@ const GIB = 2 ** 30;
 const memory = fc.integer({ min: 1, max: 512 });
 
 describe("the pre-copy of a running VM's memory", () => {
-  it('ends in a pause within the limit, also when the VM writes faster than can be sent', () => {
-    fc.assert(
+  it('ends in a pause within the limit, also when the VM writes faster than can be sent', async () => {
+    await fc.assert(
       fc.property(memory, fc.integer({ min: 0, max: 20 }), (gib, dirtyGibPerSecond) => {
         expect(precopy(gib * GIB, dirtyGibPerSecond * GIB, GIB).pauseMs).toBeLessThanOrEqual(PAUSE_LIMIT_MS);
       }),
     );
   });
 
-  it('takes longer the more memory there is', () => {
-    fc.assert(
+  it('takes longer the more memory there is', async () => {
+    await fc.assert(
       fc.property(memory, memory, (a, b) => {
         const [less, more] = a < b ? [a, b] : [b, a];
         expect(precopy(less * GIB).copyMs).toBeLessThanOrEqual(precopy(more * GIB).copyMs);

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { contentMd5, contentSha1, contentSha256 } from '../../../../src/simulator/os/checksums.ts';
 import {
@@ -14,8 +14,8 @@ describe.each([
   ['sha1', contentSha1],
   ['sha256', contentSha256],
 ])('%s', (name, checksum) => {
-  it('matches node:crypto for any bytes', () => {
-    fc.assert(
+  it('matches node:crypto for any bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         expect(checksum(contentOfBytes(bytes))).toBe(createHash(name).update(bytes).digest('hex'));
       }),

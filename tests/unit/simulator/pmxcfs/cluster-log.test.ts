@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { writeClusterLog } from '../../../../src/simulator/pmxcfs/cluster-log.ts';
 import { createPmxcfsLab, type PmxcfsLab } from './lab.ts';
@@ -71,12 +71,12 @@ describe('.clusterlog', () => {
     for (const host of ['PMX2', 'PMX3']) expect(logOf(lab, host)).toEqual(merged);
   });
 
-  it('has each entry once after any merge, ordered by time, node and uid', () => {
+  it('has each entry once after any merge, ordered by time, node and uid', async () => {
     const randomEntries = fc.array(
       fc.record({ host: fc.constantFrom('PMX1', 'PMX2', 'PMX3'), afterMs: fc.nat(1500) }),
       { maxLength: 12 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(randomEntries, (lines) => {
         const lab = createPmxcfsLab('trio');
         const fromBoot = logOf(lab, 'PMX1').length;

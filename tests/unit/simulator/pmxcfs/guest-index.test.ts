@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   copyDatabase,
@@ -20,8 +20,8 @@ const path = fc.constantFrom(
 const step = fc.record({ kind: fc.constantFrom('put', 'delete', 'move'), path, to: path });
 const change = { writer: 1, atMs: 0 };
 
-test('the guest index matches the database after any writes, deletions and moves', () => {
-  fc.assert(
+test('the guest index matches the database after any writes, deletions and moves', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
       const database = emptyDatabase();
       for (const { kind, path, to } of steps) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hashTableOrder } from '../../../../src/simulator/pmxcfs/hash-order.ts';
 
@@ -7,9 +7,9 @@ describe('hashTableOrder', () => {
     expect(hashTableOrder([100, 101, 200])).toEqual([100, 200, 101]);
   });
 
-  it('returns every key exactly once', () => {
+  it('returns every key exactly once', async () => {
     const keys = fc.uniqueArray(fc.integer({ min: 100, max: 999_999 }), { maxLength: 300 });
-    fc.assert(
+    await fc.assert(
       fc.property(keys, (given) => {
         expect(hashTableOrder(given).toSorted((a, b) => a - b)).toEqual(given.toSorted((a, b) => a - b));
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isWritable, processGroupOf } from '../../../../src/simulator/pmxcfs/cluster-status.ts';
 import { clusterFileSystem } from '../../../../src/simulator/pmxcfs/filesystem.ts';
@@ -83,8 +83,8 @@ function expectEqualReplicas(lab: PmxcfsLab): void {
 }
 
 describe('replicas of /etc/pve', () => {
-  it('are identical within a partition, and reject writes without quorum', () => {
-    fc.assert(
+  it('are identical within a partition, and reject writes without quorum', async () => {
+    await fc.assert(
       fc.property(
         fc.array(step, { minLength: 1, maxLength: 25 }),
         fc.integer({ min: 1, max: 5 }),

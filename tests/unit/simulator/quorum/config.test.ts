@@ -1,6 +1,6 @@
 /** Tests parsing and formatting corosync.conf as Proxmox VE writes it, and the errors that corosync reports. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatCorosyncConfig, parseCorosyncConfig } from '../../../../src/simulator/quorum/config.ts';
 import { checkConfig, checkServices } from '../../../../src/simulator/quorum/config-check.ts';
@@ -90,8 +90,8 @@ describe('corosync.conf', () => {
     expect(parsed(text)).toMatchObject({ clusterName: 'x', nodes: [], configVersion: 0 });
   });
 
-  test('with arbitrary text is parsed or rejected with a line number, without throwing', () => {
-    fc.assert(
+  test('with arbitrary text is parsed or rejected with a line number, without throwing', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom('{', '}', ':', 'a', ' ', '\n', '#') }), (text) => {
         const tree = parseConfigText(text);
         if (!tree.ok) expect(tree.line).toBeGreaterThan(0);

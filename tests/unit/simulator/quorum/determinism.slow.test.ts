@@ -1,5 +1,5 @@
 /** The same seed and inputs always give the same World, also after rewinding and replaying. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clusterSubsystems, type World } from '../../../../src/simulator/cluster.ts';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
@@ -42,8 +42,8 @@ function play(simulation: Simulation<World>, moves: readonly (readonly [Fault, n
 }
 
 describe('a run', () => {
-  test('is a function of seed and inputs', () => {
-    fc.assert(
+  test('is a function of seed and inputs', async () => {
+    await fc.assert(
       fc.property(history, fc.nat(1000), (moves, seed) => {
         const [a, b] = [run(seed), run(seed)];
         play(a, moves);
@@ -54,8 +54,8 @@ describe('a run', () => {
     );
   });
 
-  test('reaches the same final World after any rewind', () => {
-    fc.assert(
+  test('reaches the same final World after any rewind', async () => {
+    await fc.assert(
       fc.property(history, fc.nat(100), (moves, percent) => {
         const simulation = run(11);
         play(simulation, moves);

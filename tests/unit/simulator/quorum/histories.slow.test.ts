@@ -2,7 +2,7 @@
  * Compares the history-dependent votequorum modes with a simple reference model, over random starts, stops, splits
  * and changes of expected votes.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
 import { killUnit, startUnit, stopUnit } from '../../../../src/simulator/os/units.ts';
@@ -111,8 +111,8 @@ function compare(actor: WorldDriver, model: ReferenceModel, label: string): void
   }
 }
 
-function checkHistories(options: ModelOptions, numRuns: number): void {
-  fc.assert(
+function checkHistories(options: ModelOptions, numRuns: number): Promise<void> {
+  return fc.assert(
     fc.property(fc.array(step, { minLength: 3, maxLength: 14 }), (history) => {
       const actor = idleCluster(options);
       const model = new ReferenceModel(options);

@@ -134,8 +134,8 @@ describe('any cuts between any two of up to six nodes', () => {
     return fc.record({ nodes: fc.constant(nodes), pairs, seed: fc.integer({ min: 1, max: 1000 }) });
   });
 
-  test('form only rings that the token can traverse, and a single ring after healing', () => {
-    fc.assert(
+  test('form only rings that the token can traverse, and a single ring after healing', async () => {
+    await fc.assert(
       fc.property(clusters, ({ nodes, pairs, seed }) => {
         const actor = startCluster(nodes, { seed });
         const apart = (a: number, b: number) =>

@@ -2,7 +2,7 @@
  * After any faults, at most one membership is quorate once the cluster has settled. After repairs, all nodes form one
  * membership.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
@@ -70,10 +70,10 @@ function repair(actor: WorldDriver): void {
   wait(actor, SETTLED_MS);
 }
 
-function checkSafety(nodes: number, options: ClusterOptions): void {
+function checkSafety(nodes: number, options: ClusterOptions): Promise<void> {
   const whole = createWorld(clusterSpec(nodes, options), 9);
   const history = fc.array(fc.tuple(faultIn(nodes), fc.nat(15_000)), { minLength: 1, maxLength: 8 });
-  fc.assert(
+  return fc.assert(
     fc.property(history, (moves) => {
       const actor = createWorldDriver(cloneWorld(whole, ['events']));
       for (const [fault, ms] of moves) {

@@ -70,9 +70,9 @@ describe('a calendar event', () => {
     expect(next(text)).toBe(`unable to parse calendar event ${problem}`);
   });
 
-  it('next occurs at the first matching time after the given one', () => {
+  it('next occurs at the first matching time after the given one', async () => {
     const minute = fc.integer({ min: 0, max: 59 });
-    fc.assert(
+    await fc.assert(
       fc.property(minute, fc.integer({ min: 1, max: 59 }), fc.nat(86_400), (from, every, later) => {
         const event = readCalendarEvent(`${from}/${every}`);
         if ('problem' in event) throw new Error(event.problem);

@@ -43,8 +43,8 @@ describe('a replication job', () => {
     expect(stateOn(simulation, 'PMX1')?.last_sync).toBeGreaterThan(before ?? 0);
   });
 
-  it('limits the loss in a node failure to the writes since its last run, for any schedule', () => {
-    fc.assert(
+  it('limits the loss in a node failure to the writes since its last run, for any schedule', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(1, 2, 5, 15), fc.integer({ min: 0, max: 900 }), (interval, seconds) => {
         const simulation = replicated(`*/${interval}`);
         wait(simulation, 2 * interval + 2);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   readZfsSandbox,
@@ -20,8 +20,8 @@ const benches: fc.Arbitrary<ZfsSandbox> = fc.record({
 });
 
 describe('the encoded name of a ZFS sandbox', () => {
-  it('round-trips every sandbox', () => {
-    fc.assert(
+  it('round-trips every sandbox', async () => {
+    await fc.assert(
       fc.property(benches, (bench) => {
         expect(readZfsSandbox(writeZfsSandbox(bench))).toEqual({ ok: true, bench });
         expect(splitSandboxName(zfsSandboxName('pair', bench))).toEqual({
@@ -55,8 +55,8 @@ describe('the encoded name of a ZFS sandbox', () => {
     expect(readZfsSandbox(text)).toEqual({ ok: false, problem });
   });
 
-  it('is parsed from any text without throwing', () => {
-    fc.assert(
+  it('is parsed from any text without throwing', async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         const read = readZfsSandbox(text);
         if (read.ok) expect(readZfsSandbox(writeZfsSandbox(read.bench))).toEqual(read);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { journalOf } from '../../../../src/simulator/journal.ts';
 import { endTask, logTask, startTask, tasksOf } from '../../../../src/simulator/tasks/tasks.ts';
@@ -30,7 +30,7 @@ describe("a task's UPID", () => {
     expect(taskLogPath(upid)).toBe(`/var/log/pve/tasks/F/${upid}`);
   });
 
-  it('round-trips through formatUpid and parseUpid', () => {
+  it('round-trips through formatUpid and parseUpid', async () => {
     const name = fc.record({
       node: fc.stringMatching(/^[a-zA-Z0-9-]{1,12}$/),
       pid: fc.nat(4_194_304),
@@ -40,7 +40,7 @@ describe("a task's UPID", () => {
       id: fc.stringMatching(/^[a-zA-Z0-9_.-]{0,12}$/),
       user: fc.constantFrom('root@pam', 'anna@pve!token'),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(name, (one) => {
         expect(parseUpid(formatUpid(one))).toEqual(one);
       }),

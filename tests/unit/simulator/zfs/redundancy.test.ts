@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { damageLeaf } from '../../../../src/simulator/zfs/blocks/damage.ts';
 import { allReachableRuns } from '../../../../src/simulator/zfs/blocks/owners.ts';
@@ -25,8 +25,8 @@ function failDisks(bench: PoolFixture, disks: readonly number[]): void {
 }
 
 describe('synced data', () => {
-  it('can be read while no vdev lost more disks than it tolerates, and not beyond', () => {
-    fc.assert(
+  it('can be read while no vdev lost more disks than it tolerates, and not beyond', async () => {
+    await fc.assert(
       fc.property(
         shapes,
         fc.integer({ min: 1, max: 40 }),
@@ -49,8 +49,8 @@ describe('synced data', () => {
     );
   });
 
-  it('is complete again after a resilver, so that other disks may fail', () => {
-    fc.assert(
+  it('is complete again after a resilver, so that other disks may fail', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom<VdevShapeName>('mirror2', 'raidz1', 'raidz2'),
         fc.nat(3),
@@ -77,8 +77,8 @@ describe('synced data', () => {
 });
 
 describe('a scrub', () => {
-  it('finds every corrupt block, repairs it if redundancy allows, and otherwise names the file', () => {
-    fc.assert(
+  it('finds every corrupt block, repairs it if redundancy allows, and otherwise names the file', async () => {
+    await fc.assert(
       fc.property(shapes, fc.nat(50), fc.integer({ min: 1, max: 6 }), (shape, at, wrongDisks) => {
         const bench = new PoolFixture([shape]);
         bench.write('f', 2, 8 * MIB);

@@ -2,7 +2,7 @@
  * Applies random operation sequences to a pool: an accepted operation keeps it consistent, a refused one leaves it
  * unchanged.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { randomContent } from '../../../../src/simulator/os/files/content.ts';
 import { cloneSnapshot } from '../../../../src/simulator/zfs/dataset/clone.ts';
@@ -200,10 +200,10 @@ function play(fixture: Fixture, { layout, steps }: Sequence): void {
   }
 }
 
-it(`${SEQUENCES} sequences of commands lead to no impossible state`, { timeout: 300_000 }, () => {
+it(`${SEQUENCES} sequences of commands lead to no impossible state`, { timeout: 300_000 }, async () => {
   let fixture = new ZfsTestHost();
   let played = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(sequence, (one) => {
       if (played++ % SEQUENCES_PER_HOST === 0) fixture = new ZfsTestHost();
       play(fixture, one);

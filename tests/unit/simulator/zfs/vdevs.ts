@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { wholeDiskBytes } from '../../../../src/simulator/zfs/vdev/device.ts';
 import type { Layout, TopLevelVdev } from '../../../../src/simulator/zfs/vdev/layout.ts';
 

@@ -1,5 +1,5 @@
 /** In the real guides, no safeguard or tick counts for another guest, node, pool or disk than it was given for. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { checksOf, passingAnswers } from '../../../../src/course/how-to/outline.ts';
 import { guideState } from '../../../../src/course/how-to/state.ts';
@@ -124,7 +124,7 @@ const actions = fc.record({
 
 it.each(Object.keys(HARMFUL_STEPS))(
   'no harmful step of %s is open on a safeguard for another subject or time',
-  (id) => {
+  async (id) => {
     const others = fc.constantFrom(...Object.keys(HARMFUL_STEPS));
     const property = fc.property(
       others,
@@ -143,7 +143,7 @@ it.each(Object.keys(HARMFUL_STEPS))(
         }
       },
     );
-    fc.assert(property, { seed: TEST_SEED, numRuns: 20 });
+    await fc.assert(property, { seed: TEST_SEED, numRuns: 20 });
   },
   60_000,
 );

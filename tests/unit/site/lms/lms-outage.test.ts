@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { EMPTY_RECORD, mergeRecords } from '../../../../src/course/record/record.ts';
 import { bestExam } from '../../../../src/course/record/standing.ts';
@@ -246,7 +246,7 @@ it('never reports a save that the server lacks, and never claims or takes away a
     // A pass may replace the score of any other status, even with a lower one.
     expect(scores.filter((score, at) => statuses[at - 1] === 'passed' && score < scores[at - 1])).toEqual([]);
   };
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.constantFrom('exam', 'reading'),
     fc.array(step, { size: 'medium', maxLength: 30 }),
     check,

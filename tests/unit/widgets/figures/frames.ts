@@ -15,7 +15,7 @@ export const textsIn = ({ picture }) =>
 /** This moment and each stop after it, until the figure rests. */
 export function stopsFrom(figure, moment) {
   const stops = [moment];
-  for (let time = frameOf(figure, moment).nextStop; time !== undefined && stops.length < MOST_STOPS; ) {
+  for (let time = frameOf(figure, moment).nextStop; time !== undefined && stops.length < MOST_STOPS;) {
     stops.push({ ...moment, time });
     time = frameOf(figure, stops.at(-1)).nextStop;
   }

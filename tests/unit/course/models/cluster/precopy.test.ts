@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   ALLOWED_PAUSE_S,
@@ -41,8 +41,8 @@ describe('pre-copy', () => {
     expect(pauseS).toBe(0);
   });
 
-  it('stays within the allowed pause and the total time limit', () => {
-    fc.assert(
+  it('stays within the allowed pause and the total time limit', async () => {
+    await fc.assert(
       fc.property(converging, (spec) => {
         const { copyS, pauseS } = preCopy(spec);
         expect(pauseS).toBeLessThanOrEqual(ALLOWED_PAUSE_S);
@@ -51,8 +51,8 @@ describe('pre-copy', () => {
     );
   });
 
-  it('sends in each round the memory dirtied during the previous one', () => {
-    fc.assert(
+  it('sends in each round the memory dirtied during the previous one', async () => {
+    await fc.assert(
       fc.property(converging, (spec) => {
         const { rounds } = preCopy(spec);
         for (const [at, { lengthS }] of rounds.slice(0, -1).entries())

@@ -1,5 +1,5 @@
 /** Checks the drawing of the expansion game after random moves. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { contentsOf } from '../../../../../src/course/models/expansion/contents.ts';
 import { isVdevLost, poolSurvival } from '../../../../../src/course/models/expansion/failure.ts';
@@ -20,8 +20,8 @@ const storedSectors = (disks) => new Set(disks.flatMap(({ sectors }) => sectors.
 const subsets = ([first, ...rest]) =>
   first ? subsets(rest).flatMap((some) => [some, [first, ...some]]) : [[]];
 
-it('draws every disk once, loses no block, and survives exactly the failures that the model predicts', () => {
-  fc.assert(
+it('draws every disk once, loses no block, and survives exactly the failures that the model predicts', async () => {
+  await fc.assert(
     fc.property(games, gestures, (game, played) => {
       const start = replayGame(game).pool;
       for (const { scene } of playGestures(game, played)) {

@@ -1,5 +1,5 @@
 /** Generators of random pools, and of random clicks and drags in the expansion game's drawing. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import { LEVEL_IDS } from '../../../../../src/course/models/expansion/levels.ts';
 import { LAYOUTS, VDEV_TYPES } from '../../../../../src/course/models/expansion/move.ts';

@@ -1,5 +1,5 @@
 /** Random pools that their OpenZFS version can have, with all roles and mixed sector sizes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { obstructionOf } from '../../../../../src/course/models/expansion/ways.ts';
 import { versions } from '../../../../../src/course/models/pool-design/design.ts';
 import { MAX_USED } from '../../../../../src/course/models/pool-design/rows.ts';

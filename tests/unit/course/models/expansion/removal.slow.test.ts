@@ -1,5 +1,5 @@
 /** The pool tool has its own rules for `zpool remove`. They must answer as the simulated shell does. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyMove, TROUBLES } from '../../../../../src/course/models/expansion/apply.ts';
 import { type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
@@ -46,11 +46,11 @@ function shellWith(game: Game): Console {
   return shell;
 }
 
-it('gives the verdict and the message of zpool remove for every vdev and disk of random pools', () => {
+it('gives the verdict and the message of zpool remove for every vdev and disk of random pools', async () => {
   const seen = new Set<string>();
   const differences: string[] = [];
   const cases = fc.tuple(removalPools, fc.constantFrom('none', ...TROUBLES), fc.nat());
-  for (const [healthy, trouble, pick] of fc.sample(cases, { seed: testSeed(12), numRuns: 150 })) {
+  for (const [healthy, trouble, pick] of await fc.sample(cases, { seed: testSeed(12), numRuns: 150 })) {
     const game = canHave(healthy, trouble) ? { ...healthy, trouble } : healthy;
     const shell = shellWith(game);
     const names = replayGame(game).pool.vdevs.flatMap((vdev) => [vdevName(vdev), vdev.disks.at(-1).name]);

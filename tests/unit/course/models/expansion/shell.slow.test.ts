@@ -1,5 +1,5 @@
 /** Random gestures in the widget must do what their commands do in the simulated shell. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyMove } from '../../../../../src/course/models/expansion/apply.ts';
 import { usableBytes } from '../../../../../src/course/models/expansion/capacity.ts';
@@ -103,11 +103,11 @@ function expectSameFailure(shell: Console, pool: Pool, failed: readonly string[]
   expect([...text.matchAll(/(\w+) +INUSE/g)].map(([, name]) => name).sort(), text).toEqual(spares.sort());
 }
 
-it('agrees with zpool on layouts, refusals, capacities and failures', () => {
+it('agrees with zpool on layouts, refusals, capacities and failures', async () => {
   const seen = new Set<string>();
   const roles = new Set<string>();
   const isNeeded = quota(2);
-  fc.assert(
+  await fc.assert(
     fc.property(
       games,
       gestures,

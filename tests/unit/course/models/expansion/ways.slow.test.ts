@@ -1,5 +1,5 @@
 /** Types each kind of way and wish that the pool tool lists into the simulated shell, for random pools on both versions. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { usableBytes } from '../../../../../src/course/models/expansion/capacity.ts';
 import { stepsOf } from '../../../../../src/course/models/expansion/commands.ts';
@@ -128,10 +128,10 @@ function expectWay(game: Game, way): void {
   expect(spaceIn(undone)).toBe(listedBytes(before.vdevs));
 }
 
-it('gives the stated space, fault tolerance and way back for every way, also after an earlier one', () => {
+it('gives the stated space, fault tolerance and way back for every way, also after an earlier one', async () => {
   const isNeeded = quota(3);
   const seen = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(games, fc.option(fc.nat(), { freq: 2 }), (start, earlier) => {
       const first = waysOf(start);
       const game = earlier === null ? start : first[earlier % first.length].next;
@@ -165,10 +165,10 @@ it('gives the stated space, fault tolerance and way back for every way, also aft
   expect(seen).not.toContain('widen 2.1');
 }, 240_000);
 
-it('quotes the simulator for every wish', () => {
+it('quotes the simulator for every wish', async () => {
   const isNeeded = quota(5);
   const seen = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(games, (game) => {
       for (const { kind, next, attempts, plan, warning } of wishesOf(game)) {
         const [attempt] = attempts;

@@ -1,5 +1,5 @@
 /** Pastes what each pool tool offers into a working cluster: for every example, and for random pools. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { changeOf } from '../../../../../src/course/models/expansion/change.ts';
 import { type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
@@ -127,10 +127,10 @@ it('the expansion tool detaches no disk if its successor could not be attached',
   cluster.expectWorking();
 });
 
-it('plans for random pools', () => {
+it('plans for random pools', async () => {
   const seen = new Set<string>();
   const isNeeded = quota(2);
-  for (const [at, request] of fc.sample(requests, { numRuns: 70, seed: testSeed(4) }).entries()) {
+  for (const [at, request] of (await fc.sample(requests, { numRuns: 70, seed: testSeed(4) })).entries()) {
     const view = planOf(request);
     if ('rule' in view || (!view.answer.ok && view.answer.rebuild.missingDisks > 0)) continue;
     const { ok, steps } = view.answer;

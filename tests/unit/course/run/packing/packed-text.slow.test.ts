@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { packText, unpackPieces } from '../../../../../src/course/run/packing/packed-text.ts';
 
@@ -8,8 +8,8 @@ const unpackText = (packed: Uint8Array, known: string) =>
   [...unpackPieces(packed, known)].map((piece) => piece.text).join('');
 
 describe('a packed text', () => {
-  test('unpacks to the original', () => {
-    fc.assert(
+  test('unpacks to the original', async () => {
+    await fc.assert(
       fc.property(text, text, (one, known) => {
         expect(unpackText(packText(one, known), known)).toBe(one);
       }),

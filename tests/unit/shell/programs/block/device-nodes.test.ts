@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
@@ -41,7 +41,7 @@ describe('device nodes', () => {
     expect(on.run('PMX1', `head -c 1M /dev/zero > /dev/sda; ${parts}`).text).toBe('1\n');
   });
 
-  it('exist for every symlink after any sequence of disk operations', () => {
+  it('exist for every symlink after any sequence of disk operations', async () => {
     const commands = [
       'sgdisk -n 0:0:+1G /dev/sda',
       'sgdisk -d 1 /dev/sda',
@@ -55,7 +55,7 @@ describe('device nodes', () => {
       "echo '- - -' > /sys/class/scsi_host/host0/scan",
       'partprobe',
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...commands), { maxLength: 8 }), (lines) => {
         const on = new Console('pair');
         for (const line of lines) on.run('PMX1', line);

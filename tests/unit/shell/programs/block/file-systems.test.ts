@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ext4Bytes, ext4Geometry, superblockBackups } from '../../../../../src/simulator/os/disks/ext4.ts';
 import { Console } from '../system/console.ts';
@@ -65,13 +65,13 @@ describe('mkfs.ext4, mount and umount', () => {
     expect(on.run('PMX1', 'zpool import').text).toContain('pool: tank');
   });
 
-  it('lay out a device of 10 GiB as mke2fs does', () => {
+  it('lay out a device of 10 GiB as mke2fs does', async () => {
     const geometry = ext4Geometry(10 * 2 ** 30);
     expect(geometry).toMatchObject({ blocks: 2621440, inodes: 655360, journalBlocks: 16384 });
     expect(superblockBackups(geometry)).toEqual([
       32768, 98304, 163840, 229376, 294912, 819200, 884736, 1605632,
     ]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 2 ** 20, max: 2 ** 45 }), (bytes) => {
         expect(ext4Bytes(bytes)).toBeLessThan(bytes);
         expect(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sectorFrom } from '../../../../../src/shell/programs/block/sgdisk-arguments.ts';
 import { Console } from '../system/console.ts';
@@ -92,9 +92,9 @@ describe('sgdisk', () => {
     expect(on.run('PMX1', 'lsblk -no SIZE /dev/sdc1').text.trim()).toBe('8G');
   });
 
-  it('preserves a table across copies, a pulled disk and a restart', () => {
+  it('preserves a table across copies, a pulled disk and a restart', async () => {
     const sizes = fc.array(fc.integer({ min: 1, max: 90_000 }), { minLength: 1, maxLength: 9 });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, (mib) => {
         const on = new Console('pair');
         const made = mib.map((size) => `-n 0:0:+${size}M`).join(' ');
@@ -120,14 +120,14 @@ describe('sgdisk', () => {
     );
   });
 
-  it('converts default and relative positions to sectors', () => {
+  it('converts default and relative positions to sectors', async () => {
     const range = { low: 2048, high: 1_000_000, byDefault: 1_000_000, alignment: 2048 };
     expect(sectorFrom('', range)).toBe(1_000_000);
     expect(sectorFrom('0', range)).toBe(1_000_000);
     expect(sectorFrom('+1M', range)).toBe(4095);
     expect(sectorFrom('-1M', range)).toBe(1_000_000 - 2048);
     expect(sectorFrom('x', range)).toBe(0);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 400 }), (mib) => {
         expect(sectorFrom(`+${mib}M`, range) - range.low + 1).toBe(mib * 2048);
         expect(sectorFrom(`+${mib * 1024}k`, range)).toBe(sectorFrom(`+${mib}M`, range));

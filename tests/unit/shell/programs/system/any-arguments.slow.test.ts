@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../../../../../src/shell/programs/catalog.ts';
 import { testSeed } from '../../../../seed.ts';
@@ -83,9 +83,9 @@ const NAMES = [
 ];
 
 describe('every system program', () => {
-  it('answers any arguments with text and an exit code, and can be interrupted', () => {
+  it('answers any arguments with text and an exit code, and can be interrupted', async () => {
     const on = new Console('pair-qdevice');
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...NAMES),
         fc.array(fc.constantFrom(...WORDS), { maxLength: 4 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
@@ -106,7 +106,7 @@ describe('dedup=on', () => {
     expect(ratio(on)).toBe('1.50');
   });
 
-  it('keeps allocated and referenced sizes consistent with the file contents', () => {
+  it('keeps allocated and referenced sizes consistent with the file contents', async () => {
     const file = fc.constantFrom('a', 'b', 'c', 'd');
     const step = fc.oneof(
       fc.tuple(fc.constantFrom('one', 'two'), file).map(([from, to]) => `cat /root/${from} > /tank/${to}`),
@@ -124,7 +124,7 @@ describe('dedup=on', () => {
       expect(Number(references)).toBe(referenced);
       expect(Number(blocks)).toBeLessThanOrEqual(64 + 32);
     };
-    fc.assert(fc.property(fc.array(step, { maxLength: 10 }), check), { numRuns: 15 });
+    await fc.assert(fc.property(fc.array(step, { maxLength: 10 }), check), { numRuns: 15 });
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Console } from '../system/console.ts';
 
@@ -74,7 +74,7 @@ describe('zfs diff', () => {
     );
   });
 
-  it('describes the changes that turn the old file listing into the new one', () => {
+  it('describes the changes that turn the old file listing into the new one', async () => {
     const name = fc.constantFrom('a', 'b', 'c', 'e');
     const step = fc.oneof(
       fc.tuple(name, name).map(([from, to]) => `mv -f /tank/${from} /tank/${to}`),
@@ -96,6 +96,6 @@ describe('zfs diff', () => {
       expect([...names].sort()).toEqual(list(on));
     };
     const steps = fc.array(step, { maxLength: 8 });
-    fc.assert(fc.property(steps, steps, run), { numRuns: 12 });
+    await fc.assert(fc.property(steps, steps, run), { numRuns: 12 });
   });
 });

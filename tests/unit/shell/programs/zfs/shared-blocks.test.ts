@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clonedSpace } from '../../../../../src/simulator/zfs/space/cloned-space.ts';
 import { testSeed } from '../../../../seed.ts';
@@ -70,12 +70,12 @@ describe('cp within a pool', () => {
     expect(allocated(on)).toBeGreaterThan(16 * 2 ** 20);
   });
 
-  it('saves the space of all copies but one, after any sequence of copies and removals', () => {
+  it('saves the space of all copies but one, after any sequence of copies and removals', async () => {
     const steps = fc.array(
       fc.record({ from: fc.integer({ min: 0, max: 4 }), to: fc.integer({ min: 0, max: 4 }) }),
       { minLength: 1, maxLength: 6 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (copies) => {
         const on = poolWithFile('zpool create tank sda', 1);
         on.run('PMX1', 'mv /tank/a /tank/f0');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   formatLrmStatus,
@@ -52,8 +52,8 @@ const lrmStatus: fc.Arbitrary<LrmStatus> = fc.record({
   state: fc.constantFrom('active' as const, 'maintenance' as const),
 });
 
-test('the manager status round-trips through JSON, including its key order', () => {
-  fc.assert(
+test('the manager status round-trips through JSON, including its key order', async () => {
+  await fc.assert(
     fc.property(managerStatus, (status) => {
       const read = parseManagerStatus(JSON.stringify(status)).status;
       expect(read).toEqual(status);
@@ -62,8 +62,8 @@ test('the manager status round-trips through JSON, including its key order', () 
   );
 });
 
-test('the LRM status round-trips through JSON', () => {
-  fc.assert(
+test('the LRM status round-trips through JSON', async () => {
+  await fc.assert(
     fc.property(lrmStatus, (status) => {
       expect(parseLrmStatus(formatLrmStatus(status)).status).toEqual(status);
     }),

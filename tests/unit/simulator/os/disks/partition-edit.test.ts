@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   alignSector,
@@ -41,8 +41,8 @@ const drafts = edits.map((list) =>
 );
 
 describe('a partition table that is edited', () => {
-  it('has no overlapping partitions, and none outside the usable sectors', () => {
-    fc.assert(
+  it('has no overlapping partitions, and none outside the usable sectors', async () => {
+    await fc.assert(
       fc.property(drafts, ({ partitions }) => {
         const inPlace = [...partitions].sort((a, b) => a.firstSector - b.firstSector);
         const { first, last } = usableSectors(disk);
@@ -56,8 +56,8 @@ describe('a partition table that is edited', () => {
     );
   });
 
-  it('accounts for every usable sector as used or free', () => {
-    fc.assert(
+  it('accounts for every usable sector as used or free', async () => {
+    await fc.assert(
       fc.property(drafts, (draft) => {
         const { first, last } = usableSectors(disk);
         const used = draft.partitions.reduce((sum, { sectors }) => sum + sectors, 0);
@@ -67,8 +67,8 @@ describe('a partition table that is edited', () => {
     );
   });
 
-  it('accepts a partition that fills the largest free range, but not a larger one', () => {
-    fc.assert(
+  it('accepts a partition that fills the largest free range, but not a larger one', async () => {
+    await fc.assert(
       fc.property(drafts, (draft) => {
         const largest = largestFree(draft);
         const number = firstFreeNumber(draft);
@@ -81,8 +81,8 @@ describe('a partition table that is edited', () => {
     );
   });
 
-  it('aligns a sector or leaves it unchanged, and never moves it past a partition', () => {
-    fc.assert(
+  it('aligns a sector or leaves it unchanged, and never moves it past a partition', async () => {
+    await fc.assert(
       fc.property(drafts, fc.integer({ min: 34, max: 2_000_000 }), (draft, sector) => {
         const moved = alignSector(draft, sector, 2048);
         expect(moved === sector || moved % 2048 === 0).toBe(true);
@@ -95,8 +95,8 @@ describe('a partition table that is edited', () => {
     );
   });
 
-  it('is renumbered by start sector without losing a partition', () => {
-    fc.assert(
+  it('is renumbered by start sector without losing a partition', async () => {
+    await fc.assert(
       fc.property(drafts, (draft) => {
         const { partitions } = withSortedPartitions(draft);
         expect(partitions.map(({ number }) => number)).toEqual(partitions.map((_, at) => at + 1));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   byteLength,
@@ -43,8 +43,8 @@ const bytesTogether = (...parts: readonly Uint8Array[]) =>
   Uint8Array.from(parts.flatMap((part) => [...part]));
 
 describe('content', () => {
-  it('has the length of its parts, and is unchanged by slicing and rejoining', () => {
-    fc.assert(
+  it('has the length of its parts, and is unchanged by slicing and rejoining', async () => {
+    await fc.assert(
       fc.property(content, content, fc.nat(8000), (a, b, at) => {
         expect(byteLength(joinContent(a, b))).toBe(byteLength(a) + byteLength(b));
         expect(joinContent(sliceContent(a, 0, at), sliceContent(a, at))).toBe(a);
@@ -53,16 +53,16 @@ describe('content', () => {
     );
   });
 
-  it('joins associatively', () => {
-    fc.assert(
+  it('joins associatively', async () => {
+    await fc.assert(
       fc.property(content, content, content, (a, b, c) => {
         expect(joinContent(a, joinContent(b, c))).toBe(joinContent(joinContent(a, b), c));
       }),
     );
   });
 
-  it('slices and joins like the bytes that it represents', () => {
-    fc.assert(
+  it('slices and joins like the bytes that it represents', async () => {
+    await fc.assert(
       fc.property(content, content, fc.nat(8000), fc.nat(8000), (a, b, from, length) => {
         const bytes = bytesOf(a);
         expect(bytes.length).toBe(byteLength(a));
@@ -73,8 +73,8 @@ describe('content', () => {
     );
   });
 
-  it('keeps the bytes around an overwritten range, and extends across a gap', () => {
-    fc.assert(
+  it('keeps the bytes around an overwritten range, and extends across a gap', async () => {
+    await fc.assert(
       fc.property(content, content, fc.nat(8000), (old, part, at) => {
         const written = overwriteContent(old, at, part);
         expect(byteLength(written)).toBe(Math.max(byteLength(old), at + byteLength(part)));
@@ -126,8 +126,8 @@ describe('content as text', () => {
     expect(printableText(repeatedContent('y\n', 4))).toBe('y\ny\n');
   });
 
-  it('can be split line by line, even when it is a repetition', () => {
-    fc.assert(
+  it('can be split line by line, even when it is a repetition', async () => {
+    await fc.assert(
       fc.property(content, (whole) => {
         let [rest, taken] = [whole, 0];
         while (hasLineFeed(rest) && taken < 9) {
@@ -144,8 +144,8 @@ describe('content as text', () => {
     });
   });
 
-  it('has as many lines as its bytes have line feeds', () => {
-    fc.assert(
+  it('has as many lines as its bytes have line feeds', async () => {
+    await fc.assert(
       fc.property(content, (whole) => {
         expect(countLines(whole)).toBe(bytesOf(whole).filter((byte) => byte === 10).length);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compressedBytes } from '../../../../../src/simulator/zfs/blocks/compression.ts';
 import { blockSectors } from '../../../../../src/simulator/zfs/blocks/sectors.ts';
@@ -6,9 +6,9 @@ import { allocatedBytes, blockAllocation } from '../../../../../src/simulator/zf
 import { anyVdev, KIB, MIB } from '../vdevs.ts';
 
 describe('the sectors of any block', () => {
-  it('match its allocation by kind, with a full copy on each disk of a mirror', () => {
+  it('match its allocation by kind, with a full copy on each disk of a mirror', async () => {
     const kib = fc.integer({ min: 1, max: 300 });
-    fc.assert(
+    await fc.assert(
       fc.property(anyVdev, kib, (vdev, size) => {
         const sectors = blockSectors(vdev, size * KIB);
         const copies = vdev.layout.type === 'mirror' ? vdev.disks : 1;
@@ -21,8 +21,8 @@ describe('the sectors of any block', () => {
     );
   });
 
-  it('number the data without gaps, in dRAID as well', () => {
-    fc.assert(
+  it('number the data without gaps, in dRAID as well', async () => {
+    await fc.assert(
       fc.property(anyVdev, fc.integer({ min: 1, max: 300 }), (vdev, size) => {
         const data = blockSectors(vdev, size * KIB).filter(({ kind }) => kind === 'data');
         const numbers = new Set(data.map(({ number }) => number));
@@ -44,9 +44,9 @@ describe('a compressed block', () => {
     expect(compressedBytes(bytes, ratio, 4 * KIB)).toBe(size);
   });
 
-  it('is never larger than the block and always whole sectors', () => {
+  it('is never larger than the block and always whole sectors', async () => {
     const anyPower = fc.integer({ min: 12, max: 24 });
-    fc.assert(
+    await fc.assert(
       fc.property(anyPower, fc.double({ min: 1, max: 100, noNaN: true }), (power, ratio) => {
         const size = compressedBytes(2 ** power, ratio, 4 * KIB);
         expect(size).toBeLessThanOrEqual(2 ** power);

@@ -1,5 +1,5 @@
 /** The planner with disks of several sizes, with every role, and with pools as large as the tool allows. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runSync } from '../../../../../src/course/base/task.ts';
 import { type Change, plannedChange, taskOf } from '../../../../../src/course/models/expansion/change.ts';
@@ -115,12 +115,12 @@ describe('larger disks', () => {
     expect(toBuy('raidz2.4.22T', '1.20T', 'raidz2.5.20T')).toBe('Buy 1 × 22 TB.');
   });
 
-  it('never turn a request that has a plan into one without', () => {
+  it('never turn a request that has a plan into one without', async () => {
     const hasPlan = (request: PlanRequest): boolean => {
       const view = planOf(request);
       return 'answer' in view && view.answer.ok && view.bought.length === 0;
     };
-    fc.assert(
+    await fc.assert(
       fc.property(requests, fc.nat(), (request, pick) => {
         const at = pick % request.free.length;
         const free = request.free.with(at, { ...request.free[at], sizes: [24e12] });

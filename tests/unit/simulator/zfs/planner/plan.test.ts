@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planPool } from '../../../../../src/simulator/zfs/planner/plan.ts';
 import type { PlanTask, PlanVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
@@ -161,8 +161,8 @@ function built(parts: readonly { layout: Layout; sizes: number[] }[]): Pick<Plan
 }
 
 describe('any two pools of eight disks', () => {
-  it('deterministically get either a plan of well-formed commands or a list of obstacles', () => {
-    fc.assert(
+  it('deterministically get either a plan of well-formed commands or a list of obstacles', async () => {
+    await fc.assert(
       fc.property(division, division, (from, to) => {
         const given = task({ ...built(from), wanted: to });
         const answer = planPool(given);

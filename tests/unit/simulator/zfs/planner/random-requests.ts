@@ -1,5 +1,5 @@
 /** Random requests for the pool planner, whose targets resemble the start so that many can be reached. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { diskCatalogue } from '../../../../../src/course/models/pool-design/design.ts';
 import { byPurpose } from '../../../../../src/course/models/pool-design/purpose.ts';
 import {

@@ -1,5 +1,5 @@
 /** Types the planner's commands into the simulated shell, on a pool with default properties. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import {
@@ -120,10 +120,10 @@ it('a RAIDZ2 is widened with disks of two sizes', () => {
   expect(replay(request)).toEqual(['enable data', ...Array(4).fill('expand data')]);
 });
 
-it('random plans give the promised layout, and the promised capacity to the byte', () => {
+it('random plans give the promised layout, and the promised capacity to the byte', async () => {
   const seen = new Set<string>();
   const isNeeded = quota(8);
-  fc.assert(
+  await fc.assert(
     fc.property(requests, (request) => {
       for (const step of replay(request, isNeeded)) seen.add(step);
     }),

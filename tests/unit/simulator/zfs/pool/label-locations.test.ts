@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { BlockDevice } from '../../../../../src/simulator/os/disks/block-devices.ts';
 import {
@@ -65,8 +65,8 @@ describe('ZFS device labels', () => {
     expect(labelOn(zfs, part(3 * MIB, 4 * GIB - 2 * MIB))?.vdevGuid).toBe('7');
   });
 
-  it('are readable as long as one of the four copies survives', () => {
-    fc.assert(
+  it('are readable as long as one of the four copies survives', async () => {
+    await fc.assert(
       fc.property(extents, fc.shuffledSubarray([0, 1, 2, 3]), (device, lost) => {
         const zfs = emptyZfsHost('2.4', 'cab01e01');
         putLabel(zfs, device, label('7'));
@@ -79,8 +79,8 @@ describe('ZFS device labels', () => {
     );
   });
 
-  it('are superseded by newer ones, and gone once erased', () => {
-    fc.assert(
+  it('are superseded by newer ones, and gone once erased', async () => {
+    await fc.assert(
       fc.property(extents, extents, (first, second) => {
         const zfs = emptyZfsHost('2.4', 'cab01e01');
         putLabel(zfs, first, label('1', 1));

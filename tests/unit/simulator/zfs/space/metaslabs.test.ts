@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   metaslabBytes,
@@ -11,8 +11,8 @@ import { anyVdev, diskVdev, GIB, MIB, vdevOf } from '../vdevs.ts';
 const single = { type: 'disk' } as const;
 
 describe('a whole disk', () => {
-  it('reserves 1 MiB at the start, 8 MiB and the backup GPT at the end, and less than 1 MiB for alignment', () => {
-    fc.assert(
+  it('reserves 1 MiB at the start, 8 MiB and the backup GPT at the end, and less than 1 MiB for alignment', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 16, max: 2 ** 25 }), fc.nat(2047), (mib, sectors) => {
         const disk = mib * MIB + sectors * 512;
         const partition = wholeDiskBytes(disk);
@@ -65,8 +65,8 @@ describe('the metaslabs of one disk', () => {
 });
 
 describe('the metaslabs of any vdev', () => {
-  it('fit into it, and less than one is left over', () => {
-    fc.assert(
+  it('fit into it, and less than one is left over', async () => {
+    await fc.assert(
       fc.property(anyVdev, (vdev) => {
         const { count, bytes, firstBytes, totalBytes } = metaslabsOf(vdev);
         const space = topLevelBytes(vdev);
@@ -78,8 +78,8 @@ describe('the metaslabs of any vdev', () => {
     );
   });
 
-  it('total the whole stripes of each metaslab in dRAID', () => {
-    fc.assert(
+  it('total the whole stripes of each metaslab in dRAID', async () => {
+    await fc.assert(
       fc.property(
         anyVdev.filter(({ layout }) => layout.type === 'draid'),
         (vdev) => {

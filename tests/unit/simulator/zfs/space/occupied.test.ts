@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { allocatedBytes, blockAllocation } from '../../../../../src/simulator/zfs/space/allocation.ts';
 import { occupiedSpace } from '../../../../../src/simulator/zfs/space/occupied.ts';
@@ -18,8 +18,8 @@ describe('one block', () => {
     expect(blockAllocation(draid, 8 * KIB)).toMatchObject({ data: 2, parity: 2, padding: 6, allocated: 10 });
   });
 
-  it('of any size is allocated with its parity, and a larger one never takes less space', () => {
-    fc.assert(
+  it('of any size is allocated with its parity, and a larger one never takes less space', async () => {
+    await fc.assert(
       fc.property(anyVdev, fc.integer({ min: 1, max: 2 ** 20 }), fc.nat(2 ** 17), (vdev, bytes, more) => {
         const { data, parity, padding, allocated } = blockAllocation(vdev, bytes);
         expect(data + parity + padding).toBe(allocated);
@@ -40,8 +40,8 @@ describe('a dataset', () => {
     expect(occupiedSpace(mirror, { kind: 'volume', ...none }).referencedBytes).toBe(56 * KIB);
   });
 
-  it('takes at least its data, and more with each block', () => {
-    fc.assert(
+  it('takes at least its data, and more with each block', async () => {
+    await fc.assert(
       fc.property(anyVdev, anyCount, anyBlock, (vdev, blocks, blockBytes) => {
         const at = (count: number) => occupiedSpace(vdev, { kind: 'volume', blocks: count, blockBytes });
         expect(at(blocks).rawBytes).toBeGreaterThan(blocks * blockBytes);
@@ -74,8 +74,8 @@ describe('a thick volume', () => {
     expect(rest.map((bytes) => bytes / (metadata ?? 0))).toEqual([1.5, 1.5]);
   });
 
-  it('reserves what its blocks will occupy, to within one percent at worst', () => {
-    fc.assert(
+  it('reserves what its blocks will occupy, to within one percent at worst', async () => {
+    await fc.assert(
       fc.property(
         anyVdev,
         anyBlock.filter((bytes) => bytes <= 128 * KIB),

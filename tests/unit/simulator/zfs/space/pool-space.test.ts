@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { deflatedBytes, deflateRatio } from '../../../../../src/simulator/zfs/space/allocation.ts';
 import { metaslabsOf } from '../../../../../src/simulator/zfs/space/metaslabs.ts';
@@ -63,9 +63,9 @@ describe('slop space', () => {
     expect(slopBytes(100 * MIB)).toBe(50 * MIB);
   });
 
-  it('is at most half of the pool, and never decreases as the pool grows', () => {
+  it('is at most half of the pool, and never decreases as the pool grows', async () => {
     const size = fc.integer({ min: MIB, max: 2 ** 50 });
-    fc.assert(
+    await fc.assert(
       fc.property(size, size, (one, other) => {
         expect(slopBytes(one)).toBeLessThanOrEqual(one / 2);
         if (one <= other) expect(slopBytes(one)).toBeLessThanOrEqual(slopBytes(other));
@@ -82,8 +82,8 @@ describe('slop space', () => {
 describe('any pool', () => {
   const anyPool = fc.array(anyVdev, { minLength: 1, maxLength: 6 });
 
-  it('is no larger than its devices, and its usable and slop space add up', () => {
-    fc.assert(
+  it('is no larger than its devices, and its usable and slop space add up', async () => {
+    await fc.assert(
       fc.property(anyPool, (vdevs) => {
         const { sizeBytes, blockBytes, embeddedLogBytes, usableBytes, slopBytes: slop } = poolSpace(vdevs);
         const devices = vdevs.reduce((sum, { disks, memberBytes }) => sum + disks * memberBytes, 0);
@@ -95,8 +95,8 @@ describe('any pool', () => {
     );
   });
 
-  it('is the sum of its vdevs', () => {
-    fc.assert(
+  it('is the sum of its vdevs', async () => {
+    await fc.assert(
       fc.property(anyPool, (vdevs) => {
         const one = vdevs.map((vdev) => metaslabsOf(vdev).totalBytes);
         const { sizeBytes, blockBytes, embeddedLogBytes } = poolSpace(vdevs);

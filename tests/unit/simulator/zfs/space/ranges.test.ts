@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   intersectRanges,
@@ -17,8 +17,8 @@ function members(ranges: readonly { from: number; to: number }[]): Set<number> {
 }
 
 describe('ranges', () => {
-  it('are sets of numbers: union, difference and intersection agree with those of the members', () => {
-    fc.assert(
+  it('are sets of numbers: union, difference and intersection agree with those of the members', async () => {
+    await fc.assert(
       fc.property(sets, sets, (one, other) => {
         const [a, b] = [normaliseRanges(one), normaliseRanges(other)];
         const [inA, inB] = [members(one), members(other)];
@@ -30,8 +30,8 @@ describe('ranges', () => {
     );
   });
 
-  it('are normalised to be sorted, disjoint and not adjacent', () => {
-    fc.assert(
+  it('are normalised to be sorted, disjoint and not adjacent', async () => {
+    await fc.assert(
       fc.property(sets, (ranges) => {
         const normal = normaliseRanges(ranges);
         normal.forEach((range, i) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { datasetSpace } from '../../../../../src/simulator/zfs/space/dataset-space.ts';
 import { livePoolSpace, poolRawSpace, topLevelSpace } from '../../../../../src/simulator/zfs/space/space.ts';
@@ -32,8 +32,8 @@ function play(
 }
 
 describe('pool space', () => {
-  it('adds up at every level, whatever was written, removed and snapshotted', () => {
-    fc.assert(
+  it('adds up at every level, whatever was written, removed and snapshotted', async () => {
+    await fc.assert(
       fc.property(shapes, fc.array(act, { maxLength: 12 }), (layout, acts) => {
         const bench = new PoolFixture(layout);
         play(bench, acts);
@@ -51,8 +51,8 @@ describe('pool space', () => {
     );
   });
 
-  it('is as fragmented in the pool as in its data vdevs, weighted by their size', () => {
-    fc.assert(
+  it('is as fragmented in the pool as in its data vdevs, weighted by their size', async () => {
+    await fc.assert(
       fc.property(shapes, fc.array(act, { maxLength: 12 }), (layout, acts) => {
         const bench = new PoolFixture(layout);
         bench.pool.features = { spacemap_histogram: 'active' };
@@ -69,8 +69,8 @@ describe('pool space', () => {
     );
   });
 
-  it('is never allocated twice', () => {
-    fc.assert(
+  it('is never allocated twice', async () => {
+    await fc.assert(
       fc.property(shapes, fc.array(act, { maxLength: 12 }), (layout, acts) => {
         const bench = new PoolFixture(layout);
         play(bench, acts);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   byteLength,
@@ -158,8 +158,8 @@ const RENAMED_OVER = [[rename(2, 1)], [rename(2, 3), rename(1, 2), rename(3, 1)]
 );
 
 describe('a received dataset', () => {
-  it('equals its source in every snapshot, with consistent space accounting', () => {
-    fc.assert(
+  it('equals its source in every snapshot, with consistent space accounting', async () => {
+    await fc.assert(
       fc.property(rounds, (all) => {
         const bench = new Bench();
         for (const [at, changes] of all.entries()) {
@@ -175,8 +175,8 @@ describe('a received dataset', () => {
     );
   });
 
-  it('equals its source when sent from a bookmark whose snapshot was destroyed', () => {
-    fc.assert(
+  it('equals its source when sent from a bookmark whose snapshot was destroyed', async () => {
+    await fc.assert(
       fc.property(rounds, (all) => {
         const bench = new Bench();
         bench.play(all[0] ?? []);
@@ -196,8 +196,8 @@ describe('a received dataset', () => {
     );
   });
 
-  it('can be resumed after the stream is cut at any point', () => {
-    fc.assert(
+  it('can be resumed after the stream is cut at any point', async () => {
+    await fc.assert(
       fc.property(
         rounds,
         fc.double({ min: 0, max: 0.999, noNaN: true }),

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { overridableText, specErrorText } from '../../../../../src/shell/programs/zpool/spec-text.ts';
 import { parseVdevSpecs } from '../../../../../src/simulator/zfs/vdev/parse-vdev-spec.ts';
@@ -97,7 +97,7 @@ describe('vdev arguments', () => {
     expect(!read.ok && read.refusal.rule).toBe(rule);
   });
 
-  it('never make the parser throw, and put every device in exactly one group', () => {
+  it('never make the parser throw, and put every device in exactly one group', async () => {
     const word = fc.constantFrom(
       'mirror',
       'raidz',
@@ -110,7 +110,7 @@ describe('vdev arguments', () => {
       'b',
       'c',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 12 }), (words) => {
         const read = parseVdevSpecs(words);
         if (!read.ok) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type RaidzBlock,
@@ -48,8 +48,8 @@ describe('the allocation of one RAID-Z block', () => {
 });
 
 describe('any RAID-Z allocation', () => {
-  it('holds the data and its parity, padded by at most parity sectors to a multiple of parity + 1', () => {
-    fc.assert(
+  it('holds the data and its parity, padded by at most parity sectors to a multiple of parity + 1', async () => {
+    await fc.assert(
       fc.property(anyBlock, (one) => {
         const { data, parity, padding, allocated } = raidzAllocation(one);
         expect(data + parity + padding).toBe(allocated);
@@ -61,8 +61,8 @@ describe('any RAID-Z allocation', () => {
     );
   });
 
-  it('grows with the block, and shrinks with the width', () => {
-    fc.assert(
+  it('grows with the block, and shrinks with the width', async () => {
+    await fc.assert(
       fc.property(anyBlock, fc.nat(64), (one, more) => {
         const { allocated } = raidzAllocation(one);
         const larger = { ...one, blockBytes: one.blockBytes + more * KIB };
@@ -90,8 +90,8 @@ describe('the sector layout', () => {
     ]);
   });
 
-  it('data sectors are numbered consecutively on each disk, and each row has parity', () => {
-    fc.assert(
+  it('data sectors are numbered consecutively on each disk, and each row has parity', async () => {
+    await fc.assert(
       fc.property(anyBlock, (one) => {
         const sectors = raidzSectors(one);
         const data = sectors.filter(({ kind }) => kind === 'data');

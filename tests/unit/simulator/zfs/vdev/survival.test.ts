@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   survivalChances,
@@ -87,8 +87,8 @@ function countByBruteForce(vdevs: readonly Tolerance[], failures: number): reado
 }
 
 describe('the survival probability of any pool', () => {
-  it('matches a brute-force count over all sets of failed disks', () => {
-    fc.assert(
+  it('matches a brute-force count over all sets of failed disks', async () => {
+    await fc.assert(
       fc.property(anyPool, (vdevs) => {
         for (const { failures, survived, ways } of survivalChances(vdevs))
           expect([Number(survived), Number(ways)]).toEqual(countByBruteForce(vdevs, failures));
@@ -97,8 +97,8 @@ describe('the survival probability of any pool', () => {
     );
   });
 
-  it('is certain up to the guarantee, above zero up to the best case, and zero beyond', () => {
-    fc.assert(
+  it('is certain up to the guarantee, above zero up to the best case, and zero beyond', async () => {
+    await fc.assert(
       fc.property(anyPool, (vdevs) => {
         const { guaranteed, best } = survivalOf(vdevs);
         for (const { failures, probability } of survivalChances(vdevs)) {

@@ -10,16 +10,18 @@ function expectRoundTrip<Settings>(codec: SettingsCodec<Settings>, examples: rea
     expect(codec.decode(codec.encode(settings))).toEqual(settings);
 }
 
-it('every example round-trips through its link', () => {
+it('every example round-trips through its link', async () => {
   for (const topic of ['stages', 'dual-node'] as const)
-    expectRoundTrip(
+    await expectRoundTrip(
       spof.codecFor(topic),
       spof.TOPICS[topic].examples.map((name) => spof.EXAMPLES[name]),
     );
-  expectRoundTrip(ceph.codecFor('failure'), Object.values(ceph.EXAMPLES));
-  expectRoundTrip(ceph.codecFor('write'), [{ ...ceph.TOPICS.write.initial, nodes: 4, object: 16, step: 4 }]);
-  expectRoundTrip(chooser.codecFor('stages'), Object.values(chooser.CASES));
-  expectRoundTrip(layers.codec, ['cache']);
+  await expectRoundTrip(ceph.codecFor('failure'), Object.values(ceph.EXAMPLES));
+  await expectRoundTrip(ceph.codecFor('write'), [
+    { ...ceph.TOPICS.write.initial, nodes: 4, object: 16, step: 4 },
+  ]);
+  await expectRoundTrip(chooser.codecFor('stages'), Object.values(chooser.CASES));
+  await expectRoundTrip(layers.codec, ['cache']);
 });
 
 it.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type Bet,
@@ -44,8 +44,8 @@ describe('the bet form', () => {
 });
 
 describe('bet storage', () => {
-  it('round-trips any bet', () => {
-    fc.assert(
+  it('round-trips any bet', async () => {
+    await fc.assert(
       fc.property(anyBet, (wager) => {
         expect(readBet(writeBet(wager))).toEqual({ kind: 'placed', wager });
       }),
@@ -62,8 +62,8 @@ describe('bet storage', () => {
     expect(readBet('v2|anything')).toEqual({ kind: 'newer' });
   });
 
-  it('reads any text without throwing', () => {
-    fc.assert(
+  it('reads any text without throwing', async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         expect(['damaged', 'newer', 'placed']).toContain(readBet(`v1|${text}`).kind);
       }),

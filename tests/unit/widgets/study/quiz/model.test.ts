@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { grade } from '../../../../../src/course/quiz/grade.ts';
 import { byKey } from '../../../../../src/course/quiz/local-bank.ts';
@@ -26,8 +26,8 @@ describe('choosing', () => {
 });
 
 describe('moving a step', () => {
-  it('keeps every step and puts the moved one at its target position', () => {
-    fc.assert(
+  it('keeps every step and puts the moved one at its target position', async () => {
+    await fc.assert(
       fc.property(order, fc.nat(), fc.nat(), (steps, some, other) => {
         const [from, to] = [some % steps.length, other % steps.length];
         const moved = withMove(steps, from, to);
@@ -59,9 +59,9 @@ describe('a blank answer', () => {
     expect(ungradableMessage(question, graded, 'de')).toMatch(/\.$/);
   });
 
-  it('to an ordering question is never the solution', () => {
+  it('to an ordering question is never the solution', async () => {
     const question = RELEASED.get('M1-Q3');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         expect(grade(question, blankAnswer(question, seed), 'de').verdict).toBe('wrong');
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   complement,
@@ -66,8 +66,8 @@ function evaluateArithmetic(line: string): number {
 }
 
 describe('a formula in chunks', () => {
-  it('keeps its value, with brackets where they are needed', () => {
-    fc.assert(
+  it('keeps its value, with brackets where they are needed', async () => {
+    await fc.assert(
       fc.property(expression, (tree) => {
         const expected = evaluateExpression(tree);
         // The rounding error of terms that cancel depends on the order of evaluation.

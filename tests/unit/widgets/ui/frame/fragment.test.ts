@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   encodeFields,
@@ -48,8 +48,8 @@ describe('the URL fragment', () => {
     expect(formatFragment(parseFragment(''))).toBe('');
   });
 
-  it('round-trips any fields, independently of other parts', () => {
-    fc.assert(
+  it('round-trips any fields, independently of other parts', async () => {
+    await fc.assert(
       fc.property(name, fields, name, fields, (one, its, other, others) => {
         fc.pre(one !== other);
         const hash = formatFragment(withPart(withPart(parseFragment('#a'), one, its), other, others));
@@ -70,8 +70,8 @@ describe('the URL fragment', () => {
     expect(readPart(parseFragment(`#?calculator=${part}`), 'calculator')).toEqual({ kind: 'damaged' });
   });
 
-  it('parses any text without throwing', () => {
-    fc.assert(
+  it('parses any text without throwing', async () => {
+    await fc.assert(
       fc.property(fc.string(), (hash) => {
         const fragment = parseFragment(hash);
         expect(parseFragment(formatFragment(fragment))).toEqual(fragment);

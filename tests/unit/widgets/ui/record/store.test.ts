@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { formatRecord, parseRecord } from '../../../../../src/course/record/format.ts';
 import { withImported } from '../../../../../src/course/record/import.ts';
@@ -67,7 +67,7 @@ describe('two tabs', () => {
     expect(lessonsOf(tab())).toEqual(['L2.1']);
   });
 
-  it('merge to the same record in either order', () => {
+  it('merge to the same record in either order', async () => {
     const write = fc.tuple(fc.constantFrom('a', 'b', '__proto__'), fc.nat(4), fc.nat(3));
     const records = fc
       .array(write)
@@ -77,7 +77,7 @@ describe('two tabs', () => {
           EMPTY_RECORD,
         ),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(records, records, (a, b) => void expect(mergeRecords(a, b)).toEqual(mergeRecords(b, a))),
     );
   });

@@ -118,7 +118,7 @@ describe('a replay that is interrupted', () => {
     const task = replayRun(simulation, { entries: many, endMs: 12_000 }, () =>
       isCancelled(simulation.position),
     );
-    for (let most = 0; ; ) {
+    for (let most = 0; ;) {
       applied.mockClear();
       const step = task.next();
       most = Math.max(most, applied.mock.calls.length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { redraw, type ShownLine } from '../../../../../src/widgets/workbench/terminal/edit-line.ts';
 
@@ -51,8 +51,8 @@ const shown = fc
   .chain((text) => fc.record({ text: fc.constant(text), cursor: fc.integer({ min: 0, max: text.length }) }));
 
 describe('redraw', () => {
-  it('shows the new line and cursor position, whatever was shown before', () => {
-    fc.assert(
+  it('shows the new line and cursor position, whatever was shown before', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 19 }),
         fc.array(shown, { minLength: 1, maxLength: 8 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
@@ -86,8 +86,8 @@ describe('the terminal that a widget links to', () => {
     expect(pool?.spares).toHaveLength(name === 'aux' ? 1 : 0);
   });
 
-  it('has every vdev of any removal case, with any mix of classes and sector sizes', () => {
-    fc.assert(
+  it('has every vdev of any removal case, with any mix of classes and sector sizes', async () => {
+    await fc.assert(
       fc.property(removalPools, (game) => {
         const { pool, said } = openSandbox(sandboxStart(game));
         const { vdevs } = replayGame(game).pool;

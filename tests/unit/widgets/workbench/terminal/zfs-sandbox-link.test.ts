@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isPoolHealthy } from '../../../../../src/course/exercise/facts/cluster.ts';
 import { writeCommand } from '../../../../../src/course/models/pool-design/command-line.ts';
@@ -28,8 +28,8 @@ const starts: fc.Arbitrary<ZfsSandboxStart> = fc.record({
 });
 
 describe('the link to a terminal with a ZFS sandbox', () => {
-  it('round-trips through the URL', () => {
-    fc.assert(
+  it('round-trips through the URL', async () => {
+    await fc.assert(
       fc.property(starts, (start) => {
         const hash = fragmentTo('terminal', encodeZfsSandboxStart(start));
         const part = readPart(parseFragment(hash), 'terminal');
@@ -58,8 +58,8 @@ describe('the link to a terminal with a ZFS sandbox', () => {
     expect(decodeZfsSandboxStart(fields)).toEqual({ ok: false, problem });
   });
 
-  it('decodes any fields without throwing', () => {
-    fc.assert(
+  it('decodes any fields without throwing', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.string(), (text, type) => {
         const read = decodeZfsSandboxStart({ bench: text, type });
         if (!read.ok) expect(['version', 'disks', 'lines']).toContain(read.problem);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   alignTimeRange,
@@ -59,8 +59,8 @@ const story = fc
   });
 
 describe('a story drawn to scale', () => {
-  it('has a lane for each node and each guest that was down, and ends open spans at the present', () => {
-    fc.assert(
+  it('has a lane for each node and each guest that was down, and ends open spans at the present', async () => {
+    await fc.assert(
       fc.property(story, (view) => {
         const [node, guest] = lanesOf(view, timelineTexts('en'));
         expect(node?.spans.flatMap(({ labels }) => labels)).toEqual(['quorate', 'off', 'booting']);
@@ -73,8 +73,8 @@ describe('a story drawn to scale', () => {
     );
   });
 
-  it('has two to five ticks at round times', () => {
-    fc.assert(
+  it('has two to five ticks at round times', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 10_000, max: 86_400_000 }), (lengthMs) => {
         const ticks = ticksOf(lengthMs);
         expect(ticks.length).toBeGreaterThanOrEqual(2);
@@ -84,8 +84,8 @@ describe('a story drawn to scale', () => {
     );
   });
 
-  it('aligns the faults of two stories and uses the same scale for both', () => {
-    fc.assert(
+  it('aligns the faults of two stories and uses the same scale for both', async () => {
+    await fc.assert(
       fc.property(story, story, (one, other) => {
         const [a, b] = [timeRangeOf(one), timeRangeOf(other)];
         const [x, y] = [alignTimeRange(a, b), alignTimeRange(b, a)];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { blocksOf, nodesOf, validateDiagram } from '../../../../../../src/availability/diagram.ts';
 import {
@@ -99,9 +99,9 @@ describe('any sequence of changes', () => {
     ),
   );
 
-  it('leaves a valid diagram with unique ids that round-trips through its link', () => {
+  it('leaves a valid diagram with unique ids that round-trips through its link', async () => {
     const run = fc.array(fc.tuple(change, fc.nat(100), fc.nat(100)), { maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...Object.keys(presetDiagrams(text))), run, (preset, changes) => {
         let root = presetDiagrams(text)[preset];
         for (const [apply, a, b] of changes) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { assert, describe, expect, it } from 'vitest';
 import { slideClasses } from '../../../../../../src/availability/classes.ts';
 import { readDuration } from '../../../../../../src/availability/notation/duration.ts';
@@ -102,8 +102,8 @@ describe('the calculator', () => {
 });
 
 describe('the advice', () => {
-  it('reaches the target when typed as shown, and is within 1 % of the limit', () => {
-    fc.assert(
+  it('reaches the target when typed as shown, and is within 1 % of the limit', async () => {
+    await fc.assert(
       fc.property(settings, fc.constantFrom(...LANGUAGES), (drawn, lang) => {
         const view = calculate(drawn);
         fc.pre(
@@ -151,8 +151,8 @@ describe('the two offers, double MTBF and half MTTR,', () => {
   const doubled = toggleOffer(server, 'mtbf');
   const halved = toggleOffer(doubled, 'mttr');
 
-  it('never combine, in any order', () => {
-    fc.assert(
+  it('never combine, in any order', async () => {
+    await fc.assert(
       fc.property(settings, fc.array(fc.constantFrom(...OFFERS)), (start, presses) => {
         const alone = OFFERS.map((offer) => toggleOffer(start, offer));
         expect([start, ...alone]).toContainEqual(presses.reduce(toggleOffer, start));
@@ -185,8 +185,8 @@ describe('the two offers, double MTBF and half MTTR,', () => {
 describe('the link', () => {
   const codec = calculatorCodec('calculator', server);
 
-  it('round-trips the settings', () => {
-    fc.assert(
+  it('round-trips the settings', async () => {
+    await fc.assert(
       fc.property(settings, settings, (drawn, before) => {
         // The offers are disabled while a calculated time is out of range.
         fc.pre(OFFERS.every((time) => hoursOf(shownTime(time, drawn)) <= 1e9));

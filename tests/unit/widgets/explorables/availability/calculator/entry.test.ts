@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { assert, describe, expect, it } from 'vitest';
 import { readPercent } from '../../../../../../src/availability/notation/percent.ts';
 import { calculate, goalRange } from '../../../../../../src/course/models/calculator.ts';
@@ -107,13 +107,13 @@ describe('a series of entries', () => {
     }
   });
 
-  it('keeps the last two entries, and all shown values fit the formula', () => {
+  it('keeps the last two entries, and all shown values fit the formula', async () => {
     const entry = fc.oneof(
       fc.integer({ min: 90_000, max: 99_999 }).map((value) => availability(value / 1e5)),
       fc.integer({ min: 1, max: 1e5 }).map((value) => hours('mtbf', value)),
       fc.integer({ min: 1, max: 100 }).map((value) => hours('mttr', value)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(entry, { minLength: 1 }), (entries) => {
         const state = entries.reduce(applyEntry, server);
         const { unavailability } = resultOf(state).value;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { slideClasses } from '../../../../../../src/availability/classes.ts';
 import { fromAvailability } from '../../../../../../src/availability/step.ts';
@@ -25,9 +25,9 @@ const area = (field: ReturnType<typeof fillGrid>) =>
   field.filled.reduce((total, { width, height }) => total + width * height, 0);
 
 describe('cell grids', () => {
-  it('fill exactly the requested number of cells, within their bounds', () => {
+  it('fill exactly the requested number of cells, within their bounds', async () => {
     const shape = fc.record({ columns: fc.integer({ min: 1, max: 120 }), rows: fc.constant(73) });
-    fc.assert(
+    await fc.assert(
       fc.property(shape, fc.double({ min: 0, max: 1, noNaN: true }), (field, share) => {
         const cells = share * field.columns * field.rows;
         const filled = fillGrid(field, cells);

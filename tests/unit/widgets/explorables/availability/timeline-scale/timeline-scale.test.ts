@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   addInLongestUptime,
@@ -107,7 +107,7 @@ describe('the link', () => {
       unit: fc.constantFrom('min' as const, 'h' as const, 'd' as const),
     });
 
-  it('round-trips the timeline', () => {
+  it('round-trips the timeline', async () => {
     const settings: fc.Arbitrary<TimelineSettings> = fc.record({
       record: duration(0.01),
       outages: fc.array(fc.record({ start: duration(0), length: duration(0.01) }), {
@@ -115,7 +115,7 @@ describe('the link', () => {
       }),
       convention: fc.constantFrom('uptime', 'cycle'),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(settings, (drawn) => {
         expect(codec.decode(codec.encode(drawn))).toEqual(drawn);
       }),

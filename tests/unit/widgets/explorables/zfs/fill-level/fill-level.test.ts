@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   allocateBlocks,
@@ -40,9 +40,9 @@ describe('block allocation', () => {
     expect(allocateBlocks(low, 1, 128 * 1024, 'next-fit').extents[0]?.from).toBe(2 * MIB);
   });
 
-  it('never allocates a byte twice, and frees what it allocated', () => {
+  it('never allocates a byte twice, and frees what it allocated', async () => {
     const step = fc.record({ blocks: fc.integer({ min: 1, max: 60 }), search: fc.constantFrom(...searches) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(step, fc.boolean()), { maxLength: 40 }), (steps) => {
         let store: Store = emptyStore(3, 16 * MIB);
         const files: (readonly { metaslab: number; from: number; to: number }[])[] = [];
@@ -103,7 +103,7 @@ describe('a pool that fills up', () => {
     expect(nextSeed(9_999)).toBe(1);
   });
 
-  it('at any level has used + free = size, in the pool and in each metaslab', () => {
+  it('at any level has used + free = size, in the pool and in each metaslab', async () => {
     const settings = fc.record({
       level: fc.integer({ min: 0, max: 100 }),
       deleted: fc.constantFrom(0, 30, 90),
@@ -112,7 +112,7 @@ describe('a pool that fills up', () => {
       search: fc.constantFrom(...searches),
       seed: fc.integer({ min: 1, max: 3 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(settings, (one) => {
         const view = fillView(runOf(one), one);
         expect(view.allocatedBytes + view.freeBytes).toBe(view.sizeBytes);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { gameAdapter } from '../../../../../../src/course/models/expansion/adapter.ts';
 import { LEVEL_IDS } from '../../../../../../src/course/models/expansion/levels.ts';
@@ -80,8 +80,8 @@ function testRoundTrip<Settings extends object>(
   adapter: PoolAdapter<Settings>,
   codec: SettingsCodec<Settings>,
 ): void {
-  it(codec.id, () => {
-    fc.assert(
+  it(codec.id, async () => {
+    await fc.assert(
       fc.property(anyPool, (pool) => {
         expect(decodePool(encodePool(pool))).toMatchObject(pool);
         const reloaded = codec.decode(codec.encode(take(adapter, pool))) ?? codec.initial;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runSync } from '../../../../../../src/course/base/task.ts';
 import { taskOf } from '../../../../../../src/course/models/expansion/change.ts';
@@ -127,8 +127,8 @@ const openable = anyRequest.filter((request) => ifValid(settingsOf(request)) !==
 describe('any plan request', () => {
   const codec = planCodec('from-a-to-b', puzzles.expand);
 
-  it('round-trips through the link', () => {
-    fc.assert(
+  it('round-trips through the link', async () => {
+    await fc.assert(
       fc.property(openable, (request) => {
         fc.pre(request.wanted.length > 0);
         const settings = settingsOf(request);
@@ -141,8 +141,8 @@ describe('any plan request', () => {
     expect(codec.decode(codec.encode(settingsOf({ ...puzzles.grow, wanted: [] }))).wanted).toEqual([]);
   });
 
-  it('names each disk once', () => {
-    fc.assert(
+  it('names each disk once', async () => {
+    await fc.assert(
       fc.property(openable, (request) => {
         const task = taskOf(gameOfRequest(request), []);
         const names = [...task.start.flatMap(({ disks }) => disks), ...task.free].map(({ name }) => name);
@@ -152,9 +152,9 @@ describe('any plan request', () => {
     );
   });
 
-  it('has an answer without unfilled placeholders, in both languages', () => {
+  it('has an answer without unfilled placeholders, in both languages', async () => {
     const small = openable.filter(({ start, free }) => diskCount([...start, ...free]) <= 8);
-    fc.assert(
+    await fc.assert(
       fc.property(small, fc.constantFrom<Lang>('de', 'en'), (request, lang) => {
         const { title, body } = planFeedback(lang, planOf(request));
         expect(title + body).not.toMatch(/^$|\{\w+\}|undefined/);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TROUBLES } from '../../../../../../src/course/models/expansion/apply.ts';
 import { obstructionOf } from '../../../../../../src/course/models/expansion/ways.ts';
@@ -103,8 +103,8 @@ const anyCase = fc
 describe('any case', () => {
   const codec = removalCodec('remove-check', REMOVALS.mirrors);
 
-  it('has an answer without unfilled placeholders, and round-trips through the link', () => {
-    fc.assert(
+  it('has an answer without unfilled placeholders, and round-trips through the link', async () => {
+    await fc.assert(
       fc.property(anyCase, fc.constantFrom<Lang>('de', 'en'), (one, lang) => {
         expect(sentence(lang, one)).not.toMatch(/\{\w+\}|undefined|NaN/);
         expect(codec.decode(codec.encode(one))).toEqual(one);

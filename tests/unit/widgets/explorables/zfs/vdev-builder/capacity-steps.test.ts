@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { capacityOf, effectiveBytes } from '../../../../../../src/course/models/pool-design/capacity.ts';
 import {
@@ -22,10 +22,10 @@ const settings = fc.record({
   ratio: fc.constantFrom(1, 1, 1.5, 4),
 });
 
-it('adds up to each total, and ends at the headline’s figure', () => {
+it('adds up to each total, and ends at the headline’s figure', async () => {
   const seen = new Set<string>();
   const valid = anyDesign.filter((design) => builderViewOf(design).kind === 'result');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.noBias(valid), settings, (pool, chosen) => {
       const design = { ...pool, ...chosen };
       const capacity = capacityOf(design);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   commandNotes,
@@ -94,8 +94,8 @@ describe('the zpool create command', () => {
     expect(read.ok && read.value.rack.filter(Boolean)).toEqual([18e12, 18e12, 18e12, 18e12]);
   });
 
-  it('round-trips every valid design', () => {
-    fc.assert(
+  it('round-trips every valid design', async () => {
+    await fc.assert(
       fc.property(anyDesign, (design) => {
         const read = readCommand(writeCommand(design), { ...design, vdevs: [], ashift: 9, pool: 'other' });
         if (design.vdevs.length === 0 || problemsOf(design).impossible.length > 0)
@@ -105,7 +105,7 @@ describe('the zpool create command', () => {
     );
   });
 
-  it('is parsed from arbitrary text without throwing', () => {
+  it('is parsed from arbitrary text without throwing', async () => {
     const word = fc.constantFrom(
       'zpool',
       'create',
@@ -119,7 +119,7 @@ describe('the zpool create command', () => {
       'sdb',
       '',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),
@@ -187,8 +187,8 @@ describe('a line as admins write it', () => {
 describe('the link', () => {
   const codec = builderCodec('vdev-builder', six);
 
-  it('round-trips any design', () => {
-    fc.assert(
+  it('round-trips any design', async () => {
+    await fc.assert(
       fc.property(anyDesign, (design) => {
         expect(codec.decode(codec.encode(design))).toEqual(design);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Design, diskCatalogue } from '../../../../../../src/course/models/pool-design/design.ts';
 import { vdevKinds } from '../../../../../../src/course/models/pool-design/edit.ts';
 import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';

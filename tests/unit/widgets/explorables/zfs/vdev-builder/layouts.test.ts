@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type Design,
@@ -67,9 +67,9 @@ describe('the layouts of some disks', () => {
     expect(problemsOf(mirrors).overridable).toEqual([]);
   });
 
-  it('stay the same when one is selected, and survive the link', () => {
+  it('stay the same when one is selected, and survive the link', async () => {
     const codec = builderCodec('vdev-builder', six);
-    fc.assert(
+    await fc.assert(
       fc.property(anyDesign, (design) => {
         const layouts = layoutsOf(design);
         for (const layout of layouts) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { capacityOf } from '../../../../../../src/course/models/pool-design/capacity.ts';
 import { builderViewOf } from '../../../../../../src/course/models/pool-design/model.ts';
@@ -51,8 +51,8 @@ describe('the lesson’s designs', () => {
 });
 
 describe('any design', () => {
-  it('has a view, and its usable space is less than its disks', () => {
-    fc.assert(
+  it('has a view, and its usable space is less than its disks', async () => {
+    await fc.assert(
       fc.property(anyDesign, (design) => {
         const shown = builderViewOf(design);
         if (shown.kind !== 'result') return;

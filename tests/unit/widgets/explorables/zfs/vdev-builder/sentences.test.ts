@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
@@ -65,8 +65,8 @@ describe("the builder's texts", () => {
     ]);
   });
 
-  it('have no unfilled placeholder for any design, in both languages', () => {
-    fc.assert(
+  it('have no unfilled placeholder for any design, in both languages', async () => {
+    await fc.assert(
       fc.property(anyDesign, fc.constantFrom<Lang>('de', 'en'), (design, lang) => {
         const shown = builderViewOf(design);
         const { impossible, overridable } = shown.problems;

@@ -1,5 +1,5 @@
 /** The command of a random design must do in the simulated shell what the capacity tool says. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { writeCommand } from '../../../../../../src/course/models/pool-design/command-line.ts';
 import { versions } from '../../../../../../src/course/models/pool-design/design.ts';
@@ -22,9 +22,9 @@ const designs = fc
   )
   .map(([design, settings]) => ({ ...design, ...settings }));
 
-it('agrees with zpool on refusals, vdev names and capacity, to the byte', () => {
+it('agrees with zpool on refusals, vdev names and capacity, to the byte', async () => {
   const created = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.noBias(designs), (design) => {
       const shell = new Console(zfsSandboxName('pair', { version: design.version, disks: design.rack }));
       const run = (line: string): string => shell.run('PMX1', line).text.trim();

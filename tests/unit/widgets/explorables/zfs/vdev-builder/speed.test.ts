@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { writeCommand } from '../../../../../../src/course/models/pool-design/command-line.ts';
 import { builderViewOf } from '../../../../../../src/course/models/pool-design/model.ts';
@@ -34,8 +34,8 @@ describe('the estimate of a pool’s speed', () => {
     expect(vdevSpeed({ ...layout, spares: 0 }, 10)).toMatchObject({ randomRead: 1, streamRead: 8 });
   });
 
-  it('adds up over vdevs and never exceeds the disks', () => {
-    fc.assert(
+  it('adds up over vdevs and never exceeds the disks', async () => {
+    await fc.assert(
       fc.property(anyDesign, (design) => {
         if (builderViewOf(design).kind !== 'result') return;
         const speed = poolSpeed(design);
