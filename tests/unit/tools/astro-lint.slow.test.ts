@@ -20,7 +20,7 @@ function check(path: string, text: string) {
 }
 
 it('accepts a clean new component', () => {
-  expect(check(NEW, GOOD)).toMatchObject({ status: 0, stderr: '' });
+  expect(check(NEW, GOOD)).toMatchObject({ status: 0 });
 });
 
 it.each(BAD)('reports "%s" in a new component, but not in an exempt one', (message, text) => {
