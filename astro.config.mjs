@@ -47,6 +47,8 @@ export default defineConfig({
   base,
   srcDir: '.',
   trailingSlash: 'always',
+  // Scoping must add no specificity, because the site's style sheets override rules of components.
+  scopedStyleStrategy: 'where',
   // src/site/client/next-page/ does this.
   prefetch: false,
   markdown: {
