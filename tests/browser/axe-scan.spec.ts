@@ -15,13 +15,17 @@ const NAMES = `
   <div hidden><p id="named"><b>Name</b></p><p id="empty"><b></b></p><p><b id="named"></b></p></div>
   <input aria-labelledby="named"><input aria-labelledby="empty"><svg role="img"><title>Name</title></svg>`;
 
+const FIGURE = '#figure-quorum-silence';
+
 test('the shortened scan judges every element as a plain one does', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openFully(page, '/en/clustering/quorum/');
   await page.addStyleTag({ content: FLAWS });
   await page.locator('main').evaluate((main, html) => main.insertAdjacentHTML('beforeend', html), NAMES);
+  // The header behind the figure leaves its contrast undecided, so it gets a field without a label.
+  await page.locator(FIGURE).evaluate((figure) => figure.insertAdjacentHTML('beforeend', '<input>'));
   await injectAxe(page);
-  for (const within of [undefined, '#figure-quorum-silence']) {
+  for (const within of [undefined, FIGURE]) {
     const [plain, shortened] = await page.evaluate(
       async ([selector, runOnly]) => {
         const options = { elementRef: true, ancestry: true, runOnly };
