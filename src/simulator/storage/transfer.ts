@@ -5,8 +5,6 @@ import { nicebytes } from '../zfs/texts/nicenum.ts';
 
 /** The time it takes to set up the pipeline. */
 const PIPELINE_MS = 400;
-/** The throughput of SSH on one core. */
-export const SSH_BYTES_PER_SECOND = 400_000_000;
 const SECOND_MS = 1000;
 
 /** A transfer in progress. */

@@ -18,6 +18,10 @@ export interface JobSetup {
   /** The number of consecutive runs that fail, starting at `failingFromS`. */
   readonly failedRuns: number;
   readonly failingFromS: number;
+  /** The speed of a transfer. Defaults to that of a 1 Gbit/s link. */
+  readonly linkMbPerS?: number;
+  /** The number of guests that share `writeMbPerS`. A node runs their jobs in turn, so they count as one long run. */
+  readonly jobs?: number;
 }
 
 export interface Run {
@@ -36,15 +40,16 @@ export function nextStartS({ startS, endS, failCount }: Run, intervalS: number):
 
 /** Returns the runs that start before `untilS`. The list begins with a successful run one interval before second 0. */
 export function replicationRuns(setup: JobSetup, untilS: number): readonly Run[] {
+  const { linkMbPerS = LINK_MB_PER_S, jobs = 1 } = setup;
   const intervalS = setup.intervalMin * MINUTE_S;
   const runs: Run[] = [{ startS: -intervalS, endS: -intervalS, failCount: 0 }];
   let [syncedS, failures, startS] = [-intervalS, 0, 0];
   while (startS < untilS) {
     const fails = startS >= setup.failingFromS && failures < setup.failedRuns;
-    const transferS = fails ? 0 : ((startS - syncedS) * setup.writeMbPerS) / LINK_MB_PER_S;
+    const transferS = fails ? 0 : ((startS - syncedS) * setup.writeMbPerS) / linkMbPerS;
     if (fails) failures += 1;
     else syncedS = startS;
-    const run = { startS, endS: startS + OVERHEAD_S + transferS, failCount: fails ? failures : 0 };
+    const run = { startS, endS: startS + jobs * OVERHEAD_S + transferS, failCount: fails ? failures : 0 };
     runs.push(run);
     startS = nextStartS(run, intervalS);
   }

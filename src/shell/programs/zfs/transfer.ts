@@ -1,10 +1,11 @@
 /** The time that `zfs send` and `zfs receive` take, and the locks that they hold meanwhile. */
+
 import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
 import { addLocks, holdsLock, releaseLocks } from '../../../simulator/os/locks.ts';
 import { allocatePid } from '../../../simulator/os/units.ts';
+import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/ssh-speed.ts';
 import {
   nextTick,
-  SSH_BYTES_PER_SECOND,
   type StreamTransfer,
   sendProgressLine,
   sentBytes,

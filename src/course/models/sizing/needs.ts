@@ -1,0 +1,61 @@
+/**
+ * What a cluster is planned for: the values that the reader gives, and those that are assumed. Memory is counted in
+ * binary gigabytes, as modules are sold and Proxmox VE shows it, and disks in decimal terabytes.
+ */
+import { NEARFULL } from '../../../simulator/ceph/fill-limits.ts';
+import { SERVER } from '../architecture/mean-times.ts';
+
+export interface Workload {
+  readonly vms: number;
+  /** The memory of all VMs together. */
+  readonly memoryGb: number;
+  /** What the VMs have written. Their disks are thin, so their nominal size does not count. */
+  readonly dataTb: number;
+}
+
+export interface Limits {
+  /** The longest downtime and the most lost work that the reader accepts when a server is destroyed. */
+  readonly rtoMinutes: number;
+  readonly rpoMinutes: number;
+}
+
+/** Links omit a value that equals its default, so a changed default changes what they open. */
+export const ASSUMPTIONS = {
+  dataGrowthPercent: 20,
+  memoryGrowthPercent: 0,
+  /** The largest VM's share of all VMs' memory. */
+  largestVmPercent: 25,
+  vcpusPerVm: 4,
+  backupHours: 24,
+  /** Until a new server is delivered and installed. */
+  replacementHours: SERVER.repairHours as number,
+  restoreMbPerS: 400,
+  /** The speed of the link for replication and restores, and how much of it they get. */
+  gigabits: 10,
+  linkPercent: 80,
+  dailyChangePercent: 5,
+  diskTb: 3.84,
+  /** The most data disks of one size that a server gets before it takes a larger size. */
+  bays: 8,
+  snapshotPercent: 20,
+  zfsFillPercent: 80,
+  cephFillPercent: NEARFULL * 100,
+  /** How much fuller than the average Ceph's fullest disk is. */
+  cephImbalancePercent: 5,
+  /** The memory of Proxmox VE itself, and what QEMU adds to each VM's. */
+  hostGb: 4,
+  vmOverheadPercent: 2,
+  osdGb: 8,
+  vcpusPerThread: 3,
+};
+export type Assumptions = Readonly<typeof ASSUMPTIONS>;
+
+export interface Needs extends Workload, Limits, Assumptions {}
+
+/** Beyond any of these, a design needs more than three servers. */
+export const LARGEST_WORKLOAD: Workload = { vms: 200, memoryGb: 4096, dataTb: 200 };
+
+export const plusPercent = (value: number, percent: number): number => (value * (100 + percent)) / 100;
+
+/** The data once it has grown. */
+export const plannedDataTb = (needs: Needs): number => plusPercent(needs.dataTb, needs.dataGrowthPercent);
