@@ -420,6 +420,9 @@ pages:
   zfs-limits/shrinking/:
     en: [remove a vdev, undo zpool add, convert RAIDZ1 to RAIDZ2 or to mirrors]
     de: [vdev entfernen, zpool add rückgängig machen, RAIDZ1 in RAIDZ2 oder Mirrors umwandeln]
+  tools/plan-a-cluster/:
+    en: [sizing calculator, which hardware to buy, how much RAM and how many disks does a cluster need, architecture chooser, proposal for the manager]
+    de: [Sizing-Rechner, welche Hardware kaufen, wie viel RAM und wie viele Disks braucht ein Cluster, Cluster dimensionieren, Vorschlag für die Geschäftsführung]
   tools/availability-calculator/:
     en: [uptime calculator, SLA calculator, downtime calculator]
     de: [Uptime-Rechner, SLA-Rechner, Ausfallzeit berechnen]

@@ -24,6 +24,7 @@ const BUDGET_KB = budgets({
   lab: 469,
   firstHour: 577,
   demo: 497,
+  'plan-a-cluster': 90,
   'availability-calculator': 67,
   'vdev-builder': 107,
   'vdev-expansion': 108,
@@ -202,7 +203,7 @@ test('the demo opens and seeks without its programs, and replays if a download f
   await expect(page.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'on');
 });
 
-for (const tool of ['availability-calculator', 'vdev-builder', 'vdev-expansion'] as const) {
+for (const tool of ['plan-a-cluster', 'availability-calculator', 'vdev-builder', 'vdev-expansion'] as const) {
   test(`/tools/${tool}/ does not load the simulator or the shell`, async ({ page }) => {
     const requested: string[] = [];
     page.on('request', (request) => requested.push(request.url()));

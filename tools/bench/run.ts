@@ -13,6 +13,7 @@ import { measureInspect } from './inspect-speed.ts';
 import { weighLessons } from './lesson-weights.ts';
 import { measureLimits } from './limits-speed.ts';
 import { measureNextPage } from './next-page.ts';
+import { measurePlanner } from './planner.ts';
 import { measurePractice } from './practice.ts';
 import { serve } from './serve.ts';
 import { measureWebInterface } from './web-interface-speed.ts';
@@ -45,6 +46,7 @@ const parts = new Map<string, () => unknown>([
     async () =>
       measureFirstFigure(await serveSite(), values.beside && (await serve(values.beside)), values.only),
   ],
+  ['planner', async () => measurePlanner(await serveSite())],
   ['practice', async () => measurePractice(await serveSite())],
   [
     'cold-load',

@@ -26,7 +26,7 @@ const VM: GuestSpec = {
 };
 
 /** A Ceph cluster already includes the VM. The other architectures get a ZFS mirror with the VM on it. */
-function architectureStart(architecture: Architecture, cluster: ClusterSpec): Start {
+export function architectureStart(architecture: Architecture, cluster: ClusterSpec): Start {
   const { home, disks } = partsOf(cluster);
   const migrateOnShutdown = `${home}# echo "ha: shutdown_policy=migrate" >> /etc/pve/datacenter.cfg`;
   if (architecture === 'ceph') {

@@ -8,7 +8,7 @@ import { trafficOf } from '../replication/traffic.ts';
 import { usableStorage } from '../storage/config.ts';
 import { type CopyFailure, copyFailureLines } from '../storage/copy-failure.ts';
 import { openDisk } from '../storage/open-disk.ts';
-import { SSH_BYTES_PER_SECOND } from '../storage/ssh-speed.ts';
+import { SSH_BYTES_PER_SECOND } from '../storage/speeds.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { nextTick, type StreamTransfer } from '../storage/transfer.ts';
 import { storageOf } from '../storage/volume-id.ts';

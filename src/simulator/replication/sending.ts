@@ -5,7 +5,7 @@ import { type ConnectionState, connectionState } from '../pmxcfs/connection.ts';
 import { copyFailureLines } from '../storage/copy-failure.ts';
 import { copyVolume, estimateExport, type VolumeExport } from '../storage/copy-volume.ts';
 import { holdForSend, isSending, releaseSendHolds } from '../storage/send-holds.ts';
-import { SSH_BYTES_PER_SECOND } from '../storage/ssh-speed.ts';
+import { SSH_BYTES_PER_SECOND } from '../storage/speeds.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { nextTick, sendProgressLine } from '../storage/transfer.ts';
 import { datasetOf } from '../storage/volumes.ts';

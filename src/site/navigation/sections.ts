@@ -83,6 +83,7 @@ export const SECTIONS: readonly Section[] = [
     home: 'tools',
     entries: [
       { slug: 'tools', label: 'overview' },
+      { slug: 'tools/plan-a-cluster', label: 'planner' },
       { slug: 'tools/availability-calculator', label: 'calculator' },
       {
         slug: 'tools/vdev-builder',

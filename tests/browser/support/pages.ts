@@ -41,6 +41,7 @@ export const SCANNED_SLUGS = [
   'references/',
   'simulation/',
   'tools/',
+  'tools/plan-a-cluster/',
   'tools/vdev-expansion/',
   'trainer/',
   'trainer/workshop/',

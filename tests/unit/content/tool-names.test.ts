@@ -8,6 +8,7 @@ import { navigationTexts } from '../../../src/site/navigation/texts.ts';
 
 /** Where the interface names each tool, as `area:key` of `content/i18n`. */
 const TOOLS = {
+  'plan-a-cluster': { titles: ['cluster-planner:title', 'landing:planner'], links: [] },
   'availability-calculator': { titles: ['calculator:title', 'landing:calculator'], links: [] },
   'vdev-builder': { titles: ['vdev-builder:title', 'landing:capacity'], links: ['my-cluster:pool.builder'] },
   'vdev-expansion': { titles: ['pool-tool:title', 'landing:pool'], links: [] },

@@ -33,7 +33,7 @@ describe('computed numbers of the lessons', () => {
     ['chain/pair-0.year', '2,9\u00a0s', '2.9\u00a0s'],
     ['migration/gigabit.bandwidth', '0,12\u00a0GiB/s', '0.12\u00a0GiB/s'],
     ['rebuild/three-disks.volume', '24\u00a0TB', '24\u00a0TB'],
-    ['stages/loss.fifteen.worst', '15,5\u00a0min', '15.5\u00a0min'],
+    ['stages/ceph.memory', '192\u00a0GB', '192\u00a0GB'],
     ['dual-node/copy.full-1g', '4,3\u00a0min', '4.3\u00a0min'],
     ['zfs/arc.tenth-64', '6,4\u00a0GiB', '6.4\u00a0GiB'],
     ['zfs/dedup.table', '24\u00a0GiB', '24\u00a0GiB'],

@@ -1,5 +1,5 @@
 /** How long a restore and the replication take, and how old a replica gets. */
-import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/ssh-speed.ts';
+import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
 import { REPLICATION_MINUTES } from '../architecture/mean-times.ts';
 import { replicaAge, replicationRuns } from '../cluster/replication-timeline.ts';
 import { type Needs, plannedDataTb } from './needs.ts';
@@ -26,6 +26,8 @@ export const planRestore = (needs: Needs): Copy => copyOf(plannedDataTb(needs), 
 
 export interface Schedule {
   readonly intervalMinutes: number;
+  /** How long the jobs of all VMs take together. */
+  readonly runSeconds: number;
   /** The age of the oldest replica while no run fails: one interval and one run of all jobs. */
   readonly lossMinutes: number;
 }
@@ -47,8 +49,9 @@ export function planReplication(needs: Needs): ReplicationPlan {
   const schedules = INTERVALS_MIN.flatMap((intervalMinutes): Schedule[] => {
     const intervalS = intervalMinutes * 60;
     const runs = replicationRuns({ ...job, intervalMin: intervalMinutes }, 2 * intervalS);
-    if (runs.some(({ startS, endS }) => endS - startS >= intervalS)) return [];
-    return [{ intervalMinutes, lossMinutes: replicaAge(runs, 2 * intervalS).worstS / 60 }];
+    const runSeconds = Math.max(...runs.map(({ startS, endS }) => endS - startS));
+    if (runSeconds >= intervalS) return [];
+    return [{ intervalMinutes, runSeconds, lossMinutes: replicaAge(runs, 2 * intervalS).worstS / 60 }];
   });
   const schedule =
     schedules.find(({ lossMinutes }) => lossMinutes <= needs.rpoMinutes) ??

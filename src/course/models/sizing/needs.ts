@@ -3,6 +3,7 @@
  * binary gigabytes, as modules are sold and Proxmox VE shows it, and disks in decimal terabytes.
  */
 import { NEARFULL } from '../../../simulator/ceph/fill-limits.ts';
+import { RESTORE_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
 import { SERVER } from '../architecture/mean-times.ts';
 
 export interface Workload {
@@ -29,7 +30,7 @@ export const ASSUMPTIONS = {
   backupHours: 24,
   /** Until a new server is delivered and installed. */
   replacementHours: SERVER.repairHours as number,
-  restoreMbPerS: 400,
+  restoreMbPerS: Math.round(RESTORE_BYTES_PER_SECOND / 1e6),
   /** The speed of the link for replication and restores, and how much of it they get. */
   gigabits: 10,
   linkPercent: 80,

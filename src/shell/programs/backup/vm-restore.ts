@@ -1,5 +1,6 @@
 /** Restores a VM from an archive (PVE::QemuServer, vma). */
 
+import { RESTORE_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
 import { dataBytes, type SavedVolume } from '../../../simulator/guests/backup.ts';
 import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
@@ -34,8 +35,7 @@ import { rescan } from '../qm/rescan.ts';
 import { type Archive, restoredSettings } from './archive.ts';
 
 const SECOND_MS = 1000;
-/** Bytes per second for writing data, and for skipping zeros. */
-const WRITE_RATE = 200 * 2 ** 20;
+/** Bytes per second for skipping zeros. */
 const ZERO_RATE = 4 * 2 ** 30;
 
 /** Prints the archive header as `vma extract` does. */
@@ -89,7 +89,7 @@ function* extract(
   const { out } = worker;
   const total = backup.volumes.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const data = backup.volumes.reduce((sum, { content }) => sum + dataBytes(content), 0);
-  const lastsMs = (data / Math.min(WRITE_RATE, limit) + (total - data) / ZERO_RATE) * SECOND_MS;
+  const lastsMs = (data / Math.min(RESTORE_BYTES_PER_SECOND, limit) + (total - data) / ZERO_RATE) * SECOND_MS;
   const fillAt = Math.min(...made.map((id) => percentThatFits(worker, storageOf(id), data)));
   for (let percent = 1; percent <= 100; percent++) {
     yield { for: 'time', ms: Math.ceil(lastsMs / 100) };

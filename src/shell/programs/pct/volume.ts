@@ -10,7 +10,7 @@ import { withUnused } from '../../../simulator/guests/vm-changes.ts';
 import { deviceKeys } from '../../../simulator/settings/guest-options.ts';
 import { activateVolume } from '../../../simulator/storage/activate.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
-import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/ssh-speed.ts';
+import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';

@@ -3,7 +3,7 @@
 import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
 import { addLocks, holdsLock, releaseLocks } from '../../../simulator/os/locks.ts';
 import { allocatePid } from '../../../simulator/os/units.ts';
-import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/ssh-speed.ts';
+import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
 import {
   nextTick,
   type StreamTransfer,

@@ -31,7 +31,7 @@ interface Props extends NumberFieldProps {
   readonly notation: FieldNotation;
   /** Formats the last valid value for the error message. Defaults to `format`. */
   readonly formatForMessage?: (value: number) => string;
-  readonly inputMode: 'decimal' | 'numeric';
+  readonly inputMode: 'text' | 'decimal' | 'numeric';
   readonly children?: ComponentChildren;
 }
 

@@ -1,6 +1,7 @@
 /** A small picture of an architecture, without words: its servers, the shop and where the shop's data lies. */
 import type { Architecture } from '../../../course/worlds/architectures.ts';
 import './architecture.css';
+import { At } from './cast/At.tsx';
 import { Cable } from './cast/Cable.tsx';
 import { Disk } from './cast/Disk.tsx';
 import { QDevice } from './cast/QDevice.tsx';
@@ -10,16 +11,30 @@ import './tones.css';
 
 const NODES: Readonly<Record<Architecture, number>> = { 'single-node': 1, 'dual-node': 2, ceph: 3 };
 const SERVER = { width: 104, height: 156 };
-const DISK = { y: 120, width: 38, height: 28 };
+const DISK = { y: 120, rowWidth: 92, height: 28, most: 12 };
 const GAPS: Readonly<Record<Architecture, number>> = { 'single-node': 0, 'dual-node': 92, ceph: 16 };
 const MARGIN = 6;
 
-function Node({ x, hasShop }: { readonly x: number; readonly hasShop: boolean }) {
+function Node({
+  x,
+  hasShop,
+  disks,
+}: {
+  readonly x: number;
+  readonly hasShop: boolean;
+  readonly disks: number;
+}) {
+  const pitch = DISK.rowWidth / disks;
+  // Narrow disks are drawn at a smaller scale, which keeps their rims flat.
+  const scale = Math.min(1, 3 / disks);
   return (
     <Server x={x} y={0} {...SERVER} name="">
       {hasShop && <Shop x={SERVER.width / 2} y={39} open={1} />}
-      <Disk x={10} {...DISK} />
-      <Disk x={56} {...DISK} />
+      {Array.from({ length: disks }, (_, at) => (
+        <At key={at} x={(SERVER.width - DISK.rowWidth) / 2 + (at + 0.09) * pitch} y={DISK.y} scale={scale}>
+          <Disk x={0} y={0} width={(0.82 * pitch) / scale} height={DISK.height / scale} />
+        </At>
+      ))}
     </Server>
   );
 }
@@ -47,28 +62,24 @@ function DualNodeLinks() {
 
 interface Props {
   readonly architecture: Architecture;
-  /** The number of available servers. Missing ones are drawn dashed, and Ceph uses them all. */
-  readonly servers?: number;
+  /** The number of disks in each server. */
+  readonly disks?: number;
 }
 
 /**
  * Draws the architecture. The picture is hidden from assistive technology, because the text beside it has the same
  * information.
  */
-export function ArchitecturePicture({ architecture, servers = NODES[architecture] }: Props) {
-  const count = Math.max(NODES[architecture], architecture === 'ceph' ? servers : 0);
+export function ArchitecturePicture({ architecture, disks = 2 }: Props) {
+  const count = NODES[architecture];
   const step = SERVER.width + GAPS[architecture];
   const width = (count - 1) * step + SERVER.width;
   const viewBox = `${-MARGIN} -2 ${width + 2 * MARGIN} ${SERVER.height + 2 * MARGIN}`;
   return (
     <svg class="draw-architecture" viewBox={viewBox} aria-hidden="true">
-      {Array.from({ length: count }, (_, at) =>
-        at < servers ? (
-          <Node key={at} x={at * step} hasShop={at === 0} />
-        ) : (
-          <rect key={at} data-shape="missing" x={at * step} {...SERVER} rx={10} />
-        ),
-      )}
+      {Array.from({ length: count }, (_, at) => (
+        <Node key={at} x={at * step} hasShop={at === 0} disks={Math.min(disks, DISK.most)} />
+      ))}
       {architecture === 'dual-node' && <DualNodeLinks />}
       {architecture === 'ceph' && (
         <rect data-shape="storage" x={-4} y={DISK.y - 6} width={width + 8} height={50} rx={12} />

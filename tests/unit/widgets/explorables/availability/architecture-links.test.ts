@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import * as chooser from '../../../../../src/widgets/explorables/availability/architecture-chooser/settings.ts';
 import * as spof from '../../../../../src/widgets/explorables/availability/failure-points/settings.ts';
 import * as ceph from '../../../../../src/widgets/explorables/cluster/ceph/settings.ts';
 import * as layers from '../../../../../src/widgets/explorables/zfs/storage-layers/settings.ts';
@@ -20,7 +19,6 @@ it('every example round-trips through its link', async () => {
   await expectRoundTrip(ceph.codecFor('write'), [
     { ...ceph.TOPICS.write.initial, nodes: 4, object: 16, step: 4 },
   ]);
-  await expectRoundTrip(chooser.codecFor('stages'), Object.values(chooser.CASES));
   await expectRoundTrip(layers.codec, ['cache']);
 });
 
@@ -33,6 +31,5 @@ it.each([
   [ceph.codecFor('failure'), { min: '0' }],
   [ceph.codecFor('failure'), { events: `${'wait-'.repeat(ceph.EVENTS_MAX)}wait` }],
   [ceph.codecFor('write'), { step: '6' }],
-  [chooser.codecFor('stages'), { rto: '-1' }],
   [layers.codec, { fault: 'fire' }],
 ])('damaged link %# is refused', (codec, fields) => expect(codec.decode(fields)).toBeNull());

@@ -5,11 +5,6 @@ import { splitLongest } from '../../../../../src/course/models/outage-record/edi
 import { simulateYears } from '../../../../../src/course/worlds/years.ts';
 import { faultResults } from '../../../../../src/site/worlds/fault-runs.ts';
 import {
-  meetsOneMinute,
-  missedRpo,
-} from '../../../../../src/widgets/explorables/availability/architecture-chooser/guess.ts';
-import { codecFor as chooserCodec } from '../../../../../src/widgets/explorables/availability/architecture-chooser/settings.ts';
-import {
   bestDevice,
   DEVICES,
 } from '../../../../../src/widgets/explorables/availability/block-builder/guess.ts';
@@ -77,15 +72,6 @@ describe('a guess has no outcome initially, and the right one after the action',
     expect(answerOf('dual-node', opening)).toBeUndefined();
     expect(answerOf('dual-node', withPartToggled(opening, 'node1'))).toBeUndefined();
     expect(answerOf('dual-node', withPartToggled(opening, 'switch1'))).toBe('switch1');
-  });
-
-  it('replication misses an RPO of one minute', () => {
-    const factory = chooserCodec('stages').opening;
-    expect(meetsOneMinute(factory)).toBeUndefined();
-    expect(meetsOneMinute({ ...factory, rpoMinutes: 1 })).toBe('no');
-    const office = chooserCodec('storage').opening;
-    expect(missedRpo({ ...office, rpoMinutes: 2 })).toBeUndefined();
-    expect(missedRpo({ ...office, rpoMinutes: 0 })).toBe(1);
   });
 
   it('both clusters are back at about the same time', () => {

@@ -1,7 +1,6 @@
 /** What a reader finds out with the explorables about availability. */
 import { fireEvent } from '@testing-library/preact/pure';
 import { describe, expect, it } from 'vitest';
-import ArchitectureChooser from '../../../../../src/widgets/explorables/availability/architecture-chooser/ArchitectureChooser.tsx';
 import BlockBuilder from '../../../../../src/widgets/explorables/availability/block-builder/BlockBuilder.tsx';
 import Calculator from '../../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
 import FailurePoints from '../../../../../src/widgets/explorables/availability/failure-points/FailurePoints.tsx';
@@ -164,12 +163,5 @@ it('three single points of failure are found and removed', () => {
   choose('QDevice', 'external');
   expectShown('No SPoF left');
   expectShown('VM 100 restarts on PMX2');
-  expectLinkRestores();
-});
-
-it('the link restores the targets for an architecture', () => {
-  open(<ArchitectureChooser lang="en" topic="stages" />);
-  slide('Data loss (RPO)', 'min');
-  expectShown('meets the targets but needs 3 servers');
   expectLinkRestores();
 });

@@ -1,0 +1,25 @@
+/** The three architectures with the downtime that the planner's example has on each. */
+import { planCluster } from '../../course/models/sizing/plan.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { EXAMPLES } from '../../widgets/explorables/availability/cluster-planner/settings.ts';
+import { timeText } from '../../widgets/explorables/availability/cluster-planner/texts.ts';
+import { Badge } from '../../widgets/ui/drawings/cast/Label.tsx';
+import { FONT_SIZE } from '../../widgets/ui/drawings/cast/Picture.tsx';
+import { Server } from '../../widgets/ui/drawings/cast/Server.tsx';
+
+export function PlannerPicture({ lang }: { readonly lang: Lang }) {
+  return (
+    <g font-size={FONT_SIZE}>
+      {planCluster(EXAMPLES.factory).options.map(({ architecture, downtimeMinutes, meetsRto }, row) => (
+        <g key={architecture} transform={`translate(4 ${5 + row * 53})`}>
+          {Array.from({ length: row + 1 }, (_, at) => (
+            <Server key={at} x={at * 56} y={0} width={50} height={45} name="" />
+          ))}
+          <Badge x={246} y={23} tone={meetsRto ? 'healthy' : 'failed'}>
+            {timeText(lang, downtimeMinutes)}
+          </Badge>
+        </g>
+      ))}
+    </g>
+  );
+}

@@ -1,0 +1,37 @@
+/** The folded form with everything that a plan assumes, each value with its source. */
+import type { JSX } from 'preact';
+import { ASSUMPTIONS, type Assumptions as Assumed } from '#course/models/sizing/needs.ts';
+import { Select } from '../../../ui/controls/Select.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { AmountField, type PlannerProps } from './Fields.tsx';
+import { ASSUMED, assumedIn, CIRCUMSTANCES, RULES_OF_THUMB } from './settings.ts';
+import { plannerTexts, timeText, withSymbol } from './texts.ts';
+
+export function Assumptions({ lang, linked }: PlannerProps): JSX.Element {
+  const text = plannerTexts(lang);
+  const { settings } = linked;
+  const fieldOf = (key: keyof Assumed): JSX.Element => {
+    const kind = ASSUMED[key];
+    const field = { ...linked.field(key), label: text(`assumed.${key}`), hint: text(`source.${key}`) };
+    if (!('values' in kind))
+      return <AmountField key={key} {...field} lang={lang} amount={kind} example={ASSUMPTIONS[key]} />;
+    const options = kind.values.map((value) => ({ value, label: withSymbol(lang, value, kind.symbol) }));
+    return <Select key={key} {...field} options={options} />;
+  };
+  const note = text('assumptions.note', {
+    growth: withSymbol(lang, settings.dataGrowthPercent, '%'),
+    backup: timeText(lang, settings.backupHours * 60),
+    replacement: timeText(lang, settings.replacementHours * 60),
+  });
+  return (
+    <Disclosure title={text('assumptions')} note={note}>
+      <div class="field-grid">{assumedIn(CIRCUMSTANCES).map(fieldOf)}</div>
+      <Disclosure title={text('rules')}>
+        <div class="field-grid">{assumedIn(RULES_OF_THUMB).map(fieldOf)}</div>
+        <p class="widget-note">
+          {text('rules.fixed')} {text('rules.sources')}
+        </p>
+      </Disclosure>
+    </Disclosure>
+  );
+}

@@ -1,0 +1,100 @@
+/** "Plan a cluster": from a workload and two limits to the simplest architecture and its parts. */
+import type { JSX } from 'preact';
+import { excessOf, planCluster } from '#course/models/sizing/plan.ts';
+import type { Architecture } from '#course/worlds/architectures.ts';
+import type { Lang } from '#i18n/language.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { Presets } from '../../../ui/controls/Presets.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { pagePath } from '../../../ui/frame/page-path.ts';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { Assumptions } from './Assumptions.tsx';
+import { Comparison } from './Comparison.tsx';
+import { PriceField } from './Fields.tsx';
+import { PartsAndGaps, PrintedFoot, PrintedHead } from './Proposal.tsx';
+import './planner.css';
+import { Sentences } from './Sentences.tsx';
+import { EXAMPLES, PRESETS, type Preset, plannerCodec, type Settings, toolPath } from './settings.ts';
+import { plannerTexts } from './texts.ts';
+import { answerOf, tooLargeAnswer } from './verdict.ts';
+
+interface Props {
+  readonly lang: Lang;
+  /** Makes it the compact planner of a lesson or slide, with these examples. */
+  readonly preset?: Preset;
+  /** The fragments that open the sandbox on each architecture, as its first server loses power. */
+  readonly plugRuns?: Readonly<Record<Architecture, string>>;
+}
+
+function chooserNotice(lang: Lang, { unused }: Settings): string | undefined {
+  const text = plannerTexts(lang);
+  const skill = (['skill.basic', 'skill.cluster', 'skill.ceph'] as const)[Number(unused?.skill)];
+  return (
+    unused && text('chooserLink', { servers: unused.servers, skill: skill ? text(skill) : unused.skill })
+  );
+}
+
+function ClusterPlanner({ lang, preset, plugRuns }: Props): JSX.Element {
+  const text = plannerTexts(lang);
+  const linked = useLinkedSettings(plannerCodec(preset));
+  const { settings } = linked;
+  const excess = excessOf(settings);
+  const plan = excess.length === 0 ? planCluster(settings) : undefined;
+  const { headline, reason } = plan ? answerOf(lang, plan) : tooLargeAnswer(lang, settings, excess);
+  const best = plan?.recommended;
+  const isTool = preset === undefined;
+  const shared = { lang, linked };
+  return (
+    <LinkedFrame
+      {...shared}
+      text={text}
+      isCompact
+      stageClass={isTool ? 'plan plan-proposal' : 'plan'}
+      summary={`${headline} ${reason}`}
+      notice={chooserNotice(lang, settings)}
+      presets={
+        preset && (
+          <Presets
+            {...shared}
+            presets={EXAMPLES}
+            names={PRESETS[preset]}
+            label={(name) => text(`example.${name}`)}
+          />
+        )
+      }
+      actions={preset && <a href={toolPath(lang, settings)}>{text('openTool')}</a>}
+    >
+      {isTool && plan && <PrintedHead {...shared} plan={plan} />}
+      <div key={linked.round} class="plan-form">
+        <Sentences {...shared} />
+        <Assumptions {...shared} />
+      </div>
+      <div class="plan-answer">
+        <p>
+          <b>{headline}</b> {reason}
+        </p>
+        {plugRuns && best && (
+          <a href={pagePath(lang, 'sandbox') + plugRuns[best.architecture]}>{text('plug')}</a>
+        )}
+        {isTool && plan && (
+          <Button isPrimary onClick={() => print()}>
+            {text('print')}
+          </Button>
+        )}
+      </div>
+      {plan && <Comparison key={`options-${linked.round}`} {...shared} plan={plan} isCompact={!isTool} />}
+      {isTool && plan && (
+        <>
+          <div key={linked.round} class="plan-cost">
+            <PriceField {...shared} name="hourlyCost" label={text('hourlyCost')} />
+          </div>
+          <PartsAndGaps {...shared} plan={plan} />
+          <PrintedFoot {...shared} />
+        </>
+      )}
+    </LinkedFrame>
+  );
+}
+
+export default withErrorBoundary(ClusterPlanner);

@@ -1,0 +1,114 @@
+/** The three architectures side by side. Where there is no room, each is a card with its own labels. */
+import type { JSX } from 'preact';
+import type { Option, Plan } from '#course/models/sizing/plan.ts';
+import { ArchitecturePicture } from '../../../ui/drawings/ArchitecturePicture.tsx';
+import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { type PlannerProps, PriceField } from './Fields.tsx';
+import { optionFigures } from './figures.ts';
+import { cellsOf, ROWS, type Row } from './rows.ts';
+import { moneyText, plannerTexts, type TextKey } from './texts.ts';
+import { verdictOf } from './verdict.ts';
+
+/** A lesson shows only these rows. */
+const COMPACT_ROWS: readonly Row[] = ['downtime', 'loss'];
+
+interface Props extends PlannerProps {
+  readonly plan: Plan;
+  readonly isCompact: boolean;
+}
+
+function Column({ lang, linked, plan, option, isCompact }: Props & { readonly option: Option }): JSX.Element {
+  const { architecture, memory } = option;
+  const figures = optionFigures(lang, plan, option);
+  const text = plannerTexts(lang);
+  const say = (key: TextKey): string => text(key, figures);
+  const cells = cellsOf(plan, option);
+  const name = text(architecture);
+  const { hourlyCost, [architecture]: price } = linked.settings;
+  const outageCost = hourlyCost && {
+    ...hourlyCost,
+    amount: Number(((hourlyCost.amount * option.downtimeMinutes) / 60).toPrecision(2)),
+  };
+  const rowOf = (row: Row): JSX.Element => {
+    const { value, note, why, limit } = cells[row];
+    return (
+      <div key={row} data-row={row} data-tone={limit && (limit.isMet ? 'healthy' : 'failed')}>
+        <dt>{text(`row.${row}`)}</dt>
+        <dd>
+          {limit ? <Status>{say(value)}</Status> : <span>{say(value)}</span>}{' '}
+          {limit && <span class="sr-only">{text(limit.isMet ? 'limit.met' : 'limit.missed')}</span>}
+          {why && (
+            <details>
+              <summary aria-label={`${text('why')} ${name}: ${text(`row.${row}`)}`}>{text('why')}</summary>
+              <ul>
+                {why.map((line) => (
+                  <li key={line}>{say(line)}</li>
+                ))}
+              </ul>
+              {row === 'memory' && <LevelMeter share={memory.neededGb / memory.totalGb} />}
+            </details>
+          )}
+          {limit && <LevelMeter share={limit.share} />}
+          {note && <small>{say(note)}</small>}
+        </dd>
+      </div>
+    );
+  };
+  const isRecommended = option === plan.recommended;
+  const isEnough = option.meetsRto && option.meetsRpo;
+  return (
+    <section class="plan-option" aria-label={name} data-recommended={isRecommended}>
+      <div class="plan-head">
+        <b>{name}</b>
+        <Status tone={isRecommended ? 'healthy' : isEnough ? 'unknown' : 'failed'}>
+          {text(verdictOf(plan, option))}
+        </Status>
+        <ArchitecturePicture architecture={architecture} disks={option.disks.count} />
+      </div>
+      <dl>
+        {(isCompact ? COMPACT_ROWS : ROWS).map(rowOf)}
+        {!isCompact && (
+          <div data-row="price">
+            <dt>{text('row.price')}</dt>
+            <dd>
+              <PriceField
+                lang={lang}
+                linked={linked}
+                name={architecture}
+                label={`${text('row.price')}: ${name}`}
+              />
+              <b class="plan-printed">{price && moneyText(lang, price)}</b>
+            </dd>
+          </div>
+        )}
+        {!isCompact && outageCost && (
+          <div data-row="cost">
+            <dt>{text('row.cost')}</dt>
+            <dd>{text('outageCost', { cost: moneyText(lang, outageCost) })}</dd>
+          </div>
+        )}
+      </dl>
+    </section>
+  );
+}
+
+export function Comparison(props: Props): JSX.Element {
+  const money = props.linked.settings.hourlyCost ? (['price', 'cost'] as const) : (['price'] as const);
+  const rows = props.isCompact ? COMPACT_ROWS : [...ROWS, ...money];
+  return (
+    <div class="plan-comparison" style={{ '--rows': rows.length + 1 }}>
+      <div class="plan-labels" aria-hidden="true">
+        <p />
+        {rows.map((row) => (
+          <p key={row} data-row={row}>
+            {plannerTexts(props.lang)(`row.${row}`)}
+          </p>
+        ))}
+      </div>
+      {props.plan.options.map((option) => (
+        <Column key={option.architecture} {...props} option={option} />
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,108 @@
+/** The parts that make a plan a proposal: what to buy and what it leaves open, and on paper a head and a foot. */
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { Plan } from '#course/models/sizing/plan.ts';
+import { LOCALES } from '#i18n/language.ts';
+import { readStorage } from '../../../ui/browser/web-storage.ts';
+import { pagePath } from '../../../ui/frame/page-path.ts';
+import { publicAddress } from '../../../ui/frame/public-address.ts';
+import { usePrinting } from '../../../ui/frame/usePrinting.ts';
+import type { PlannerProps } from './Fields.tsx';
+import { optionFigures, planFigures } from './figures.ts';
+import './proposal.css';
+import { ASSUMED, assumedIn, toolPath } from './settings.ts';
+import { plannerTexts, withSymbol } from './texts.ts';
+
+interface Props extends PlannerProps {
+  readonly plan: Plan;
+}
+
+const PARTS = {
+  'single-node': ['buy.single-node', 'buy.boot.zfs', 'buy.ssds', 'buy.network.single-node', 'buy.backup'],
+  'dual-node': [
+    'buy.dual-node',
+    'buy.boot.zfs',
+    'buy.ssds',
+    'buy.qdevice',
+    'buy.network.dual-node',
+    'buy.backup',
+  ],
+  ceph: ['buy.ceph', 'buy.boot.ceph', 'buy.ssds', 'buy.network.ceph', 'buy.backup'],
+} as const;
+
+export function PartsAndGaps({ lang, plan }: Props): JSX.Element {
+  const text = plannerTexts(lang);
+  const { recommended } = plan;
+  const figures = recommended ? optionFigures(lang, plan, recommended) : planFigures(lang, plan);
+  return (
+    <div class="plan-lists">
+      {recommended && (
+        <section>
+          <h2>{text('buy')}</h2>
+          <ul>
+            {PARTS[recommended.architecture].map((part) => (
+              <li key={part}>{text(part, figures)}</li>
+            ))}
+          </ul>
+          {recommended.architecture === 'dual-node' && (
+            <a href={pagePath(lang, 'how-to/build-cluster')}>{text('buildGuide')}</a>
+          )}
+        </section>
+      )}
+      <section>
+        <h2>{text('gaps')}</h2>
+        <ul>
+          {(['gaps.backup', 'gaps.shared', 'gaps.times', 'gaps.unsized'] as const).map((gap) => (
+            <li key={gap}>{text(gap, figures)}</li>
+          ))}
+        </ul>
+      </section>
+    </div>
+  );
+}
+
+/** The presenter's company and logo. Undefined in the build, which knows neither them nor the date and address. */
+function useSender(): { readonly company: string; readonly logo: string } | undefined {
+  const [isRunning, setRunning] = useState(false);
+  useEffect(() => setRunning(true), []);
+  // Each print renders anew, and so has that day's date and any details that another tab has set.
+  usePrinting();
+  const read = (part: string): string => readStorage(`quorate.presenter.${part}`) ?? '';
+  return isRunning ? { company: read('company'), logo: read('logo') } : undefined;
+}
+
+export function PrintedHead({ lang, plan }: Props): JSX.Element {
+  const text = plannerTexts(lang);
+  const { vms, memoryGb } = plan.needs;
+  const sender = useSender();
+  const figures = { ...planFigures(lang, plan), memory: withSymbol(lang, memoryGb, 'GB') };
+  const date = sender && new Date().toLocaleDateString(LOCALES[lang], { dateStyle: 'long' });
+  return (
+    <div class="plan-printed plan-letterhead">
+      {sender?.logo && <img src={sender.logo} alt="" />}
+      <h2>{text('proposal')}</h2>
+      <small>{[sender?.company, date].filter(Boolean).join(' · ')}</small>
+      <p>
+        {text.plural('workload', vms, figures)} {text('limits', figures)}
+      </p>
+    </div>
+  );
+}
+
+export function PrintedFoot({ lang, linked: { settings } }: PlannerProps): JSX.Element {
+  const text = plannerTexts(lang);
+  const address = useSender() && publicAddress(toolPath(lang, settings));
+  const assumed = assumedIn(ASSUMED).map(
+    (key) => `${text(`assumed.${key}`)}: ${withSymbol(lang, settings[key], ASSUMED[key].symbol)}.`,
+  );
+  return (
+    <div class="plan-printed plan-small-print">
+      <p>
+        <b>{text('assumptions')}.</b> {assumed.join(' ')} {text('rules.fixed')}
+      </p>
+      <p>
+        {text('reopen')} {address && <a href={address}>{address}</a>}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,67 @@
+/** The figures of a plan, formatted for the placeholders of its texts. */
+import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
+import { BOOT_SECONDS, FAILOVER_SECONDS } from '#course/models/cluster/failover-seconds.ts';
+import { WORKING_HOURS } from '#course/models/sizing/copy-times.ts';
+import { plannedOsds, snapshotRoomPercent } from '#course/models/sizing/disks.ts';
+import type { Option, Plan } from '#course/models/sizing/plan.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { TextValues } from '#i18n/placeholders.ts';
+import { withUnit } from '../../../ui/text/units.ts';
+import { terabytesText, timeText, withSymbol } from './texts.ts';
+
+/** The figures that all three architectures share. */
+export function planFigures(lang: Lang, { needs, restore, replication }: Plan): TextValues {
+  const time = (minutes: number): string => timeText(lang, minutes);
+  return {
+    vms: needs.vms,
+    rto: time(needs.rtoMinutes),
+    rpo: time(needs.rpoMinutes),
+    data: terabytesText(lang, needs.dataTb),
+    plannedData: terabytesText(lang, restore.dataTb),
+    growth: withUnit(lang, needs.dataGrowthPercent, '%'),
+    snapshots: withUnit(lang, snapshotRoomPercent(needs), '%'),
+    zfsFill: withUnit(lang, needs.zfsFillPercent, '%'),
+    cephFill: withUnit(lang, needs.cephFillPercent, '%'),
+    imbalance: withUnit(lang, needs.cephImbalancePercent, '%'),
+    replacement: time(needs.replacementHours * 60),
+    restore: time(restore.minutes),
+    restoreSpeed: withUnit(lang, restore.mbPerS, 'MB/s'),
+    fencingSeconds: FAILOVER_SECONDS.master,
+    bootSeconds: BOOT_SECONDS,
+    link: withUnit(lang, needs.gigabits, 'Gbit/s'),
+    firstCopy: time(replication.first.minutes),
+    copySpeed: withUnit(lang, replication.first.mbPerS, 'MB/s'),
+    change: withUnit(lang, needs.dailyChangePercent, '%'),
+    workingHours: WORKING_HOURS,
+    writeSpeed: withUnit(lang, replication.writeMbPerS, 'MB/s'),
+    interval: time(replication.schedule?.intervalMinutes ?? 0),
+    runSeconds: Math.ceil(replication.schedule?.runSeconds ?? 0),
+    vcpus: formatNumber(needs.vcpusPerVm, lang),
+    vcpusPerThread: formatNumber(needs.vcpusPerThread, lang),
+  };
+}
+
+/** Those, and the figures of one architecture. */
+export function optionFigures(lang: Lang, plan: Plan, option: Option): TextValues {
+  const { disks, memory, cpu } = option;
+  const gigabytes = (value: number): string => withSymbol(lang, value, 'GB', upToDecimals(1));
+  return {
+    ...planFigures(lang, plan),
+    downtime: timeText(lang, option.downtimeMinutes),
+    loss: timeText(lang, option.lossMinutes),
+    disks: `${disks.count}\u00a0×\u00a0${terabytesText(lang, disks.sizeTb, 4)}`,
+    remainingDisks: disks.count - 1,
+    neededSpace: terabytesText(lang, disks.neededTb),
+    usableSpace: terabytesText(lang, disks.usableTb),
+    allowedSpace: terabytesText(lang, disks.allowedTb),
+    memory: gigabytes(memory.totalGb),
+    guests: gigabytes(memory.guestsGb),
+    largestVm: gigabytes(memory.largestVmGb),
+    host: gigabytes(plan.needs.hostGb),
+    arc: gigabytes(memory.arcGb),
+    osds: plannedOsds(disks, plan.needs),
+    ceph: gigabytes(memory.cephGb),
+    neededMemory: gigabytes(memory.neededGb),
+    ...cpu,
+  };
+}

@@ -1,0 +1,61 @@
+/** The planner's answer, and its verdict on each architecture. */
+import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
+import { LARGEST_WORKLOAD, type Needs, type Workload } from '#course/models/sizing/needs.ts';
+import { type Option, type Plan, planCluster } from '#course/models/sizing/plan.ts';
+import type { Lang } from '#i18n/language.ts';
+import { optionFigures } from './figures.ts';
+import { plannerTexts, type TextKey, timeText, withSymbol } from './texts.ts';
+
+export interface Answer {
+  readonly headline: string;
+  readonly reason: string;
+}
+
+/** We do not suggest backups more often than this. */
+const SHORTEST_BACKUP_MINUTES = 60;
+
+function reasonFor({ needs, options: [single], replication }: Plan, { architecture }: Option): TextKey {
+  if (architecture === 'single-node') return 'reason.single-node';
+  if (single?.meetsRto && needs.rpoMinutes >= SHORTEST_BACKUP_MINUTES) return 'reason.backup';
+  if (architecture === 'dual-node') return 'reason.dual-node';
+  return replication.schedule ? 'reason.ceph' : 'reason.behind';
+}
+
+export function answerOf(lang: Lang, plan: Plan): Answer {
+  const text = plannerTexts(lang);
+  const { recommended, needs } = plan;
+  if (recommended) {
+    const figures = optionFigures(lang, plan, recommended);
+    const size = recommended.architecture === 'single-node' ? 'size.single' : 'size.cluster';
+    return {
+      headline: text(`answer.${recommended.architecture}`),
+      reason: `${text(size, figures)} ${text(reasonFor(plan, recommended), figures)}`,
+    };
+  }
+  const nearest = planCluster({ ...needs, rtoMinutes: PLANNED_FAILOVER_MINUTES }).recommended;
+  return {
+    headline: text('answer.none', { rto: timeText(lang, needs.rtoMinutes) }),
+    reason: text(nearest?.architecture === 'dual-node' ? 'reason.none.dual-node' : 'reason.none.ceph', {
+      failover: timeText(lang, PLANNED_FAILOVER_MINUTES),
+    }),
+  };
+}
+
+export function tooLargeAnswer(lang: Lang, needs: Needs, excess: readonly (keyof Workload)[]): Answer {
+  const text = plannerTexts(lang);
+  const amounts = ({ vms, memoryGb, dataTb }: Workload): Record<keyof Workload, string> => ({
+    vms: withSymbol(lang, vms, ''),
+    memoryGb: withSymbol(lang, memoryGb / 1024, 'TB'),
+    dataTb: withSymbol(lang, dataTb, 'TB'),
+  });
+  const causes = excess.map((key) =>
+    text(`excess.${key}`, { value: amounts(needs)[key], limit: amounts(LARGEST_WORKLOAD)[key] }),
+  );
+  return { headline: text('answer.tooLarge'), reason: [...causes, text('reason.tooLarge')].join(' ') };
+}
+
+export function verdictOf(plan: Plan, option: Option): Extract<TextKey, `verdict.${string}`> {
+  if (option === plan.recommended) return 'verdict.recommended';
+  if (option.meetsRto) return option.meetsRpo ? 'verdict.oversized' : 'verdict.loss';
+  return option.meetsRpo ? 'verdict.downtime' : 'verdict.both';
+}

@@ -1,0 +1,154 @@
+import { describe, expect, it } from 'vitest';
+import Planner from '../../../../../src/widgets/explorables/availability/cluster-planner/ClusterPlanner.tsx';
+import { readMoney } from '../../../../../src/widgets/explorables/availability/cluster-planner/notation.ts';
+import { timeText } from '../../../../../src/widgets/explorables/availability/cluster-planner/texts.ts';
+import { playFrames } from '../../../support/dom.ts';
+import { choose, expectLinkRestores, expectShown, field, leave, open, press, reset, shown, write } from '../widget-page.ts';
+
+const answer = () => shown('.plan-answer p');
+const plain = (text: string) => text.replace(/\s/g, ' ');
+const hrefOf = (selector: string) => document.querySelector(selector)?.getAttribute('href') ?? '';
+const PLUG_RUNS = { 'single-node': '#one', 'dual-node': '#two', ceph: '#three' };
+
+describe('the answer', () => {
+  it('names the simplest architecture, its parts and its run in the simulator', () => {
+    open(<Planner lang="en" plugRuns={PLUG_RUNS} />);
+    expect(answer()).toMatch(/^Two servers with ZFS replication are enough/);
+    expect(shown('.plan-lists')).toMatch(/Two identical servers.*256 GB.*6 × 3.84 TB.*QDevice.*The guide to building/);
+    expect(hrefOf('.plan-answer a')).toBe('/en/sandbox/#two');
+    choose('Data loss (RPO)', '0');
+    expect(answer()).toMatch(/^You need three servers with Ceph/);
+    expect(shown('.plan-lists')).not.toMatch(/QDevice|The guide to building/);
+    expect(hrefOf('.plan-answer a')).toBe('/en/sandbox/#three');
+    expectLinkRestores('.plan');
+    reset();
+    expect(answer()).toMatch(/^Two servers/);
+  });
+
+  it.each([
+    ['rto:1', /None of the three is back within 1 minute.*about 4 minutes.*two servers are enough/],
+    ['rto:2,rpo:0', /None of the three.*choose Ceph/],
+    ['rto:1440,rpo:1440', /One server is enough/],
+    ['rto:1440,rpo:240', /Two servers.*One server would do as well, with at most 4 hours between backups/],
+    ['gbit:1,dailyChangePercent:50', /You need three servers.*could not keep up/],
+    ['vms:201', /wrong frame.*201 VMs.*up to 200\./],
+    ['ram:5120,tb:200.5', /wrong frame.*5 TB of memory.*up to 4 TB.*200.5 TB of data/],
+  ])('for %s says what would work', (fields, expected) => {
+    open(<Planner lang="en" />, `#?plan=${fields}`);
+    expect(answer()).toMatch(expected);
+    expect(shown()).not.toMatch(/NaN|∞|undefined|[{}]/);
+    expect(document.querySelectorAll('.plan-option')).toHaveLength(/wrong frame/.test(answer()) ? 0 : 3);
+  });
+
+  it('says when the installer’s limit of the ARC is too low', () => {
+    open(<Planner lang="en" />);
+    expect(shown()).not.toMatch('raise its limit');
+    write('Data of all VMs', '30');
+    expectShown('raise its limit');
+  });
+
+  it.each([
+    [61, '61 minutes'],
+    [60, '1 hour'],
+    [240.5, '4.1 hours'],
+    [1441, '25 hours'],
+    [10_080, '7 days'],
+  ])('rounds %d minutes up to %s', (minutes, text) => expect(plain(timeText('en', minutes))).toBe(text));
+});
+
+describe('typed input', () => {
+  it.each([
+    ['Data of all VMs', '7TB', '7 TB'],
+    ['Data of all VMs', '1,5 TB', '1.5 TB'],
+    ['Data of all VMs', 'ca. 800 gb', '0.8 TB'],
+    ['Data of all VMs', '2 TiB', '2.199 TB'],
+    ['Data of all VMs', '9 TB of data', '9 TB'],
+    ['Memory of all VMs', '300 GiB', '300 GB'],
+    ['Memory of all VMs', '300GB RAM', '300 GB'],
+    ['Memory of all VMs', '1,5 Terabyte', '1,536 GB'],
+    ['Memory of all VMs', '65536 MB', '64 GB'],
+    ['Memory of all VMs', '96G', '96 GB'],
+    ['Number of VMs', '14 VMs', '14'],
+    ['Time to get a new server', '2 days', '48 h'],
+    ['Speed of a restore', '1 GB/s', '1,000 MB/s'],
+  ])('in “%s”, %s is %s', (name, typed, settled) => {
+    open(<Planner lang="en" />);
+    write(name, typed);
+    leave();
+    expect(plain(field(name).value)).toBe(settled);
+    expectLinkRestores('.plan-comparison');
+  });
+
+  it.each([
+    ['Data of all VMs', 'lots', /“lots” is not a number/],
+    ['Data of all VMs', '-3', /smallest possible value/],
+    ['Memory of all VMs', '5 hours', /“hours” cannot be used/],
+    ['Number of VMs', '2.5', /whole number/],
+    ['Number of VMs', '', /Enter a number/],
+    [/price.*One server/, 'cheap', /“cheap” is not a number/],
+  ])('in “%s”, “%s” gets a message and changes nothing', (name, typed, message) => {
+    open(<Planner lang="en" />);
+    const before = shown('.plan-lists');
+    write(name, typed);
+    expect(shown(`#${field(name).id}-issue`)).toMatch(message);
+    expect(shown('.plan-lists')).toBe(before);
+  });
+
+  it.each([
+    ['12.000 €', 'de', 12_000, '€'],
+    ['12.000,- Euro', 'de', 12_000, 'Euro'],
+    ['12 TEUR', 'de', 12_000, 'EUR'],
+    ["CHF 12'500.50", 'de', 12_500.5, 'CHF'],
+    ['$12k', 'en', 12_000, '$'],
+    ['500 €/h', 'en', 500, '€'],
+    ['9,800', 'en', 9800, ''],
+  ] as const)('the price %s is read', (typed, lang, amount, currency) =>
+    expect(readMoney(typed, lang)).toEqual({ ok: true, value: { amount, currency } }),
+  );
+});
+
+describe('the proposal', () => {
+  it('has the presenter’s details, the prices, and a link that reopens it in any language', () => {
+    localStorage.setItem('quorate.presenter.company', '<b>Müller & Co</b>');
+    localStorage.setItem('quorate.presenter.logo', 'data:image/png;base64,AAAA');
+    open(<Planner lang="de" />);
+    playFrames(200);
+    write(/Preis.*Zwei Server/, '24.000 €');
+    write(/Stunde Stillstand/, '600 €');
+    write('Wachstum der Daten', '50');
+    expect(shown('.plan-letterhead')).toMatch(/<b>Müller & Co<\/b> · \d+\. \S+ \d{4}.*12 VMs.*1 Stunde stillstehen/);
+    expect(document.querySelector('.plan-letterhead img')?.getAttribute('src')).toMatch(/^data:image/);
+    expect(shown('.plan-small-print')).toMatch(/Wachstum der Daten: 50 %.*Thin Provisioning/);
+    open(<Planner lang="en" />, new URL(hrefOf('.plan-small-print a')).hash);
+    expect(field(/price.*Two servers/).value).toBe('€24,000');
+    expect(shown('[data-recommended=true]')).toMatch(/8 × 3.84 TB.*about €40 each time/);
+  });
+});
+
+describe('in a lesson', () => {
+  it.each([
+    ['Medical practice', /^One server/],
+    ['Online shop', /^You need three/],
+    ['“Never down”', /^None/],
+  ])('%s has the lesson’s answer, which the tool takes over', (example, expected) => {
+    open(<Planner lang="en" preset="stages" />);
+    press(example);
+    expect(answer()).toMatch(expected);
+    const before = answer();
+    open(<Planner lang="en" />, hrefOf('.widget-foot a').replace('/en/tools/plan-a-cluster/', ''));
+    expect(answer()).toBe(before);
+  });
+
+  it.each(['stages', 'storage'] as const)('opens a link of the architecture chooser on %s', (preset) => {
+    open(<Planner lang="en" preset={preset} />, `#?choose-${preset}=rto:480,rpo:2,servers:5,gbit:25,skill:2,spare:on`);
+    expect(hrefOf('.widget-foot a')).toMatch(/rto:480,rpo:2,.*gbit:25/);
+    expect(plain(field('Time to get a new server').value)).toBe('0.5 h');
+    expect(shown('.widget-notice')).toMatch(/server budget \(5\) and skills \(Ceph\) do not/);
+  });
+
+  it.each(['rto:-1', 'tb:0', 'price1:5~<b>', 'bays:3'])('refuses the damaged link %s', (fields) => {
+    open(<Planner lang="en" preset="stages" />, `#?choose-stages=${fields}`);
+    expect(shown('.widget-notice')).toMatch(/link/);
+    expect(answer()).toMatch(/^Two servers/);
+  });
+});
