@@ -35,6 +35,7 @@ export {
 export { EmptyLot, GUEST_SIZE, Guest, Shop } from '../ui/drawings/cast/Shop.tsx';
 export { Ring, Stopwatch } from '../ui/drawings/cast/Timer.tsx';
 export { slotOf, Vote, VoteTray } from '../ui/drawings/cast/Vote.tsx';
+export { SQUARES_WIDTH, Squares } from '../ui/drawings/Squares.tsx';
 export type { Tone } from '../ui/drawings/StatusIcon.tsx';
 
 // The player, and the functions of time from which a figure computes its frames.

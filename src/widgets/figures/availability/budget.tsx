@@ -21,11 +21,12 @@ import {
   nextOf,
   Server,
   Shop,
+  SQUARES_WIDTH,
+  Squares,
   ToneSign,
   textsOfFigure,
 } from '../authoring.ts';
 import { FAILOVER_HOURS, REPAIR_HOURS } from './example.ts';
-import { SQUARES_WIDTH, Squares } from './Squares.tsx';
 import { availabilityTexts } from './texts.ts';
 
 const OUTAGE_HOURS = { repair: REPAIR_HOURS, failover: FAILOVER_HOURS } as const;

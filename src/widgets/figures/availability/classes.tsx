@@ -11,10 +11,11 @@ import {
   Label,
   momentWith,
   SliderTrack,
+  SQUARES_WIDTH,
+  Squares,
   sliderValue,
   textsOfFigure,
 } from '../authoring.ts';
-import { SQUARES_WIDTH, Squares } from './Squares.tsx';
 import { availabilityTexts } from './texts.ts';
 
 const MOST_HOURS = Math.ceil(Math.max(...slideClasses.map((row) => row.computedHoursPerYear)));

@@ -1,5 +1,5 @@
 /** Time as rows of squares, of which the downtime is red. */
-import { rounded } from '../authoring.ts';
+import { rounded } from './cast/geometry.ts';
 
 export const SQUARES_WIDTH = 286;
 
