@@ -421,8 +421,8 @@ pages:
     en: [remove a vdev, undo zpool add, convert RAIDZ1 to RAIDZ2 or to mirrors]
     de: [vdev entfernen, zpool add rückgängig machen, RAIDZ1 in RAIDZ2 oder Mirrors umwandeln]
   tools/availability-calculator/:
-    en: [uptime calculator, SLA calculator, downtime calculator]
-    de: [Uptime-Rechner, SLA-Rechner, Ausfallzeit berechnen]
+    en: [uptime calculator, SLA calculator, downtime calculator, annual failure rate, annualized failure rate, AFR]
+    de: [Uptime-Rechner, SLA-Rechner, Ausfallzeit berechnen, jährliche Ausfallrate, AFR]
   tools/vdev-builder/:
     en: [RAIDZ calculator, vdev builder, calculate capacity]
     de: [RAIDZ-Rechner, vdev-Baukasten, Kapazität berechnen]

@@ -14,7 +14,7 @@ test('copied code shows the calculator on another site, with its settings and it
   await page.goto(`${nginx}en/tools/availability-calculator/`);
   const widget = page.locator('astro-island:not([ssr]) .widget');
   const downtime = 'input[id$="-per-year"]';
-  await widget.getByRole('textbox').first().fill('99.95');
+  await widget.locator('input[id$="-goal"]').fill('99.95');
   await expect(widget.locator(downtime)).toHaveValue(/^4\.38.h$/);
   await chooseWidgetAction(widget, /embed code|Einbettungscode/);
   await expect(widget.locator('.widget-copied')).not.toBeEmpty();

@@ -29,6 +29,9 @@ export interface CalculatorSettings {
    * so the availability is the same in any part of it.
    */
   readonly service?: ServiceHours | undefined;
+  /** The number of devices and the period for the probability of a failure. Without them, one device and a year. */
+  readonly devices?: number | undefined;
+  readonly period?: Duration | undefined;
 }
 
 export type CalculatorView =
@@ -50,6 +53,8 @@ export interface CalculatorResult {
 
 /** The allowed range of MTBF and MTTR, in hours. */
 export const timeRange: Range = { minimumExclusive: 0, maximum: 1e9 };
+/** More than the disks of any data centre. */
+export const MAX_DEVICES = 1e7;
 export const goalRange: Range = { minimumExclusive: 0, maximumExclusive: 1 };
 
 /** The hours of a period that count. The weekdays of a calendar month are unknown, so each has a seventh of a week's. */

@@ -2,10 +2,10 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { recordAnnouncements } from '../support/announcements.ts';
 import { test } from '../support/test.ts';
-import { openWidget, typeOver, waitForWidget } from '../support/widgets.ts';
+import { expandSection, openWidget, typeOver, waitForWidget } from '../support/widgets.ts';
 
 const TOOL = 'tools/availability-calculator/';
-const FIELDS = ['goal', 'per-year', 'per-month', 'mtbf', 'mttr'];
+const FIELDS = ['goal', 'per-year', 'mtbf', 'mttr'];
 
 const field = (widget: Locator, name: string) => widget.locator(`input[id$="-${name}"]`);
 
@@ -15,11 +15,11 @@ async function type(page: Page, input: Locator, text: string): Promise<void> {
   await typeOver(page, text);
 }
 
-test("one entry in the first field gives the downtime on a phone's first screen", async ({ page }) => {
+test("one entry gives the downtime on a phone's first screen", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const widget = await openWidget(page, `/${TOOL}`, 'calculator');
   await page.evaluate(() => scrollTo(0, 0));
-  await type(page, widget.getByRole('textbox').first(), '99,95');
+  await type(page, field(widget, 'goal'), '99,95');
   await expect(field(widget, 'per-year')).toHaveValue(/^4,38.h$/);
   for (const name of FIELDS) await expect(field(widget, name)).toBeInViewport({ ratio: 1 });
 });
@@ -38,11 +38,12 @@ test('typing after a click replaces the value, and Enter repeats the result', as
 test('a short link opens an availability, to which service hours and a chain are added', async ({ page }) => {
   const widget = await openWidget(page, `/en/${TOOL}#99,95%`, 'calculator');
   await expect(field(widget, 'per-year')).toHaveValue(/^4\.38.h$/);
-  await expect(widget).not.toContainText(/before|talk|Ceph/);
+  await expect(widget).not.toContainText(/before:|talk/);
   await page.evaluate(() => location.assign('#99.99'));
   await expect(field(widget, 'per-year')).toHaveValue(/^52\.6.min$/);
   await type(page, field(widget, 'goal'), '99.9');
   await expect(page).toHaveURL(/calculator\/#99\.9$/);
+  await expandSection(widget, /^Periods/);
   await field(widget, 'service').fill('Monday to Friday, 8 to 18');
   await page.reload();
   await expect(field(widget, 'per-year')).toHaveValue(/^2\.61.h$/);
@@ -53,6 +54,7 @@ test('a short link opens an availability, to which service hours and a chain are
   await expect(field(widget, 'goal')).toHaveValue('99.9003');
   await expect(widget.locator('.calc-chain')).toContainText('around the clock');
   await page.setViewportSize({ width: 1366, height: 768 });
+  await expandSection(widget, /^Reach a target/);
   await widget.getByRole('link', { name: /chain of components/ }).click();
   const chain = await waitForWidget(page, 'block-builder');
   await expect(chain).toContainText(/Firewall.*99\.30/s);
@@ -66,6 +68,7 @@ test.describe('the scale', () => {
 
   test('is clicked, dragged and tapped', async ({ page }) => {
     const widget = await openWidget(page, `/en/${TOOL}`, 'calculator');
+    await expandSection(widget, /^Reach a target/);
     const track = await widget.locator('.ruler-track').boundingBox();
     if (!track) throw new Error('The scale is not shown.');
     const at = (nines: number) =>
@@ -94,10 +97,10 @@ test('the slide steps through three cases, and gives away neither failover time 
     await expect(field(widget, 'per-year')).toHaveValue(downtime);
     await expect(widget.locator('.calc-bar:visible')).toHaveCount(at + 1);
     await expect(widget.locator('.calc-bar').nth(at)).toHaveText(downtime);
-    await expect(widget.locator(':is(.calc-formula, .calc-before):visible')).toHaveCount(0);
+    await expect(widget.locator(':is(.calc-outages, .calc-before):visible')).toHaveCount(0);
     await expect(widget).not.toContainText(/failover|data loss/i, { useInnerText: true });
   }
   await expect(field(widget, 'mttr')).toHaveValue('2.62');
   await field(widget, 'mttr').fill('24');
-  await expect(widget.locator('.calc-formula')).toBeInViewport({ ratio: 1 });
+  await expect(widget.locator('.calc-outages')).toBeInViewport({ ratio: 1 });
 });

@@ -8,10 +8,11 @@ import { test } from '../support/test.ts';
 const SOLUTION = '.check-solution, .lab-answer';
 
 /**
- * Interactive controls, and panes that stay empty without a running cluster. The calculator's class labels, examples
- * and units are printed, because they show its values.
+ * Interactive controls, and panes that stay empty without a running cluster. The calculator's class labels and
+ * examples, and the fields of a sentence, are printed because they show values.
  */
-const SCREEN_ONLY = ':is(.button, select, .wb-panes):not(.calc :is(.ruler-class, .calc-card, .field-unit))';
+const SCREEN_ONLY =
+  ':is(.button, select, .wb-panes):not(.calc-scale .ruler-class, .calc-card, .field-sentence *)';
 
 /** Runs in the page: lists the links that would be broken in the PDF. */
 function deadLinks(): string[] {

@@ -12,6 +12,11 @@ import { TextField } from './TextField.tsx';
 import { sharedTexts } from './texts.ts';
 import { type DraftOptions, useDraft } from './useDraft.ts';
 
+export interface AlternativeNotation {
+  readonly read: (typed: string) => Checked<Duration> | undefined;
+  readonly explain: (typed: string) => string | undefined;
+}
+
 interface Props {
   readonly lang: Lang;
   readonly id: string;
@@ -28,6 +33,8 @@ interface Props {
   readonly hint?: string | undefined;
   /** The error message for a percentage, if another field takes it. */
   readonly percentAdvice?: string;
+  /** Reads and explains a further notation. Both return undefined for text that is not in it. */
+  readonly alternative?: AlternativeNotation | undefined;
   /** Rejects a value that is within the limits but contradicts another field. */
   readonly check?: (value: Duration) => Issue | undefined;
   /** The value is a result that may lie outside the limits. */
@@ -38,7 +45,7 @@ export function DurationField(props: Props) {
   const { lang, id, label, value, range, units, onChange } = props;
   const text = sharedTexts(lang);
   const read = (typed: string): Checked<Duration> => {
-    const result = readDuration(typed, lang, value.unit, range);
+    const result = props.alternative?.read(typed) ?? readDuration(typed, lang, value.unit, range);
     const issue = result.ok && props.check?.(result.value);
     return issue ? refused(issue) : result;
   };
@@ -48,7 +55,7 @@ export function DurationField(props: Props) {
     format: ({ value: number }) => formatNumber(number, lang, exact),
     read,
     isCalculated: props.isCalculated,
-    explain: (typed) => fieldNote(typed, lang, value.unit, range),
+    explain: (typed) => props.alternative?.explain(typed) ?? fieldNote(typed, lang, value.unit, range),
     onChange,
     restore: props.restore,
   });

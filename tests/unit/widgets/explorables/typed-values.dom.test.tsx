@@ -79,7 +79,7 @@ describe('the calculator', () => {
   });
 
   it.each([
-    ['mtbf', '99,95 %', /percentage in the field “Availability”.*remains 3.yr/],
+    ['mtbf', '99,95 %', /availability in the field “Availability”.*remains 3.yr/],
     ['mttr', '5 min x', /remains 8.h/],
     ['goal', '100', /less than 100.%.*remains 99\.9696.%/],
     ['per-year', '400 d', /less than 1.yr.*remains 2\.67.h/],
@@ -96,11 +96,8 @@ describe('the calculator', () => {
   });
 });
 
-it('the cards are labelled as examples, and a percentage in a time field is sent to its own field', async () => {
+it('an availability in a time field is sent to its own field', async () => {
   render(<Calculator lang="de" />);
-  expect(document.querySelector('.calc-examples').textContent).toMatch(
-    /Beispiele.*3.Jahre.*8.Stunden.*ersetzt/,
-  );
   for (const name of FIELDS.slice(1)) {
     await type(field(name), '99,95 %');
     expect(descriptionOf(field(name))).toContain('im Feld „Verfügbarkeit“');

@@ -1,4 +1,4 @@
-/** The calculator's upper part: the availability and its downtime as fields, and the scale of classes. */
+/** The calculator's results, which are fields too: the availability, and its downtime in each period. */
 import type { JSX } from 'preact';
 import type { Period } from '#availability/downtime.ts';
 import { formatHours } from '#availability/notation/duration.ts';
@@ -12,35 +12,46 @@ import { fieldNote } from '../../../ui/controls/reading-note.ts';
 import { TextField } from '../../../ui/controls/TextField.tsx';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
-import { Ruler } from '../nines-ruler/Ruler.tsx';
-import { Cell } from './Cell.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { DOWNTIME_UNITS, downtimeRange, readDowntime } from './downtime-entry.ts';
 import type { ResultProps } from './props.ts';
 import { ServiceField } from './ServiceField.tsx';
 import { summarize, summarizeBefore } from './sentences.ts';
 import { calculatorTexts } from './texts.ts';
 import { useEdit } from './useEdit.ts';
+import { useOpenedByLink } from './useOpenedByLink.ts';
 
-const OTHER_PERIODS: readonly Period[] = ['quarter', 'week', 'day'];
+const OTHER_PERIODS: readonly Period[] = ['month', 'quarter', 'week', 'day'];
 
 export function Answer(props: ResultProps): JSX.Element {
   return (
-    <>
-      <div class="calc-answer">
-        <Availability {...props} />
-        <Downtime {...props} period="year" />
-        <Downtime {...props} period="month" />
-        {props.isTool && <ServiceField {...props} />}
-        <fieldset class="calc-periods">
-          <legend class="sr-only">{calculatorTexts(props.lang)('card.downtime')}</legend>
-          {OTHER_PERIODS.map((period) => (
-            <Downtime key={period} {...props} period={period} />
-          ))}
-        </fieldset>
-      </div>
-      <Scale {...props} />
-    </>
+    <div class="calc-answer">
+      <Downtime {...props} period="year" />
+      <Availability {...props} />
+    </div>
   );
+}
+
+export function Periods(props: ResultProps): JSX.Element {
+  const { lang, linked, view } = props;
+  const { month, service } = linked.settings;
+  const text = calculatorTexts(lang);
+  const note = text('periods.note', { ...summarize(lang, linked.settings, view) });
+  return (
+    <Disclosure title={text('periods')} note={note} isOpen={useOpenedByLink(linked, month ?? service)}>
+      <fieldset class="calc-fields">
+        <legend class="sr-only">{text('card.downtime')}</legend>
+        {OTHER_PERIODS.map((period) => (
+          <Downtime key={period} {...props} period={period} />
+        ))}
+      </fieldset>
+      <ServiceField {...props} />
+    </Disclosure>
+  );
+}
+
+function Before({ lang, value }: { readonly lang: Lang; readonly value: string | undefined }) {
+  return value && <span class="calc-before">{calculatorTexts(lang)('before', { value })}</span>;
 }
 
 function Availability({ lang, linked, compared, view }: ResultProps): JSX.Element {
@@ -48,14 +59,7 @@ function Availability({ lang, linked, compared, view }: ResultProps): JSX.Elemen
   const shown = shownAvailability(settings, view.value.unavailability);
   const { enter, restore, listeners } = useEdit(linked);
   return (
-    <Cell
-      lang={lang}
-      linked={linked}
-      name="availability"
-      quantity="availability"
-      before={summarizeBefore(lang, compared)?.availability}
-      listeners={listeners}
-    >
+    <div class="calc-availability" {...listeners}>
       <PercentField
         lang={lang}
         id={`${linked.id}-goal`}
@@ -67,7 +71,10 @@ function Availability({ lang, linked, compared, view }: ResultProps): JSX.Elemen
         readsShares
         isCalculated
       />
-    </Cell>
+      <p class="calc-line">
+        <Before lang={lang} value={summarizeBefore(lang, compared)?.availability} />
+      </p>
+    </div>
   );
 }
 
@@ -97,14 +104,7 @@ function Downtime({ lang, linked, compared, view, period }: ResultProps & { read
     isCalculated: true,
   });
   return (
-    <Cell
-      lang={lang}
-      linked={linked}
-      name={period}
-      detail={hours >= 1 / 60 ? durationText(hours * 3_600) : undefined}
-      before={period === 'year' ? summarizeBefore(lang, compared)?.year : undefined}
-      listeners={listeners}
-    >
+    <div class={`calc-${period}`} {...listeners}>
       <TextField
         lang={lang}
         id={`${linked.id}-per-${period}`}
@@ -117,26 +117,10 @@ function Downtime({ lang, linked, compared, view, period }: ResultProps & { read
         }}
         lastValidText={format(availability)}
       />
-    </Cell>
-  );
-}
-
-function Scale({ lang, linked, compared, view }: ResultProps): JSX.Element {
-  const { settings } = linked;
-  const { enter, listeners } = useEdit(linked);
-  return (
-    <div class="calc-scale" {...listeners}>
-      <Ruler
-        lang={lang}
-        unavailability={view.value.unavailability}
-        comparison={{
-          before: summarizeBefore(lang, compared)?.unavailability,
-          reached: view.slideClass,
-          yearHours: countedHours('year', settings),
-        }}
-        valueText={calculatorTexts(lang)('scaleValue', { ...summarize(lang, settings, view) })}
-        onChange={(value) => enter({ of: 'availability', value })}
-      />
+      <p class="calc-line">
+        {hours >= 1 / 60 && <span class="calc-detail">{durationText(hours * 3_600)}</span>}{' '}
+        {period === 'year' && <Before lang={lang} value={summarizeBefore(lang, compared)?.year} />}
+      </p>
     </div>
   );
 }

@@ -7,19 +7,21 @@ import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { InlineMarkdown } from '../../../ui/text/InlineMarkdown.tsx';
-import { Answer } from './Answer.tsx';
+import { Answer, Periods } from './Answer.tsx';
 import { Architectures } from './Architectures.tsx';
 import './calculator.css';
 import { ownBaseline, settingsOf } from './comparison.ts';
 import { Definitions } from './Definitions.tsx';
-import { Formula } from './Formula.tsx';
+import { FailureRate } from './FailureRate.tsx';
+import { Outages } from './Outages.tsx';
 import type { ResultProps } from './props.ts';
+import { Sentence } from './Sentence.tsx';
 import { Steps } from './Steps.tsx';
 import { adviceText, assumptionText, erratumText, questionText, summaryText } from './sentences.ts';
 import { type CalculatorPreset, calculatorCodec, calculatorPresets } from './settings.ts';
-import { Time } from './Time.tsx';
+import { Target } from './Target.tsx';
 import { calculatorTexts } from './texts.ts';
-import { chainUrl, toolCodec } from './tool-link.ts';
+import { toolCodec } from './tool-link.ts';
 
 interface CalculatorProps {
   readonly lang: Lang;
@@ -43,6 +45,7 @@ function Calculator({
   const view = calculate(settings);
   const compared = isTool ? { ...settings, before: ownBaseline(settings, opening) } : settings;
   const parts = { lang, linked, compared, isTool };
+  const result = view.kind === 'result' && { ...parts, view };
   return (
     <LinkedFrame
       lang={lang}
@@ -50,23 +53,23 @@ function Calculator({
       text={text}
       question={questionText(lang, preset, settings)}
       isCompact
-      details={<Definitions key={linked.round} {...parts} view={view} />}
+      presets={<Sentence key={linked.round} {...parts} view={view} />}
+      headline={result ? <Answer key={linked.round} {...result} /> : <p>{text('impossible')}</p>}
+      controls={
+        <div key={linked.round}>
+          <Architectures {...parts} />
+          {result && <Periods {...result} />}
+          {result && <Target {...result} />}
+          <FailureRate {...parts} />
+          <Definitions {...parts} view={view} />
+        </div>
+      }
+      stageClass="widget-stack calc"
       summary={summaryText(lang, compared, view)}
     >
-      <div class="calc" key={linked.round}>
-        {view.kind === 'result' ? <Answer {...parts} view={view} /> : <p>{text('impossible')}</p>}
-        <div class="calc-times">
-          <Time {...parts} time="mtbf" />
-          <Time {...parts} time="mttr" issue={view.kind === 'result' ? undefined : view.issues[0]?.issue} />
-          {view.kind === 'result' && <Formula {...parts} view={view} />}
-        </div>
-        {view.kind === 'result' && <Explanation {...parts} view={view} />}
-        {/* On the tool's page, only an older link can have chosen an example. */}
-        {(!isTool || settings.example) && <Architectures {...parts} />}
-        {!isTool && preset !== 'failover' && preset !== 'conventions' && (
-          <Steps {...parts} opening={opening} />
-        )}
-      </div>
+      {result && <Outages {...result} />}
+      {result && <Explanation {...result} />}
+      {!isTool && preset !== 'failover' && preset !== 'conventions' && <Steps {...parts} opening={opening} />}
     </LinkedFrame>
   );
 }
@@ -75,21 +78,15 @@ function Explanation({ lang, compared: settings, isTool, view }: ResultProps): J
   const text = calculatorTexts(lang);
   const erratum = isTool ? undefined : erratumText(lang, settings);
   return (
-    <div class="calc-explanation">
+    <>
       <p class="calc-advice">
         <InlineMarkdown text={adviceText(lang, settings, view)} />
       </p>
-      <p class="widget-note calc-assumptions">
+      <p class="widget-note">
         {erratum ?? assumptionText(lang, settings)}{' '}
         {erratum && <a href={pagePath(lang, 'availability/table')}>{text('erratum.link')}</a>}
       </p>
-      {isTool && (
-        <p class="widget-note calc-chain">
-          {text('chain')} <a href={chainUrl(lang, view.value.unavailability)}>{text('chain.link')}</a>{' '}
-          {settings.service && text('chain.service')}
-        </p>
-      )}
-    </div>
+    </>
   );
 }
 

@@ -1,6 +1,5 @@
-/** The calculator's collapsible definitions of the MTBF, the year and the month, and a lesson's service hours. */
+/** The calculator's collapsible definitions of the MTBF, the year and the month. */
 import type { JSX } from 'preact';
-import { useRef } from 'preact/hooks';
 import { formatHours } from '#availability/notation/duration.ts';
 import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
@@ -15,11 +14,11 @@ import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { applyDefinitions } from './entry.ts';
 import type { PartProps } from './props.ts';
-import { ServiceField } from './ServiceField.tsx';
 import { calculatorTexts } from './texts.ts';
+import { useOpenedByLink } from './useOpenedByLink.ts';
 
 export function Definitions(props: PartProps & { readonly view: CalculatorView }): JSX.Element {
-  const { lang, linked, isTool, view } = props;
+  const { lang, linked, view } = props;
   const text = calculatorTexts(lang);
   const { settings, field } = linked;
   const yearHours = countedHours('year', settings);
@@ -28,14 +27,11 @@ export function Definitions(props: PartProps & { readonly view: CalculatorView }
     settings.convention !== 'uptime' && text('convention.cycle'),
     settings.year !== 'common' && text(`year.${settings.year}`),
     settings.month && text('month.days', { days: settings.month }),
-    !isTool && settings.service?.text,
   ].filter(Boolean);
-  // Once a link has expanded the section, returning to the defaults must not collapse it.
-  const isOpen = useRef(false);
-  isOpen.current ||= linked.phase === 'linked' && nonDefaultLabels.length > 0;
+  const isOpen = useOpenedByLink(linked, nonDefaultLabels.length);
   const note = nonDefaultLabels.join(' · ') || text('month.note');
   return (
-    <Disclosure title={text('definitions')} note={note} isOpen={isOpen.current}>
+    <Disclosure title={text('definitions')} note={note} isOpen={isOpen}>
       <Choice
         {...field('convention')}
         onChange={(convention) => linked.change(applyDefinitions(settings, { convention }))}
@@ -69,7 +65,6 @@ export function Definitions(props: PartProps & { readonly view: CalculatorView }
           ...monthLengths.map((days) => ({ value: days, label: text('month.days', { days }) })),
         ]}
       />
-      {!isTool && <ServiceField {...props} />}
       <p class="widget-note">
         {text(settings.service ? 'month.service' : 'month.always', { hours: monthHours })}{' '}
         {text('periodsAndClasses')}

@@ -6,7 +6,6 @@ import { countedHours } from '#course/models/calculator.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { TextField } from '../../../ui/controls/TextField.tsx';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
-import { Cell } from './Cell.tsx';
 import { applyDefinitions } from './entry.ts';
 import type { PartProps } from './props.ts';
 import { calculatorTexts } from './texts.ts';
@@ -29,25 +28,16 @@ export function ServiceField({ lang, linked }: PartProps): JSX.Element {
     draft.settle();
   };
   return (
-    <Cell
+    <TextField
       lang={lang}
-      linked={linked}
-      name="service"
-      detail={text(settings.service?.days === 7 ? 'service.daily' : 'service.week', { hours })}
-      action={
-        <Button class="calc-offer" onClick={choose}>
-          {text('service.use', { hours: other })}
-        </Button>
-      }
+      id={`${linked.id}-service`}
+      label={text('service')}
+      draft={draft}
+      notation={{ limit: String, example: text('service.office') }}
+      lastValidText={settings.service?.text ?? always}
+      hint={text(settings.service?.days === 7 ? 'service.daily' : 'service.week', { hours })}
     >
-      <TextField
-        lang={lang}
-        id={`${linked.id}-service`}
-        label={text('service')}
-        draft={draft}
-        notation={{ limit: String, example: text('service.office') }}
-        lastValidText={settings.service?.text ?? always}
-      />
-    </Cell>
+      <Button onClick={choose}>{text('service.use', { hours: other })}</Button>
+    </TextField>
   );
 }

@@ -31,8 +31,8 @@ export interface CalculatorState extends CalculatorSettings {
 }
 
 export function settingsOf(state: CalculatorState): CalculatorSettings {
-  const { sought, convention, mtbf, mttr, goal, year, month, service } = state;
-  return { sought, convention, mtbf, mttr, goal, year, month, service };
+  const { sought, convention, mtbf, mttr, goal, year, month, service, devices, period } = state;
+  return { sought, convention, mtbf, mttr, goal, year, month, service, devices, period };
 }
 
 /**
@@ -59,7 +59,8 @@ export function withBaseline(before: CalculatorState, next: CalculatorState): Ca
  * combined, and the availability always follows.
  */
 export function toggleOffer(state: CalculatorState, offer: Offer): CalculatorState {
-  const before = settingsOf((state.offer && state.before) ?? state);
+  const { devices, period } = state;
+  const before = { ...settingsOf((state.offer && state.before) ?? state), devices, period };
   if (state.offer === offer) return before;
   const times = { mtbf: shownTime('mtbf', before), mttr: shownTime('mttr', before) };
   const improved = scaleDuration(times[offer], offer === 'mtbf' ? 2 : 0.5);

@@ -16,7 +16,7 @@ import { advise } from '#course/models/calculator-advice.ts';
 import { shownAvailability, shownTime } from '#course/models/calculator-values.ts';
 import type { Lang } from '#i18n/language.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
-import type { CalculatorState, Offer } from './comparison.ts';
+import type { CalculatorState } from './comparison.ts';
 import { type CalculatorPreset, calculatorPresets, exampleOf } from './settings.ts';
 import { calculatorTexts } from './texts.ts';
 
@@ -36,12 +36,6 @@ export function summarize(lang: Lang, settings: CalculatorSettings, view: Calcul
     month: formatHours(unavailability * countedHours('month', settings), lang),
     unavailability,
   };
-}
-
-/** The MTBF or MTTR before the last input, if that has changed it. */
-export function timeBefore(lang: Lang, time: Offer, state: CalculatorState): string | undefined {
-  const before = state.before && formatDuration(shownTime(time, state.before), lang);
-  return before === formatDuration(shownTime(time, state), lang) ? undefined : before;
 }
 
 /** The result before the last input, if that has changed it. */

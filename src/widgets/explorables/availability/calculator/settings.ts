@@ -7,6 +7,7 @@ import {
   type CalculatorSettings,
   conventions,
   goalRange,
+  MAX_DEVICES,
   monthLengths,
   soughtKinds,
   timeRange,
@@ -22,6 +23,7 @@ import {
   optional,
   row,
   share,
+  whole,
 } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { ARCHITECTURE_EXAMPLES, type CalculatorState, inputKey, OFFERS, settingsOf } from './comparison.ts';
@@ -98,7 +100,9 @@ export function calculatorCodec(id: string, initial: CalculatorSettings): Settin
       convention: ['reading', FORMATS.convention],
       month: ifDefined(oneOf(monthLengths)),
       service: ['hours', serviceHours],
-      before: ifDefined(row<Omit<CalculatorSettings, 'month' | 'service'>>('_', FORMATS)),
+      devices: ifDefined(whole(1, MAX_DEVICES)),
+      period: ifDefined(duration(timeRange)),
+      before: ifDefined(row<Pick<CalculatorSettings, keyof typeof FORMATS>>('_', FORMATS)),
       offer: ifDefined(oneOf(OFFERS)),
       example: ifDefined(oneOf(ARCHITECTURE_EXAMPLES)),
     },

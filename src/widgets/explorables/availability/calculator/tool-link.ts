@@ -18,7 +18,8 @@ export function toolCodec(id: string, initial: CalculatorSettings): SettingsCode
     const calculated = state.sought === 'availability' ? 'goal' : state.sought;
     const isNeeded = ([name, text]: [string, string]) =>
       name !== calculated && !(['reading', 'year'].includes(name) && text === defaults[name]);
-    return Object.fromEntries(Object.entries(codec.encode(settingsOf(state))).filter(isNeeded));
+    const fields = codec.encode({ ...settingsOf(state), example: state.example });
+    return Object.fromEntries(Object.entries(fields).filter(isNeeded));
   };
   const read = (anchor: string): Fields | undefined => {
     const [, number] = PERCENTAGE.exec(anchor.replace(/%2C/gi, ',')) ?? [];

@@ -52,6 +52,34 @@ describe('the calculator', () => {
     expectLinkRestores();
   });
 
+  it('takes an annual failure rate, says how likely one of 40 disks fails, and keeps both in the link', () => {
+    open(<Calculator lang="en" isTool />);
+    write(/MTBF/, '4.81%');
+    expectShown('annual failure rate (AFR) of 4.81 %, which is an MTBF of about 178,000 h');
+    write('Disks or other devices', '40');
+    write('Period', '2,160 h');
+    press('Halve the MTTR');
+    expectLinkRestores('.widget-controls [aria-live]:has(b)');
+    expectShown(/\(AFR\) 4\.81 %.*at least one of 40 devices fails within 2,160 hours: 39 %/);
+    write('Period', '20 years');
+    expectShown('20 years: > 99 %');
+  });
+
+  it.each(['0 %', '100 %', '99.9 %', 'AFR 100'])('refuses %s in place of the MTBF', (typed) => {
+    open(<Calculator lang="en" />);
+    write(/MTBF/, typed);
+    expectShown(/above 0 % and below 100 %.*remains 3 yr/);
+  });
+
+  it('shows the outages of an example on the tool’s page, and keeps the example in the link', () => {
+    open(<Calculator lang="en" isTool />);
+    press('Ceph');
+    expect(shown('.calc-outages')).toMatch(/One outage: 27\.8 min.*per year: 9\.27 min.*square is 1 h/);
+    expectLinkRestores('.calc-card[aria-current="true"]');
+    write(/MTTR/, '4 d');
+    expect(shown('.calc-outages')).toContain('square is 2 h');
+  });
+
   it('refuses an MTTR that is longer than the time from failure to failure', () => {
     open(<Calculator lang="en" />);
     write(/MTTR/, '4 a');

@@ -20,7 +20,6 @@ import {
 import {
   erratumText,
   summarize,
-  timeBefore,
 } from '../../../../../../src/widgets/explorables/availability/calculator/sentences.ts';
 import { calculatorPresets } from '../../../../../../src/widgets/explorables/availability/calculator/settings.ts';
 import { toolCodec } from '../../../../../../src/widgets/explorables/availability/calculator/tool-link.ts';
@@ -48,10 +47,6 @@ describe.each(LANGUAGES)('one entry in %s', (lang) => {
     const state = applyEntry(server, availability(read.value));
     expect(figuresOf(state)).toEqual(['99.95 %', '4.38 h', '21.9 min']);
     expect(shownTime('mttr', state)).toEqual({ value: 13.1, unit: 'h' });
-    expect([timeBefore(lang, 'mtbf', state), plain(timeBefore(lang, 'mttr', state))]).toEqual([
-      undefined,
-      '8 h',
-    ]);
   });
 
   it.each([

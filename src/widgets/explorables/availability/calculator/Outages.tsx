@@ -1,0 +1,40 @@
+/** The closed shop beside the squares of one outage and of an average year, as in the lessons' figures. */
+import type { JSX } from 'preact';
+import { formatHours } from '#availability/notation/duration.ts';
+import { hoursOf } from '#availability/notation/time-unit.ts';
+import { shownTime } from '#course/models/calculator-values.ts';
+import { Customers } from '../../../ui/drawings/cast/Customer.tsx';
+import { Picture } from '../../../ui/drawings/cast/Picture.tsx';
+import { Shop } from '../../../ui/drawings/cast/Shop.tsx';
+import { SQUARES_WIDTH, Squares } from '../../../ui/drawings/Squares.tsx';
+import type { ResultProps } from './props.ts';
+import { calculatorTexts } from './texts.ts';
+
+/** Two days hold a year's downtime in every class. Only a longer time makes a square more than one hour. */
+const SQUARES = 48;
+const COLUMNS = 24;
+
+export function Outages({ lang, linked: { settings }, view }: ResultProps): JSX.Element {
+  const text = calculatorTexts(lang);
+  const hours = { one: hoursOf(shownTime('mttr', settings)), year: view.annualHours };
+  const squareHours = Math.ceil(Math.max(hours.one, hours.year) / SQUARES);
+  return (
+    <figure class="calc-outages">
+      <Picture width={88} height={112}>
+        <Customers x={44} y={18} areTurnedAway />
+        <Shop x={44} y={40} open={0} tone="failed" />
+      </Picture>
+      {(['one', 'year'] as const).map((kind) => (
+        <div key={kind}>
+          {text(`outages.${kind}`)} <b>{formatHours(hours[kind], lang)}</b>
+          <Picture width={SQUARES_WIDTH} height={(SQUARES_WIDTH * SQUARES) / COLUMNS ** 2}>
+            <Squares count={SQUARES} down={hours[kind] / squareHours} columns={COLUMNS} />
+          </Picture>
+        </div>
+      ))}
+      <figcaption class="widget-note">
+        {text('outages.key', { time: formatHours(squareHours, lang) })}
+      </figcaption>
+    </figure>
+  );
+}

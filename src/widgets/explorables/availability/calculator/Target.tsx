@@ -1,0 +1,75 @@
+/** The section for reaching a target: the scale of classes, which value is calculated, and the two improvements. */
+import type { JSX } from 'preact';
+import { rangeIssue } from '#availability/issue.ts';
+import { hoursOf } from '#availability/notation/time-unit.ts';
+import { countedHours, soughtKinds, timeRange } from '#course/models/calculator.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { Choice } from '../../../ui/controls/Choice.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { Ruler } from '../nines-ruler/Ruler.tsx';
+import { OFFERS, toggleOffer } from './comparison.ts';
+import { chooseSought } from './entry.ts';
+import { Formula } from './Formula.tsx';
+import type { ResultProps } from './props.ts';
+import { summarize, summarizeBefore } from './sentences.ts';
+import { calculatorTexts } from './texts.ts';
+import { chainUrl } from './tool-link.ts';
+import { useEdit } from './useEdit.ts';
+import { useOpenedByLink } from './useOpenedByLink.ts';
+
+export function Target(props: ResultProps): JSX.Element {
+  const { lang, linked, compared, view } = props;
+  const text = calculatorTexts(lang);
+  const { settings } = linked;
+  const { enter, listeners } = useEdit(linked);
+  return (
+    <Disclosure
+      title={text('target')}
+      note={text('target.note')}
+      isOpen={useOpenedByLink(linked, settings.offer)}
+    >
+      <div class="calc-scale" {...listeners}>
+        <Ruler
+          lang={lang}
+          unavailability={view.value.unavailability}
+          comparison={{
+            before: summarizeBefore(lang, compared)?.unavailability,
+            reached: view.slideClass,
+            yearHours: countedHours('year', settings),
+          }}
+          valueText={text('scaleValue', { ...summarize(lang, settings, view) })}
+          onChange={(value) => enter({ of: 'availability', value })}
+        />
+      </div>
+      <div class="button-row">
+        {OFFERS.map((offer) => (
+          <Button
+            key={offer}
+            aria-pressed={settings.offer === offer}
+            disabled={OFFERS.some((time) =>
+              rangeIssue(hoursOf(toggleOffer(settings, offer)[time]), timeRange),
+            )}
+            onClick={() => linked.change(toggleOffer(settings, offer))}
+          >
+            {text(`offer.${offer}`)}
+          </Button>
+        ))}
+      </div>
+      <Choice
+        {...linked.field('sought')}
+        onChange={(sought) => linked.change(chooseSought(settings, sought) ?? settings)}
+        legend={text('sought')}
+        options={soughtKinds
+          .filter((value) => value === settings.sought || chooseSought(settings, value))
+          .map((value) => ({ value, label: value === 'availability' ? text(value) : value.toUpperCase() }))}
+      />
+      <Formula {...props} />
+      {props.isTool && (
+        <p class="widget-note calc-chain">
+          {text('chain')} <a href={chainUrl(lang, view.value.unavailability)}>{text('chain.link')}</a>{' '}
+          {settings.service && text('chain.service')}
+        </p>
+      )}
+    </Disclosure>
+  );
+}
