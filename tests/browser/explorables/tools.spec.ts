@@ -13,9 +13,7 @@ test('each tool is linked from the sidebar and opens with its result in view', a
     // From another pool tool, a tool would open with that tool's pool instead of its own example.
     await page.goto('/tools/');
     await page.getByRole('navigation').getByRole('link', { name }).click();
-    await expect(
-      page.locator(`#${id} ${id === 'calculator' ? '.widget-stage' : '.widget-headline'}`),
-    ).toBeInViewport({ ratio: 1 });
+    await expect(page.locator(`#${id} .widget-headline`)).toBeInViewport({ ratio: 1 });
   }
 });
 
@@ -81,8 +79,8 @@ test('two entries compare the layouts of eight disks, and a click or key selects
   // Typing 18 or 12 passes through a single disk, which must not lose the layout.
   for (const count of ['1', '8']) await disks.getByLabel('Disks', { exact: true }).selectOption(count);
   await disks.getByRole('textbox').fill('4');
-  await expect(mirrors).toContainText(/15\.8.TB.*1 at best 4.*8×.\/ 4×/);
-  await expect(raidz2).toContainText(/22\.6.TB.*2.*1×.\/ 1×/);
+  await expect(mirrors).toContainText(/15\.8.TB.*Any one disk.*8×.\/ 4×/);
+  await expect(raidz2).toContainText(/22\.6.TB.*Any 2 disks.*1×.\/ 1×/);
   for (const viewport of [
     { width: 1366, height: 768 },
     { width: 390, height: 844 },

@@ -56,6 +56,10 @@ const slotsOf = (vdevs: readonly DesignVdev[]): number[] =>
 /** The slots of the disks that the layouts arrange: the data disks and the spares. */
 export const arrangedSlots = ({ vdevs }: Design): number[] => slotsOf(vdevs.filter((vdev) => !isKept(vdev)));
 
+/** The share of those disks' space that `bytes` are. */
+export const efficiencyOf = (design: Design, bytes: number): number =>
+  bytes / arrangedSlots(design).reduce((sum, slot) => sum + (design.rack[slot] ?? 0), 0);
+
 /** Puts disks of similar size into one vdev. The spares are the largest disks whose absence costs the least space. */
 function arrange(design: Design, { kind, width }: Shape): Design {
   const size = (slot: number | undefined = -1): number => design.rack[slot] ?? 0;

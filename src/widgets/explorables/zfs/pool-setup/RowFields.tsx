@@ -35,7 +35,7 @@ interface Props extends RowContext {
   readonly onChange: (changes: Partial<VdevRow>) => void;
 }
 
-const maxCount = ({ row, repeat = 1, remainingDisks }: Props): number =>
+const maxCount = ({ row, repeat = 1, remainingDisks }: Omit<Props, 'name'>): number =>
   row.count + Math.floor(Math.max(0, remainingDisks) / repeat);
 
 const range = (first: number, last: number): number[] =>
@@ -46,7 +46,7 @@ const KINDS_WITHOUT_PARITY = ['stripe', 'mirror'] as const;
 
 const SEVERAL_NUMBERS = /\d[\s/]+\d|\d\D+\d+\D+\d/;
 
-function SizeField(props: Props): JSX.Element {
+export function SizeField(props: Omit<Props, 'name'>): JSX.Element {
   const { lang, id, row, knownSizes, onChange } = props;
   const text = setupTexts(lang);
   const draft = useDraft({

@@ -1,10 +1,13 @@
 /** The pool's usable capacity and fault tolerance, and the figures that an admin compares them with. */
 import type { JSX } from 'preact';
 import { effectiveBytes } from '#course/models/pool-design/capacity.ts';
+import type { Design } from '#course/models/pool-design/design.ts';
 import type { SharedPool } from '#course/models/pool-design/handover.ts';
+import { efficiencyOf } from '#course/models/pool-design/layouts.ts';
 import type { BuilderResult } from '#course/models/pool-design/model.ts';
 import type { Lang } from '#i18n/language.ts';
 import { LinkButton } from '../../../ui/controls/Button.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { encodeFields, formatFragment } from '../../../ui/frame/fragment.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
@@ -12,7 +15,7 @@ import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
 import { withChecksum } from '../pool-setup/checksum.ts';
 import { encodePool, POOL_FRAGMENT_KEY } from '../pool-setup/pool-link.ts';
-import { speedText } from './labels.ts';
+import { mayFailText, percentText, speedText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
 /** The fill level at which to plan an expansion. It is an operational rule, not a limit of ZFS. */
@@ -26,15 +29,9 @@ interface Props {
 export function Headline({ lang, view }: Props): JSX.Element {
   const text = builderTexts(lang);
   const bytes = effectiveBytes(view.capacity);
-  const { guaranteed, best } = view.survival;
   const usable = (
     <>
       {decimalText(bytes, lang)} <small>({binaryText(bytes, lang)})</small>
-    </>
-  );
-  const failures = (
-    <>
-      {guaranteed} {best > guaranteed && <small>({text('atBest', { best })})</small>}
     </>
   );
   return (
@@ -42,13 +39,15 @@ export function Headline({ lang, view }: Props): JSX.Element {
       class="vb-figures"
       figures={[
         [text('usable'), usable],
-        [text('survives'), failures],
+        [text('survives'), mayFailText(lang, view.survival.guaranteed)],
       ]}
     />
   );
 }
 
-export function Comparison({ lang, view: { capacity, speed }, pool }: Props & { readonly pool: SharedPool }) {
+export function Comparison(props: Props & { readonly design: Design; readonly pool: SharedPool }) {
+  const { lang, design, pool } = props;
+  const { capacity, speed } = props.view;
   const text = builderTexts(lang);
   const bytes = effectiveBytes(capacity);
   const { usableBytes, sizeBytes } = capacity.space;
@@ -56,25 +55,30 @@ export function Comparison({ lang, view: { capacity, speed }, pool }: Props & { 
   const parts = new Map([[POOL_FRAGMENT_KEY, encodeFields(withChecksum(encodePool(pool)))]]);
   const expansion = pagePath(lang, 'tools/vdev-expansion') + formatFragment({ anchor: '', parts });
   return (
-    <div>
-      <Figures
-        class="vb-comparison"
-        figures={[
-          [text('raw'), decimalText(rawBytes, lang)],
-          ['zfs list', <samp key="zfs">{zfsSizeText(usableBytes)}</samp>],
-          ['zpool list', <samp key="zpool">{zfsSizeText(sizeBytes)}</samp>],
-          [text('plan'), decimalText(bytes * PLAN_SHARE, lang)],
-          [text('throughput'), speedText(lang, speed.streamRead, speed.streamWrite)],
-        ]}
-      />
-      <p class="widget-note vb-listed">
-        {text(bytes === usableBytes ? 'listedSame' : 'listed', {
-          listed: zfsSizeText(usableBytes),
-          size: binaryText(usableBytes, lang),
-        })}{' '}
-        {capacity.vdevs.some(({ layout }) => 'parity' in layout) && text('listedParity')}
+    <>
+      <Disclosure title={text('figures')} note={`zfs list ${zfsSizeText(usableBytes)}`}>
+        <Figures
+          class="vb-comparison"
+          figures={[
+            [text('raw'), decimalText(rawBytes, lang)],
+            ['zfs list', <samp key="zfs">{zfsSizeText(usableBytes)}</samp>],
+            ['zpool list', <samp key="zpool">{zfsSizeText(sizeBytes)}</samp>],
+            [text('plan'), decimalText(bytes * PLAN_SHARE, lang)],
+            [text('efficiency'), percentText(lang, efficiencyOf(design, bytes), 0)],
+            [text('throughput'), speedText(lang, speed.streamRead, speed.streamWrite)],
+          ]}
+        />
+        <p class="widget-note">
+          {text(bytes === usableBytes ? 'listedSame' : 'listed', {
+            listed: zfsSizeText(usableBytes),
+            size: binaryText(usableBytes, lang),
+          })}{' '}
+          {capacity.vdevs.some(({ layout }) => 'parity' in layout) && text('listedParity')}
+        </p>
+      </Disclosure>
+      <p>
+        <LinkButton href={expansion}>{text('expand')}</LinkButton>
       </p>
-      <LinkButton href={expansion}>{text('expand')}</LinkButton>
-    </div>
+    </>
   );
 }

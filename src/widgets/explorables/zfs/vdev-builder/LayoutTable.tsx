@@ -1,16 +1,22 @@
-/** Compares the layouts of the pool's disks. Selecting a row applies its layout. */
+/** Recommends a layout for the pool's disks, and compares it with the others. Selecting a row applies its layout. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { effectiveBytes } from '#course/models/pool-design/capacity.ts';
 import type { Design } from '#course/models/pool-design/design.ts';
-import { arrangedSlots, layoutKey, layoutsOf } from '#course/models/pool-design/layouts.ts';
+import { efficiencyOf, layoutKey, layoutsOf } from '#course/models/pool-design/layouts.ts';
 import { builderViewOf } from '#course/models/pool-design/model.ts';
 import { problemsOf } from '#course/models/pool-design/problems.ts';
 import { isData } from '#course/models/pool-design/purpose.ts';
+import {
+  MAX_SAFETY_COST,
+  type Recommendation,
+  recommend,
+} from '#course/models/pool-design/recommendation.ts';
 import type { Lang } from '#i18n/language.ts';
+import { announced } from '../../../ui/announce/announced.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
-import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
-import { percentText, speedText } from './labels.ts';
+import { decimalText } from '../../../ui/text/byte-text.ts';
+import { mayFailText, percentText, speedText } from './labels.ts';
 import type { EditorProps } from './props.ts';
 import { describeVdevs } from './summary.ts';
 import { builderTexts } from './texts.ts';
@@ -18,7 +24,7 @@ import './layout-table.css';
 
 const COLUMNS = ['layout', 'usable', 'failures', 'iops'] as const;
 
-function notesOf(lang: Lang, design: Design): ComponentChildren {
+function notesOf(lang: Lang, design: Design, isRecommended: boolean): ComponentChildren {
   const text = builderTexts(lang);
   const layout = design.vdevs[0]?.layout;
   const spares = design.vdevs.find(({ purpose }) => purpose === 'spare')?.disks.length;
@@ -26,6 +32,7 @@ function notesOf(lang: Lang, design: Design): ComponentChildren {
     layout?.type === 'draid' && `${layout.data}d:${layout.spares}s`,
     spares && text.plural('spares', spares),
     problemsOf(design).overridable.length > 0 && text('needsForce'),
+    isRecommended && text('recommended'),
   ];
   return notes.filter(Boolean).flatMap((note, at, all) => [
     ' ',
@@ -41,20 +48,25 @@ function Results({ lang, design }: { readonly lang: Lang; readonly design: Desig
   const view = builderViewOf(design);
   if (view.kind !== 'result') return <td colSpan={COLUMNS.length - 1}>{text('impossibleMove')}</td>;
   const bytes = effectiveBytes(view.capacity);
-  const share = bytes / arrangedSlots(design).reduce((sum, slot) => sum + (design.rack[slot] ?? 0), 0);
-  const { guaranteed, best } = view.survival;
   return (
     <>
-      <td class="vb-usable" style={{ '--share': share }}>
-        <b>{decimalText(bytes, lang)}</b> <small>{binaryText(bytes, lang)}</small>{' '}
-        <small>{percentText(lang, share, 0)}</small>
+      <td class="vb-usable" style={{ '--share': efficiencyOf(design, bytes) }}>
+        <b>{decimalText(bytes, lang)}</b>
       </td>
-      <td>
-        {`${guaranteed} `}
-        {best > guaranteed && <small>{text('atBest', { best })}</small>}
-      </td>
+      <td>{mayFailText(lang, view.survival.guaranteed)}</td>
       <td>{speedText(lang, view.speed.randomRead, view.speed.randomWrite)}</td>
     </>
+  );
+}
+
+function Recommended({ lang, layout, reason }: Recommendation & { readonly lang: Lang }): JSX.Element {
+  const text = builderTexts(lang);
+  const name = describeVdevs(lang, layout.vdevs.filter(isData));
+  return (
+    <p class="vb-recommended" {...announced}>
+      <b>{text(reason === 'noRedundancy' ? 'recommended.none' : `recommended.${layout.owner}`, { name })}</b>{' '}
+      {text(`reason.${reason}`, { cost: percentText(lang, MAX_SAFETY_COST) })}
+    </p>
   );
 }
 
@@ -69,32 +81,38 @@ export function LayoutTable({ lang, linked }: EditorProps): JSX.Element {
   if (current !== '' && !listed.map(layoutKey).includes(current))
     custom.current = { vdevs: design.vdevs, context };
   const own = custom.current?.context === context ? [{ ...design, vdevs: custom.current.vdevs }] : [];
+  const recommended = recommend(design);
+  const recommendedKey =
+    recommended && recommended.reason !== 'noRedundancy' && layoutKey(recommended.layout);
   return (
-    <div class="vb-layouts widget-later" hidden={current === ''}>
-      <Table
-        label={text('layouts')}
-        caption={`${design.owner === 'volume' ? text('volumeNote') : ''} ${text('layoutsNote')}`.trim()}
-        headings={COLUMNS.map((column) => text(`column.${column}`))}
-      >
-        {[...listed, ...own].map((layout, at) => {
-          const isCurrent = layoutKey(layout) === current;
-          const select = () => isCurrent || change(layout);
-          return (
-            <tr key={at} onClick={select}>
-              <th scope="row">
-                <label class="choice-option">
-                  <input type="radio" name={`${id}-layout`} checked={isCurrent} onChange={select} />
-                  <span>
-                    {describeVdevs(lang, layout.vdevs.filter(isData))}
-                    {notesOf(lang, layout)}
-                  </span>
-                </label>
-              </th>
-              <Results lang={lang} design={layout} />
-            </tr>
-          );
-        })}
-      </Table>
-    </div>
+    <>
+      {recommended && <Recommended lang={lang} {...recommended} />}
+      <div class="vb-layouts widget-later" hidden={current === ''}>
+        <Table
+          label={text('layouts')}
+          caption={text('layoutsNote')}
+          headings={COLUMNS.map((column) => text(`column.${column}`))}
+        >
+          {[...listed, ...own].map((layout, at) => {
+            const isCurrent = layoutKey(layout) === current;
+            const select = () => isCurrent || change(layout);
+            return (
+              <tr key={at} onClick={select}>
+                <th scope="row">
+                  <label class="choice-option">
+                    <input type="radio" name={`${id}-layout`} checked={isCurrent} onChange={select} />
+                    <span>
+                      {describeVdevs(lang, layout.vdevs.filter(isData))}
+                      {notesOf(lang, layout, layoutKey(layout) === recommendedKey)}
+                    </span>
+                  </label>
+                </th>
+                <Results lang={lang} design={layout} />
+              </tr>
+            );
+          })}
+        </Table>
+      </div>
+    </>
   );
 }

@@ -2,7 +2,6 @@
 
 import {
   blockBytes,
-  blockSizeKinds,
   blockSizes,
   compressionRatioRange,
   versions,
@@ -23,26 +22,23 @@ const minRecommendedAshift = 12;
 const minShownBlockBytes = 4096;
 
 export function BlockSize({ lang, linked }: EditorProps) {
-  const { id, settings: design, update, field } = linked;
+  const { id, settings: design, update } = linked;
   const text = builderTexts(lang);
   const size = blockBytes(design);
+  const property = design.owner === 'file' ? 'recordsize' : 'volblocksize';
   const sizes = blockSizes[design.owner].filter((bytes) => bytes >= minShownBlockBytes || bytes === size);
   return (
     <>
       <Select
-        {...field('owner')}
-        label={text('owner')}
-        options={blockSizeKinds.map((value) => ({ value, label: text(`owner.${value}`) }))}
-      />
-      <Select
         id={`${id}-block`}
-        label={`${text('blockSize')} (${design.owner === 'file' ? 'recordsize' : 'volblocksize'})`}
+        label={`${text('blockSize')} (${property})`}
         options={sizes.map((bytes) => ({ value: bytes, label: binaryText(bytes, lang) }))}
         value={size}
         onChange={(value) =>
           update(design.owner === 'file' ? { recordBytes: value } : { volumeBlockBytes: value })
         }
       />
+      <small aria-hidden="true">({property})</small>
     </>
   );
 }

@@ -31,9 +31,11 @@ interface VdevBuilderProps {
   readonly lang: Lang;
   readonly preset?: BuilderPreset;
   readonly id?: string;
+  /** On its own page, the layout follows the recommendation. A lesson is about one layout, and keeps it. */
+  readonly isTool?: boolean;
 }
 
-function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevBuilderProps) {
+function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder', isTool = false }: VdevBuilderProps) {
   const text = builderTexts(lang);
   const codec = builderCodec(id, presetDesigns[preset]);
   const hasPredictionQuestion = codec.initial === QUESTION_DESIGN;
@@ -58,6 +60,7 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       {...(hasPredictionQuestion && { guess })}
       isCompact
       notice={notice}
+      presets={<DiskFields {...common} isTool={isTool} />}
       headline={result ? <Headline {...result} /> : noResult}
       details={
         <Disclosure title={text('details')} note={text('detailsNote')}>
@@ -67,7 +70,6 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       stageClass="widget-stack vb"
       controls={
         <div class="widget-stack">
-          <DiskFields {...common} />
           <LayoutTable key={linked.round} {...common} />
           <MoreInColumn lang={lang} linked={linked}>
             <div>
@@ -93,11 +95,11 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       summary={summaryText(lang, design, builderView)}
       terminal={start && { ...terminalLink(lang, start), lines: [] }}
     >
-      {result && <Comparison {...result} pool={pool} />}
       <Refusals lang={lang} design={design} problems={builderView.problems} />
       {design.vdevs.length > 0 && (
         <DesignBoard key={linked.round} lang={lang} design={design} used={pool.used} isValid={!!result} />
       )}
+      {result && <Comparison {...result} design={design} pool={pool} />}
     </LinkedFrame>
   );
 }

@@ -30,6 +30,10 @@ export function toleratesText(lang: Lang, count: number): string {
   return text.plural('tolerates', count);
 }
 
+export function mayFailText(lang: Lang, count: number): string {
+  return count === 0 ? builderTexts(lang)('mayFail.none') : builderTexts(lang).plural('mayFail', count);
+}
+
 export function percentText(lang: Lang, share: number, decimals = 1): string {
   return `${formatNumber(share * 100, lang, upToDecimals(decimals))}${narrowNoBreakSpace}%`;
 }

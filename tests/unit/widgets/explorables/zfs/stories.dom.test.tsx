@@ -171,6 +171,22 @@ describe('the capacity calculator', () => {
     expect(shown()).not.toContain('The pool is lost');
   });
 
+  it('selects mirrors for VM disks on the tool’s page, but keeps the layout of a lesson or a link', () => {
+    for (const [isTool, fragment, selected] of [
+      [true, '', '3 × mirror of 2 disks recommended'],
+      [false, '', 'RAIDZ2 of 6 disks'],
+      [true, '#?vdev-builder=disks:6*hdd4,vdevs:raidz2.0-5,data:volume', 'RAIDZ2 of 6 disks'],
+    ] as const) {
+      open(<VdevBuilder lang="en" isTool={isTool} />, fragment);
+      if (!fragment) choose('Data', 'volume');
+      expectShown('Recommended for VM disks: 3 × mirror of 2 disks VMs mostly need IOPS');
+      const radios = [...document.querySelectorAll<HTMLInputElement>('.vb-layouts input')];
+      expect(radios.find(({ checked }) => checked).parentElement.textContent.replace(/\s/g, ' ')).toBe(
+        selected,
+      );
+    }
+  });
+
   it('keeps a custom layout among those that it compares', () => {
     open(<VdevBuilder lang="en" />, '#?vdev-builder=disks:8*hdd4,vdevs:stripe.0-7');
     tick('4 × mirror');
