@@ -72,6 +72,8 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'shell', from: WORKBENCH_RUNTIME, isLazy: true },
   // The picture shares these drawings with the lessons' figures.
   { chunk: 'cast', from: PICTURE, path: /drawings\/cast\/.*\.tsx?$/ },
+  // The availability calculator draws the customers, and would otherwise load the figures' player.
+  { chunk: 'cast', from: [CALCULATOR], path: /drawings\/cast\/.*\.tsx?$/ },
   // The figures on quorum need none of the simulator's other rules.
   { chunk: 'votes', from: [QUORUM_FIGURES], path: /simulator\/quorum\// },
   { chunk: 'picture-base', from: PICTURE, onlyWith: /ClusterPicture|page-scenes/ },
