@@ -90,7 +90,7 @@ export function LayoutTable({ lang, linked }: EditorProps): JSX.Element {
       <div class="vb-layouts widget-later" hidden={current === ''}>
         <Table
           label={text('layouts')}
-          caption={text('layoutsNote')}
+          caption={`${design.owner === 'volume' ? text('volumeNote') : ''} ${text('layoutsNote')}`.trim()}
           headings={COLUMNS.map((column) => text(`column.${column}`))}
         >
           {[...listed, ...own].map((layout, at) => {

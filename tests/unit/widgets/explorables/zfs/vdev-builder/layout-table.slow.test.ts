@@ -46,7 +46,7 @@ const rowsOf = (design: Design) =>
 
 it('explains equal capacities and the need for IOPS only for VM disks', () => {
   const tableFor = (owner: Design['owner']) => render(h(TableOf, { design: { ...six, owner } }));
-  expect(tableFor('volume')).toMatch(/<caption>VMs mostly need IOPS.*padding/);
+  expect(tableFor('volume')).toMatch(/VMs mostly need IOPS.*<caption>.*padding/);
   expect(tableFor('file')).not.toContain('VMs');
 });
 
