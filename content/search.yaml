@@ -424,8 +424,8 @@ pages:
     en: [sizing calculator, which hardware to buy, how much RAM and how many disks does a cluster need, architecture chooser, proposal for the manager]
     de: [Sizing-Rechner, welche Hardware kaufen, wie viel RAM und wie viele Disks braucht ein Cluster, Cluster dimensionieren, Vorschlag für die Geschäftsführung]
   tools/availability-calculator/:
-    en: [uptime calculator, SLA calculator, downtime calculator]
-    de: [Uptime-Rechner, SLA-Rechner, Ausfallzeit berechnen]
+    en: [uptime calculator, SLA calculator, downtime calculator, annual failure rate, annualized failure rate, AFR]
+    de: [Uptime-Rechner, SLA-Rechner, Ausfallzeit berechnen, jährliche Ausfallrate, AFR]
   tools/vdev-builder/:
     en: [RAIDZ calculator, vdev builder, calculate capacity]
     de: [RAIDZ-Rechner, vdev-Baukasten, Kapazität berechnen]
