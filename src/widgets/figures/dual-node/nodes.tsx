@@ -44,9 +44,10 @@ import { dualNodeTexts } from './texts.ts';
 const TOP = 108;
 /** The shares of a node's memory that each guest can be set to need. */
 const SHARES = [0.35, 0.4, 0.45, 0.5, 0.55, 0.6, 0.65];
-/** The host needs memory too, so the guests must not fill all of it. */
-const fits = (share: number): boolean => 2 * share < 1;
-const shareOf = (moment: Moment): number => sliderValue(moment, 'ram') ?? 0.4;
+/** What Proxmox VE and the ARC take of 64 GiB. A test compares it with the sizing model. */
+const HOST_SHARE = 0.16;
+const fits = (share: number): boolean => 2 * share + HOST_SHARE <= 1;
+const shareOf = (moment: Moment): number => sliderValue(moment, 'ram') ?? 0.35;
 /** Seconds of playback after the failure. */
 const STORY = { voted: 0.8, started: 3.5, arrived: 4, open: 6.5, rest: 7.5 } as const;
 
@@ -87,13 +88,13 @@ function Memory({ lang, server, share, guests }: MemoryProps) {
       <Label x={1} y={-7} anchor="start" colour="muted">
         RAM
       </Label>
-      <Label x={width - 1} y={-7} anchor="end" colour={used < 1 ? 'ink' : 'failed'} isBold>
+      <Label x={width - 1} y={-7} anchor="end" colour={fits(used / 2) ? 'ink' : 'failed'} isBold>
         {formatPercent(rounded(used), lang)}
       </Label>
       <rect width={width} height={26} rx={4} fill="var(--sunken)" stroke="var(--line-strong)" />
       {guests.map(([name, held], at) => {
         const room = Math.min(share, 1 - at * share);
-        const tone = at > 0 && used >= 1 ? 'failed' : 'healthy';
+        const tone = at > 0 && !fits(used / 2) ? 'failed' : 'healthy';
         return (
           <At key={name} x={at * share * width} y={0} opacity={held * 10}>
             <rect
@@ -217,7 +218,7 @@ function NodesScene({ input, age }: { readonly input: FrameInput; readonly age: 
 }
 
 function outcomeOf(share: number) {
-  if (!fits(share)) return 2 * share === 1 ? 'full' : 'over';
+  if (!fits(share)) return 2 * share <= 1 ? 'full' : 'over';
   return share === SHARES.findLast(fits) ? 'limit' : 'both';
 }
 
@@ -255,7 +256,7 @@ function frame(input: FrameInput): Frame {
       </>
     ),
     result: text(`nodes.${phase}.result`, shares),
-    detail: text(`nodes.${phase}.detail`, shares),
+    detail: text(`nodes.${phase}.detail`, { ...shares, host: formatPercent(HOST_SHARE, lang) }),
     handles: phase === 'running' ? [powerSwitch] : [],
     sliders: [slider],
     nextStop: nextOf(time, [failure + STORY.voted + 0.2, ...Object.values(stops)]),
@@ -268,7 +269,7 @@ export const NODES: Figure = {
   texts: textsOfFigure(dualNodeTexts, 'nodes'),
   heights: { wide: layoutOf('wide').height, narrow: layoutOf('narrow').height },
   frame,
-  stills: [0.45, 0.6].map((value) => ({
+  stills: [0.4, 0.6].map((value) => ({
     ...FAILED_OVER,
     actions: [{ name: 'ram', at: 0, value }, ...FAILED_OVER.actions],
   })),

@@ -1,5 +1,8 @@
 /** The figures on the parts of a dual node beside the full simulator. */
 import { describe, expect, it } from 'vitest';
+import { planDisks } from '../../../../src/course/models/sizing/disks.ts';
+import { planMemory } from '../../../../src/course/models/sizing/memory.ts';
+import { ASSUMPTIONS } from '../../../../src/course/models/sizing/needs.ts';
 import { masterOf } from '../../../../src/simulator/experiments/failover.ts';
 import { isQuorate } from '../../../../src/simulator/quorum/views.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
@@ -87,19 +90,20 @@ it('fills the memory of PMX2 only once the simulator has restarted the shop ther
     textsIn(frameOf(FIGURES.nodes, { ...rest, time: at / 10 })),
   );
   const usedOnSecond = (texts) => Number.parseInt(texts[texts.lastIndexOf('RAM') + 1], 10);
-  const filling = frames.find((texts) => usedOnSecond(texts) > 40);
+  const filling = frames.find((texts) => usedOnSecond(texts) > 35);
   expect(started.host).toBe('PMX2');
   expect(filling).toContain('QDevice votes for PMX2');
   expect(Math.abs(started.seconds - stopwatchIn(filling))).toBeLessThanOrEqual(HA_TIMEOUTS.roundS);
-  expect(usedOnSecond(frames.at(-1))).toBe(80);
+  expect(usedOnSecond(frames.at(-1))).toBe(70);
 });
 
 it.each([
   [0.35, 'PMX2 runs both guests in 70', true],
-  [0.45, 'The shop just fits: both guests need 90', true],
-  [0.5, 'Half is too much: both guests need 100', false],
+  [0.4, 'The shop just fits: both guests need 80', true],
+  [0.45, 'That is too much: both guests need 90', false],
+  [0.5, 'That is too much: both guests need 100', false],
   [0.65, 'The shop does not fit: both guests need 130', false],
-])('fits the shop into PMX2 only below half, here at %d, whenever the slider is set', (value, says, fits) => {
+])('fits the shop into PMX2 only beside the host, at %d, whenever the slider is set', (value, says, fits) => {
   const { time, actions } = restAfter(FIGURES.nodes, 'fail');
   for (const at of [0, time]) {
     const frame = frameOf(FIGURES.nodes, { time, actions: [...actions, { name: 'ram', at, value }] });
@@ -107,6 +111,23 @@ it.each([
     expect(textsIn(frame).includes('no room')).toBe(!fits);
     expect(textsIn(frame).includes('turned away')).toBe(!fits);
   }
+});
+
+it.each([0.35, 0.4, 0.45, 0.5])('agrees with the sizing model on a node of 64 GiB, at %d', (value) => {
+  const needs = {
+    ...ASSUMPTIONS,
+    vms: 2,
+    memoryGb: 2 * value * 64,
+    dataTb: 1,
+    rtoMinutes: 5,
+    rpoMinutes: 15,
+  };
+  const { totalGb, neededGb, guestsGb } = planMemory('dual-node', needs, planDisks('dual-node', needs));
+  const { time, actions } = restAfter(FIGURES.nodes, 'fail');
+  const frame = frameOf(FIGURES.nodes, { time, actions: [...actions, { name: 'ram', at: 0, value }] });
+  expect(textsIn(frame).includes('no room')).toBe(totalGb > 64);
+  if (value === 0.4)
+    expect(frame.detail).toContain(`another ${Math.round(((neededGb - guestsGb) / 64) * 100)}`);
 });
 
 it('gives each pool its own name tag, and the second one a disk only with replication', () => {
