@@ -65,8 +65,11 @@ export { fromAvailability } from './availability/step.ts';
 export { exact, formatNumber, upToDecimals } from './availability/notation/format-number.ts';
 export { durationIn, type TimeUnit } from './availability/notation/time-unit.ts';
 
-// The three architectures under the same faults.
+// The three architectures under the same faults, and the rules for sizing them.
 
+export { REPLICATION_MINUTES } from './course/models/architecture/mean-times.ts';
+export { healableTb, mirrorsTb } from './course/models/sizing/disks.ts';
+export { ASSUMPTIONS } from './course/models/sizing/needs.ts';
 export { type Architecture, architectures } from './course/worlds/architectures.ts';
 export { presetRun } from './course/worlds/preset-runs.ts';
 export type { FaultPreset } from './course/worlds/timeline.ts';

@@ -4,10 +4,10 @@ onHardware: Setzen Sie die Preise Ihres Angebots ein, und rechnen Sie Strom, War
 steps:
   ceph:
     title: Ceph auf drei Servern
-    task: Berechnen Sie die Nutzkapazität. Ceph hält drei Kopien, eine pro Server, und warnt ab {nearfull} % Belegung.
+    task: Berechnen Sie die Nutzkapazität. Ceph hält drei Kopien, eine pro Server, und warnt ab {nearfull} % Belegung. Darunter soll es auch nach dem Ausfall einer Disk bleiben. Ziehen Sie {uneven} % ab, weil sich Disks ungleichmäßig füllen.
     hints:
       - Erst alle Disks zusammenzählen, dann durch die Kopien teilen.
-      - "Nutzbar: 3 · {disks} · {diskTb} TB / 3. Warnschwelle: {nearfull} % davon."
+      - "Nutzbar: 3 · {disks} · {diskTb} TB / 3. Warnschwelle: {nearfull} % davon. Nach dem Ausfall einer Disk: {nearfull} % von ({disks} − 1) · {diskTb} TB, abzüglich {uneven} %."
     questions:
       usable:
         question: Wie viel Platz haben Ihre VMs?
@@ -17,8 +17,14 @@ steps:
           two-copies: Das gälte für zwei Kopien, Ceph hält aber drei.
       nearfull:
         question: Ab welcher Belegung warnt Ceph?
-        why: Erweitern Sie den Cluster, bevor er diese Schwelle erreicht.
-    done: Planen Sie mit der Warnschwelle und nicht mit der vollen Kapazität. Ceph braucht freien Platz, um die Kopien einer ausgefallenen Disk zu ersetzen.
+        why: Bei diesem Füllstand kann Ceph eine ausgefallene Disk schon nicht mehr ausgleichen.
+      healable:
+        question: Wie viele Daten dürfen Sie speichern, damit Ceph eine ausgefallene Disk ohne Warnung ausgleichen kann?
+        why: Jeder Server hält eine ganze Kopie. Sie muss also auf seine übrigen Disks passen.
+        errors:
+          all-disks: Damit zählen Sie die ausgefallene Disk mit.
+          even-fill: Das gälte, wenn sich alle Disks gleichmäßig füllten.
+    done: Planen Sie mit dem letzten Wert und nicht mit der Warnschwelle. Bei drei Servern kann Ceph die Kopien einer Disk nur im selben Server neu anlegen.
   zfs:
     title: ZFS auf zwei Servern
     task: Berechnen Sie die Nutzkapazität, wenn jeder Server seine Disks spiegelt und jeder Gast repliziert wird.
@@ -31,7 +37,7 @@ steps:
         why: Die Hälfte geht für die Mirrors ab, vom Rest noch einmal die Hälfte für die Replikate.
         errors:
           mirrors-only: Die Mirrors sind abgezogen, die Replikate noch nicht.
-    done: Der Dual Node hält jeden Block viermal vor. Ein Gast ohne Replikation braucht nur zwei Kopien, hat dann aber keinen Failover.
+    done: Der Dual Node hält jeden Block viermal vor, und seine Pools sollten Sie höchstens zu {zfsFill} % füllen. Ein Gast ohne Replikation braucht nur zwei Kopien, hat dann aber keinen Failover.
   price:
     title: Kosten pro Terabyte berechnen
     task: Rechnen Sie für Ceph {networkEuros} Euro für schnelle Switches und Netzwerkkarten dazu. Dem Dual Node genügen direkte Kabel, deren Kosten Sie vernachlässigen können.
@@ -48,4 +54,4 @@ steps:
         why: Teilen Sie den Preis von zwei Servern durch die Nutzkapazität. Das QDevice läuft auf einem alten Rechner und kostet nichts.
         errors:
           no-replicas: So viel wäre es ohne Replikation.
-    done: Pro Terabyte liegen beide nah beieinander. Den Ausschlag geben die Summe, die Sie auf einmal ausgeben, und ob ein Ausfall Minuten an Daten kosten darf.
+    done: Pro Terabyte liegen beide nah beieinander. Zählen Sie nur den Platz, den Sie füllen dürfen, sind es etwa {cephAllowedEuros} Euro mit Ceph und {zfsAllowedEuros} mit ZFS. Den Ausschlag geben die Summe, die Sie auf einmal ausgeben, und ob ein Ausfall Minuten an Daten kosten darf.

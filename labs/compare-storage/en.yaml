@@ -4,10 +4,10 @@ onHardware: Use the prices from your own quote, and add power, maintenance and t
 steps:
   ceph:
     title: Ceph on three servers
-    task: Calculate the usable capacity. Ceph keeps three copies, one per server, and warns at {nearfull} % usage.
+    task: Calculate the usable capacity. Ceph keeps three copies, one per server, and warns at {nearfull} % usage. It should stay below that even after a disk has failed. Allow {uneven} % for disks that fill unevenly.
     hints:
       - First add up all disks, then divide by the copies.
-      - "Usable: 3 · {disks} · {diskTb} TB / 3. Warning threshold: {nearfull} % of that."
+      - "Usable: 3 · {disks} · {diskTb} TB / 3. Warning threshold: {nearfull} % of that. After a disk failure: {nearfull} % of ({disks} − 1) · {diskTb} TB, less {uneven} %."
     questions:
       usable:
         question: How much space is available to your VMs?
@@ -17,8 +17,14 @@ steps:
           two-copies: That would be right for two copies, but Ceph keeps three.
       nearfull:
         question: At how much stored data does Ceph warn?
-        why: Add capacity before you reach this threshold.
-    done: Plan with the warning threshold, and not with the full capacity. Ceph needs free space to replace the copies of a failed disk.
+        why: At this level, it is already too late to heal a failed disk.
+      healable:
+        question: How much data may you store, so that Ceph can heal a failed disk without a warning?
+        why: Each server holds one whole copy, so that copy must fit on the server’s remaining disks.
+        errors:
+          all-disks: That counts the failed disk too.
+          even-fill: That would be right if all disks filled evenly.
+    done: Plan with the last figure, and not with the warning threshold. With three servers, Ceph can rebuild a disk’s copies only within the same server.
   zfs:
     title: ZFS on two servers
     task: Calculate the usable capacity when each server mirrors its disks and every guest is replicated.
@@ -31,7 +37,7 @@ steps:
         why: Mirroring halves the raw space, and replication halves it again.
         errors:
           mirrors-only: That accounts for the mirrors, but not the replicas.
-    done: The dual node keeps four copies of each block. A guest that you do not replicate needs only two, but it cannot fail over.
+    done: The dual node keeps four copies of each block, and you should fill its pools to no more than {zfsFill} %. A guest that you do not replicate needs only two, but it cannot fail over.
   price:
     title: Calculate the cost per terabyte
     task: For Ceph, add {networkEuros} euros for fast switches and network cards. The dual node needs only direct cables, whose cost you can ignore.
@@ -48,4 +54,4 @@ steps:
         why: Divide the price of two servers by the usable capacity. The QDevice runs on an old computer and costs nothing.
         errors:
           no-replicas: That would be the cost without replication.
-    done: The cost per terabyte is similar. What matters is the upfront cost and whether you can afford to lose minutes of data.
+    done: The cost per terabyte is similar. If you count only the space that you may fill, it is about {cephAllowedEuros} euros with Ceph and {zfsAllowedEuros} with ZFS. What matters is the upfront cost and whether you can afford to lose minutes of data.

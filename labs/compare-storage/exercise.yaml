@@ -4,6 +4,7 @@ version: 1
 id: L10.2
 kind: lab
 lesson: L10.2
+revision: 2
 steps:
   - id: ceph
     questions:
@@ -13,6 +14,10 @@ steps:
         tolerance: 0.1
       - id: nearfull
         computed: ceph-nearfull
+        unit: TB
+        tolerance: 0.1
+      - id: healable
+        computed: ceph-healable
         unit: TB
         tolerance: 0.1
   - id: zfs
