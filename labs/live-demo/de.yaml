@@ -131,7 +131,7 @@ steps:
     title: Ausfall messen
     task: Wie lange stand VM 100, und was fehlt? Das zeigt explain, ein Befehl nur des Simulators.
     done: Die VM verliert, was sie nach der letzten Replikation geschrieben hat.
-    notes: Die Ausfallzeit besteht aus dem Warten auf das Fencing und dem Booten. Alles, was die VM seit der letzten Replikation geschrieben hat, fehlt auf PMX2. Planen Sie mit dem Höchstwert, einem ganzen Intervall plus einem Transfer.
+    notes: Die Ausfallzeit besteht aus dem Warten auf das Fencing und dem Booten. Alles, was die VM seit der letzten Replikation geschrieben hat, fehlt auf PMX2. Planen Sie mit einem ganzen Intervall plus einem Transfer, nach einem fehlgeschlagenen Lauf mit mehr.
   hold:
     chapter: Failback
     title: Replikation und Failback anhalten

@@ -131,7 +131,7 @@ steps:
     title: Measure the outage
     task: How long was VM 100 down, and what did it lose? We ask the simulator’s own explain command.
     done: The VM loses whatever it wrote after the last replication.
-    notes: The downtime is the wait for fencing plus the boot. Everything the VM wrote after the last replication is missing on PMX2. Plan with the worst case, a whole interval plus one transfer.
+    notes: The downtime is the wait for fencing plus the boot. Everything the VM wrote after the last replication is missing on PMX2. Plan with a whole interval plus one transfer, and more if a run fails.
   hold:
     chapter: Failback
     title: Pause replication and failback

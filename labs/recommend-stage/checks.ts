@@ -1,4 +1,4 @@
-import type { ExerciseCode } from '../../src/authoring.ts';
+import { type ExerciseCode, REPLICATION_MINUTES } from '../../src/authoring.ts';
 
 const TRANSFER_SECONDS = 40;
 const RPO_MINUTES = 10;
@@ -8,6 +8,8 @@ export const values: ExerciseCode['values'] = () => ({
   transfer: TRANSFER_SECONDS,
   rpo: RPO_MINUTES,
   interval,
+  usualInterval: REPLICATION_MINUTES,
+  usualLoss: Math.ceil(REPLICATION_MINUTES + TRANSFER_SECONDS / 60),
 });
 
 export const results: ExerciseCode['results'] = {

@@ -19,7 +19,7 @@ steps:
           haulier:
             left: "Spedition: nach 10 Minuten stehen die Lkw, 10 Minuten Aufträge sind schnell neu getippt"
             right: ZFS Dual Node mit QDevice
-            why: Ein Failover dauert etwa vier Minuten, und häufige Replikation hält den Datenverlust unter 10 Minuten.
+            why: Ein Failover dauert etwa vier Minuten, und häufige Replikation hält den Datenverlust meist unter 10 Minuten.
           tickets:
             left: "Kartenvorverkauf: nach 10 Minuten gehen die Kunden, kein verkaufter Platz darf fehlen"
             right: Ceph mit drei Nodes
@@ -35,8 +35,8 @@ steps:
         question: Wie lang darf das Intervall höchstens sein, in ganzen Minuten?
         why: Ein Absturz kann ein Intervall und eine Übertragung kosten. Zusammen dürfen sie die RPO nicht überschreiten.
         errors:
-          whole-rpo: Dann fehlen im ungünstigsten Fall zehn Minuten und eine Übertragung.
-    done: Soll die RPO auch bei einem fehlgeschlagenen Lauf halten, nehmen Sie weniger als die Hälfte dieses Intervalls.
+          whole-rpo: Dann kann ein Absturz zehn Minuten und eine Übertragung kosten.
+    done: Das gilt nur, solange jeder Lauf gelingt. Wählen Sie deshalb ein kürzeres Intervall, etwa {usualInterval} Minuten, und überwachen Sie die Jobs.
   sentences:
     title: Die Empfehlung begründen
     task: Stellen Sie die Empfehlung für die Spedition zusammen.
@@ -53,8 +53,8 @@ steps:
             text: „Er ist hochverfügbar und entspricht dem Stand der Technik.“
             why: Daran lässt sich nichts messen, und es gilt für jedes Angebot.
           rpo:
-            text: „Repliziert wird alle {interval} Minuten; im schlimmsten Fall fehlen knapp zehn Minuten.“
-            why: Der Satz nennt das Intervall und zeigt, dass es die RPO einhält.
+            text: „Repliziert wird alle {usualInterval} Minuten, sodass nach einem Ausfall meist weniger als {usualLoss} Minuten fehlen.“
+            why: Der Satz nennt das Intervall und zeigt, dass es die RPO einhält. Er sagt „meist“, weil ein fehlgeschlagener Lauf das Replikat altern lässt.
           alternatives:
             text: „Ein einzelner Server stünde bis zur Reparatur; Ceph hielte beides auch ein, braucht aber einen dritten Server.“
             why: Der Satz begründet, warum die Alternativen ausscheiden.

@@ -19,7 +19,7 @@ steps:
           haulier:
             left: "Haulier: lorries stop after 10 minutes, and 10 minutes of orders can be re-entered"
             right: ZFS dual node with QDevice
-            why: A failover takes about four minutes, and frequent replication keeps the data loss below 10 minutes.
+            why: A failover takes about four minutes, and frequent replication usually keeps the data loss below 10 minutes.
           tickets:
             left: "Ticket sales: after 10 minutes the customers leave, and no sale may be lost"
             right: Ceph with three nodes
@@ -35,8 +35,8 @@ steps:
         question: What is the longest possible interval, in whole minutes?
         why: A crash can cost one interval plus one transfer, and together they must not exceed the RPO.
         errors:
-          whole-rpo: In the worst case, you would lose ten minutes plus one transfer.
-    done: To allow for one failed run, use less than half of this interval.
+          whole-rpo: A crash could then cost ten minutes plus one transfer.
+    done: That holds only while every run succeeds. So choose a shorter interval, such as {usualInterval} minutes, and monitor the jobs.
   sentences:
     title: Justify the recommendation
     task: Put together the recommendation for the haulier.
@@ -53,8 +53,8 @@ steps:
             text: “It is highly available and state of the art.”
             why: This cannot be measured, and every vendor says it.
           rpo:
-            text: “It replicates every {interval} minutes; at worst, just under ten minutes of data are lost.”
-            why: This names the interval and shows that it meets the RPO.
+            text: “It replicates every {usualInterval} minutes, so a failure usually loses less than {usualLoss} minutes of data.”
+            why: This names the interval and shows that it meets the RPO. It says “usually”, because a failed run makes the replica older.
           alternatives:
             text: “A single server would be down until it is repaired; Ceph would also meet both limits but needs a third server.”
             why: This explains why the alternatives were rejected.
