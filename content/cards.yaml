@@ -368,8 +368,8 @@
     de: Wie viel RAM dürfen die HA-Gäste in einem Cluster aus zwei gleichen Nodes belegen?
     en: How much RAM may the HA guests use in a cluster of two identical nodes?
   back:
-    de: 'Zusammen nur so viel, wie ein Node frei hat: im Mittel höchstens die Hälfte je Node.'
-    en: 'In total, only what one node has free: at most half of each node on average.'
+    de: 'Zusammen nur so viel, wie auf einem Node neben Proxmox VE und dem ARC frei bleibt.'
+    en: 'In total, only what one node has left after Proxmox VE and the ARC.'
 
 - id: parity
   kind: figure
@@ -488,8 +488,8 @@
     de: Welcher Anteil der Rohkapazität bleibt bei Ceph mit `size 3` nutzbar?
     en: What share of the raw capacity is usable in Ceph with `size 3`?
   back:
-    de: Ein Drittel, abzüglich der Reserve für Ausfälle.
-    en: One third, minus the reserve for failures.
+    de: Ein Drittel, abzüglich der Reserve. Bei drei Nodes müssen die Daten auch mit einer Disk weniger je Node unter der Warnschwelle bleiben.
+    en: One third, minus a reserve. With three nodes, the data must stay below the warning level even with one disk fewer per node.
 
 - id: rule-of-three
   kind: figure

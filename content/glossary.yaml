@@ -150,11 +150,11 @@
   de:
     term: 'N+1'
     forms: ['N+1']
-    definition: 'Ein Cluster hat einen Node mehr, als seine Gäste brauchen, damit die übrigen Nodes einen Ausfall auffangen können.'
+    definition: 'Ein Cluster hat einen Node mehr, als seine Gäste brauchen, damit die übrigen Nodes einen Ausfall auffangen können. Was Proxmox VE, ZFS und Ceph selbst an RAM brauchen, kommt auf jedem Node hinzu.'
   en:
     term: 'N+1'
     forms: ['N+1']
-    definition: 'A cluster has one node more than its guests need, so that the remaining nodes can take over after a failure.'
+    definition: 'A cluster has one node more than its guests need, so that the remaining nodes can take over after a failure. The RAM for Proxmox VE, ZFS and Ceph comes on top on each node.'
 - id: cluster
   lesson: clustering/what-a-cluster-is
   de:
@@ -868,12 +868,12 @@
     term: 'ARC'
     full: 'Adaptive Replacement Cache'
     forms: ['ARC']
-    definition: 'Der Lesecache von ZFS im RAM. Aktuelle Installationen begrenzen ihn auf 10 % des RAM, höchstens aber 16 GiB.'
+    definition: 'Der Lesecache von ZFS im RAM. Aktuelle Installationen begrenzen ihn auf 10 % des RAM, höchstens aber 16 GiB. Planen Sie mindestens 2 GiB plus 1 GiB je TiB des Pools ein.'
   en:
     term: 'ARC'
     full: 'adaptive replacement cache'
     forms: ['ARC']
-    definition: 'The read cache that ZFS keeps in RAM. Current installations limit it to 10 % of the RAM, but no more than 16 GiB.'
+    definition: 'The read cache that ZFS keeps in RAM. Current installations limit it to 10 % of the RAM, but no more than 16 GiB. Allow at least 2 GiB plus 1 GiB for each TiB of the pool.'
 - id: l2arc
   lesson: zfs/pools
   de:
@@ -976,12 +976,12 @@
     term: 'MON / OSD / PG'
     full: 'Monitor, Object Storage Daemon, Placement Group'
     forms: ['MON', 'MONs', 'OSD', 'OSDs']
-    definition: 'Die Bausteine von Ceph. Ein OSD bedient eine Disk, eine PG ist ein Teil der Daten, und die Monitore führen Buch, welche OSDs arbeiten.'
+    definition: 'Die Bausteine von Ceph. Ein OSD bedient eine Disk, eine PG ist ein Teil der Daten, und die Monitore führen Buch, welche OSDs arbeiten. Planen Sie je OSD 8 GiB RAM ein.'
   en:
     term: 'MON / OSD / PG'
     full: 'monitor, object storage daemon, placement group'
     forms: ['MON', 'MONs', 'OSD', 'OSDs']
-    definition: 'The parts of Ceph. An OSD serves one disk, a PG is a share of the data, and the monitors keep track of which OSDs are working.'
+    definition: 'The parts of Ceph. An OSD serves one disk, a PG is a share of the data, and the monitors keep track of which OSDs are working. Allow 8 GiB of RAM for each OSD.'
 - id: crush
   lesson: ceph/ceph-in-ten-minutes
   de:

@@ -401,8 +401,8 @@
     en: A Ceph cluster with `size 3` has {raw} TB of raw capacity and warns when it is 85 % full. At how many TB of guest data does it reach this threshold at the latest?
   answer: { value: '{warning}', unit: TB, tolerance: 0.4 }
   why:
-    de: Ein Drittel der Rohkapazität sind {usable} TB, und 85 % davon sind etwa {warning} TB.
-    en: A third of the raw capacity is {usable} TB, and 85 % of that is about {warning} TB.
+    de: Ein Drittel der Rohkapazität sind {usable} TB, und 85 % davon sind etwa {warning} TB. Planen Sie mit weniger, damit Ceph eine ausgefallene Disk noch ausgleichen kann.
+    en: A third of the raw capacity is {usable} TB, and 85 % of that is about {warning} TB. Plan with less, so that Ceph still has room to heal a failed disk.
   errors:
     - value: '{usable}'
       why:

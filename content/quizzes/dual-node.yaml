@@ -917,8 +917,8 @@
       en: 128 GiB in each node
       right: true
       why:
-        de: Nach einem Ausfall trägt ein Node alle Gäste, also die vollen 100 GiB.
-        en: After a failure, one node carries all the guests, and so the full 100 GiB.
+        de: Nach einem Ausfall trägt ein Node alle Gäste, also die vollen 100 GiB. Der Rest bleibt für Proxmox VE und ZFS.
+        en: After a failure, one node carries all the guests, and so the full 100 GiB. The rest is for Proxmox VE and ZFS.
     - de: 64 GiB in jedem Node
       en: 64 GiB in each node
       why:

@@ -365,8 +365,8 @@
     en: Your cluster has {nodes} nodes, each with {ram} GiB of RAM for guests. How much may all guests use together if the cluster has to tolerate one failed node?
   answer: { value: '{answer}', unit: GiB, tolerance: 0 }
   why:
-    de: 'Nach dem Ausfall bleiben {left} Nodes: {left} · {ram} GiB = {answer} GiB.'
-    en: 'After the failure, {left} nodes remain: {left} · {ram} GiB = {answer} GiB.'
+    de: 'Nach dem Ausfall bleiben {left} Nodes: {left} · {ram} GiB = {answer} GiB. Planen Sie mit etwas weniger, denn eine VM lässt sich nicht auf zwei Nodes aufteilen.'
+    en: 'After the failure, {left} nodes remain: {left} · {ram} GiB = {answer} GiB. Plan with somewhat less, because a VM cannot be split between nodes.'
   errors:
     - value: '{slip}'
       why:

@@ -413,8 +413,8 @@
     en: You install Proxmox VE 9 with ZFS on a new node with {ram} GiB of RAM. If you keep the default, how much do you have to set aside for the ARC when planning your guests?
   answer: { value: '{answer}', unit: GiB, tolerance: 0.1 }
   why:
-    de: Der Installer begrenzt den ARC auf 10 % des RAM, hier {tenth} GiB, aber auf höchstens 16 GiB.
-    en: The installer limits the ARC to 10 % of the RAM, which is {tenth} GiB here, but to no more than 16 GiB.
+    de: Der Installer begrenzt den ARC auf 10 % des RAM, hier {tenth} GiB, aber auf höchstens 16 GiB. Erhöhen Sie die Grenze, wenn 2 GiB plus 1 GiB je TiB des Pools mehr sind.
+    en: The installer limits the ARC to 10 % of the RAM, which is {tenth} GiB here, but to no more than 16 GiB. Raise the limit if 2 GiB plus 1 GiB for each TiB of the pool is more.
   errors:
     - value: '{half}'
       why:

@@ -41,7 +41,7 @@ steps:
     hints:
       - 1 GiB sind `1073741824` Byte. Die Zeile in `zfs.conf` beginnt mit `options zfs`.
       - '`echo BYTES > /sys/module/zfs/parameters/zfs_arc_max`, `echo "options zfs zfs_arc_max=BYTES" > /etc/modprobe.d/zfs.conf`'
-    done: Der ARC schrumpft nicht immer schnell genug für eine startende VM. Mit einer festen Grenze wissen Sie, wie viel RAM den Gästen bleibt.
+    done: Der ARC schrumpft nicht immer schnell genug für eine startende VM. Mit einer festen Grenze wissen Sie, wie viel RAM den Gästen bleibt. Planen Sie auf einem echten Node mindestens 2 GiB plus 1 GiB je TiB des Pools ein.
 mistake:
   title: Kompression ohne Neuschreiben
   task: Jemand setzt nur `compression=on` und erwartet freien Platz.

@@ -41,7 +41,7 @@ steps:
     hints:
       - 1 GiB is `1073741824` bytes. The line in `zfs.conf` begins with `options zfs`.
       - '`echo BYTES > /sys/module/zfs/parameters/zfs_arc_max`, `echo "options zfs zfs_arc_max=BYTES" > /etc/modprobe.d/zfs.conf`'
-    done: The ARC does not always shrink quickly enough for a starting VM. With a fixed limit, you know how much RAM is left for the guests.
+    done: The ARC does not always shrink quickly enough for a starting VM. With a fixed limit, you know how much RAM is left for the guests. On a real node, allow at least 2 GiB plus 1 GiB for each TiB of the pool.
 mistake:
   title: Compression without rewriting
   task: Someone only sets `compression=on` and expects to gain space.

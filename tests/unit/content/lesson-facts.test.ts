@@ -1,7 +1,12 @@
 /** Statements that several pages make must agree with the model and with the admin guide on each of them. */
 import { globSync, readFileSync } from 'node:fs';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { capacityOf, effectiveBytes } from '../../../src/course/models/pool-design/capacity.ts';
+import { planDisks } from '../../../src/course/models/sizing/disks.ts';
+import { ARC_BASE_GB, installerArcGb, planMemory } from '../../../src/course/models/sizing/memory.ts';
+import { ASSUMPTIONS } from '../../../src/course/models/sizing/needs.ts';
+import { FULL_PERCENT } from '../../../src/my-cluster/limits.ts';
+import { FILL_LIMIT_PERCENT } from '../../../src/my-cluster/risks/remedies/plan.ts';
 import { workedValue } from '../../../src/site/figures/worked/worked-values.ts';
 import { QUESTION_DESIGN } from '../../../src/widgets/explorables/zfs/vdev-builder/guess.ts';
 import { play } from '../shell/damage/play.ts';
@@ -81,4 +86,52 @@ it('lessons and the lab rescue data as the guide does', () => {
     expect(text, path).toMatch(/ignor.*(?:rename|benenn)/is);
     expect(text, path).not.toMatch(/--failback 0|zfs send/);
   }
+});
+
+describe('typed advice on memory and fill agrees with the sizing model', () => {
+  const prose = globSync([
+    'content/docs/**/*.mdx',
+    'content/{cards,course,glossary}.yaml',
+    'content/quizzes/*.yaml',
+    'content/i18n/*.json',
+    'labs/*/{de,en}.yaml',
+  ]).map((path) => ({ path, text: readFileSync(path, 'utf8').replace(/[\u00a0\u202f]/g, ' ') }));
+  const needs = { ...ASSUMPTIONS, vms: 1, memoryGb: 1, dataTb: 1, rtoMinutes: 5, rpoMinutes: 15 };
+  const poolOfOneTib = { ...planDisks('dual-node', needs), usableTb: 2 ** 40 / 1e12 };
+  const arcPerTib = planMemory('dual-node', needs, poolOfOneTib).arcGb - ARC_BASE_GB;
+
+  it.each([
+    ['2 GiB plus 1 GiB', /(\d+) GiB plus \d+ GiB/g, ARC_BASE_GB],
+    ['plus 1 GiB for each TiB', /plus (\d+) GiB (?:for each|je) TiB/g, arcPerTib],
+    ['to 10 % of the RAM', /(\d+) % (?:of the|des) RAM/g, installerArcGb(100)],
+    [
+      'of the RAM, at most 16 GiB',
+      /(?:RAM|memory)\b[^.\n]*(?:no more than|at most|up to|höchstens(?: aber)?) (\d+) GiB/g,
+      installerArcGb(Infinity),
+    ],
+    ['8 GiB of RAM for each OSD', /(?<=je OSD )(\d+) GiB|(\d+) GiB of RAM for each OSD/g, ASSUMPTIONS.osdGb],
+    [
+      'warns when it is 85 % full',
+      /(?:warns when it is|warning comes at|warnt ab|Warnung kommt schon bei) (\d+) %/g,
+      ASSUMPTIONS.cephFillPercent,
+    ],
+    [
+      'plan at 80 %',
+      /(?:[Pp]lan(?: the expansion)? at|Planen Sie (?:bei|ab)|Faustregel: bei|pools below|Expand at) \**(\d+) %/g,
+      ASSUMPTIONS.zfsFillPercent,
+    ],
+  ])('as in "%s"', (_, claim, expected) => {
+    const typed = prose.flatMap(({ path, text }) =>
+      [...text.matchAll(claim)].map(([, first, second]) => ({ path, value: Number(first ?? second) })),
+    );
+    expect(typed.length).toBeGreaterThan(1);
+    expect(typed.filter(({ value }) => value !== expected)).toEqual([]);
+  });
+
+  it('and so do the limits of the report on a real cluster', () => {
+    expect([FULL_PERCENT, FILL_LIMIT_PERCENT]).toEqual([
+      ASSUMPTIONS.zfsFillPercent,
+      ASSUMPTIONS.zfsFillPercent,
+    ]);
+  });
 });

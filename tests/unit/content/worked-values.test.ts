@@ -7,8 +7,8 @@ import { elementsOf, lessonSlugs, readPage } from '../../../tools/content/lesson
 const DRAWN = ['chain/chain.a', 'chain/chain-two-switches.a'];
 
 describe('computed numbers of the lessons', () => {
-  it('are each used by a lesson, or by the page /simulation/ or /errata/', () => {
-    const named = [...lessonSlugs(), 'simulation', 'errata'].flatMap((slug) =>
+  it('are each used by a lesson, by the build guide, or by the page /simulation/ or /errata/', () => {
+    const named = [...lessonSlugs(), 'simulation', 'errata', 'how-to/build-cluster'].flatMap((slug) =>
       elementsOf(readPage('de', slug).tree).flatMap(({ name, attributes }) =>
         name === 'Value' ? attributes.of : [],
       ),
@@ -36,6 +36,11 @@ describe('computed numbers of the lessons', () => {
     ['stages/ceph.memory', '192\u00a0GB', '192\u00a0GB'],
     ['dual-node/copy.full-1g', '4,3\u00a0min', '4.3\u00a0min'],
     ['zfs/arc.tenth-64', '6,4\u00a0GiB', '6.4\u00a0GiB'],
+    ['zfs/arc.pool-64', '4,4\u00a0TiB', '4.4\u00a0TiB'],
+    // The lesson names four SSDs of 3.84 TB in each node.
+    ['ceph/three.raw', '46,08\u00a0TB', '46.08\u00a0TB'],
+    ['ceph/three.healable', '9,3\u00a0TB', '9.3\u00a0TB'],
+    ['ceph/memory.node', '39\u00a0GiB', '39\u00a0GiB'],
     ['zfs/dedup.table', '24\u00a0GiB', '24\u00a0GiB'],
     ['zfs-limits/six.usable', '14,41\u00a0TiB', '14.41\u00a0TiB'],
     ['zfs-limits/six.small-tb', '7,9\u00a0TB', '7.9\u00a0TB'],

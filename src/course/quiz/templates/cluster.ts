@@ -2,6 +2,7 @@
  * Quiz question templates on votes, migration, replication and cluster sizing. `slip` is the result of a typical
  * mistake.
  */
+import { NEARFULL } from '../../../simulator/ceph/fill-limits.ts';
 import { LOCK_LIFETIME_S } from '../../../simulator/ha/types.ts';
 import { majorityOf } from '../../../simulator/quorum/votequorum.ts';
 import { FAILOVER_SECONDS } from '../../models/cluster/failover-seconds.ts';
@@ -102,7 +103,7 @@ export const clusterTemplates = {
   }),
   'ceph-warning': template(6, (pick) => {
     const raw = pick([36, 60, 72, 96, 120, 180]);
-    return { raw, usable: raw / 3, warning: round((0.85 * raw) / 3, 1) };
+    return { raw, usable: raw / 3, warning: round((NEARFULL * raw) / 3, 1) };
   }),
   'dual-node-capacity': template(6, (pick) => {
     const disks = pick([6, 8]);

@@ -4,6 +4,7 @@
 import { expectedReadErrors, readErrorProbability, TERABYTE } from '../../../availability/read-errors.ts';
 import { slopBytes } from '../../../simulator/zfs/space/pool-space.ts';
 import { raidzAllocation } from '../../../simulator/zfs/vdev/raidz.ts';
+import { installerArcGb } from '../../models/sizing/memory.ts';
 import { xor } from '../../models/storage/xor.ts';
 import { type Pick, template } from '../template.ts';
 import { round } from './numbers.ts';
@@ -85,7 +86,7 @@ export const storageTemplates = {
   }),
   'arc-limit': template(6, (pick) => {
     const ram = pick([48, 96, 144, 192, 384, 512]);
-    return { ram, tenth: ram / 10, answer: Math.min(ram / 10, 16), half: ram / 2 };
+    return { ram, tenth: ram / 10, answer: installerArcGb(ram), half: ram / 2 };
   }),
   'snapshot-space': template(6, (pick) => {
     const size = pick([80, 120, 200, 250, 300, 400]);

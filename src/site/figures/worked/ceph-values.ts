@@ -1,8 +1,18 @@
-/** Module 10: the raw and the usable capacity of three Ceph nodes, with one copy on each. */
-import { SERVER_BYTES, usableBytes } from '../../../course/models/architecture/choose.ts';
-import { terabytes } from './worked-value.ts';
+/** Module 10: the space of three Ceph nodes with four SSDs each, and the memory that Ceph takes on each. */
+import { planDisks, TB } from '../../../course/models/sizing/disks.ts';
+import { planMemory } from '../../../course/models/sizing/memory.ts';
+import { ASSUMPTIONS } from '../../../course/models/sizing/needs.ts';
+import { gibibytes, percent, terabytes } from './worked-value.ts';
+
+const needs = { ...ASSUMPTIONS, vms: 12, memoryGb: 200, dataTb: 6, rtoMinutes: 5, rpoMinutes: 0 };
+const disks = planDisks('ceph', needs);
 
 export const cephValues = {
-  'three.raw': terabytes(3 * SERVER_BYTES, 2),
-  'three.usable': terabytes(usableBytes('ceph', 3), 2),
+  'three.raw': terabytes(3 * disks.usableTb * TB, 2),
+  'three.usable': terabytes(disks.usableTb * TB, 2),
+  'three.healable': terabytes(disks.allowedTb * TB, 1),
+  'fill.warning': percent(needs.cephFillPercent / 100, 0),
+  'fill.uneven': percent(needs.cephImbalancePercent / 100, 0),
+  'memory.osd': gibibytes(needs.osdGb, 0),
+  'memory.node': gibibytes(planMemory('ceph', needs, disks).cephGb, 0),
 };

@@ -1,4 +1,5 @@
 /** Module 7: the duration of the first replication. */
+import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/ssh-speed.ts';
 import { minutes } from './worked-value.ts';
 
 /** Returns the hours needed to copy the data over the network, ignoring overhead. */
@@ -7,4 +8,5 @@ const copyHours = (gigabytes: number, gigabitsPerSecond: number): number =>
 
 export const dualNodeValues = {
   'copy.full-1g': minutes(copyHours(32, 1), 1),
+  'copy.limit': { value: SSH_BYTES_PER_SECOND / 1e6, unit: 'MB/s', decimals: 0 },
 };

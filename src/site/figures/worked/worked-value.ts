@@ -44,6 +44,8 @@ export function terabytes(valueBytes: number, decimals: number): WorkedValue {
   return { value: valueBytes / 1e12, unit: 'TB', decimals };
 }
 
+export const gibibytes = (value: number, decimals: number): WorkedValue => ({ value, unit: 'GiB', decimals });
+
 /** The text of a value, number and unit never separated by a line break: `99,9696 %`, `2.67 h`. */
 export function workedText(lang: Lang, { value, unit, decimals }: WorkedValue): string {
   const number = formatNumber(value, lang, fixedDecimals(decimals));
