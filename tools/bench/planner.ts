@@ -33,7 +33,8 @@ async function timeChange([name, value]: readonly [string, string]): Promise<num
 
 /** Runs in the page: changes a limit as soon as the planner runs. */
 async function changeFirstLimit(): Promise<void> {
-  const limit = (): HTMLSelectElement | null => document.querySelector('astro-island:not([ssr]) #plan-rpoMinutes');
+  const limit = (): HTMLSelectElement | null =>
+    document.querySelector('astro-island:not([ssr]) #plan-rpoMinutes');
   let field = limit();
   for (; !field; field = limit()) await new Promise(requestAnimationFrame);
   const drawnMs = performance.now();
@@ -60,6 +61,10 @@ export function measurePlanner(base: string) {
       await page.close();
     }
     const [medianMs, p95Ms, worstMs] = [0.5, 0.95, 1].map((share) => Math.round(quantile(times, share)));
-    return { targets: TARGETS, firstAnswer: summary(loads), change: { count: times.length, medianMs, p95Ms, worstMs } };
+    return {
+      targets: TARGETS,
+      firstAnswer: summary(loads),
+      change: { count: times.length, medianMs, p95Ms, worstMs },
+    };
   });
 }

@@ -48,7 +48,9 @@ for (const folder of ['/', '/en/'])
 test('a phone shows the recommended architecture first', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 568 });
   await openWidget(page, '/tools/plan-a-cluster/', 'plan');
-  const tops = await page.locator('.plan-option').evaluateAll((cards) => cards.map((card) => card.getBoundingClientRect().top));
+  const tops = await page
+    .locator('.plan-option')
+    .evaluateAll((cards) => cards.map((card) => card.getBoundingClientRect().top));
   expect(tops.indexOf(Math.min(...tops))).toBe(1);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
 });

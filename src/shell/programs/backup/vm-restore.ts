@@ -1,6 +1,5 @@
 /** Restores a VM from an archive (PVE::QemuServer, vma). */
 
-import { RESTORE_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
 import { dataBytes, type SavedVolume } from '../../../simulator/guests/backup.ts';
 import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
@@ -16,6 +15,7 @@ import { guestStates, saveGuestStates } from '../../../simulator/replication/sta
 import { formatSize } from '../../../simulator/settings/values.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
 import { deleteVolumeSnapshot } from '../../../simulator/storage/snapshots.ts';
+import { RESTORE_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { findGuestDisk } from '../../../simulator/storage/volumes.ts';

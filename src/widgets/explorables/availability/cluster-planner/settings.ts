@@ -89,8 +89,21 @@ export const assumedIn = (group: Partial<typeof ASSUMED>): readonly (keyof Assum
 
 /** The time to install a spare server that stands ready. */
 const SPARE_HOURS = 0.5;
-const NO_PRICES = { 'single-node': undefined, 'dual-node': undefined, ceph: undefined, hourlyCost: undefined };
-const COMPANY = { ...ASSUMPTIONS, ...NO_PRICES, vms: 12, memoryGb: 200, dataTb: 6, rtoMinutes: 60, rpoMinutes: 15 };
+const NO_PRICES = {
+  'single-node': undefined,
+  'dual-node': undefined,
+  ceph: undefined,
+  hourlyCost: undefined,
+};
+const COMPANY = {
+  ...ASSUMPTIONS,
+  ...NO_PRICES,
+  vms: 12,
+  memoryGb: 200,
+  dataTb: 6,
+  rtoMinutes: 60,
+  rpoMinutes: 15,
+};
 const SMALL = { ...COMPANY, vms: 3, memoryGb: 24, dataTb: 0.2 };
 const OFFICE = { ...COMPANY, vms: 8, memoryGb: 96, dataTb: 2, rtoMinutes: 15, rpoMinutes: 10 };
 

@@ -1,10 +1,12 @@
 /** The pool's usable capacity and fault tolerance, and the figures that an admin compares them with. */
+
 import type { JSX } from 'preact';
 import { effectiveBytes } from '#course/models/pool-design/capacity.ts';
 import type { Design } from '#course/models/pool-design/design.ts';
 import type { SharedPool } from '#course/models/pool-design/handover.ts';
 import { efficiencyOf } from '#course/models/pool-design/layouts.ts';
 import type { BuilderResult } from '#course/models/pool-design/model.ts';
+import { ASSUMPTIONS } from '#course/models/sizing/needs.ts';
 import type { Lang } from '#i18n/language.ts';
 import { LinkButton } from '../../../ui/controls/Button.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
@@ -19,7 +21,7 @@ import { mayFailText, percentText, speedText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
 /** The fill level at which to plan an expansion. It is an operational rule, not a limit of ZFS. */
-const PLAN_SHARE = 0.8;
+const PLAN_SHARE = ASSUMPTIONS.zfsFillPercent / 100;
 
 interface Props {
   readonly lang: Lang;

@@ -6,14 +6,20 @@ import { anyNeeds, limits, needsOf } from './arbitraries.ts';
 
 const sum = (values: readonly number[]) => values.reduce((all, value) => all + value, 0);
 const partsOf = (needs: Needs) =>
-  planCluster(needs).options.map(({ memory, disks }) => `${memory.totalGb} GB, ${disks.count} × ${disks.sizeTb}`);
+  planCluster(needs).options.map(
+    ({ memory, disks }) => `${memory.totalGb} GB, ${disks.count} × ${disks.sizeTb}`,
+  );
 
 describe('worked by hand', () => {
   it('sizes 12 VMs with 200 GB and 6 TB', () => {
     const { options, recommended, replication } = planCluster(needsOf(12, 200, 6));
     const [single, pair, ceph] = options;
     expect(recommended).toBe(pair);
-    expect(partsOf(needsOf(12, 200, 6))).toEqual(['256 GB, 6 × 3.84', '256 GB, 6 × 3.84', '192 GB, 4 × 3.84']);
+    expect(partsOf(needsOf(12, 200, 6))).toEqual([
+      '256 GB, 6 × 3.84',
+      '256 GB, 6 × 3.84',
+      '192 GB, 4 × 3.84',
+    ]);
     expect(pair.memory.neededGb).toBeCloseTo(204 + 4 + 16);
     expect(ceph.memory.neededGb).toBeCloseTo((204 + 51) / 2 + 4 + 16 + 4 * 8 + 7);
     expect(pair.disks.neededTb).toBeCloseTo(6 * 1.2 * 1.2);
@@ -55,7 +61,10 @@ describe('the recommendation', () => {
     [{ gigabits: 1, dailyChangePercent: 50, rpoMinutes: 1440 }, 'ceph', undefined],
   ])('for %j is %s, and the pair replicates every %s minutes', (more, architecture, minutes) => {
     const { recommended, replication } = planCluster(needsOf(12, 200, 6, more));
-    expect([recommended?.architecture, replication.schedule?.intervalMinutes]).toEqual([architecture, minutes]);
+    expect([recommended?.architecture, replication.schedule?.intervalMinutes]).toEqual([
+      architecture,
+      minutes,
+    ]);
   });
 
   it('is given up to the stated limits', () => {
@@ -111,7 +120,11 @@ describe('for any needs', () => {
       fc.property(anyNeeds, fc.nat(10), factor, factor, (needs, added, memory, data) => {
         // Added VMs bring their own memory. The same memory in more VMs would be easier to place.
         const vms = needs.vms + added;
-        const more = { vms, memoryGb: (memory * needs.memoryGb * vms) / needs.vms, dataTb: data * needs.dataTb };
+        const more = {
+          vms,
+          memoryGb: (memory * needs.memoryGb * vms) / needs.vms,
+          dataTb: data * needs.dataTb,
+        };
         const [before, after] = [needs, { ...needs, ...more }].map((one) =>
           planCluster(one).options.flatMap(({ memory, cpu, disks }) => [
             memory.totalGb,

@@ -6,7 +6,11 @@ import { type Option, planCluster } from '../../../../../src/course/models/sizin
 import { begin } from '../../../../../src/course/quiz/templates/play.ts';
 import { CLUSTERS } from '../../../../../src/course/worlds/clusters.ts';
 import { usedBytesByOsd } from '../../../../../src/simulator/ceph/space.ts';
-import { clientView, downtimeMs, missingRecords } from '../../../../../src/simulator/experiments/client-view.ts';
+import {
+  clientView,
+  downtimeMs,
+  missingRecords,
+} from '../../../../../src/simulator/experiments/client-view.ts';
 import { needsOf, workloads } from './arbitraries.ts';
 
 const GIB = 2 ** 30;
@@ -27,19 +31,34 @@ function clusterOf({ architecture, disks, memory }: Option, storedTb = 0) {
     return host.role === 'pve' ? { ...host, disks: listed, memoryBytes: memory.totalGb * GIB } : host;
   });
   if (!lab.ceph) return { ...lab, hosts };
-  const osds = hosts.flatMap((host) => host.disks.map(({ device, sizeBytes }) => ({ host: host.name, device, sizeBytes })));
-  const stored = { pgCount: 1024, storedBytes: storedTb * 1e12, objects: Math.ceil((storedTb * 1e12) / 2 ** 22) };
-  const pools = lab.ceph.pools.map((pool) => (pool.name === 'vm_nvme' ? { ...pool, ...stored, autoscale: 'off' } : pool));
+  const osds = hosts.flatMap((host) =>
+    host.disks.map(({ device, sizeBytes }) => ({ host: host.name, device, sizeBytes })),
+  );
+  const stored = {
+    pgCount: 1024,
+    storedBytes: storedTb * 1e12,
+    objects: Math.ceil((storedTb * 1e12) / 2 ** 22),
+  };
+  const pools = lab.ceph.pools.map((pool) =>
+    pool.name === 'vm_nvme' ? { ...pool, ...stored, autoscale: 'off' } : pool,
+  );
   return { ...lab, hosts, ceph: { ...lab.ceph, disks: osds, pools } };
 }
 
 function poolsOf({ architecture, disks }: Option) {
-  const mirrors = Array.from({ length: disks.count / 2 }, (_, at) => `mirror nvme${2 * at}n1 nvme${2 * at + 1}n1`);
+  const mirrors = Array.from(
+    { length: disks.count / 2 },
+    (_, at) => `mirror nvme${2 * at}n1 nvme${2 * at + 1}n1`,
+  );
   return architecture === 'ceph' ? [] : [{ name: 'tank', vdevs: mirrors.join(' '), storage: 'vmdata' }];
 }
 
 /** The simulator stores a block at once, so the hours that `dd` would then take can be cut short. */
-const write = (gib: number, volume = 'data') => [`PMX1# dd if=/dev/urandom of=/dev/zvol/tank/${volume} bs=${gib}G count=1 iflag=fullblock`, '@ key ctrl-c', 'PMX1# sync'];
+const write = (gib: number, volume = 'data') => [
+  `PMX1# dd if=/dev/urandom of=/dev/zvol/tank/${volume} bs=${gib}G count=1 iflag=fullblock`,
+  '@ key ctrl-c',
+  'PMX1# sync',
+];
 
 describe('the listed disks', () => {
   const anyWorkload = workloads.map((workload) => needsOf(workload.vms, workload.memoryGb, workload.dataTb));
@@ -53,7 +72,11 @@ describe('the listed disks', () => {
         const changedGib = Math.ceil((dataGib * needs.dailyChangePercent) / 100);
         play(`PMX1# zfs create -s -V ${2 * dataGib}G tank/data`, ...write(dataGib));
         play('PMX1# zfs snapshot tank/data@__replicate_101-0_1__', ...write(changedGib));
-        const [used, free] = play('PMX1# zfs list -Hp -o used,avail tank').trim().split(/\s+/).slice(-2).map(Number);
+        const [used, free] = play('PMX1# zfs list -Hp -o used,avail tank')
+          .trim()
+          .split(/\s+/)
+          .slice(-2)
+          .map(Number);
         expect(used).toBeGreaterThanOrEqual((dataGib + changedGib) * GIB);
         expect(used / (used + free)).toBeLessThanOrEqual(needs.zfsFillPercent / 100);
         expect((used + free) / 1e12 / single.disks.usableTb).toBeCloseTo(1, 2);
@@ -75,7 +98,9 @@ describe('the listed disks', () => {
         expect(healed / ceph.disks.neededTb).toBeCloseTo(1, 1);
         // The simulator has no balancer, so its fullest disk says nothing about a real one. Take the node's average.
         const fillPercent = (100 * healed) / ((ceph.disks.count - 1) * ceph.disks.sizeTb);
-        expect(plusPercent(fillPercent, needs.cephImbalancePercent)).toBeLessThanOrEqual(needs.cephFillPercent);
+        expect(plusPercent(fillPercent, needs.cephImbalancePercent)).toBeLessThanOrEqual(
+          needs.cephFillPercent,
+        );
       }),
       { numRuns: 6, endOnFailure: true },
     );
@@ -103,13 +128,19 @@ describe.each([
       ha: true,
       ...(!isCeph && { replication: { schedule: `*/${intervalMinutes}` } }),
     }));
-    const { play, simulation } = begin({ cluster: clusterOf(option), workload: { pools: poolsOf(option), guests }, seed });
+    const { play, simulation } = begin({
+      cluster: clusterOf(option),
+      workload: { pools: poolsOf(option), guests },
+      seed,
+    });
     const { world } = simulation;
     const intervalMs = intervalMinutes * 60_000;
     play(`@ advance ${Math.floor((3 * intervalMs - (world.kernel.nowMs % intervalMs)) / 1000) + offsetS}s`);
     const sinceMs = world.kernel.nowMs;
     play('@ fault power-off PMX1', '@ advance 10m');
-    const views = idsOf(needs).map((id) => clientView(world, String(id), { sinceMs: sinceMs - 2 * intervalMs, untilMs: world.kernel.nowMs }));
+    const views = idsOf(needs).map((id) =>
+      clientView(world, String(id), { sinceMs: sinceMs - 2 * intervalMs, untilMs: world.kernel.nowMs }),
+    );
     return {
       downtime: Math.max(...views.map(downtimeMs)) / 60_000,
       loss: Math.max(...views.map(missingRecords)) / 60,
@@ -125,10 +156,13 @@ describe.each([
     const minutesOf = (command: string) => {
       const startMs = simulation.world.kernel.nowMs;
       play(`PMX1# ${command}`);
-      while (simulation.world.tasks.PMX1?.length) play('@ advance 1m');
+      while (simulation.world.tasks.PMX1?.length) play('@ advance 20s');
       return (simulation.world.kernel.nowMs - startMs) / 60_000;
     };
-    play('PMX1# pvesm add dir backup --path /tank/backup --content backup', `PMX1# qm create 101 --scsi0 vmdata:${gib}`);
+    play(
+      'PMX1# pvesm add dir backup --path /tank/backup --content backup',
+      `PMX1# qm create 101 --scsi0 vmdata:${gib}`,
+    );
     play(...write(gib, 'vm-101-disk-0'));
     minutesOf('vzdump 101 --storage backup');
     const minutes = minutesOf('qmrestore /tank/backup/dump/*.vma 102 --storage vmdata');
@@ -143,6 +177,8 @@ describe.each([
       expect(loss).toBeLessThanOrEqual(option.lossMinutes);
     }
     // The simulated guests write little, so their runs are shorter than planned.
-    expect(Math.max(...runs.map(({ loss }) => loss))).toBeGreaterThanOrEqual(option.lossMinutes === 0 ? 0 : intervalMinutes - 0.1);
+    expect(Math.max(...runs.map(({ loss }) => loss))).toBeGreaterThanOrEqual(
+      option.lossMinutes === 0 ? 0 : intervalMinutes - 0.1,
+    );
   });
 });

@@ -3,7 +3,18 @@ import Planner from '../../../../../src/widgets/explorables/availability/cluster
 import { readMoney } from '../../../../../src/widgets/explorables/availability/cluster-planner/notation.ts';
 import { timeText } from '../../../../../src/widgets/explorables/availability/cluster-planner/texts.ts';
 import { playFrames } from '../../../support/dom.ts';
-import { choose, expectLinkRestores, expectShown, field, leave, open, press, reset, shown, write } from '../widget-page.ts';
+import {
+  choose,
+  expectLinkRestores,
+  expectShown,
+  field,
+  leave,
+  open,
+  press,
+  reset,
+  shown,
+  write,
+} from '../widget-page.ts';
 
 const answer = () => shown('.plan-answer p');
 const plain = (text: string) => text.replace(/\s/g, ' ');
@@ -14,7 +25,9 @@ describe('the answer', () => {
   it('names the simplest architecture, its parts and its run in the simulator', () => {
     open(<Planner lang="en" plugRuns={PLUG_RUNS} />);
     expect(answer()).toMatch(/^Two servers with ZFS replication are enough/);
-    expect(shown('.plan-lists')).toMatch(/Two identical servers.*256 GB.*6 × 3.84 TB.*QDevice.*The guide to building/);
+    expect(shown('.plan-lists')).toMatch(
+      /Two identical servers.*256 GB.*6 × 3.84 TB.*QDevice.*The guide to building/,
+    );
     expect(hrefOf('.plan-answer a')).toBe('/en/sandbox/#two');
     choose('Data loss (RPO)', '0');
     expect(answer()).toMatch(/^You need three servers with Ceph/);
@@ -116,7 +129,9 @@ describe('the proposal', () => {
     write(/Preis.*Zwei Server/, '24.000 €');
     write(/Stunde Stillstand/, '600 €');
     write('Wachstum der Daten', '50');
-    expect(shown('.plan-letterhead')).toMatch(/<b>Müller & Co<\/b> · \d+\. \S+ \d{4}.*12 VMs.*1 Stunde stillstehen/);
+    expect(shown('.plan-letterhead')).toMatch(
+      /<b>Müller & Co<\/b> · \d+\. \S+ \d{4}.*12 VMs.*1 Stunde stillstehen/,
+    );
     expect(document.querySelector('.plan-letterhead img')?.getAttribute('src')).toMatch(/^data:image/);
     expect(shown('.plan-small-print')).toMatch(/Wachstum der Daten: 50 %.*Thin Provisioning/);
     open(<Planner lang="en" />, new URL(hrefOf('.plan-small-print a')).hash);
@@ -140,7 +155,10 @@ describe('in a lesson', () => {
   });
 
   it.each(['stages', 'storage'] as const)('opens a link of the architecture chooser on %s', (preset) => {
-    open(<Planner lang="en" preset={preset} />, `#?choose-${preset}=rto:480,rpo:2,servers:5,gbit:25,skill:2,spare:on`);
+    open(
+      <Planner lang="en" preset={preset} />,
+      `#?choose-${preset}=rto:480,rpo:2,servers:5,gbit:25,skill:2,spare:on`,
+    );
     expect(hrefOf('.widget-foot a')).toMatch(/rto:480,rpo:2,.*gbit:25/);
     expect(plain(field('Time to get a new server').value)).toBe('0.5 h');
     expect(shown('.widget-notice')).toMatch(/server budget \(5\) and skills \(Ceph\) do not/);
