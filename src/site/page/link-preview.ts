@@ -10,6 +10,7 @@ export const PREVIEW_SIZE = { width: 1200, height: 630 } as const;
 const OWN_PREVIEWS = {
   presenter: 'webinar',
   'presenter/webinar': 'webinar',
+  'tools/plan-a-cluster': 'planner',
   'tools/availability-calculator': 'calculator',
   'tools/vdev-builder': 'capacity',
   'tools/vdev-expansion': 'expansion',

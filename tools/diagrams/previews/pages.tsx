@@ -10,7 +10,7 @@ import { Picture } from '../../../src/widgets/ui/drawings/cast/Picture.tsx';
 import { readPage } from '../../content/lesson-page.ts';
 import { Audience, CutCable, DualNode, Failover, Puzzle, Report } from './cluster-scenes.tsx';
 import { FIGURE_PREVIEWS, type FigurePreview, figureScene } from './figure-scenes.tsx';
-import { Downtimes, Expansion, Layouts } from './tool-scenes.tsx';
+import { Architectures, Downtimes, Expansion, Layouts } from './tool-scenes.tsx';
 
 export interface PreviewPage {
   /** The picture's path below `public/`. */
@@ -45,6 +45,7 @@ function scenesOf(lang: Lang): Record<DrawnPreview, readonly [string, FunctionCo
     practice: [text('practice.title'), Puzzle],
     webinar: [text('webinar.title'), Audience],
     'my-cluster': [name('myCluster'), Report],
+    planner: [name('planner'), Architectures],
     calculator: [name('calculator'), Downtimes],
     capacity: [name('pools.capacity'), Layouts],
     expansion: [name('pools.expand'), Expansion],

@@ -7,6 +7,7 @@ import type { Lang } from '../../../src/i18n/language.ts';
 import { poolSpace } from '../../../src/simulator/zfs/space/pool-space.ts';
 import { wholeDiskBytes } from '../../../src/simulator/zfs/vdev/device.ts';
 import type { Layout } from '../../../src/simulator/zfs/vdev/layout.ts';
+import { PlannerPicture } from '../../../src/site/landing/PlannerPicture.tsx';
 import { previewTexts } from '../../../src/site/page/link-preview.ts';
 import { At } from '../../../src/widgets/ui/drawings/cast/At.tsx';
 import { Block } from '../../../src/widgets/ui/drawings/cast/Block.tsx';
@@ -18,6 +19,12 @@ import { Arrow, Commands, FilledDisk, Vdev } from './parts.tsx';
 
 const Row = ({ height }: { height: number }) => (
   <rect x={2} width={316} height={height} rx={8} fill="var(--panel)" stroke="var(--line)" />
+);
+
+export const Architectures = ({ lang }: { lang: Lang }) => (
+  <At x={0} y={77}>
+    <PlannerPicture lang={lang} />
+  </At>
 );
 
 export function Downtimes({ lang }: { lang: Lang }) {
