@@ -1,9 +1,9 @@
 /** Shows a URL as a QR code for the audience. */
 
 import type { Lang } from '../i18n/language.ts';
+import { QrCode } from '../widgets/ui/drawings/QrCode.tsx';
 import { reachOf } from '../widgets/ui/frame/public-address.ts';
 import { publicUrlTexts, readableUrl } from './audience-address.ts';
-import { QrCode } from './QrCode.tsx';
 import { presenterTexts } from './texts.ts';
 
 interface Props {

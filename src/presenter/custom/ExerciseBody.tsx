@@ -1,10 +1,10 @@
 /** The body of an exercise slide: the task, its duration, and a QR code and link to the exercise. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/language.ts';
+import { QrCode } from '../../widgets/ui/drawings/QrCode.tsx';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../../widgets/ui/frame/public-address.ts';
 import { readableUrl } from '../audience-address.ts';
-import { QrCode } from '../QrCode.tsx';
 import type { SlideOf } from './deck.ts';
 import { exercisePath } from './exercise-path.ts';
 import { TextBody, type TextOptions } from './TextBody.tsx';
