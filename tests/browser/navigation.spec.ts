@@ -20,7 +20,7 @@ test('each of the five sections is marked and has its own sidebar', async ({ pag
     ],
     Practice: ['Daily practice', 'Labs', 'Incident drills', 'Sandbox', 'Final exam'],
     Guides: ['All how-to guides', 'Cheat sheet', 'Glossary', 'VMware', 'own hardware', 'Simulator accuracy'],
-    Tools: ['Overview', 'Availability calculator', 'capacity', 'Expand', 'My cluster'],
+    Tools: ['Overview', 'Plan a cluster', 'Availability calculator', 'capacity', 'Expand', 'My cluster'],
     'Webinar & teaching': [
       'Overview',
       'Webinar',

@@ -62,8 +62,8 @@ export const AVAILABILITY_VISITS: Record<string, Visit> = {
   'spof-stages': inLesson([press('Fail Switch'), key('checkbox', 'Second UPS')], 'SPoFs found: 1 of 2'),
   'spof-dual-node': embedded([press('Fail PMX1')], 'restarts on PMX2'),
   plan: embedded([write('Number of VMs', '300')], 'wrong frame'),
-  'choose-stages': inLesson([choose('Data loss (RPO)', '0')], 'You need three servers'),
-  'choose-storage': embedded([press('Data centre')], 'You need three servers'),
+  'choose-stages': inLesson([choose('Data loss (RPO)', '0')], 'This takes three servers'),
+  'choose-storage': embedded([press('Data centre')], 'This takes three servers'),
   arena: {
     lang: 'de',
     isTall: true,

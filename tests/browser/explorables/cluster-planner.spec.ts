@@ -14,6 +14,7 @@ async function expectOnePage(page: Page): Promise<void> {
   const paper = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
   expect(paper.match(/\/Type\s*\/Page\b/g)).toHaveLength(1);
   expect(paper).toMatch(A4);
+  expect(paper).toMatch(/\/URI \(http.*#plan\?plan=vms:/);
 }
 
 test.use({ viewport: { width: 1366, height: 768 } });

@@ -8,7 +8,7 @@ const RETRY_MINUTES = [5, 10, 15, 30] as const;
 /** The throughput of a 1 Gbit/s link. */
 const LINK_MB_PER_S = 125;
 /** The duration of a run that transfers no data. */
-const OVERHEAD_S = 2;
+export const OVERHEAD_S = 2;
 const MINUTE_S = 60;
 
 export interface JobSetup {

@@ -60,3 +60,6 @@ export const plusPercent = (value: number, percent: number): number => (value * 
 
 /** The data once it has grown. */
 export const plannedDataTb = (needs: Needs): number => plusPercent(needs.dataTb, needs.dataGrowthPercent);
+
+/** Four hours is the fastest service that suppliers usually sell. Below that, a spare server has to stand ready. */
+export const needsSpare = ({ replacementHours }: Assumptions): boolean => replacementHours < 4;

@@ -15,6 +15,7 @@ import {
 } from '../../../course/exam/tasks.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { changeAttempt } from './actions.ts';
+import '../../ui/frame/prints-alone.css';
 import './certificate.css';
 import { Button } from '../../ui/controls/Button.tsx';
 import { type ExamCourseData, ticketTitle } from './course.ts';
@@ -141,7 +142,7 @@ export function Certificate(props: Props) {
           {text('certificate.print')}
         </Button>
       </div>
-      <div class="certificate">
+      <div class="certificate prints-alone">
         <div class="certificate-head">
           <p class="certificate-brand">Quorate</p>
           <h2>{text('certificate.title')}</h2>

@@ -34,8 +34,7 @@ export function CountMeter({ count, total, needed, fromDevice = 0 }: CountProps)
   );
 }
 
-/** A bar in the colour of the nearest `data-tone`, filled to `share`, with a mark at `limit`. Both run from 0 to 1. */
-export function LevelMeter({ share, limit }: { readonly share: number; readonly limit?: number }) {
-  const style = { '--share': share, '--limit': limit };
-  return <span class="draw-level" aria-hidden="true" data-limit={limit} style={style} />;
+/** A bar in the colour of the nearest `data-tone`, filled to `share` from 0 to 1. */
+export function LevelMeter({ share }: { readonly share: number }) {
+  return <span class="draw-level" aria-hidden="true" style={{ '--share': share }} />;
 }

@@ -50,7 +50,7 @@ function ClusterPlanner({ lang, preset, plugRuns }: Props): JSX.Element {
       {...shared}
       text={text}
       isCompact
-      stageClass={isTool ? 'plan plan-proposal' : 'plan'}
+      stageClass={isTool ? 'plan plan-proposal prints-alone' : 'plan'}
       summary={`${headline} ${reason}`}
       notice={chooserNotice(lang, settings)}
       presets={

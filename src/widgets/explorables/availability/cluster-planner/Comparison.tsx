@@ -13,6 +13,9 @@ import { verdictOf } from './verdict.ts';
 /** A lesson shows only these rows. */
 const COMPACT_ROWS: readonly Row[] = ['downtime', 'loss'];
 
+/** Minutes beside hours would otherwise have no visible bar. */
+const SHORTEST_BAR = 0.015;
+
 interface Props extends PlannerProps {
   readonly plan: Plan;
   readonly isCompact: boolean;
@@ -49,7 +52,7 @@ function Column({ lang, linked, plan, option, isCompact }: Props & { readonly op
               {row === 'memory' && <LevelMeter share={memory.neededGb / memory.totalGb} />}
             </details>
           )}
-          {limit && <LevelMeter share={limit.share} />}
+          {limit && <LevelMeter share={limit.share > 0 ? Math.max(SHORTEST_BAR, limit.share) : 0} />}
           {note && <small>{say(note)}</small>}
         </dd>
       </div>
@@ -85,7 +88,9 @@ function Column({ lang, linked, plan, option, isCompact }: Props & { readonly op
         {!isCompact && outageCost && (
           <div data-row="cost">
             <dt>{text('row.cost')}</dt>
-            <dd>{text('outageCost', { cost: moneyText(lang, outageCost) })}</dd>
+            <dd>
+              {text('outageCost', { cost: moneyText(lang, outageCost), hourly: moneyText(lang, hourlyCost) })}
+            </dd>
           </div>
         )}
       </dl>

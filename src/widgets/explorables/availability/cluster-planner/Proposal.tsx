@@ -1,14 +1,17 @@
 /** The parts that make a plan a proposal: what to buy and what it leaves open, and on paper a head and a foot. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { needsSpare } from '#course/models/sizing/needs.ts';
 import type { Plan } from '#course/models/sizing/plan.ts';
 import { LOCALES } from '#i18n/language.ts';
 import { readStorage } from '../../../ui/browser/web-storage.ts';
+import { QrCode } from '../../../ui/drawings/QrCode.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { publicAddress } from '../../../ui/frame/public-address.ts';
 import { usePrinting } from '../../../ui/frame/usePrinting.ts';
 import type { PlannerProps } from './Fields.tsx';
 import { optionFigures, planFigures } from './figures.ts';
+import '../../../ui/frame/prints-alone.css';
 import './proposal.css';
 import { ASSUMED, assumedIn, toolPath } from './settings.ts';
 import { plannerTexts, withSymbol } from './texts.ts';
@@ -43,6 +46,9 @@ export function PartsAndGaps({ lang, plan }: Props): JSX.Element {
             {PARTS[recommended.architecture].map((part) => (
               <li key={part}>{text(part, figures)}</li>
             ))}
+            {recommended.architecture === 'single-node' && needsSpare(plan.needs) && (
+              <li>{text('buy.spare', figures)}</li>
+            )}
           </ul>
           {recommended.architecture === 'dual-node' && (
             <a href={pagePath(lang, 'how-to/build-cluster')}>{text('buildGuide')}</a>
@@ -83,7 +89,7 @@ export function PrintedHead({ lang, plan }: Props): JSX.Element {
       <h2>{text('proposal')}</h2>
       <small>{[sender?.company, date].filter(Boolean).join(' · ')}</small>
       <p>
-        {text.plural('workload', vms, figures)} {text('limits', figures)}
+        {text.plural('workload', vms, figures)} {text('limits', figures)} {text('terms')}
       </p>
     </div>
   );
@@ -92,16 +98,20 @@ export function PrintedHead({ lang, plan }: Props): JSX.Element {
 export function PrintedFoot({ lang, linked: { settings } }: PlannerProps): JSX.Element {
   const text = plannerTexts(lang);
   const address = useSender() && publicAddress(toolPath(lang, settings));
+  // A PDF drops links to its own page, so this one differs from the page by its query.
+  const href = address?.replace('#', location.search ? '#' : '?proposal#');
+  const isPrinting = usePrinting();
   const assumed = assumedIn(ASSUMED).map(
     (key) => `${text(`assumed.${key}`)}: ${withSymbol(lang, settings[key], ASSUMED[key].symbol)}.`,
   );
   return (
     <div class="plan-printed plan-small-print">
+      {isPrinting && address && <QrCode address={address} label={text('reopen')} />}
       <p>
         <b>{text('assumptions')}.</b> {assumed.join(' ')} {text('rules.fixed')}
       </p>
       <p>
-        {text('reopen')} {address && <a href={address}>{address}</a>}
+        {text('reopen')} {address && <a href={href}>{address}</a>}
       </p>
     </div>
   );

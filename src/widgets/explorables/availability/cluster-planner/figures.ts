@@ -1,6 +1,7 @@
 /** The figures of a plan, formatted for the placeholders of its texts. */
 import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
 import { BOOT_SECONDS, FAILOVER_SECONDS } from '#course/models/cluster/failover-seconds.ts';
+import { OVERHEAD_S } from '#course/models/cluster/replication-timeline.ts';
 import { WORKING_HOURS } from '#course/models/sizing/copy-times.ts';
 import { plannedOsds, snapshotRoomPercent } from '#course/models/sizing/disks.ts';
 import type { Option, Plan } from '#course/models/sizing/plan.ts';
@@ -36,6 +37,7 @@ export function planFigures(lang: Lang, { needs, restore, replication }: Plan): 
     writeSpeed: withUnit(lang, replication.writeMbPerS, 'MB/s'),
     interval: time(replication.schedule?.intervalMinutes ?? 0),
     runSeconds: Math.ceil(replication.schedule?.runSeconds ?? 0),
+    jobSeconds: OVERHEAD_S,
     vcpus: formatNumber(needs.vcpusPerVm, lang),
     vcpusPerThread: formatNumber(needs.vcpusPerThread, lang),
   };

@@ -29,10 +29,13 @@ const THOUSAND_EUROS = /T(?=€|EUR\b)/;
 /** The dash of `12.000,–`, and the `/h` of an hourly cost. */
 const AFTER_PRICE = /[.,][-–]+|\/\s*(?:h|hour|std|stunde)\b\.?/gi;
 
+/** No price has three decimals, so `21.000` and `21,000` are the same, unless a word such as `Mio.` follows. */
+const THOUSANDS = /(?<![\d.,])([1-9]\d{0,2})[.,](\d{3})(?![\d.,]|\s*[kmt])/i;
+
 /** Reads a price such as `12.000 €` or `$12k`. An empty text is no price. */
 export function readMoney(typed: string, lang: Lang): Checked<Money | undefined> {
   if (typed.trim() === '') return accepted(undefined);
   const number = typed.replace(THOUSAND_EUROS, 'k').replace(CURRENCY, '').replace(AFTER_PRICE, '');
-  const amount = readQuantity(number, lang, '', MONEY_RANGE);
+  const amount = readQuantity(number.replace(THOUSANDS, '$1$2'), lang, '', MONEY_RANGE);
   return amount.ok ? accepted({ amount: amount.value, currency: CURRENCY.exec(typed)?.[0] ?? '' }) : amount;
 }

@@ -1,5 +1,6 @@
 /** The rows of the comparison: what each says about an architecture, and the sum behind it. */
 import { installerArcGb } from '#course/models/sizing/memory.ts';
+import { needsSpare } from '#course/models/sizing/needs.ts';
 import type { Option, Plan } from '#course/models/sizing/plan.ts';
 import type { TextKey } from './texts.ts';
 
@@ -55,22 +56,24 @@ function timeCells(plan: Plan, option: Option): Record<'downtime' | 'loss' | 'co
   };
 }
 
-function hardwareCells({
-  architecture,
-  memory,
-}: Option): Omit<Record<Row, Cell>, 'downtime' | 'loss' | 'copies'> {
+function hardwareCells(
+  { needs }: Plan,
+  { architecture, memory }: Option,
+): Omit<Record<Row, Cell>, 'downtime' | 'loss' | 'copies'> {
   const storage = architecture === 'ceph' ? 'ceph' : 'zfs';
-  const mustRaiseArc = memory.arcGb > installerArcGb(memory.totalGb);
+  const arc = memory.arcGb > installerArcGb(memory.totalGb) ? 'why.arc.raised' : 'why.arc';
   return {
     updates: { value: architecture === 'single-node' ? 'updates.off' : 'updates.running' },
-    servers: { value: `servers.${architecture}` },
+    servers: {
+      value:
+        architecture === 'single-node' && needsSpare(needs) ? 'servers.spare' : `servers.${architecture}`,
+    },
     memory: {
       value: 'memory',
       why: [
         `why.guests.${architecture}`,
         'why.host',
-        mustRaiseArc ? 'why.arc.raised' : 'why.arc',
-        ...(storage === 'ceph' ? (['why.cephMemory'] as const) : []),
+        ...(storage === 'ceph' ? (['why.arc.boot', 'why.cephMemory'] as const) : ([arc] as const)),
         'why.memory',
       ],
     },
@@ -82,5 +85,5 @@ function hardwareCells({
 
 export const cellsOf = (plan: Plan, option: Option): Record<Row, Cell> => ({
   ...timeCells(plan, option),
-  ...hardwareCells(option),
+  ...hardwareCells(plan, option),
 });

@@ -1,5 +1,5 @@
 /** The planner's texts, and how it writes times, amounts and prices. */
-import { formatNumber, significant, upToDecimals } from '#availability/notation/format-number.ts';
+import { fixedDecimals, formatNumber, significant } from '#availability/notation/format-number.ts';
 import { roundFloatNoise } from '#availability/notation/units.ts';
 import de from '#content/i18n/cluster-planner.de.json' with { type: 'json' };
 import en from '#content/i18n/cluster-planner.en.json' with { type: 'json' };
@@ -30,7 +30,7 @@ export function timeText(lang: Lang, minutes: number): string {
 }
 
 export function moneyText(lang: Lang, { amount, currency }: Money): string {
-  const digits = upToDecimals(2);
+  const digits = fixedDecimals(Number.isInteger(amount) ? 0 : 2);
   return lang === 'en' && currency.length === 1
     ? currency + formatNumber(amount, lang, digits)
     : withSymbol(lang, amount, currency, digits);

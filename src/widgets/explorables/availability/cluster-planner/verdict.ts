@@ -1,4 +1,5 @@
 /** The planner's answer, and its verdict on each architecture. */
+import { significant } from '#availability/notation/format-number.ts';
 import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
 import { LARGEST_WORKLOAD, type Needs, type Workload } from '#course/models/sizing/needs.ts';
 import { type Option, type Plan, planCluster } from '#course/models/sizing/plan.ts';
@@ -11,6 +12,8 @@ export interface Answer {
   readonly reason: string;
 }
 
+/** The most VMs for which the time of a failover was checked in the simulator. */
+const MOST_TESTED_VMS = 20;
 /** We do not suggest backups more often than this. */
 const SHORTEST_BACKUP_MINUTES = 60;
 
@@ -26,10 +29,12 @@ export function answerOf(lang: Lang, plan: Plan): Answer {
   const { recommended, needs } = plan;
   if (recommended) {
     const figures = optionFigures(lang, plan, recommended);
-    const size = recommended.architecture === 'single-node' ? 'size.single' : 'size.cluster';
+    const isCluster = recommended.architecture !== 'single-node';
+    const sentences: TextKey[] = [isCluster ? 'size.cluster' : 'size.single', reasonFor(plan, recommended)];
+    if (isCluster && needs.vms > MOST_TESTED_VMS) sentences.push('reason.manyVms');
     return {
       headline: text(`answer.${recommended.architecture}`),
-      reason: `${text(size, figures)} ${text(reasonFor(plan, recommended), figures)}`,
+      reason: sentences.map((key) => text(key, figures)).join(' '),
     };
   }
   const nearest = planCluster({ ...needs, rtoMinutes: PLANNED_FAILOVER_MINUTES }).recommended;
@@ -45,7 +50,7 @@ export function tooLargeAnswer(lang: Lang, needs: Needs, excess: readonly (keyof
   const text = plannerTexts(lang);
   const amounts = ({ vms, memoryGb, dataTb }: Workload): Record<keyof Workload, string> => ({
     vms: withSymbol(lang, vms, ''),
-    memoryGb: withSymbol(lang, memoryGb / 1024, 'TB'),
+    memoryGb: withSymbol(lang, memoryGb / 1024, 'TB', significant(4)),
     dataTb: withSymbol(lang, dataTb, 'TB'),
   });
   const causes = excess.map((key) =>

@@ -61,11 +61,14 @@ function Results({ lang, design }: { readonly lang: Lang; readonly design: Desig
 
 function Recommended({ lang, layout, reason }: Recommendation & { readonly lang: Lang }): JSX.Element {
   const text = builderTexts(lang);
-  const name = describeVdevs(lang, layout.vdevs.filter(isData));
+  const vdevs = layout.vdevs.filter(isData);
+  const name = describeVdevs(lang, vdevs);
+  const isMixed = vdevs.some(({ disks }) => new Set(disks.map((slot) => layout.rack[slot])).size > 1);
   return (
     <p class="vb-recommended" {...announced}>
       <b>{text(reason === 'noRedundancy' ? 'recommended.none' : `recommended.${layout.owner}`, { name })}</b>{' '}
-      {text(`reason.${reason}`, { cost: percentText(lang, MAX_SAFETY_COST) })}
+      {text(`reason.${reason}`, { cost: percentText(lang, MAX_SAFETY_COST) })}{' '}
+      {isMixed && text('reason.mixed')}
     </p>
   );
 }

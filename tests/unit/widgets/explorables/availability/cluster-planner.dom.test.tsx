@@ -30,7 +30,7 @@ describe('the answer', () => {
     );
     expect(hrefOf('.plan-answer a')).toBe('/en/sandbox/#two');
     choose('Data loss (RPO)', '0');
-    expect(answer()).toMatch(/^You need three servers with Ceph/);
+    expect(answer()).toMatch(/^This takes three servers with Ceph/);
     expect(shown('.plan-lists')).not.toMatch(/QDevice|The guide to building/);
     expect(hrefOf('.plan-answer a')).toBe('/en/sandbox/#three');
     expectLinkRestores('.plan');
@@ -43,7 +43,8 @@ describe('the answer', () => {
     ['rto:2,rpo:0', /None of the three.*choose Ceph/],
     ['rto:1440,rpo:1440', /One server is enough/],
     ['rto:1440,rpo:240', /Two servers.*One server would do as well, with at most 4 hours between backups/],
-    ['gbit:1,dailyChangePercent:50', /You need three servers.*could not keep up/],
+    ['gbit:1,dailyChangePercent:50', /This takes three servers.*could not keep up/],
+    ['vms:100,rto:5', /Two servers.*With 100 VMs, the last ones may need longer than 4 minutes/],
     ['vms:201', /wrong frame.*201 VMs.*up to 200\./],
     ['ram:5120,tb:200.5', /wrong frame.*5 TB of memory.*up to 4 TB.*200.5 TB of data/],
   ])('for %s says what would work', (fields, expected) => {
@@ -51,6 +52,13 @@ describe('the answer', () => {
     expect(answer()).toMatch(expected);
     expect(shown()).not.toMatch(/NaN|∞|undefined|[{}]/);
     expect(document.querySelectorAll('.plan-option')).toHaveLength(/wrong frame/.test(answer()) ? 0 : 3);
+  });
+
+  it('lists a spare server if no supplier could deliver in time', () => {
+    open(<Planner lang="en" />, '#?plan=rto:1440,rpo:1440');
+    expect(shown()).not.toMatch(/spare/);
+    write('Time to get a new server', '1');
+    expectShown(/1 server and a spare.*A spare server of the same size/);
   });
 
   it('says when the installer’s limit of the ARC is too low', () => {
@@ -115,6 +123,9 @@ describe('typed input', () => {
     ['$12k', 'en', 12_000, '$'],
     ['500 €/h', 'en', 500, '€'],
     ['9,800', 'en', 9800, ''],
+    ['21.000 €', 'en', 21_000, '€'],
+    ['21,000', 'de', 21_000, ''],
+    ['1,250 Mio. €', 'de', 1_250_000, '€'],
   ] as const)('the price %s is read', (typed, lang, amount, currency) =>
     expect(readMoney(typed, lang)).toEqual({ ok: true, value: { amount, currency } }),
   );
@@ -136,14 +147,14 @@ describe('the proposal', () => {
     expect(shown('.plan-small-print')).toMatch(/Wachstum der Daten: 50 %.*Thin Provisioning/);
     open(<Planner lang="en" />, new URL(hrefOf('.plan-small-print a')).hash);
     expect(field(/price.*Two servers/).value).toBe('€24,000');
-    expect(shown('[data-recommended=true]')).toMatch(/8 × 3.84 TB.*about €40 each time/);
+    expect(shown('[data-recommended=true]')).toMatch(/8 × 3.84 TB.*about €40, at €600 an hour/);
   });
 });
 
 describe('in a lesson', () => {
   it.each([
     ['Medical practice', /^One server/],
-    ['Online shop', /^You need three/],
+    ['Online shop', /^This takes three/],
     ['“Never down”', /^None/],
   ])('%s has the lesson’s answer, which the tool takes over', (example, expected) => {
     open(<Planner lang="en" preset="stages" />);
@@ -161,7 +172,9 @@ describe('in a lesson', () => {
     );
     expect(hrefOf('.widget-foot a')).toMatch(/rto:480,rpo:2,.*gbit:25/);
     expect(plain(field('Time to get a new server').value)).toBe('0.5 h');
-    expect(shown('.widget-notice')).toMatch(/server budget \(5\) and skills \(Ceph\) do not/);
+    expect(shown('.widget-notice')).toMatch(
+      /does not ask for the number of servers in the budget \(5\) or for skills \(Ceph\)/,
+    );
   });
 
   it.each(['rto:-1', 'tb:0', 'price1:5~<b>', 'bays:3'])('refuses the damaged link %s', (fields) => {

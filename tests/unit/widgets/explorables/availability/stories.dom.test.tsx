@@ -73,7 +73,9 @@ describe('the calculator', () => {
   it('shows the outages of an example on the tool’s page, and keeps the example in the link', () => {
     open(<Calculator lang="en" isTool />);
     press('Ceph');
-    expect(shown('.calc-outages')).toMatch(/One outage: 27\.8 min.*per year: 9\.27 min.*square is 1 h/);
+    expect(shown('.calc-outages')).toMatch(
+      /An average outage: 27\.8 min.*per year: 9\.27 min.*square is 1 h/,
+    );
     expectLinkRestores('.calc-card[aria-current="true"]');
     write(/MTTR/, '4 d');
     expect(shown('.calc-outages')).toContain('square is 2 h');
