@@ -1,7 +1,8 @@
 /** The pools that one sentence describes: a kind from Proxmox VE's dialog, a number of disks, and one size. */
+
+import { topLevelsOf } from '../pool-design/design.ts';
 import { layoutOfKind, vdevKinds } from '../pool-design/edit.ts';
 import { writeRack, writeVdevs } from '../pool-design/notation.ts';
-import { topLevelsOf } from '../pool-design/problems.ts';
 import type { PoolSetup } from '../pool-design/setup.ts';
 import { MAX_DISKS } from './own-pool.ts';
 

@@ -14,8 +14,7 @@ import { type Metaslabs, metaslabsOf, topLevelBytes } from '../../../simulator/z
 import { type PoolSpace, spaceOfVdevs } from '../../../simulator/zfs/space/pool-space.ts';
 import { leafBytes, wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
 import type { BlockAllocation, TopLevelVdev } from '../../../simulator/zfs/vdev/layout.ts';
-import { blockBytes, type Design, type DesignVdev } from './design.ts';
-import { topLevelsOf } from './problems.ts';
+import { blockBytes, type Design, type DesignVdev, topLevelsOf } from './design.ts';
 import { isData } from './purpose.ts';
 
 /** A top-level vdev with its size at each step. */

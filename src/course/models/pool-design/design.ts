@@ -66,6 +66,13 @@ export function blockBytes({ owner, recordBytes, volumeBlockBytes }: Design): nu
   return owner === 'file' ? recordBytes : volumeBlockBytes;
 }
 
+/** Returns the design's top-level vdevs, with each disk of a stripe as a separate vdev. */
+export function topLevelsOf({ vdevs }: Pick<Design, 'vdevs'>): readonly DesignVdev[] {
+  return vdevs.flatMap((vdev) =>
+    vdev.layout.type === 'disk' ? vdev.disks.map((disk) => ({ ...vdev, disks: [disk] })) : [vdev],
+  );
+}
+
 /** Returns the slots of the disks that belong to no vdev. */
 export function unassignedSlots({ rack, vdevs }: Pick<Design, 'rack' | 'vdevs'>): readonly number[] {
   const taken = new Set(vdevs.flatMap(({ disks }) => disks));

@@ -8,8 +8,8 @@ import {
   toleratedFailures,
 } from '../../../simulator/zfs/vdev/survival.ts';
 import { type Capacity, capacityOf } from './capacity.ts';
-import type { Design } from './design.ts';
-import { type Problems, problemsOf, topLevelsOf } from './problems.ts';
+import { type Design, topLevelsOf } from './design.ts';
+import { type Problems, problemsOf } from './problems.ts';
 import { isData, isEssential } from './purpose.ts';
 import { poolSpeed, type Speed } from './speed.ts';
 

@@ -7,7 +7,7 @@ import {
   type ReplicationRefusal,
   replicationRefusals,
 } from '../../../simulator/zfs/vdev/replication-level.ts';
-import type { Design, DesignVdev } from './design.ts';
+import { type Design, type DesignVdev, topLevelsOf } from './design.ts';
 import { isEssential, SPECIAL_SINCE } from './purpose.ts';
 
 export type VdevRefusal =
@@ -22,13 +22,6 @@ export interface VdevProblem {
 export interface Problems {
   readonly impossible: readonly VdevProblem[];
   readonly overridable: readonly ReplicationRefusal[];
-}
-
-/** Returns the design's top-level vdevs, with each disk of a stripe as a separate vdev. */
-export function topLevelsOf({ vdevs }: Pick<Design, 'vdevs'>): readonly DesignVdev[] {
-  return vdevs.flatMap((vdev) =>
-    vdev.layout.type === 'disk' ? vdev.disks.map((disk) => ({ ...vdev, disks: [disk] })) : [vdev],
-  );
 }
 
 function refusalOf(

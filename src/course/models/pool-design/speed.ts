@@ -3,8 +3,7 @@
  * work in parallel, not how fast each is.
  */
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
-import type { Design } from './design.ts';
-import { topLevelsOf } from './problems.ts';
+import { type Design, topLevelsOf } from './design.ts';
 import { isData } from './purpose.ts';
 
 type SpeedKind = 'randomRead' | 'randomWrite' | 'streamRead' | 'streamWrite';

@@ -11,8 +11,7 @@ import { type Change, plannedChange, taskOf, withDisks } from '../expansion/chan
 import { type Game, replayGame } from '../expansion/game.ts';
 import { vdevsOf } from '../expansion/own-pool.ts';
 import { hasUncheckedUsage, type UsageLimit, usageLimitOf } from '../expansion/requirements.ts';
-import { maxRackSlots } from '../pool-design/design.ts';
-import { topLevelsOf } from '../pool-design/problems.ts';
+import { maxRackSlots, topLevelsOf } from '../pool-design/design.ts';
 import { isData, purposeProperty } from '../pool-design/purpose.ts';
 import { fromRows, layoutOfRow, type VdevRow } from '../pool-design/rows.ts';
 import { disksToBuy } from './outcome.ts';

@@ -4,6 +4,7 @@ import './architecture.css';
 import { At } from './cast/At.tsx';
 import { Cable } from './cast/Cable.tsx';
 import { Disk } from './cast/Disk.tsx';
+import { memoized } from './cast/memoized.ts';
 import { QDevice } from './cast/QDevice.tsx';
 import { Server } from './cast/Server.tsx';
 import { Shop } from './cast/Shop.tsx';
@@ -70,7 +71,7 @@ interface Props {
  * Draws the architecture. The picture is hidden from assistive technology, because the text beside it has the same
  * information.
  */
-export function ArchitecturePicture({ architecture, disks = 2 }: Props) {
+export const ArchitecturePicture = memoized(({ architecture, disks = 2 }: Props) => {
   const count = NODES[architecture];
   const step = SERVER.width + GAPS[architecture];
   const width = (count - 1) * step + SERVER.width;
@@ -86,4 +87,4 @@ export function ArchitecturePicture({ architecture, disks = 2 }: Props) {
       )}
     </svg>
   );
-}
+});

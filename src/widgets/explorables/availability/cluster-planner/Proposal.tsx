@@ -1,9 +1,9 @@
 /** The parts that make a plan a proposal: what to buy and what it leaves open, and on paper a head and a foot. */
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import { needsSpare } from '#course/models/sizing/needs.ts';
 import type { Plan } from '#course/models/sizing/plan.ts';
-import { LOCALES } from '#i18n/language.ts';
+import { type Lang, LOCALES } from '#i18n/language.ts';
 import { readStorage } from '../../../ui/browser/web-storage.ts';
 import { QrCode } from '../../../ui/drawings/QrCode.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
@@ -67,27 +67,29 @@ export function PartsAndGaps({ lang, plan }: Props): JSX.Element {
   );
 }
 
-/** The presenter's company and logo. Undefined in the build, which knows neither them nor the date and address. */
-function useSender(): { readonly company: string; readonly logo: string } | undefined {
+/** The presenter's company and logo, and the date. They are read for each print. Undefined in the build. */
+function useSender(lang: Lang): Record<'company' | 'logo' | 'date', string> | undefined {
   const [isRunning, setRunning] = useState(false);
   useEffect(() => setRunning(true), []);
-  // Each print renders anew, and so has that day's date and any details that another tab has set.
-  usePrinting();
-  const read = (part: string): string => readStorage(`quorate.presenter.${part}`) ?? '';
-  return isRunning ? { company: read('company'), logo: read('logo') } : undefined;
+  const isPrinting = usePrinting();
+  return useMemo(() => {
+    if (!isRunning) return undefined;
+    const read = (part: string): string => readStorage(`quorate.presenter.${part}`) ?? '';
+    const date = new Date().toLocaleDateString(LOCALES[lang], { dateStyle: 'long' });
+    return { company: read('company'), logo: read('logo'), date };
+  }, [isRunning, isPrinting, lang]);
 }
 
 export function PrintedHead({ lang, plan }: Props): JSX.Element {
   const text = plannerTexts(lang);
   const { vms, memoryGb } = plan.needs;
-  const sender = useSender();
+  const sender = useSender(lang);
   const figures = { ...planFigures(lang, plan), memory: withSymbol(lang, memoryGb, 'GB') };
-  const date = sender && new Date().toLocaleDateString(LOCALES[lang], { dateStyle: 'long' });
   return (
     <div class="plan-printed plan-letterhead">
       {sender?.logo && <img src={sender.logo} alt="" />}
       <h2>{text('proposal')}</h2>
-      <small>{[sender?.company, date].filter(Boolean).join(' · ')}</small>
+      <small>{[sender?.company, sender?.date].filter(Boolean).join(' · ')}</small>
       <p>
         {text.plural('workload', vms, figures)} {text('limits', figures)} {text('terms')}
       </p>
@@ -97,7 +99,7 @@ export function PrintedHead({ lang, plan }: Props): JSX.Element {
 
 export function PrintedFoot({ lang, linked: { settings } }: PlannerProps): JSX.Element {
   const text = plannerTexts(lang);
-  const address = useSender() && publicAddress(toolPath(lang, settings));
+  const address = useSender(lang) && publicAddress(toolPath(lang, settings));
   // A PDF drops links to its own page, so this one differs from the page by its query.
   const href = address?.replace('#', location.search ? '#' : '?proposal#');
   const isPrinting = usePrinting();

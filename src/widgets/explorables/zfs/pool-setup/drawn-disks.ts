@@ -6,7 +6,7 @@ import {
   type Scale,
   sampleBlocks,
 } from '#course/models/pool-design/blocks.ts';
-import { topLevelsOf } from '#course/models/pool-design/problems.ts';
+import { topLevelsOf } from '#course/models/pool-design/design.ts';
 import { isData } from '#course/models/pool-design/purpose.ts';
 import { disksAt } from '#course/models/pool-design/rows.ts';
 import type { PoolSetup } from '#course/models/pool-design/setup.ts';

@@ -3,9 +3,8 @@ import { TROUBLES } from '#course/models/expansion/apply.ts';
 import type { Game } from '#course/models/expansion/game.ts';
 import { ASHIFT } from '#course/models/expansion/levels.ts';
 import { MAX_DISKS } from '#course/models/expansion/own-pool.ts';
-import { diskCatalogue, versions } from '#course/models/pool-design/design.ts';
+import { diskCatalogue, topLevelsOf, versions } from '#course/models/pool-design/design.ts';
 import type { VdevKind } from '#course/models/pool-design/edit.ts';
-import { topLevelsOf } from '#course/models/pool-design/problems.ts';
 import { byPurpose, isAuxiliary, type Purpose, purposes } from '#course/models/pool-design/purpose.ts';
 import {
   fromRows,

@@ -6,12 +6,12 @@ import { builderAdapter } from '../../../../../../src/course/models/pool-design/
 import {
   diskCatalogue,
   diskSizeRange,
+  topLevelsOf,
   versions,
 } from '../../../../../../src/course/models/pool-design/design.ts';
 import type { PoolAdapter, SharedPool } from '../../../../../../src/course/models/pool-design/handover.ts';
 import { writeVdevs } from '../../../../../../src/course/models/pool-design/notation.ts';
 import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
-import { topLevelsOf } from '../../../../../../src/course/models/pool-design/problems.ts';
 import {
   diskRow,
   fromRows,
