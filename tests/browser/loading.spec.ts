@@ -24,7 +24,7 @@ const BUDGET_KB = budgets({
   lab: 469,
   firstHour: 577,
   demo: 497,
-  'plan-a-cluster': 90,
+  'plan-a-cluster': 98,
   'availability-calculator': 67,
   'vdev-builder': 107,
   'vdev-expansion': 108,

@@ -61,7 +61,7 @@ export const leave = () => act(() => (document.activeElement as HTMLElement).blu
 
 export function unfold(): void {
   for (const details of document.querySelectorAll('details:not([open])')) {
-    details.setAttribute('open', '');
+    act(() => details.setAttribute('open', ''));
     fireEvent(details, new Event('toggle'));
   }
 }

@@ -1,5 +1,6 @@
 /** The folded form with everything that a plan assumes, each value with its source. */
 import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
 import { ASSUMPTIONS, type Assumptions as Assumed } from '#course/models/sizing/needs.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
@@ -10,6 +11,13 @@ import { plannerTexts, timeText, withSymbol } from './texts.ts';
 export function Assumptions({ lang, linked }: PlannerProps): JSX.Element {
   const text = plannerTexts(lang);
   const { settings } = linked;
+  // The fields exist only once they are asked for, because the browser would examine all of them on each key press.
+  const [hasFields, setHasFields] = useState(false);
+  // The reader may have opened the fold before this script ran.
+  useEffect(
+    () => setHasFields(document.querySelector(`#${linked.id} .widget-fold[open]`) !== null),
+    [linked.id],
+  );
   const fieldOf = (key: keyof Assumed): JSX.Element => {
     const kind = ASSUMED[key];
     const field = { ...linked.field(key), label: text(`assumed.${key}`), hint: text(`source.${key}`) };
@@ -24,10 +32,10 @@ export function Assumptions({ lang, linked }: PlannerProps): JSX.Element {
     replacement: timeText(lang, settings.replacementHours * 60),
   });
   return (
-    <Disclosure title={text('assumptions')} note={note}>
-      <div class="field-grid">{assumedIn(CIRCUMSTANCES).map(fieldOf)}</div>
+    <Disclosure title={text('assumptions')} note={note} onToggle={() => setHasFields(true)}>
+      <div class="field-grid">{hasFields && assumedIn(CIRCUMSTANCES).map(fieldOf)}</div>
       <Disclosure title={text('rules')}>
-        <div class="field-grid">{assumedIn(RULES_OF_THUMB).map(fieldOf)}</div>
+        <div class="field-grid">{hasFields && assumedIn(RULES_OF_THUMB).map(fieldOf)}</div>
         <p class="widget-note">
           {text('rules.fixed')} {text('rules.sources')}
         </p>

@@ -33,7 +33,12 @@ export function AmountField({
       {...field}
       format={format}
       read={(typed) => readQuantity(amountText(typed, unit), lang, unit, range)}
-      explain={(typed) => fieldNote(amountText(typed, unit), lang, unit, range)}
+      explain={(typed) =>
+        fieldNote(amountText(typed, unit), lang, unit, range)?.replaceAll(
+          'GiB',
+          unit === 'GiB' ? symbol : 'GiB',
+        )
+      }
       notation={{ limit: format, example: format(example) }}
       inputMode="text"
     />

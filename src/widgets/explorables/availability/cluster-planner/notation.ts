@@ -17,13 +17,14 @@ export function amountText(typed: string, unit: Unit): string {
 
 export interface Money {
   readonly amount: number;
-  /** As typed; empty if there was none. */
+  /** As typed, with any word on tax, such as `€ net`. Empty if there was none. */
   readonly currency: string;
 }
 
 export const MONEY_RANGE = { minimum: 0, maximum: 1e9 } as const;
-/** Matches `€`, `Euro` or `CHF`. */
-export const CURRENCY = /\p{Sc}|(?:euros?|eur|chf|usd|gbp|dollars?|franken|pounds?)\b/iu;
+/** Matches `€`, `Euro` or `CHF`, and `netto` or `incl. VAT`. */
+export const CURRENCY =
+  /\p{Sc}|(?:euros?|eur|chf|usd|gbp|dollars?|franken|pounds?|net(?:to)?|brutto|gross|(?:(?:zzgl|inkl|incl|excl?|plus)\.? )?(?:vat|mwst|ust))\b/giu;
 /** The German `T€` and `TEUR` are thousands of euros. */
 const THOUSAND_EUROS = /T(?=€|EUR\b)/;
 /** The dash of `12.000,–`, and the `/h` of an hourly cost. */
@@ -35,7 +36,13 @@ const THOUSANDS = /(?<![\d.,])([1-9]\d{0,2})[.,](\d{3})(?![\d.,]|\s*[kmt])/i;
 /** Reads a price such as `12.000 €` or `$12k`. An empty text is no price. */
 export function readMoney(typed: string, lang: Lang): Checked<Money | undefined> {
   if (typed.trim() === '') return accepted(undefined);
-  const number = typed.replace(THOUSAND_EUROS, 'k').replace(CURRENCY, '').replace(AFTER_PRICE, '');
+  const number = typed
+    .replace(THOUSAND_EUROS, 'k')
+    .replace(CURRENCY, '')
+    .replace(AFTER_PRICE, '')
+    .replace(/\s\.$/, '');
   const amount = readQuantity(number.replace(THOUSANDS, '$1$2'), lang, '', MONEY_RANGE);
-  return amount.ok ? accepted({ amount: amount.value, currency: CURRENCY.exec(typed)?.[0] ?? '' }) : amount;
+  return amount.ok
+    ? accepted({ amount: amount.value, currency: typed.match(CURRENCY)?.join(' ') ?? '' })
+    : amount;
 }

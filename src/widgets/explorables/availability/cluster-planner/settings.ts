@@ -128,7 +128,7 @@ export type Preset = keyof typeof PRESETS;
 const TOOL_ID = 'plan';
 
 const currency: Format<string> = {
-  read: (text) => (text.replace(CURRENCY, '') === '' ? text : null),
+  read: (text) => (text.replace(CURRENCY, '').trim() === '' ? text : null),
   write: String,
 };
 const price = row<Money>('~', { amount: share(MONEY_RANGE), currency });

@@ -1,7 +1,7 @@
 /** The planner's answer, and its verdict on each architecture. */
 import { significant } from '#availability/notation/format-number.ts';
 import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
-import { LARGEST_WORKLOAD, type Needs, type Workload } from '#course/models/sizing/needs.ts';
+import { LARGEST_WORKLOAD, type Needs, needsSpare, type Workload } from '#course/models/sizing/needs.ts';
 import { type Option, type Plan, planCluster } from '#course/models/sizing/plan.ts';
 import type { Lang } from '#i18n/language.ts';
 import { optionFigures } from './figures.ts';
@@ -33,7 +33,7 @@ export function answerOf(lang: Lang, plan: Plan): Answer {
     const sentences: TextKey[] = [isCluster ? 'size.cluster' : 'size.single', reasonFor(plan, recommended)];
     if (isCluster && needs.vms > MOST_TESTED_VMS) sentences.push('reason.manyVms');
     return {
-      headline: text(`answer.${recommended.architecture}`),
+      headline: text(!isCluster && needsSpare(needs) ? 'answer.spare' : `answer.${recommended.architecture}`),
       reason: sentences.map((key) => text(key, figures)).join(' '),
     };
   }

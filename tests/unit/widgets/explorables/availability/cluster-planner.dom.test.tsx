@@ -13,6 +13,7 @@ import {
   press,
   reset,
   shown,
+  unfold,
   write,
 } from '../widget-page.ts';
 
@@ -45,20 +46,23 @@ describe('the answer', () => {
     ['rto:1440,rpo:240', /Two servers.*One server would do as well, with at most 4 hours between backups/],
     ['gbit:1,dailyChangePercent:50', /This takes three servers.*could not keep up/],
     ['vms:100,rto:5', /Two servers.*With 100 VMs, the last ones may need longer than 4 minutes/],
-    ['vms:201', /wrong frame.*201 VMs.*up to 200\./],
-    ['ram:5120,tb:200.5', /wrong frame.*5 TB of memory.*up to 4 TB.*200.5 TB of data/],
+    ['vms:201', /too large for three.*201 VMs.*up to 200\./],
+    ['ram:5120,tb:200.5', /too large for three.*5 TB of memory.*up to 4 TB.*200.5 TB of data/],
   ])('for %s says what would work', (fields, expected) => {
     open(<Planner lang="en" />, `#?plan=${fields}`);
     expect(answer()).toMatch(expected);
     expect(shown()).not.toMatch(/NaN|∞|undefined|[{}]/);
-    expect(document.querySelectorAll('.plan-option')).toHaveLength(/wrong frame/.test(answer()) ? 0 : 3);
+    expect(document.querySelectorAll('.plan-option')).toHaveLength(
+      /too large for three/.test(answer()) ? 0 : 3,
+    );
   });
 
   it('lists a spare server if no supplier could deliver in time', () => {
     open(<Planner lang="en" />, '#?plan=rto:1440,rpo:1440');
     expect(shown()).not.toMatch(/spare/);
+    unfold();
     write('Time to get a new server', '1');
-    expectShown(/1 server and a spare.*A spare server of the same size/);
+    expectShown(/if a spare stands ready.*1 server and a spare.*A spare server of the same size/);
   });
 
   it('says when the installer’s limit of the ARC is too low', () => {
@@ -94,6 +98,7 @@ describe('typed input', () => {
     ['Speed of a restore', '1 GB/s', '1,000 MB/s'],
   ])('in “%s”, %s is %s', (name, typed, settled) => {
     open(<Planner lang="en" />);
+    unfold();
     write(name, typed);
     leave();
     expect(plain(field(name).value)).toBe(settled);
@@ -125,6 +130,8 @@ describe('typed input', () => {
     ['9,800', 'en', 9800, ''],
     ['21.000 €', 'en', 21_000, '€'],
     ['21,000', 'de', 21_000, ''],
+    ['19.900,- € netto', 'de', 19_900, '€ netto'],
+    ['9.500 EUR zzgl. MwSt.', 'de', 9500, 'EUR zzgl. MwSt'],
     ['1,250 Mio. €', 'de', 1_250_000, '€'],
   ] as const)('the price %s is read', (typed, lang, amount, currency) =>
     expect(readMoney(typed, lang)).toEqual({ ok: true, value: { amount, currency } }),
@@ -137,8 +144,9 @@ describe('the proposal', () => {
     localStorage.setItem('quorate.presenter.logo', 'data:image/png;base64,AAAA');
     open(<Planner lang="de" />);
     playFrames(200);
-    write(/Preis.*Zwei Server/, '24.000 €');
+    write(/Preis.*Zwei Server/, '24.000 € netto');
     write(/Stunde Stillstand/, '600 €');
+    unfold();
     write('Wachstum der Daten', '50');
     expect(shown('.plan-letterhead')).toMatch(
       /<b>Müller & Co<\/b> · \d+\. \S+ \d{4}.*12 VMs.*1 Stunde stillstehen/,
@@ -146,7 +154,7 @@ describe('the proposal', () => {
     expect(document.querySelector('.plan-letterhead img')?.getAttribute('src')).toMatch(/^data:image/);
     expect(shown('.plan-small-print')).toMatch(/Wachstum der Daten: 50 %.*Thin Provisioning/);
     open(<Planner lang="en" />, new URL(hrefOf('.plan-small-print a')).hash);
-    expect(field(/price.*Two servers/).value).toBe('€24,000');
+    expect(field(/price.*Two servers/).value).toBe('24,000\u00a0€ netto');
     expect(shown('[data-recommended=true]')).toMatch(/8 × 3.84 TB.*about €40, at €600 an hour/);
   });
 });
@@ -171,6 +179,7 @@ describe('in a lesson', () => {
       `#?choose-${preset}=rto:480,rpo:2,servers:5,gbit:25,skill:2,spare:on`,
     );
     expect(hrefOf('.widget-foot a')).toMatch(/rto:480,rpo:2,.*gbit:25/);
+    unfold();
     expect(plain(field('Time to get a new server').value)).toBe('0.5 h');
     expect(shown('.widget-notice')).toMatch(
       /does not ask for the number of servers in the budget \(5\) or for skills \(Ceph\)/,
