@@ -5,11 +5,10 @@ import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
 import { NONE } from '../../../course/quiz/pictures/family.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { optionLetter } from './LetteredAnswers.tsx';
 import { type EventState, PictureStage } from './PictureStage.tsx';
 import { pictureTexts } from './texts.ts';
 import './lettered-picture.css';
-
-export const optionLetter = (at: number): string => String.fromCharCode(65 + at);
 
 interface Props {
   readonly lang: Lang;
