@@ -24,12 +24,12 @@ steps:
   two-of-two:
     chapter: Quorum
     title: Quorum mit zwei Nodes
-    task: Jeder Node hat eine Stimme, und ein Cluster arbeitet nur mit der Mehrheit, dem Quorum. Darf einer von zwei Nodes ausfallen?
-    done: Zur Mehrheit sind beide Stimmen nötig. Fällt ein Node aus, verliert der andere das Quorum.
+    task: Jeder Server hat eine Stimme, und handeln darf nur die Mehrheit, das Quorum. Darf einer der beiden ausfallen?
+    done: Das Quorum braucht beide Stimmen. Fällt ein Server aus, darf der andere nicht übernehmen.
     notes: Der Cluster ist jetzt anfälliger als ein einzelner Server, weil er von zwei Rechnern abhängt. Zwei Nodes brauchen eine dritte Stimme.
   witness:
     title: QDevice-Host vorbereiten
-    task: Die dritte Stimme soll von „zeuge“ kommen, einem kleinen Debian-Host außerhalb des Clusters.
+    task: Die dritte Stimme soll von einem QDevice kommen, einem kleinen Debian-Host außerhalb des Clusters.
     done: Der Dienst corosync-qnetd läuft und wartet auf TCP-Port 5403 auf die Nodes.
     notes: Ein kleiner Rechner genügt, denn er speichert keine Daten der Gäste. Er darf aber nicht als Gast auf PMX1 oder PMX2 laufen.
   packages:
@@ -39,8 +39,8 @@ steps:
     notes: Fehlt das Paket auf einem Node, bricht die Einrichtung im nächsten Schritt ab.
   qdevice:
     title: QDevice einrichten
-    task: Die dritte Stimme kommt vom QDevice, einem Dienst auf dem kleinen Host „zeuge“.
-    done: Es gibt drei Stimmen, und zwei genügen. Einer der drei Rechner darf jetzt ausfallen.
+    task: Ein QDevice auf einem kleinen dritten Rechner liefert die dritte Stimme.
+    done: Zwei von drei Stimmen genügen, also darf jetzt einer der Rechner ausfallen.
     notes: Das QDevice läuft auf „zeuge“, seine Pakete sind schon installiert. Der Befehl verteilt die Zertifikate und startet den Dienst auf beiden Nodes. Fällt ab jetzt ein Node aus, behält der andere das Quorum.
   pools:
     chapter: Storage
@@ -66,13 +66,13 @@ steps:
   vm:
     chapter: Gäste
     title: VM erstellen
-    task: Wir erstellen auf PMX1 den Shop, VM 100, und starten ihn.
-    done: VM 100 läuft. Ihre Disk ist das Zvol tank/vm-100-disk-0.
+    task: Wir erstellen den Shop als virtuelle Maschine (VM) auf PMX1 und starten ihn.
+    done: Der Shop läuft, und seine Disk ist ein Volume im ZFS-Pool von PMX1.
     notes: Die Disk ist 32 GiB groß. Dank Thin Provisioning belegt sie nur so viel Platz, wie die VM beschrieben hat.
   container:
     title: Container erstellen
-    task: Als zweiten Gast erstellen wir Container 101 aus einem Debian-Template.
-    done: Container 101 läuft. Seine Disk ist das Dataset tank/subvol-101-disk-0.
+    task: Als zweiten Gast erstellen wir einen kleinen Test-Container aus einem Debian-Template.
+    done: Der Container läuft, und seine Disk ist ein Dataset im selben Pool.
     notes: Der Name des Templates ändert sich mit jeder Version. Debian 13 braucht im Container die Option nesting=1. Ein Container nutzt den Kernel seines Nodes, was bei der Migration wichtig wird.
   heartbeat:
     title: Heartbeat-Datei lesen
@@ -82,8 +82,8 @@ steps:
   replicate:
     chapter: Replikation
     title: Replikation einrichten
-    task: Auf PMX1 haben wir zwei Gäste gestartet, den Shop (VM 100) und Container 101. Die Replikation soll ihre Disks alle fünf Minuten nach PMX2 kopieren.
-    done: Beide Gäste haben ein Replikat auf PMX2. Neuere Daten folgen erst mit dem nächsten Lauf.
+    task: Der Shop läuft jetzt auf PMX1, und die Replikation soll seine Disk alle fünf Minuten nach PMX2 kopieren.
+    done: PMX2 hat eine Kopie, doch neuere Bestellungen liegen bis zum nächsten Lauf nur auf PMX1.
     notes: "Auf dem ZFS-Pool von PMX1 laufen jetzt VM 100 und Container 101. Solange jeder Lauf gelingt, begrenzt der Zeitplan den Datenverlust: ein Intervall plus die Dauer eines Laufs. Der Scheduler startet Jobs zur vollen Minute."
   snapshots:
     title: Snapshots vergleichen
@@ -92,50 +92,51 @@ steps:
     notes: Die Zahl im Namen ist die Startzeit des Laufs. Der nächste Lauf überträgt die Änderungen seit diesem Snapshot.
   migrate-live:
     chapter: Migration
-    title: VM live migrieren
-    task: Wir migrieren VM 100 im laufenden Betrieb nach PMX2. Wie lange steht sie dabei still?
-    done: VM 100 läuft auf PMX2. Sie war nur für Millisekunden angehalten.
+    title: Shop live migrieren
+    task: Wir verschieben den Shop im laufenden Betrieb nach PMX2. Wie lange steht er dabei still?
+    done: Der Shop läuft auf PMX2 und war nur für Millisekunden angehalten.
     notes: Dank des Replikats werden nur die letzten Änderungen der Disk und der Arbeitsspeicher übertragen. Die Benutzer der VM bleiben verbunden.
   turned:
     title: Replikationsrichtung prüfen
-    task: Die VM läuft jetzt auf dem bisherigen Ziel der Replikation. Was wird aus ihrem Job?
+    task: Der Shop läuft jetzt auf dem bisherigen Ziel der Replikation. Was wird aus seinem Job?
     done: Proxmox VE hat die Richtung automatisch umgekehrt. Das Ziel ist jetzt PMX1.
     notes: Nummer und Zeitplan des Jobs bleiben gleich. Die Disk auf PMX1 dient jetzt als Replikat.
   migrate-restart:
     title: Container migrieren
-    task: Wir migrieren auch den Container nach PMX2 und holen dann beide Gäste zurück.
-    done: Beide Gäste laufen wieder auf PMX1. Der Container musste für jede Migration neu starten.
+    task: Wir verschieben auch den kleinen Test-Container neben dem Shop und holen dann beide zurück.
+    done: Beide laufen wieder auf PMX1, doch der Container musste bei jedem Umzug neu starten.
     notes: Die Prozesse eines Containers laufen im Kernel des Nodes und lassen sich nicht live migrieren. Er fällt deshalb für einige Sekunden aus.
   arm:
-    chapter: Failover
+    chapter: HA
     title: HA aktivieren
-    task: Wir aktivieren Hochverfügbarkeit (HA) für beide Gäste. Eine Regel soll PMX1 bevorzugen.
-    done: Beide Gäste sind HA-Ressourcen. Fällt ihr Node aus, startet der Cluster sie auf dem anderen.
+    task: Wir aktivieren Hochverfügbarkeit (HA) für Shop und Container und bevorzugen dabei PMX1.
+    done: Fällt PMX1 aus, startet der Cluster den Shop jetzt auf PMX2.
     notes: Ein Node ist HA-Master und verteilt die Gäste auf die Nodes. Fällt er aus, muss erst ein anderer Node seine Rolle übernehmen, und der Failover dauert länger.
   plug:
+    chapter: Stromausfall
     title: Stromausfall auf PMX1
-    task: Wir ziehen den Stecker von PMX1. Achten Sie auf das Quorum und die Gäste.
-    done: PMX2 behält mit dem QDevice das Quorum. Beide Gäste sind ausgefallen, doch HA reagiert noch nicht.
+    task: Dieser Shop läuft auf dem Server PMX1. Wir ziehen den Stecker.
+    done: "Der Shop ist geschlossen, doch PMX2 und das QDevice haben noch die Mehrheit: zwei von drei Stimmen."
     notes: Ab jetzt läuft die Ausfallzeit. PMX2 kann einen Stromausfall nicht von einem Netzwerkfehler unterscheiden. Die Gäste könnten also noch auf PMX1 laufen.
   recovery:
     title: Fencing und Recovery
-    task: PMX2 wartet, bis PMX1 sicher keine Gäste mehr ausführt. Verfolgen Sie die Ausfallzeit.
-    done: Das Lebenszeichen von PMX1, sein HA-Lock, ist abgelaufen. Erst dann hat PMX2 übernommen.
+    task: Vielleicht ist PMX1 nur nicht erreichbar. PMX2 wartet, bis PMX1 sicher steht, damit der Shop nie doppelt läuft.
+    done: PMX1 gilt jetzt als sicher gestoppt (Fencing), also übernimmt PMX2 den Shop.
     notes: "Liefe PMX1 noch ohne Quorum, hätte sein Watchdog ihn inzwischen neu gestartet. Starten Sie vor „fencing: acknowledged“ keinen Gast von Hand, sonst läuft er womöglich doppelt."
   boot:
-    title: Gäste booten auf PMX2
-    task: PMX2 startet die Gäste von ihren Replikaten. Wann ist die VM wieder erreichbar?
-    done: Beide Gäste sind wieder erreichbar. Auch das Booten zählt zur Ausfallzeit.
+    title: Der Shop bootet auf PMX2
+    task: PMX2 startet den Shop von seiner Kopie, der die neuesten Bestellungen fehlen.
+    done: Der Shop ist wieder geöffnet, jetzt auf PMX2.
     notes: „started“ bedeutet nur, dass der Prozess läuft. Ihre Anwender warten, bis auch Betriebssystem und Anwendung gestartet sind.
   measure:
     title: Ausfall messen
-    task: Wie lange stand VM 100, und was fehlt? Das zeigt explain, ein Befehl nur des Simulators.
-    done: Die VM verliert, was sie nach der letzten Replikation geschrieben hat.
+    task: Was hat der Stromausfall gekostet? Das zeigt explain, ein Befehl, den nur der Simulator kennt.
+    done: Der Shop verliert die Bestellungen, die er nach der letzten Replikation angenommen hat.
     notes: Die Ausfallzeit besteht aus dem Warten auf das Fencing und dem Booten. Alles, was die VM seit der letzten Replikation geschrieben hat, fehlt auf PMX2. Planen Sie mit einem ganzen Intervall plus einem Transfer, nach einem fehlgeschlagenen Lauf mit mehr.
   hold:
     chapter: Failback
     title: Replikation und Failback anhalten
-    task: Die fehlenden Daten liegen noch auf PMX1. Wir schützen sie, bevor wir den Node einschalten.
+    task: Die fehlenden Bestellungen liegen noch auf PMX1. Wir schützen sie, bevor wir den Node einschalten.
     done: Jobs und automatische Rückkehr (Failback) sind aus. Nichts überschreibt die Disks auf PMX1.
     notes: Die Replikation läuft jetzt von PMX2 nach PMX1. Schon ihr erster Lauf würde die nicht replizierten Daten löschen, ebenso eine automatische Rückmigration. Folgen Sie im eigenen Cluster der Anleitung „Nach einem Failover“. Sie lässt HA die Gäste ignorieren, was auch mit den HA-Gruppen älterer Versionen funktioniert.
   power-on:
@@ -145,18 +146,18 @@ steps:
     notes: Die Konfigurationen der Gäste gehören jetzt zu PMX2. Der Cluster sieht gesund aus, aber die nicht replizierten Daten sind noch nicht gesichert.
   rescue:
     title: Nicht replizierte Daten retten
-    task: Auf PMX1 erstellen wir einen Snapshot der alten VM-Disk und kopieren ihn.
+    task: Auf PMX1 erstellen wir einen Snapshot der alten Disk des Shops und kopieren ihn.
     done: tank/rescue-100 enthält die Disk mit dem Stand beim Stromausfall. Im eigenen Cluster benennen Sie die Disk stattdessen um, wie in der Anleitung „Nach einem Failover“.
     notes: Der Snapshot allein genügt nicht, denn die Replikation würde ihn entfernen. Anhand der Kopie kann die Fachabteilung entscheiden, was nachgetragen wird. Auf die Daten des Test-Containers verzichten wir; tank/subvol-101-disk-0 ließe sich genauso retten.
   replicate-back:
     title: Replikation fortsetzen
     task: Wir aktivieren beide Jobs wieder und warten ihren ersten Lauf ab.
-    done: PMX1 hat aktuelle Replikate. Der alte Stand der VM liegt nur noch in unserer Kopie.
+    done: PMX1 hat aktuelle Replikate. Die alte Disk des Shops liegt nur noch in unserer Kopie.
     notes: zfs recv -F setzt die alte Disk auf den gemeinsamen Snapshot zurück und spielt dann die Änderungen von PMX2 ein.
   home:
     title: Gäste zurückmigrieren
     task: Der HA-Manager soll beide Gäste zurück nach PMX1 migrieren.
-    done: Beide Gäste laufen auf PMX1. Die VM wurde live migriert, der Container neu gestartet.
+    done: Beide Gäste laufen auf PMX1. Der Shop wurde live migriert, der Container neu gestartet.
     notes: Wir erteilen nur den Auftrag, und der HA-Manager migriert im Hintergrund. Dank der Replikate sind nur wenige Daten zu übertragen.
   tidy:
     title: Den Cluster kontrollieren

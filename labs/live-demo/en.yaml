@@ -24,12 +24,12 @@ steps:
   two-of-two:
     chapter: Quorum
     title: Quorum with two nodes
-    task: Each node has one vote, and a cluster works only with a majority, called quorum. Can it lose one of two nodes?
-    done: A majority of two votes is two, so if one node fails, the other loses quorum.
+    task: "Each server has one vote, and only a majority may act: the quorum. Can one of the two fail?"
+    done: Quorum needs both votes, so if one server fails, the other may not take over.
     notes: The cluster is now more fragile than a single server, because it depends on two machines. Two nodes need a third vote.
   witness:
     title: Prepare the QDevice host
-    task: The third vote will come from “zeuge” (witness), a small Debian host outside the cluster.
+    task: The third vote will come from a QDevice, a small Debian host outside the cluster.
     done: The corosync-qnetd service is running and listens for the nodes on TCP port 5403.
     notes: A small machine is enough, because it stores no guest data. However, it must not run as a guest on PMX1 or PMX2.
   packages:
@@ -39,8 +39,8 @@ steps:
     notes: If the package is missing on either node, the setup in the next step fails.
   qdevice:
     title: Set up the QDevice
-    task: We add a third vote from the QDevice, a service on the small host “zeuge” (witness).
-    done: There are three votes, and two are enough. Any one of the three machines may now fail.
+    task: A QDevice, which runs on a small third machine, adds a third vote.
+    done: Two of three votes are enough, so any one machine may now fail.
     notes: The QDevice runs on “zeuge” (witness), and its packages are already installed. The command distributes the certificates and starts the service on both nodes. From now on, if one node fails, the other keeps quorum.
   pools:
     chapter: Storage
@@ -66,13 +66,13 @@ steps:
   vm:
     chapter: Guests
     title: Create a VM
-    task: We create the shop, VM 100, on PMX1 and start it.
-    done: VM 100 is running. Its disk is the zvol tank/vm-100-disk-0.
+    task: We create the shop as a virtual machine (VM) on PMX1 and start it.
+    done: The shop is running, and its disk is a volume in the ZFS pool of PMX1.
     notes: The disk size is 32 GiB. With thin provisioning, it uses only the space that the VM has written to.
   container:
     title: Create a container
-    task: For a second guest, we create container 101 from a Debian template.
-    done: Container 101 is running. Its disk is the dataset tank/subvol-101-disk-0.
+    task: For a second guest, we create a small test container from a Debian template.
+    done: The container is running, and its disk is a dataset in the same pool.
     notes: The template name changes with each version. Debian 13 needs the option nesting=1 in a container. A container shares its node’s kernel, which matters when we migrate it.
   heartbeat:
     title: Read the heartbeat file
@@ -82,8 +82,8 @@ steps:
   replicate:
     chapter: Replication
     title: Set up replication
-    task: We have started two guests on PMX1, the shop (VM 100) and container 101. Replication will copy their disks to PMX2 every five minutes.
-    done: Both guests have a replica on PMX2. Anything written since waits for the next run.
+    task: The shop now runs on PMX1, and replication will copy its disk to PMX2 every five minutes.
+    done: PMX2 has a copy, but newer orders exist only on PMX1 until the next run.
     notes: "PMX1 now runs VM 100 and container 101 on its ZFS pool. The schedule determines how much data you can lose if no run fails: one interval plus the duration of a run. The scheduler starts jobs on the minute."
   snapshots:
     title: Compare the snapshots
@@ -92,50 +92,51 @@ steps:
     notes: The number in the name is the time the run started. The next run transfers the changes since this snapshot.
   migrate-live:
     chapter: Migration
-    title: Live-migrate the VM
-    task: We migrate VM 100 to PMX2 while it is running. How long will it pause?
-    done: VM 100 is running on PMX2. It paused for only milliseconds.
+    title: Live-migrate the shop
+    task: We move the shop to PMX2 while it is running. How long will it pause?
+    done: The shop runs on PMX2, and it paused for only milliseconds.
     notes: Thanks to the replica, only the latest disk changes and the memory are transferred. The VM’s users stay connected.
   turned:
     title: Check the replication target
-    task: The VM now runs on what used to be the replication target. What happens to its job?
+    task: The shop now runs on what used to be the replication target. What happens to its job?
     done: Proxmox VE has reversed the direction automatically. The target is now PMX1.
     notes: The job keeps its ID and schedule. The disk on PMX1 now serves as the replica.
   migrate-restart:
     title: Migrate the container
-    task: We migrate the container to PMX2 as well, then move both guests back.
-    done: Both guests are back on PMX1. The container had to restart for each migration.
+    task: We also move the small test container beside the shop, and then bring both back.
+    done: Both are back on PMX1, but the container had to restart for each move.
     notes: A container’s processes run on the node’s kernel and cannot be migrated live. It is therefore down for a few seconds.
   arm:
-    chapter: Failover
+    chapter: HA
     title: Enable HA
-    task: We enable high availability (HA) for both guests and add a rule that prefers PMX1.
-    done: Both guests are HA resources. If their node fails, the cluster restarts them on the other.
+    task: We enable high availability (HA) for the shop and the container, and prefer PMX1.
+    done: If PMX1 fails, the cluster now restarts the shop on PMX2.
     notes: One node is the HA master, which assigns the guests to nodes. If it fails, another node has to take over its role first, and the failover takes longer.
   plug:
+    chapter: Power cut
     title: Cut the power to PMX1
-    task: We pull the plug on PMX1. Watch what happens to quorum and to the guests.
-    done: PMX2 keeps quorum with the QDevice. Both guests are down, but HA has not reacted yet.
+    task: This shop runs on the server PMX1. We pull its plug.
+    done: "The shop is closed, but PMX2 and the QDevice still have a majority: two of three votes."
     notes: The downtime starts now. PMX2 cannot tell a power cut from a network failure, so the guests might still be running on PMX1.
   recovery:
     title: Fencing and recovery
-    task: PMX2 waits until PMX1 cannot be running any guests. Watch the downtime grow.
-    done: PMX1’s sign of life, its HA lock, has expired, so it counts as stopped. Only then did PMX2 take over.
+    task: PMX1 might only be cut off. PMX2 waits until it is certainly off, so that the shop never runs twice.
+    done: PMX1 now counts as safely stopped (fencing), so PMX2 takes over the shop.
     notes: "If PMX1 were still running without quorum, its watchdog would have reset it by now. Never start a guest by hand before “fencing: acknowledged”, or you risk running two copies."
   boot:
-    title: The guests boot on PMX2
-    task: PMX2 starts the guests from their replicas. When will the VM be reachable again?
-    done: Both guests are reachable again. Boot time counts as downtime too.
+    title: The shop boots on PMX2
+    task: PMX2 starts the shop from its copy, which lacks the latest orders.
+    done: The shop is open again, now on PMX2.
     notes: “started” only means that the process is running. Your users have to wait for the operating system and the application as well.
   measure:
     title: Measure the outage
-    task: How long was VM 100 down, and what did it lose? We ask the simulator’s own explain command.
-    done: The VM loses whatever it wrote after the last replication.
+    task: What did the power cut cost? We ask the simulator’s own explain command.
+    done: The shop loses the orders that it took after the last replication.
     notes: The downtime is the wait for fencing plus the boot. Everything the VM wrote after the last replication is missing on PMX2. Plan with a whole interval plus one transfer, and more if a run fails.
   hold:
     chapter: Failback
     title: Pause replication and failback
-    task: The missing data is still on PMX1. We protect it before we power the node on.
+    task: The missing orders are still on PMX1, so we protect them before we power it on.
     done: The jobs and the automatic return (failback) are off. Nothing overwrites the disks on PMX1.
     notes: Replication now goes from PMX2 to PMX1. Its first run would erase the unreplicated data, and so would an automatic migration back. On your own cluster, follow the guide “After a failover”. It has HA ignore the guests, which also works with the HA groups of older versions.
   power-on:
@@ -145,18 +146,18 @@ steps:
     notes: The guest configurations now belong to PMX2. The cluster looks healthy, but we have not saved the unreplicated data yet.
   rescue:
     title: Rescue the unreplicated data
-    task: On PMX1, we take a snapshot of the old VM disk and copy it.
+    task: On PMX1, we take a snapshot of the shop’s old disk and copy it.
     done: tank/rescue-100 holds the disk as it was at the power cut. On your own cluster, rename the disk instead, as the guide “After a failover” does.
     notes: The snapshot alone is not enough, because replication would remove it. With the copy, the owners of the data can decide what to restore. We do not need the test container’s data, but tank/subvol-101-disk-0 could be rescued the same way.
   replicate-back:
     title: Resume replication
     task: We enable both jobs again and wait for their first run.
-    done: PMX1 has up-to-date replicas. The old state of the VM now exists only in our copy.
+    done: PMX1 has up-to-date replicas. The shop’s old disk now exists only in our copy.
     notes: zfs recv -F rolls the old disk back to the common snapshot, then applies the changes from PMX2.
   home:
     title: Migrate the guests back
     task: We ask the HA manager to migrate both guests back to PMX1.
-    done: Both guests are running on PMX1. The VM migrated live, and the container restarted.
+    done: Both guests are running on PMX1. The shop migrated live, and the container restarted.
     notes: We only submit a request, and the HA manager migrates in the background. Thanks to the replicas, there is little data to transfer.
   tidy:
     title: Run the final checks

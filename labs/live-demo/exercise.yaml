@@ -6,6 +6,22 @@ id: live-demo
 kind: demo
 start:
   cluster: empty-pair
+lists:
+  # The short version on the demo's page and in embeds. It plays to the end of the outage, and then seeks back.
+  page: [plug, recovery, boot, measure, two-of-two, qdevice, replicate, migrate-live, migrate-restart, arm]
+  # The decks that leave out steps. The workshop shows the webinar's.
+  webinar: [two-of-two, qdevice, replicate, migrate-live, migrate-restart, arm, plug, recovery, boot, measure]
+  short: [arm, plug, recovery, boot, measure, hold, power-on, rescue, replicate-back, home, tidy]
+  # The steps that print and PowerPoint prefer, the most important first. Their captions are in content/i18n/print.*.json.
+  stills: [plug, recovery, measure, qdevice, replicate, arm, migrate-live, rescue, join, pools, tidy]
+stages:
+  pools: { steps: [pools], settles: 0s }
+  storage: { steps: [storage], settles: 0s }
+  guests: { steps: [vm, container], settles: 1m }
+  replication: { steps: [replicate], settles: 2m }
+  ha: { steps: [arm], settles: 10s }
+  failover: { steps: [plug], settles: 4m }
+  rescue: { steps: [hold, power-on], settles: 3m }
 steps:
   - id: look-around
     solution: |

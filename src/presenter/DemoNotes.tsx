@@ -9,6 +9,7 @@ import { isOffScript, shownIndex } from '../widgets/activities/demo/model.ts';
 import { shownSteps } from '../widgets/activities/demo/outline.ts';
 import { PlayerBar } from '../widgets/activities/demo/PlayerBar.tsx';
 import { DemoInputModeSwitch, StepInput } from '../widgets/activities/demo/StepInput.tsx';
+import { TakeOverButton } from '../widgets/activities/demo/TakeOverButton.tsx';
 import { timelineOf } from '../widgets/activities/demo/timeline.ts';
 import { fitNotes } from './fit-text.ts';
 import { presenterTexts } from './texts.ts';
@@ -41,6 +42,8 @@ export function DemoNotes({ lang, playback, notes }: Props) {
     if (isClicked.current && notes instanceof HTMLElement) notes.focus();
     isClicked.current = false;
   };
+  const shown = timelineOf(shownSteps(steps, playback.selection.chosen), play.form);
+  const player = { lang, play, playback, controls, steps: shown, onUse: releaseFocus };
   return createPortal(
     <>
       <div
@@ -49,14 +52,8 @@ export function DemoNotes({ lang, playback, notes }: Props) {
           isClicked.current = true;
         }}
       >
-        <PlayerBar
-          lang={lang}
-          play={play}
-          playback={playback}
-          controls={controls}
-          steps={timelineOf(shownSteps(steps, playback.selection.chosen), play.form)}
-          onUse={releaseFocus}
-        >
+        <PlayerBar {...player}>
+          <TakeOverButton {...player} />
           <DemoInputModeSwitch lang={lang} play={play} playback={playback} remember={saveTalkInputMode} />
         </PlayerBar>
       </div>

@@ -3,6 +3,7 @@
  * windows.
  */
 
+import lists from 'virtual:exercise-demo-lists';
 import { useId, useLayoutEffect, useState } from 'preact/hooks';
 import { planOfDeck } from '../course/demo/plan.ts';
 import type { Lang } from '../i18n/language.ts';
@@ -56,7 +57,7 @@ function DemoCheck({
   const [dryRun, setDryRun] = useState<DryRunStatus | undefined>(undefined);
   const startDryRun = async () => {
     const { dryRunDemo } = await importWithRetry(() => import('./dry-run-demo.ts'));
-    await dryRunDemo(lang, form, planOfDeck(deck), setDryRun);
+    await dryRunDemo(lang, form, planOfDeck(deck, lists), setDryRun);
   };
   const sentence = () => {
     if (!dryRun) return text('prep.demo.open');

@@ -20,8 +20,8 @@ export type Cue =
   | { readonly kind: 'point'; readonly control: string }
   /** One more character was typed into a dialog field. */
   | { readonly kind: 'fill' }
-  /** Leave time to read the page or task viewer. */
-  | { readonly kind: 'read'; readonly what: 'page' | 'task' }
+  /** Leave time to read the page or task viewer, or to see what the step has shown so far. */
+  | { readonly kind: 'read'; readonly what: 'page' | 'task' | 'stage' }
   /** The next command is typed because the web interface has no equivalent. */
   | { readonly kind: 'shell'; readonly reason: ShellReason };
 
@@ -66,4 +66,15 @@ export function* instructionsOf(
 ): Instructions {
   const failure = yield* withTyping(runScript(solution, stage, { goals, timeoutMs }));
   return failure ?? (yield* withTyping(runScript(verify, stage, { timeoutMs })));
+}
+
+/**
+ * Adds time at the end of a step whose result replaces what the audience has been watching: the picture of a step
+ * without commands, or the terminal before the figures of the outage.
+ */
+export function* withFinalLook(step: Step, instructions: Instructions): Instructions {
+  const failure = yield* instructions;
+  const isReplaced = step.showsOutage || step.solution.every(({ kind }) => kind !== 'command');
+  if (isReplaced && !failure) yield { kind: 'read', what: 'stage' };
+  return failure;
 }

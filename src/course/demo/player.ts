@@ -8,7 +8,7 @@ import type { Step } from '../exercise/exercise.ts';
 import { resetSession } from '../script/reset-session.ts';
 import type { ScriptFailure } from '../script/run.ts';
 import type { RunMark, ScriptTarget } from '../script/target.ts';
-import { type Instruction, type Instructions, instructionsOf } from './instruction.ts';
+import { type Instruction, type Instructions, instructionsOf, withFinalLook } from './instruction.ts';
 import { typedCommands } from './typed-commands.ts';
 
 /** Virtual milliseconds between polls when a step is fast-forwarded. */
@@ -136,6 +136,11 @@ export class DemoPlayer {
   /** Pauses immediately, even in the middle of a line. */
   pause(): void {
     if (this.#state.kind === 'playing') this.#state = { kind: 'paused' };
+  }
+
+  /** Ends the demo although steps remain, unless it has left the script. */
+  finishEarly(): void {
+    if (this.#state.kind === 'playing' || this.#state.kind === 'paused') this.#finish();
   }
 
   /** Returns the next instruction. Call it again once that has been shown or, after `wait`, once time has passed. */
@@ -286,7 +291,7 @@ export class DemoPlayer {
   #begin(step: Step): Instructions {
     const start = this.#marks[this.#index] ?? this.#mark();
     this.#marks[this.#index] = { ...start, isClicked: this.clickedForm !== undefined };
-    return this.clickedForm?.(step) ?? instructionsOf(step, this.#stage);
+    return withFinalLook(step, this.clickedForm?.(step) ?? instructionsOf(step, this.#stage));
   }
 
   #advance(pauses: boolean): void {

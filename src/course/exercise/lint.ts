@@ -93,6 +93,17 @@ const idsOf = (list: readonly { readonly id: string }[] = []) => list.map(({ id 
 const customCheckNames = (check: WrittenCheck) =>
   leavesOf(readCheck(check)).flatMap(({ kind, name }) => (kind === 'own' ? [name] : []));
 
+/** The steps that a demo's lists and stages name, but that it does not have. */
+function* unknownSteps({ steps, lists = {}, stages = {} }: ExerciseFile): Generator<Problem> {
+  const named = [
+    ...Object.entries(lists).map(([name, ids]) => ({ path: ['lists', name], ids })),
+    ...Object.entries(stages).map(([name, stage]) => ({ path: ['stages', name], ids: stage.steps })),
+  ];
+  for (const { path, ids } of named)
+    for (const id of ids)
+      if (!idsOf(steps).includes(id)) yield { path, message: `There is no step '${id}'.` };
+}
+
 function* missingTexts(file: ExerciseFile): Generator<Problem> {
   const texts = textsIn(file, FALLBACK_LANGUAGE);
   const need = (found: object | undefined, keys: readonly string[], path: Path, textPath: Path): Problem[] =>
@@ -210,6 +221,7 @@ export function lintExercise(file: ExerciseFile, isBuiltIn: boolean): readonly P
   ]);
   return [
     ...inconsistencies(file, isBuiltIn),
+    ...unknownSteps(file),
     ...missingTexts(file),
     ...lintTicket(file, textsIn(file, FALLBACK_LANGUAGE)),
     ...strays,

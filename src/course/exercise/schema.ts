@@ -127,6 +127,13 @@ export const exerciseSchema = fields({
   earlierSetups: z.optional(z.record(z.string().check(z.regex(/^\d+$/)), script)),
   /** The step ids in their released order, if that has since changed. Old links refer to steps by position. */
   releasedSteps: z.optional(z.array(id)),
+  /** In a demo: the steps that a page, a deck or the print view shows, by the name of the list. */
+  lists: z.optional(z.record(id, z.array(id).check(z.minLength(1)))),
+  /**
+   * In a demo: the points at which a lesson's transcript can begin. Each has the steps that lead to it from the
+   * previous one, and the time that the cluster then needs to settle.
+   */
+  stages: z.optional(z.record(id, fields({ steps: z.array(id), settles: span }))),
   /** Named checks for `@ until` and `@ stop-when`. */
   conditions: z.optional(z.record(id, check)),
   steps: listById(step).check(z.minLength(1)),

@@ -1,4 +1,5 @@
 /** The course's slides, read from the hidden deck on the builder's page. */
+import lists from 'virtual:exercise-demo-lists';
 import { planOfDeck } from '../../course/demo/plan.ts';
 import type { DeckSlide } from '../custom/deck.ts';
 import { DEMO_SLIDE } from '../custom/demo-plan.ts';
@@ -10,7 +11,7 @@ import type { SlideInfo } from '../slides.ts';
  * of live demo steps is kept.
  */
 export function toDeckSlide({ id, seconds }: SlideInfo, deck = 'talk'): DeckSlide {
-  const { steps, layouts } = planOfDeck(deck);
+  const { steps, layouts } = planOfDeck(deck, lists);
   const demo = id === DEMO_SLIDE && steps ? { steps: [...steps], layouts } : undefined;
   // The stages of a picture are reveals too, but only those of a list can be switched off.
   const reveal = document.getElementById(id)?.dataset.reveal === 'items';

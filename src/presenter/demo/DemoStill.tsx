@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Lang } from '../../i18n/language.ts';
 import { OutageResult } from '../../widgets/activities/demo/OutageResult.tsx';
+import { ShopPicture } from '../../widgets/activities/demo/ShopPicture.tsx';
 import { ClusterPicture } from '../../widgets/workbench/picture/ClusterPicture.tsx';
 import type { PictureScene } from '../../widgets/workbench/picture/usePicture.ts';
 import type { Still } from './capture.ts';
@@ -38,13 +39,16 @@ export function StillBody({ lang, still: { caption, view, terminal, powerCut } }
     <div class="still not-content">
       {caption ? <p class="still-caption">{caption}</p> : null}
       <div class="still-picture" ref={picture}>
-        <ClusterPicture
-          lang={lang}
-          scene={NO_SCENE}
-          canFault={false}
-          initial={view}
-          description={powerCut && <OutageResult lang={lang} powerCut={powerCut} />}
-        />
+        {'servers' in view ? (
+          <div class="demo-stage">
+            <div class="demo-picture">
+              <ShopPicture lang={lang} view={powerCut ? { ...view, downtime: undefined } : view} />
+            </div>
+            {powerCut && <OutageResult lang={lang} powerCut={powerCut} />}
+          </div>
+        ) : (
+          <ClusterPicture lang={lang} scene={NO_SCENE} canFault={false} initial={view} />
+        )}
       </div>
       <div class="still-terminal" translate={false} style={{ '--columns': COLUMNS }}>
         {terminal.map(({ kind, text }, at) => (

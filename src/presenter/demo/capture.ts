@@ -7,6 +7,7 @@ import { simulationTarget } from '../../course/script/target.ts';
 import type { Lang } from '../../i18n/language.ts';
 import type { OutputChunk, ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import { type ShopView, shopView } from '../../widgets/activities/demo/shop-view.ts';
 import { withoutPastDowntime } from '../../widgets/activities/demo/slide-picture.ts';
 import { clusterView } from '../../widgets/workbench/picture/model/index.ts';
 import type { ClusterView } from '../../widgets/workbench/picture/view.ts';
@@ -18,7 +19,8 @@ import type { ScriptStep } from './script.ts';
 export interface Still {
   readonly title: string;
   readonly caption: string;
-  readonly view: ClusterView;
+  /** The live demo has its own picture, and a recorded one has the workbench's. */
+  readonly view: ShopView | ClusterView;
   readonly terminal: readonly ExcerptLine[];
   readonly powerCut: PowerCut | undefined;
   /** The steps since the previous still, ending with the one that this still shows. */
@@ -60,6 +62,7 @@ export function* captureStills(
   steps: readonly Step[],
   script: readonly ScriptStep[],
   lang: Lang,
+  isLiveDemo = false,
 ): Task<Still[]> {
   const player = new DemoPlayer(steps, simulationTarget(simulation));
   const stills: Still[] = [];
@@ -73,9 +76,10 @@ export function* captureStills(
     if (!still) continue;
     const { world } = simulation;
     const start = player.memory.marks[index];
+    const startMs = start?.atMs ?? 0;
     stills.push({
       ...still,
-      view: withoutPastDowntime(clusterView(world, lang), start?.atMs ?? 0),
+      view: isLiveDemo ? shopView(world, lang, startMs) : withoutPastDowntime(clusterView(world, lang), startMs),
       terminal: terminalOf(scripted, world.output.slice(start?.output)),
       powerCut: step.showsOutage ? measurePowerCut(world) : undefined,
       steps: script.slice(firstStep, at + 1),

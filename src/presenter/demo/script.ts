@@ -1,11 +1,12 @@
 /** Describes a live or recorded demo for the print view: its steps as text, and which of them get a still. */
+import lists from 'virtual:exercise-demo-lists';
 import { chosenIndexes, type DemoPlan } from '../../course/demo/plan.ts';
 import { commandOf, playableSteps, type RecordedStep } from '../../course/demo/recording.ts';
 import type { Step } from '../../course/exercise/exercise.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
 import { actionText } from '../custom/step-action.ts';
-import { printTexts } from './print-texts.ts';
+import { hasStillTexts, printTexts } from './print-texts.ts';
 
 export interface Action {
   /** The host on which the command runs. Absent for a fault. */
@@ -23,19 +24,7 @@ export interface ScriptStep {
 }
 
 /** The live demo's decisive steps, the most important first. Their captions need no other step to make sense. */
-const DECISIVE_STEPS = [
-  'plug',
-  'recovery',
-  'measure',
-  'qdevice',
-  'replicate',
-  'arm',
-  'migrate-live',
-  'rescue',
-  'join',
-  'pools',
-  'tidy',
-] as const;
+const DECISIVE_STEPS = lists.stills ?? [];
 
 /** A demo with up to this many steps gets a still of each. */
 const SHORT_DEMO = 6;
@@ -46,8 +35,10 @@ const ownWords = ({ title, task, done = '' }: Step) => ({ title, caption: `${tas
 
 function liveWords(step: Step, lang: Lang): ScriptStep['still'] {
   const text = printTexts(lang);
-  const id = DECISIVE_STEPS.find((one) => one === step.id);
-  return id ? { title: text(`${id}.title`), caption: text(`${id}.caption`) } : ownWords(step);
+  const { id } = step;
+  return hasStillTexts(id, lang)
+    ? { title: text(`${id}.title`), caption: text(`${id}.caption`) }
+    : ownWords(step);
 }
 
 function liveActions({ solution, verify = [] }: Step, lang: Lang): readonly Action[] {

@@ -20,6 +20,7 @@ export const LAB_RUNTIME = ['src/widgets/activities/lab/guide-parts.ts'];
 /** The same for the live demo. */
 export const DEMO_RUNTIME = [
   'src/widgets/activities/demo/demo-playback.ts',
+  'src/widgets/activities/demo/shop-view.ts',
   'src/widgets/workbench/exercises.ts',
 ];
 

@@ -1,10 +1,12 @@
 /** Compiles the built-in exercises for pages: one module for each revision and language, and an index of them. */
 import { resolve } from 'node:path';
+import { DEMO_ID } from '../../course/exercise/play.ts';
 import { LANGUAGES, type Lang } from '../../i18n/language.ts';
 import { type CatalogEntry, readCatalog } from '../exercises/catalog.ts';
 import { compileSource, LABS_FOLDER } from '../exercises/files.ts';
 
 const INDEX = 'virtual:exercises';
+const DEMO_LISTS = 'virtual:exercise-demo-lists';
 const PREFIX = 'virtual:exercise/';
 
 const quoted = (value: unknown) => JSON.stringify(value);
@@ -68,6 +70,8 @@ export function exercisesPlugin() {
       handler(id: string) {
         catalog ??= readCatalog().flatMap(modulesOf).filter(needsClientModule);
         if (id === `\0${INDEX}`) return indexCode(catalog);
+        if (id === `\0${DEMO_LISTS}`)
+          return `export default ${quoted(catalog.find((entry) => entry.id === DEMO_ID)?.source.file.lists)};`;
         const [code] = catalog.flatMap((entry) =>
           LANGUAGES.filter((lang) => id === entry.moduleId(lang)).map((lang) => exerciseCode(entry, lang)),
         );

@@ -41,6 +41,8 @@ const PRESENTATION = [
   'clues',
   'trap',
   'firstHourSteps',
+  'lists',
+  'stages',
 ];
 
 const withoutPresentation = (part: object): object =>

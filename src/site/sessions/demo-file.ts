@@ -7,6 +7,7 @@ import { LABS_FOLDER, readExercise } from '../exercises/files.ts';
 const { file } = readExercise(join(LABS_FOLDER, DEMO_ID));
 
 export const DEMO_CLUSTER = file.start?.cluster ?? '';
+export const DEMO_STAGES = file.stages ?? {};
 
 /**
  * Returns the live demo's step with the given id.

@@ -1,21 +1,14 @@
 /** The stages of the live demo at which a lesson's transcript can begin. */
-import { demoStep } from './demo-file.ts';
+import type de from '#content/i18n/session.de.json';
+import { DEMO_STAGES, demoStep } from './demo-file.ts';
 
-/** For each stage, the demo steps that lead to it from the previous one, and the time the cluster needs to settle. */
-const STAGES = {
-  pools: { steps: ['pools'], settles: '0s' },
-  storage: { steps: ['storage'], settles: '0s' },
-  guests: { steps: ['vm', 'container'], settles: '1m' },
-  replication: { steps: ['replicate'], settles: '2m' },
-  ha: { steps: ['arm'], settles: '10s' },
-  failover: { steps: ['plug'], settles: '4m' },
-  rescue: { steps: ['hold', 'power-on'], settles: '3m' },
-} as const;
+type StageOf<Key> = Key extends `stage.${infer Name}` ? Name : never;
 
-export type DemoStage = keyof typeof STAGES;
+/** The stages that have a caption. */
+export type DemoStage = StageOf<keyof typeof de>;
 
 export function isDemoStage(name: string): name is DemoStage {
-  return Object.hasOwn(STAGES, name);
+  return Object.hasOwn(DEMO_STAGES, name);
 }
 
 /** The demo names VM 100 as the talk does, and the lessons call it `shop`. */
@@ -27,7 +20,7 @@ const linesOf = (id: string) =>
 
 /** The script lines that play the demo up to and including `stage`. */
 export function linesUntil(stage: DemoStage): readonly string[] {
-  const all = Object.entries(STAGES);
+  const all = Object.entries(DEMO_STAGES);
   return all
     .slice(0, all.findIndex(([name]) => name === stage) + 1)
     .flatMap(([, { steps, settles }]) => [...steps.flatMap(linesOf), `@ advance ${settles}`]);

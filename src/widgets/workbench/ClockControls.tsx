@@ -21,7 +21,7 @@ interface Props {
   readonly hasUndo?: boolean;
   /** Moves the play, speed and next-event controls into a menu that opens from the clock. */
   readonly isFolded?: boolean | undefined;
-  /** A visible name for a folded clock. With `isScripted`, such a clock has no menu. */
+  /** A visible name for a folded clock. */
   readonly label?: string | undefined;
 }
 
@@ -80,13 +80,6 @@ export function ClockControls({ lang, scene, isScripted, hasUndo = true, isFolde
   );
   const state = <span class="sr-only">{text(isPaused ? 'clock.paused' : 'clock.running')}</span>;
   const name = label ? <span class="wb-clock-label">{label}</span> : null;
-  if (name && isScripted)
-    return (
-      <div class="wb-controls">
-        {name}
-        {time}
-      </div>
-    );
   return (
     <div class="wb-controls" data-paused={isPaused}>
       {isFolded ? (

@@ -14,7 +14,7 @@ type RequiredPropName = 'lang' | 'scene' | 'conceal' | 'canFault';
 
 interface Props
   extends Required<Pick<WorkbenchProps, RequiredPropName>>,
-    Pick<WorkbenchProps, 'picture' | 'firstPicture' | 'isPreview' | 'adaptPicture'> {
+    Pick<WorkbenchProps, 'picture' | 'firstPicture' | 'adaptPicture'> {
   /** The host whose terminal tab is active. */
   readonly host: string;
   readonly view: PictureView;
@@ -64,7 +64,7 @@ export function ClusterPane(props: Props) {
   ]);
   return (
     <div data-pane="cluster">
-      <div key={view} inert={props.isPreview ?? isPreview} class="wb-view">
+      <div key={view} inert={isPreview} class="wb-view">
         <View lang={lang}>{(view === 'cluster' && picture) || content}</View>
       </div>
     </div>

@@ -62,17 +62,16 @@ function GuidePane({ lang, guide }: Pick<WorkbenchProps, 'lang' | 'guide'>) {
 }
 
 function ActiveWorkbench(props: WorkbenchProps) {
-  const { lang, name, scene, layout, guide, isGuided, conceal = false, canFault = true } = props;
+  const { lang, name, scene, layout, guide, isGuided, stage, conceal = false, canFault = true } = props;
   const text = workbenchTexts(lang);
   const hosts = useHosts(scene, props.hosts);
   const terminals = useMemo(() => terminalControllerOf(scene, hosts), [scene]);
   const host = hosts.find((one) => one === terminals.active.value) ?? hosts[0] ?? '';
-  const screen = useScreenChoice(scene);
+  const screen = useScreenChoice(scene, stage !== undefined);
   const nodes = useNodes(scene, props.hosts);
-  const chosenTab = useFrontTab(props, nodes);
-  const front = props.isOpening ? undefined : chosenTab;
+  const front = useFrontTab(props, nodes);
   const node = front ?? (nodes.includes(host) ? host : nodes[0]);
-  const browserView = useModule(loadBrowserView, chosenTab !== undefined);
+  const browserView = useModule(loadBrowserView, front !== undefined);
   const [isFullSize = props.isFullSize ?? false, setFullSize] = useFullSize(name);
   const [isGuideLarge, setGuideLarge] = useState(false);
   const mode = useInputMode(scene);
@@ -91,7 +90,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const isSlide = layout === 'slide';
   useEffect(() => (isSlide ? undefined : pauseWhenIdle(scene, isGraded)), [scene, isSlide, isGraded]);
   const hasGuide = layout === 'dock' || (Boolean(guide) && !isSlide);
-  const firstPicture = (props.isPreview ?? showsFirstPicture(scene)) ? props.firstPicture : undefined;
+  const firstPicture = showsFirstPicture(scene) ? props.firstPicture : undefined;
   const root = useRef<HTMLElement>(null);
   useEffect(() => {
     const element = root.current;
@@ -115,8 +114,9 @@ function ActiveWorkbench(props: WorkbenchProps) {
         highlight={props.highlight}
         marksHighlight={props.marksHighlight}
         outputFrom={props.outputFrom}
-        hideStates={Boolean(props.picture || props.isPreview)}
+        hideStates={Boolean(props.picture)}
         isScripted={props.isScripted}
+        isStaged={stage !== undefined}
         waysOut={waysOutOfTerminal({ lang, layout, hasGuide })}
         onChooseHost={panes.revealTerminal}
       />
@@ -124,22 +124,25 @@ function ActiveWorkbench(props: WorkbenchProps) {
   );
   const overview = (
     <>
-      <ClusterPane
-        lang={lang}
-        scene={scene}
-        host={host}
-        view={view}
-        conceal={conceal}
-        canFault={canFault}
-        showsDescription={showsDescription}
-        picture={props.picture}
-        firstPicture={firstPicture}
-        isPreview={props.isPreview}
-        adaptPicture={props.adaptPicture}
-      />
-      <Splitter label={text('resizeCluster')} orientation="horizontal" property="--cluster-size" />
+      {stage ? null : (
+        <>
+          <ClusterPane
+            lang={lang}
+            scene={scene}
+            host={host}
+            view={view}
+            conceal={conceal}
+            canFault={canFault}
+            showsDescription={showsDescription}
+            picture={props.picture}
+            firstPicture={firstPicture}
+            adaptPicture={props.adaptPicture}
+          />
+          <Splitter label={text('resizeCluster')} orientation="horizontal" property="--cluster-size" />
+        </>
+      )}
       {terminal(hosts, host)}
-      {props.isFinal ? null : (
+      {props.isFinal || stage ? null : (
         <TimelinePane
           lang={lang}
           scene={scene}
@@ -164,7 +167,8 @@ function ActiveWorkbench(props: WorkbenchProps) {
       data-full-size={isFullSize ? '' : undefined}
       data-large-guide={isGuideLarge ? '' : undefined}
       data-player={props.player ? '' : undefined}
-      data-opening={props.isOpening ? '' : undefined}
+      data-stage={stage?.layout}
+      data-stacked={stage?.isStacked ? '' : undefined}
       data-pagefind-ignore
     >
       <Toolbar {...props}>
@@ -190,9 +194,9 @@ function ActiveWorkbench(props: WorkbenchProps) {
         <div
           class="wb-panes"
           aria-keyshortcuts={hasGuide ? FOCUS_SHORTCUT : undefined}
-          data-front={panes.pane}
-          data-terminal-size={panes.terminalSize}
-          data-details={hasDetails}
+          data-front={stage ? 'terminal' : panes.pane}
+          data-terminal-size={stage ? undefined : panes.terminalSize}
+          data-details={hasDetails && !stage}
         >
           <BrowserTabs
             lang={lang}
@@ -247,7 +251,8 @@ function ActiveWorkbench(props: WorkbenchProps) {
             </p>
           )}
         </div>
-        {browserView && front !== undefined && !props.picture ? (
+        {stage ? <div class="wb-stage">{stage.picture}</div> : null}
+        {browserView && front !== undefined && !props.picture && !stage ? (
           <browserView.SmallPicture
             lang={lang}
             scene={scene}

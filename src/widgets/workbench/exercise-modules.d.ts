@@ -11,3 +11,9 @@ declare module 'virtual:exercises' {
   }[];
   export default loaders;
 }
+
+/** The `lists` of the live demo's exercise file, for code that must not wait for the whole exercise. */
+declare module 'virtual:exercise-demo-lists' {
+  const lists: import('../../course/demo/plan.ts').DemoLists;
+  export default lists;
+}

@@ -1,6 +1,7 @@
 /** The props that an activity (lesson, lab, demo, sandbox) passes to the workbench. */
 
 import type { ComponentChildren } from 'preact';
+import type { DemoLayout } from '../../course/demo/plan.ts';
 import type { Lang } from '../../i18n/language.ts';
 import type { ClusterView } from './picture/view.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
@@ -12,6 +13,14 @@ export type PictureView = 'cluster' | 'pool';
 export type WorkbenchView = PictureView | 'web';
 
 export type WorkbenchPane = 'cluster' | 'terminal';
+
+export interface Stage {
+  /** What is large: the picture, or the terminal or web interface, with the picture (`both`) or without it. */
+  readonly layout: DemoLayout;
+  readonly picture: ComponentChildren;
+  /** Puts the picture above the terminal, because it is too wide to stand beside it. */
+  readonly isStacked?: boolean;
+}
 
 export interface WorkbenchProps {
   readonly lang: Lang;
@@ -44,8 +53,6 @@ export interface WorkbenchProps {
   readonly picture?: ComponentChildren;
   /** The cluster picture computed at build time, shown until the simulator has loaded. */
   readonly firstPicture?: ClusterView | undefined;
-  /** Whether the picture is still `firstPicture`, and so inert. By default, it is until the first run has opened. */
-  readonly isPreview?: boolean | undefined;
   /** Transforms the cluster picture's view model before it is drawn. Must be memoized. */
   readonly adaptPicture?: (view: ClusterView) => ClusterView;
   /** Selects the phases shown on the timeline's strip. By default, all are shown. */
@@ -88,11 +95,11 @@ export interface WorkbenchProps {
   readonly ownsClock?: boolean;
   /** Set if a script runs the clock. Hides the play and undo buttons. */
   readonly isScripted?: boolean;
-  /** The demo's caption and controls, below the panes. */
+  /** The demo's caption and controls. */
   readonly player?: ComponentChildren;
-  /** Set while the demo's opening card is shown. The cluster picture is then the only pane. */
-  readonly isOpening?: boolean;
-  /** Tells the cluster's clock apart from the player's time. While a script runs, the clock then has no controls. */
+  /** Set while the demo's script has control. The stage replaces the cluster pane, the timeline and the clock. */
+  readonly stage?: Stage | undefined;
+  /** Tells the cluster's clock apart from the player's time. */
   readonly clockLabel?: string | undefined;
   /** Additional switches for the toolbar. */
   readonly choices?: ComponentChildren;

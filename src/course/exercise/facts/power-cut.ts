@@ -11,6 +11,8 @@ const VMID = '100';
 
 export interface PowerCut {
   readonly downtimeMs: number;
+  /** The part of the downtime in which the VM started and booted. */
+  readonly bootMs?: number | undefined;
   /** The span of writes that was missing when the VM came back. */
   readonly lostMs: number;
   /** The worst-case loss under the VM's replication schedule, if no run fails and ignoring a run's duration. */
@@ -45,8 +47,12 @@ export function measurePowerCut(world: Readonly<ShellWorld>): PowerCut | undefin
   const lost = world.guests.lostData[VMID]?.find(
     ({ foundAtMs }) => foundAtMs > sinceMs && foundAtMs <= untilAtMs,
   );
+  const start = world.events.findLast(
+    (event) => event.type === 'guests.starting' && event.data.vmid === VMID && event.atMs <= untilAtMs,
+  );
   return {
     downtimeMs: clockSpanMs(sinceMs, untilAtMs),
+    bootMs: start && start.atMs > sinceMs ? clockSpanMs(start.atMs, untilAtMs) : undefined,
     lostMs: lost ? clockSpanMs(lost.fromMs, lost.untilMs) : 0,
     worstLossMs: worstLossMs(world),
   };

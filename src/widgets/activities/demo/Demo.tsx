@@ -2,8 +2,8 @@
  * The live demo: a script that plays in the workbench with video-style controls. The viewer can interrupt it at any
  * time and operate the cluster.
  */
-import { useCallback, useLayoutEffect, useState } from 'preact/hooks';
-import { chosenIndexes, type DemoPlan } from '../../../course/demo/plan.ts';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { type DemoPlan, playingOrder } from '../../../course/demo/plan.ts';
 import { isParsing, whenParsed } from '../../ui/browser/parsing.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { linkWith } from '../../ui/frame/address.ts';
@@ -12,22 +12,12 @@ import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { embedCode, embedTexts, isEmbedPage } from '../../ui/frame/embed-code.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { chooseInputMode } from '../../workbench/input-mode.ts';
-import type { ClusterView } from '../../workbench/picture/view.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
-import { Caption } from './Caption.tsx';
+import { Caption, type DemoQuestion } from './Caption.tsx';
 import { type PlayerProps, usePlayback } from './controls.ts';
 import { DEMO_HEIGHT } from './embed-height.ts';
 import { type DemoSource, openDemoScene } from './loading.ts';
-import {
-  hasCommands,
-  isAtStart,
-  isOffScript,
-  layoutOf,
-  NOT_LOADED_STATUS,
-  shownIndex,
-  showsResult,
-} from './model.ts';
-import { OpeningCard } from './OpeningCard.tsx';
+import { isAtStart, layoutOf, NOT_LOADED_STATUS, shownIndex, showsResult } from './model.ts';
 import {
   bringsChanges,
   isDamagedOpening,
@@ -37,11 +27,13 @@ import {
   type Version,
   versionOf,
 } from './opening.ts';
-import { shownSteps, stepAt } from './outline.ts';
-import { Player } from './Player.tsx';
-import { planOnPage } from './page-plan.ts';
+import { openingStep, shownSteps } from './outline.ts';
+import { OpeningButton, Player } from './Player.tsx';
+import { asksAudience, planOnPage } from './page-plan.ts';
 import { DemoInputModeSwitch } from './StepInput.tsx';
-import { phasesOnSlide, withoutPastDowntime } from './slide-picture.ts';
+import type { ShopView } from './shop-view.ts';
+import { phasesOnSlide } from './slide-picture.ts';
+import { TakeOverButton } from './TakeOverButton.tsx';
 import { demoTexts } from './texts.ts';
 import { type StepTimes, timelineOf } from './timeline.ts';
 import { useDemoPlayback } from './useDemoPlayback.ts';
@@ -49,6 +41,7 @@ import { useFullScreen } from './useFullScreen.ts';
 import { useLinkedFields } from './useLinkedFields.ts';
 import { usePlayerKeys } from './usePlayerKeys.ts';
 import { useSavedDemo } from './useSavedDemo.ts';
+import { stepStartMsOf, useStage } from './useStage.tsx';
 import { VersionSwitch } from './VersionSwitch.tsx';
 
 export interface DemoProps extends DemoSource {
@@ -61,7 +54,9 @@ export interface DemoProps extends DemoSource {
   /** Absent on a slide. */
   readonly times?: StepTimes | undefined;
   /** The step that the HTML shows, and its cluster picture, which stays until the demo has opened. */
-  readonly firstView?: { readonly stepIndex: number; readonly picture: ClusterView } | undefined;
+  readonly firstView?: { readonly stepIndex: number; readonly picture: ShopView } | undefined;
+  /** Asked on a slide, in the decks that show the webinar's steps. */
+  readonly question?: DemoQuestion | undefined;
 }
 
 function Demo(props: DemoProps) {
@@ -74,10 +69,12 @@ function Demo(props: DemoProps) {
   const linked = useLinkedFields(name, !onSlide);
   const [version, setVersion] = useState<Version>('short');
   const plan = props.plan ?? (onSlide ? planOnPage() : planOfVersion(version, part));
-  const { playback, isOpen } = useDemoPlayback(linkOptions, { ...props, onSlide, linked }, plan);
+  const question = asksAudience(plan) ? props.question : undefined;
+  const options = { ...props, onSlide, linked, pausesBefore: question?.step };
+  const { playback, isOpen } = useDemoPlayback(linkOptions, options, plan);
   const controls = usePlayback(playback);
-  const shown = shownSteps(outline, playback?.selection.chosen ?? chosenIndexes(outline, plan?.steps));
-  const first = stepAt(shown, from)?.index ?? from;
+  const shown = shownSteps(outline, playback?.selection.chosen ?? playingOrder(outline, plan ?? {}));
+  const first = openingStep(shown, from)?.index ?? from;
   const status = playback?.play.value ?? NOT_LOADED_STATUS;
   const stepIndex = firstView && version === 'short' ? firstView.stepIndex : first;
   const opening = { stepIndex, ...openingOf(outline, linked) };
@@ -92,14 +89,14 @@ function Demo(props: DemoProps) {
     if (!linked) return;
     const next = versionOf(outline, linked, part);
     setVersion(next);
-    playback?.chooseSteps(planOfVersion(next, part).steps);
+    playback?.chooseSteps(planOfVersion(next, part));
     if (linked.run === undefined) void playback?.open(linked).then(reportDamage);
   }, [linked]);
   useLayoutEffect(reportDamage, [isOpen]);
   const chooseVersion = (next: Version): void => {
     if (next === version) return;
     setVersion(next);
-    controls.switchSteps(planOfVersion(next).steps);
+    controls.switchSteps(planOfVersion(next));
   };
 
   const link = useSavedDemo(linkOptions, props, { lang, play, playback }, version);
@@ -113,12 +110,8 @@ function Demo(props: DemoProps) {
   usePlayerKeys(player, isPage || isFullSize === true);
   useLayoutEffect(() => (isFullSize && isInLesson ? () => controls.pause() : undefined), [isFullSize]);
 
-  // Of the decks, those with the webinar's steps open with the card, until the first step is started.
-  const hasCard = onSlide
-    ? play.state.kind !== 'asleep' && plan?.steps?.join() === planOfVersion('short').steps?.join()
-    : !controls.isUsed.value && !bringsChanges(linked) && !playback?.kept.discarded.value;
-  const announced =
-    hasCard && isAtStart(play, first) ? steps.filter(({ index }) => index >= first) : undefined;
+  const isUntouched = !controls.isUsed.value && !bringsChanges(linked) && !playback?.kept.discarded.value;
+  const isOpening = !onSlide && isUntouched && isAtStart(play, first);
   const position = openingFields(outline, play, version);
   const embed = { lang, id: name, title: text('title'), height: DEMO_HEIGHT.wide };
   const embedText = embedTexts(lang);
@@ -147,20 +140,23 @@ function Demo(props: DemoProps) {
     <>
       {isPage ? <VersionSwitch lang={lang} value={version} onChange={chooseVersion} /> : null}
       <DemoInputModeSwitch {...player} remember={chooseInputMode} onSwitch={onUse} />
+      <TakeOverButton {...player} />
     </>
   );
 
   const step = playback?.selection.steps[shownIndex(play)];
-  const panes = onSlide ? layoutOf(step, play, step && plan?.layouts?.[step.id]) : undefined;
-  const stepStartMs = playback?.shown.memory.marks[shownIndex(play)]?.atMs ?? Number.POSITIVE_INFINITY;
-  const isOnScript = !isOffScript(play);
+  const asked = step && step.id === question?.step ? question : undefined;
   const fitsFirstView = firstView && isAtStart(play, firstView.stepIndex) && linked?.run === undefined;
-  const preview = !isOpen && fitsFirstView ? firstView.picture : undefined;
-  const adaptPicture = useCallback(
-    (view: ClusterView) => preview ?? withoutPastDowntime(view, stepStartMs, isOnScript),
-    [preview, stepStartMs, isOnScript],
-  );
-  const isPictureOnlyStep = step && !hasCommands(step) && play.phase !== 'done';
+  const { stage, adaptPicture } = useStage({
+    ...player,
+    scene,
+    isOpen,
+    isRecorded: Boolean(props.recorded),
+    preview: fitsFirstView ? firstView.picture : undefined,
+    layout: step && plan?.layouts?.[step.id],
+    question: asked,
+    overlay: isOpening ? <OpeningButton {...player} /> : null,
+  });
   return (
     <Workbench
       lang={lang}
@@ -173,23 +169,12 @@ function Demo(props: DemoProps) {
       title={text('title')}
       link={link}
       isGuided={isPage}
-      isOpening={announced !== undefined}
-      // In Click mode, a fault would replace the card's picture by the web interface, and lose the focus.
-      canFault={!announced || play.form === 'type'}
-      firstPicture={preview}
-      isPreview={preview !== undefined}
-      picture={isOpen || preview ? undefined : <p class="pic-empty">{text('loading')}</p>}
+      stage={stage}
       guide={
-        onSlide ? (
-          <Caption
-            {...player}
-            layout={panes}
-            card={announced && <OpeningCard lang={lang} steps={announced} />}
-          />
-        ) : undefined
+        onSlide ? <Caption {...player} question={asked} hasTitle={Boolean(props.recorded)} /> : undefined
       }
       player={
-        onSlide ? undefined : <Player {...player} size={size} isInLesson={isInLesson} announced={announced} />
+        onSlide ? undefined : <Player {...player} size={size} isInLesson={isInLesson} isOpening={isOpening} />
       }
       clockLabel={onSlide ? undefined : text('simulatedTime')}
       menu={onSlide ? undefined : menu}
@@ -197,9 +182,9 @@ function Demo(props: DemoProps) {
       isScripted={play.state.kind !== 'taken-over' && play.state.kind !== 'finished'}
       onClose={isFullSize && isInLesson ? () => setFullSize(false) : undefined}
       view={step?.view}
-      selectPhases={onSlide ? (phases) => phasesOnSlide(phases, stepStartMs) : undefined}
-      pane={panes === 'picture' || isPictureOnlyStep || play.phase === 'ready' ? 'cluster' : 'terminal'}
-      highlight={showsResult(play) ? step?.show : undefined}
+      selectPhases={onSlide ? (phases) => phasesOnSlide(phases, stepStartMsOf(player)) : undefined}
+      pane={layoutOf(step, play) === 'picture' ? 'cluster' : 'terminal'}
+      highlight={showsResult(play) || (stage && step?.showsOutage) ? step?.show : undefined}
       webHighlight={showsResult(play) ? (step?.showClicked ?? step?.show) : undefined}
       outputFrom={play.outputFrom}
     />

@@ -2,28 +2,26 @@
  * The demo player's caption and controls. Until the script has loaded, they are rendered from its outline of step
  * titles and tasks.
  */
-import { ChevronUp, Maximize, Minimize, Undo2 } from 'lucide-preact';
+import { ChevronDown, Maximize, Minimize, Play, Undo2 } from 'lucide-preact';
 import { Button, LinkButton } from '../../ui/controls/Button.tsx';
 import { Menu } from '../../ui/frame/Menu.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { workbenchTexts } from '../../workbench/texts.ts';
 import { Caption } from './Caption.tsx';
-import { isPlaying, type PlayerProps, withFocusOnPlay } from './controls.ts';
-import { isLoading, shownIndex } from './model.ts';
-import { OpeningCard } from './OpeningCard.tsx';
-import { skippedTitles } from './outline.ts';
+import { type PlayerProps, withFocusOnPlay } from './controls.ts';
+import { shownIndex } from './model.ts';
 import { PlayerBar } from './PlayerBar.tsx';
 import { SpeedChoice } from './PlayingTime.tsx';
 import { StepInput } from './StepInput.tsx';
 import { demoTexts } from './texts.ts';
-import { lengthMs, type TimedStep } from './timeline.ts';
+import { lengthMs } from './timeline.ts';
 import type { PlayerSize } from './useFullScreen.ts';
 
 interface Props extends PlayerProps {
   readonly size: PlayerSize;
   readonly isInLesson: boolean;
-  /** The steps that the opening card announces; undefined if there is no card. */
-  readonly announced: readonly TimedStep[] | undefined;
+  /** Whether the Play button in the picture is shown, which is then the primary one. */
+  readonly isOpening: boolean;
 }
 
 /** The way on after the last step. */
@@ -61,33 +59,23 @@ function Discarded({ lang, playback, controls }: Props) {
   );
 }
 
-/** Notes and actions beside the caption. Nearly empty during playback, when there is only time to read the caption. */
-function Aside(props: Props) {
-  const { lang, play, playback, steps } = props;
+/** The actions beside the caption: at the end, and under manual control. */
+function Actions(props: Props) {
+  const { lang, play, playback } = props;
   const text = demoTexts(lang);
   const step = playback?.selection.steps[shownIndex(play)];
-  if (!playback || !step) return null;
-  const isFirst = play.stepIndex === playback.selection.from;
-  const titles =
-    play.phase === 'done' || isFirst ? [] : skippedTitles(playback.selection.steps, steps, play.stepIndex);
-  const skipped = titles.length > 0 ? <p>{text('skipped', { steps: titles.join(', ') })}</p> : null;
-  if (isPlaying(props) || isLoading(play)) return skipped;
   if (play.state.kind === 'finished') return <Ending {...props} />;
-  const isTakenOver = play.state.kind === 'taken-over';
-  if (play.phase === 'done' && !isTakenOver) return <p>{step.notes}</p>;
-  const hint = playback.kept.discarded.value ? null : <p class="demo-hint">{text('hint')}</p>;
+  if (!step || play.state.kind !== 'taken-over') return null;
   const label = (
     <>
       {text(`input.${play.form}`)}
-      <ChevronUp />
+      <ChevronDown />
     </>
   );
   return (
     <>
-      {isTakenOver ? <p>{text('discards')}</p> : (skipped ?? hint)}
-      {isTakenOver ? (
-        <Button onClick={withFocusOnPlay(() => playback?.handBack())}>{text('resume')}</Button>
-      ) : null}
+      <p>{text('discards')}</p>
+      <Button onClick={withFocusOnPlay(() => playback?.handBack())}>{text('resume')}</Button>
       <Menu class="demo-input" label={label}>
         {() => <StepInput {...props} step={step} detail="all" />}
       </Menu>
@@ -106,30 +94,39 @@ function FullScreenButton({ lang, size, isInLesson }: Props) {
   );
 }
 
-/** The demo's caption or opening card, and its control bar. */
-export function Player(props: Props) {
-  const { lang, play, controls, announced, onUse } = props;
-  const onPlay = (from?: number): void => {
-    if (from !== undefined) controls.seek(from);
+/** The large Play button with which the demo opens. */
+export function OpeningButton({ lang, steps, controls, onUse }: PlayerProps) {
+  const minutes = Math.max(1, Math.round(lengthMs(steps) / 60_000));
+  const onClick = withFocusOnPlay(() => {
     controls.toggle();
     onUse?.();
-  };
-  const card = announced && (
-    <OpeningCard lang={lang} steps={announced} player={{ lengthMs: lengthMs(announced), onPlay }} />
+  });
+  return (
+    <div class="demo-opening">
+      <Button isPrimary onClick={onClick}>
+        <Play />
+        {demoTexts(lang)('playMinutes', { minutes })}
+      </Button>
+    </div>
   );
+}
+
+/** The demo's caption and its control bar, which stand above and below the stage. */
+export function Player(props: Props) {
+  const { play } = props;
   return (
     <div
       class="demo-player"
       data-state={play.state.kind}
       data-embed={props.isInLesson ? undefined : 'live-demo'}
     >
-      <Caption {...props} card={card}>
+      <Caption {...props}>
         <div class="demo-aside">
           <Discarded {...props} />
-          <Aside {...props} />
+          <Actions {...props} />
         </div>
       </Caption>
-      <PlayerBar {...props} isPrimary={!card}>
+      <PlayerBar {...props} isPrimary={!props.isOpening}>
         <SpeedChoice {...props} />
         <FullScreenButton {...props} />
       </PlayerBar>

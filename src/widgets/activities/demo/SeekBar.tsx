@@ -6,7 +6,7 @@ import type { TargetedPointerEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { type PlayerProps, useElapsedMs } from './controls.ts';
 import { shownIndex } from './model.ts';
-import { chaptersOf, indexAfterKey, stepAt } from './outline.ts';
+import { chaptersOf, stepAt, targetAfterKey } from './outline.ts';
 import { demoTexts } from './texts.ts';
 import { lengthMs, type SeekTarget, type TimedStep, targetAt, timeText } from './timeline.ts';
 
@@ -83,11 +83,11 @@ export function SeekBar(props: PlayerProps) {
         }}
         onPointerLeave={leave}
         onKeyDown={(event) => {
-          const index = indexAfterKey(event.key, steps, current.index);
-          if (index === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
+          const target = targetAfterKey(event.key, steps, current.index);
+          if (!target || event.altKey || event.ctrlKey || event.metaKey) return;
           event.preventDefault();
           event.stopPropagation();
-          seek(index);
+          seek(...target);
         }}
       >
         {chapters.map((chapter) => (

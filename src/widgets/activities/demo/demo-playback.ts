@@ -3,6 +3,7 @@
  * result does not depend on typing speed, pauses or jumps.
  */
 import { batch, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import type { DemoPlan } from '../../../course/demo/plan.ts';
 import type { DemoPlayer, PlayerSnapshot } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
@@ -10,8 +11,8 @@ import type { Fields } from '../../ui/frame/fragment.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { HasTime } from '../../workbench/scene/page-clock.ts';
 import { type ClusterScene, hasAllPrograms, loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
-import { yieldToPage } from '../../workbench/scene/script-target.ts';
 import type { TerminalController } from '../../workbench/terminal/terminal-controller.ts';
+import { catchUp } from './catch-up.ts';
 import type { DemoPlaybackOptions, JumpOptions } from './demo-playback-options.ts';
 import { KeptChanges } from './kept-changes.ts';
 import {
@@ -32,11 +33,6 @@ import { Seeker, type SeekProgress } from './seeker.ts';
 import { StepSelection } from './step-selection.ts';
 import { ViewerChanges } from './viewer-changes.ts';
 
-/** How long a paused demo computes at a time, to reach the point in a step that was sought. */
-const CATCH_UP_SLICE_MS = 40;
-/** Lets the page paint the step's start before that. */
-const CATCH_UP_DELAY_MS = 100;
-
 export class DemoPlayback {
   readonly play: Signal<PlaybackStatus> = signal(NOT_LOADED_STATUS);
   readonly selection: StepSelection;
@@ -49,6 +45,7 @@ export class DemoPlayback {
   readonly #terminals: TerminalController;
   readonly #seeker: Seeker;
   readonly #performer: Performer;
+  readonly #pausesBefore: string | undefined;
   readonly #changes: ViewerChanges;
   #player: DemoPlayer;
   /** The player state of the leading window; set only while another window plays the demo. */
@@ -64,6 +61,7 @@ export class DemoPlayback {
     this.canClick = options.canClick ?? true;
     this.screen = new DemoScreen(scene, terminal, options);
     this.kept = new KeptChanges(scene);
+    this.#pausesBefore = options.pausesBefore;
     this.#scene = scene;
     this.#terminals = terminal;
     this.#seeker = new Seeker(scene, options.files);
@@ -139,7 +137,8 @@ export class DemoPlayback {
     this.#do(() => {
       this.#player.resume({ ...memory, isInStep });
       this.screen.shellReason = shellReason;
-      if (isInStep) this.#show('ready');
+      // The audience has seen the step begin, so it must not be undone.
+      if (isInStep) this.#show(state.kind === 'failed' ? 'ready' : this.#completeStep());
       else this.#performer.moveTo(phase);
     });
     if (!fitsChosenSteps({ state, stepIndex, phase }, this.selection.chosen))
@@ -179,10 +178,10 @@ export class DemoPlayback {
   }
 
   /** Changes which steps are shown. A jump or a new run must follow. */
-  chooseSteps(ids: DemoPlaybackOptions['chosen']): void {
+  chooseSteps(plan: DemoPlan): void {
     const { memory } = this.#player;
     this.#seeker.cancel();
-    this.selection.choose(ids);
+    this.selection.choose(plan);
     this.#player = createPlayer(this.selection.steps, this.#scene);
     this.#player.resume({ ...memory, state: { kind: 'taken-over' }, isInStep: false });
   }
@@ -226,9 +225,10 @@ export class DemoPlayback {
     if (kind === 'taken-over') this.handBack();
     else if (kind === 'failed') void this.returnToStep();
     else if (this.#phase === 'running' && !hasAllPrograms()) void this.#completeWhenLoaded();
-    else if (this.#phase === 'running')
-      this.#do(() => this.#show(this.#player.completeStep() ? 'running' : 'done'));
+    else if (this.#phase === 'running') this.#do(() => this.#show(this.#completeStep()));
     else if (this.#isAtSkippedStep) void this.jump(this.#player.stepIndex);
+    else if (this.#phase === 'done' && this.#player.step?.id === this.#pausesBefore)
+      this.#do(() => this.#show('ready'));
     else
       this.#do(() => {
         this.#player.play(true);
@@ -239,7 +239,7 @@ export class DemoPlayback {
   /** Shows the result of the step before the one on the screen. */
   back(): Promise<void> {
     const index = shownIndex(this.play.peek());
-    const previous = this.selection.chosen.findLast((one) => one < index);
+    const previous = this.selection.shownBefore(index);
     const restarts = previous === undefined || (index === this.selection.from && this.#phase !== 'ready');
     return restarts ? this.jump(index) : this.jump(previous + 1, true);
   }
@@ -337,19 +337,21 @@ export class DemoPlayback {
   }
 
   /** Performs a paused step up to the point that was sought. While the demo plays, `tick` does that. */
-  async #catchUp(): Promise<void> {
-    const isBehind = () =>
-      this.#performer.isBehindSeek && !this.#isBusy && this.#player.state.kind === 'paused';
-    if (isBehind()) await new Promise((resolve) => setTimeout(resolve, CATCH_UP_DELAY_MS));
-    if (isBehind()) await loadAllPrograms();
-    for (; isBehind() && this.#isSceneReady; await yieldToPage()) {
-      const endMs = performance.now() + CATCH_UP_SLICE_MS;
-      this.#do(() => {
-        this.#player.play(true);
-        this.tick(0, () => performance.now() < endMs);
-        this.#player.pause();
-      });
-    }
+  #catchUp(): Promise<void> {
+    const isPaused = () => !this.#isBusy && this.#isSceneReady && this.#player.state.kind === 'paused';
+    return catchUp(
+      () => this.#performer.isBehindSeek && isPaused(),
+      (hasTime) =>
+        this.#do(() => {
+          this.#player.play(true);
+          this.tick(0, hasTime);
+          this.#player.pause();
+        }),
+    );
+  }
+
+  #completeStep(): Phase {
+    return this.#player.completeStep() ? 'running' : 'done';
   }
 
   async #completeWhenLoaded(): Promise<void> {
@@ -366,6 +368,8 @@ export class DemoPlayback {
     batch(() => {
       this.#player.clickedForm = this.screen.clickedForm;
       act();
+      const isLast = this.#player.stepIndex - 1 === this.selection.chosen.at(-1);
+      if (isLast && this.#phase === 'done' && !this.#seeker.isSeeking) this.#player.finishEarly();
       if (this.#player.state.kind === 'playing') void loadAllPrograms();
       if (this.#player.state.kind !== 'taken-over') this.#changes.stopClock();
       this.#publish();

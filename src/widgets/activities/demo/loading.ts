@@ -3,7 +3,7 @@
  * shell's programs have loaded.
  */
 import { useEffect, useLayoutEffect } from 'preact/hooks';
-import { chosenIndexes } from '../../../course/demo/plan.ts';
+import { playingOrder } from '../../../course/demo/plan.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -16,7 +16,7 @@ import { type ClusterScene, loadAllPrograms, openScene } from '../../workbench/s
 import type { TerminalController } from '../../workbench/terminal/terminal-controller.ts';
 import { initialInputMode } from './demo-input-mode.ts';
 import { openingOf, planOfVersion, versionOf } from './opening.ts';
-import type { OutlineStep } from './outline.ts';
+import { type OutlineStep, openingStep, shownSteps } from './outline.ts';
 import { START_FILE, type StepFiles, stepFileName, stepFilesAt } from './step-files.ts';
 
 /**
@@ -65,8 +65,8 @@ export function stepFilesOf({ lang, stepFolder }: ScriptSource): StepFiles | und
 function initialStepIndex(source: DemoSource, link: Fields | undefined): number {
   const { outline, from, part: lessonStepIds } = source;
   const version = versionOf(outline, link, lessonStepIds);
-  const shownIndexes = chosenIndexes(outline, planOfVersion(version, lessonStepIds).steps);
-  return openingOf(outline, link)?.stepIndex ?? shownIndexes.find((index) => index >= from) ?? from;
+  const shown = shownSteps(outline, playingOrder(outline, planOfVersion(version, lessonStepIds)));
+  return openingOf(outline, link)?.stepIndex ?? openingStep(shown, from)?.index ?? from;
 }
 
 /** Loads everything for the initial step, in parallel with the simulator. */

@@ -94,17 +94,13 @@ export function hasCommands(step: Step | undefined): boolean {
 }
 
 /**
- * Chooses whether a slide shows the cluster picture, the terminal or both. Once playback has left the script, the
- * presenter needs both. By default, a step without terminal output shows only the picture.
+ * Chooses what has the stage: the picture, or the terminal with the picture (`both`) or without it. The picture has
+ * it before a step, while nothing is typed, and with the figures of the outage. `chosen` is a deck's own choice.
  */
-export function layoutOf(
-  step: Step | undefined,
-  play: PlaybackStatus,
-  chosen: DemoLayout | undefined,
-): DemoLayout {
-  if (!step || isOffScript(play)) return 'both';
-  const hasOutput = play.phase === 'done' ? typedCommands(step).length > 0 : hasCommands(step);
-  return chosen ?? (hasOutput ? 'both' : 'picture');
+export function layoutOf(step: Step | undefined, play: PlaybackStatus, chosen?: DemoLayout): DemoLayout {
+  if (!step || isLoading(play) || (play.phase === 'done' && step.showsOutage)) return 'picture';
+  const hasOutput = { ready: false, running: hasCommands(step), done: typedCommands(step).length > 0 };
+  return chosen ?? (hasOutput[play.phase] ? 'both' : 'picture');
 }
 
 /**

@@ -2,7 +2,8 @@
  * Encodes the position at which the demo opens as link fields, without a recorded run:
  * `step:plug,phase:done,form:click,version:short`.
  */
-import { chosenIndexes, type DemoPlan, planOfDeck } from '../../../course/demo/plan.ts';
+import lists from 'virtual:exercise-demo-lists';
+import { chosenIndexes, type DemoPlan } from '../../../course/demo/plan.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { type PlaybackStatus, shownIndex } from './model.ts';
 import type { OutlineStep } from './outline.ts';
@@ -12,9 +13,10 @@ export type Version = (typeof VERSIONS)[number];
 
 export type OpeningPosition = Pick<PlaybackStatus, 'stepIndex' | 'phase'>;
 
-/** The short version has the webinar's steps or, in a lesson, the lesson's. */
+/** The short version begins with the power cut. In a lesson, it has the lesson's steps in the script's order. */
 export function planOfVersion(version: Version, lessonStepIds?: readonly string[]): DemoPlan {
-  return version === 'short' ? { steps: lessonStepIds ?? planOfDeck('webinar').steps } : {};
+  if (version === 'whole') return {};
+  return lessonStepIds ? { steps: lessonStepIds } : { steps: lists.page, wraps: true };
 }
 
 /** Parses the opening position from link fields. Returns undefined if they name no step of this script. */

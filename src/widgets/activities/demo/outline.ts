@@ -20,14 +20,14 @@ export function outlineOf(steps: readonly OutlineStep[]): readonly OutlineStep[]
 }
 
 /**
- * Returns the steps whose indexes are in `chosen`. Each gets its chapter's title, even if the chapter's first step,
- * which carries the title, is skipped.
+ * Returns the steps whose indexes are in `chosen`, in that order. Each gets its chapter's title, even if the chapter's
+ * first step, which carries the title, is skipped.
  */
 export function shownSteps(outline: readonly OutlineStep[], chosen: readonly number[]): readonly ShownStep[] {
-  let chapter: string | undefined;
-  return outline.flatMap((step, index) => {
-    chapter = step.chapter ?? chapter;
-    return chosen.includes(index) ? { ...step, chapter, index, number: chosen.indexOf(index) + 1 } : [];
+  return chosen.flatMap((index, position) => {
+    const chapter = outline.slice(0, index + 1).findLast((step) => step.chapter)?.chapter;
+    const step = outline[index];
+    return step ? { ...step, chapter, index, number: position + 1 } : [];
   });
 }
 
@@ -41,53 +41,36 @@ export function chaptersOf<Shown extends ShownStep>(steps: readonly Shown[]): re
   return chapters;
 }
 
-/** The parts of the demo that have an opening card of their own, with their first and last steps. */
-const PARTS = [
-  ['short', 'two-of-two', 'measure'],
-  ['whole', 'look-around', 'tidy'],
-  ['setup', 'look-around', 'qdevice'],
-  ['operation', 'pools', 'migrate-restart'],
-  ['failure', 'arm', 'measure'],
-] as const;
-
-export function partOf(steps: readonly OutlineStep[]): (typeof PARTS)[number][0] | 'other' {
-  return PARTS.find(([, first, last]) => first === steps[0]?.id && last === steps.at(-1)?.id)?.[0] ?? 'other';
-}
-
-/** The shown step at or after `index`, or else the last. */
+/** The shown step at `index` or the next one in the script, or else the one that is played last. */
 export function stepAt<Shown extends ShownStep>(steps: readonly Shown[], index: number): Shown | undefined {
-  return steps.find((step) => step.index >= index) ?? steps.at(-1);
+  return steps.toSorted((a, b) => a.index - b.index).find((step) => step.index >= index) ?? steps.at(-1);
 }
 
-/** Returns the titles of the skipped steps that changed the cluster just before step `index`. */
-export function skippedTitles(
-  script: readonly Step[],
-  shown: readonly ShownStep[],
+/** The step with which the demo opens if the page asks for the one at index `from`. */
+export function openingStep(steps: readonly ShownStep[], from: number): ShownStep | undefined {
+  return from === 0 ? steps[0] : stepAt(steps, from);
+}
+
+/** Returns where a key press on the seek bar moves from step `index`: to the start of a step, or to the last result. */
+export function targetAfterKey(
+  key: string,
+  steps: readonly ShownStep[],
   index: number,
-): readonly string[] {
-  const previous = shown.findLast((step) => step.index < index)?.index ?? -1;
-  return script.slice(previous + 1, index).flatMap(({ title, isMilestone }) => (isMilestone ? title : []));
-}
-
-/**
- * Returns the step to which a key press on the seek bar moves from step `index`. The index after the last step means
- * the end of the demo.
- */
-export function indexAfterKey(key: string, steps: readonly ShownStep[], index: number): number | undefined {
-  const indexes = steps.map((step) => step.index);
-  const starts = chaptersOf(steps).map((chapter) => chapter.steps[0].index);
-  const end = (indexes.at(-1) ?? 0) + 1;
-  const after = (stops: readonly number[]): number => stops.find((stop) => stop > index) ?? end;
-  const before = (stops: readonly number[]): number =>
-    stops.findLast((stop) => stop < index) ?? stops[0] ?? 0;
-  return {
-    ArrowRight: after(indexes),
-    ArrowUp: after(indexes),
-    ArrowLeft: before(indexes),
-    ArrowDown: before(indexes),
-    PageUp: after(starts),
-    PageDown: before(starts),
-    Home: indexes[0],
+): readonly [index: number, keepsResult?: boolean] | undefined {
+  const current = stepAt(steps, index)?.number ?? 1;
+  const starts = chaptersOf(steps).map((chapter) => chapter.steps[0].number);
+  const end = steps.length + 1;
+  const number = {
+    ArrowRight: current + 1,
+    ArrowUp: current + 1,
+    ArrowLeft: current - 1,
+    ArrowDown: current - 1,
+    PageUp: starts.find((start) => start > current) ?? end,
+    PageDown: starts.findLast((start) => start < current) ?? 1,
+    Home: 1,
     End: end,
   }[key];
+  if (number === undefined) return undefined;
+  const step = steps[Math.max(0, number - 1)];
+  return step ? [step.index] : [(steps.at(-1)?.index ?? 0) + 1, true];
 }

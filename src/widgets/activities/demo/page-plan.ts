@@ -1,4 +1,5 @@
 /** The live demo's plan (steps and layouts) for the deck in this window. */
+import lists from 'virtual:exercise-demo-lists';
 import { signal } from '@preact/signals';
 import { type DemoPlan, planOfDeck } from '../../../course/demo/plan.ts';
 
@@ -12,5 +13,10 @@ function deckInUrl(): string {
 /** Returns the demo plan of the deck named in the URL, or undefined while a custom deck is loading. */
 export function planOnPage(): DemoPlan | undefined {
   const deck = deckInUrl();
-  return deck === 'own' ? customDemoPlan.value : planOfDeck(deck);
+  return deck === 'own' ? customDemoPlan.value : planOfDeck(deck, lists);
+}
+
+/** Whether a deck with this plan asks its audience the demo's question: it does if it shows the webinar's steps. */
+export function asksAudience(plan: DemoPlan | undefined): boolean {
+  return plan?.steps?.join() === lists.webinar?.join();
 }

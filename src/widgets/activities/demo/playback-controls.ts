@@ -3,6 +3,7 @@
  * loading are queued.
  */
 import { type Signal, signal } from '@preact/signals';
+import type { DemoPlan } from '../../../course/demo/plan.ts';
 import type { DemoPlayback } from './demo-playback.ts';
 import { isLoading, isOffScript, shownIndex } from './model.ts';
 import type { SeekTarget } from './timeline.ts';
@@ -69,13 +70,13 @@ export class PlaybackControls {
    * Switches to another selection of steps, keeping the current step or moving to the next selected one. A demo at
    * its start stays at the start.
    */
-  switchSteps(ids: readonly string[] | undefined): void {
+  switchSteps(plan: DemoPlan): void {
     const demo = this.#playback;
     if (!demo) return;
     const index = shownIndex(demo.play.peek());
     const isAtStart = index === demo.selection.from;
-    demo.chooseSteps(ids);
-    void demo.seek(isAtStart ? 0 : index);
+    demo.chooseSteps(plan);
+    void demo.seek(isAtStart ? demo.selection.from : index);
   }
 
   /** Runs the request now, or queues it until the demo has loaded. */

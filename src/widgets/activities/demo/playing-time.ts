@@ -16,7 +16,7 @@ const ENTER_PAUSE_MS = 350;
 /** Time for the pointer to move to a control and pause there before it clicks. */
 const POINT_MS = 800;
 const FILL_MS = 60;
-const READ_MS = { page: 2500, task: 3500 } as const;
+const READ_MS = { page: 2500, task: 3500, stage: 3000 } as const;
 
 /** The time for reading a step's task (`ready`) or its result (`done`). */
 export function readingMs(

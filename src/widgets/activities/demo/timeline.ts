@@ -2,7 +2,7 @@
 import { minuteClockText } from '../../../i18n/duration.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import { type PlaybackStatus, shownIndex } from './model.ts';
-import type { ShownStep } from './outline.ts';
+import { type ShownStep, stepAt } from './outline.ts';
 
 /**
  * Each step's playing time in milliseconds, by step index: until its result appears in each input mode, and for which
@@ -50,8 +50,8 @@ export function elapsedMs(
   play: Pick<PlaybackStatus, 'stepIndex' | 'phase'>,
   offsetMs: number,
 ): number {
-  const step = timeline.find(({ index }) => index >= shownIndex(play));
-  if (!step) return lengthMs(timeline);
+  const step = stepAt(timeline, shownIndex(play));
+  if (!step || step.index < shownIndex(play)) return lengthMs(timeline);
   if (step.index !== shownIndex(play)) return step.startMs;
   return play.phase === 'done'
     ? Math.min(step.endMs, step.resultMs + offsetMs)

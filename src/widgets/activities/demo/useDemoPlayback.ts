@@ -21,6 +21,7 @@ interface Options extends ScriptSource {
   /** The index of the first step. */
   readonly from: number;
   readonly onSlide: boolean;
+  readonly pausesBefore: string | undefined;
   /** The link that the page was opened with. */
   readonly linked?: Fields | undefined;
 }
@@ -72,6 +73,8 @@ export function useDemoPlayback(
       prefersReducedMotion: matchMedia('(prefers-reduced-motion: reduce)').matches,
       from: options.from,
       chosen: plan.steps,
+      wraps: plan.wraps,
+      pausesBefore: options.pausesBefore,
     });
     if (options.onSlide && player.canClick) player.screen.choose(talkInputMode());
     playback.value = player;

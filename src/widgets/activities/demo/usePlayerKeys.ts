@@ -5,7 +5,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { PlayerProps } from './controls.ts';
 import { isOffScript, shownIndex } from './model.ts';
-import { indexAfterKey } from './outline.ts';
+import { targetAfterKey } from './outline.ts';
 
 export function usePlayerKeys({ play, steps, controls }: PlayerProps, isActive: boolean): void {
   // A click leaves the focus on a control, but Space should operate only one that was reached by keyboard.
@@ -39,7 +39,7 @@ export function usePlayerKeys({ play, steps, controls }: PlayerProps, isActive: 
         return;
       if (isSpaceAfterClick || (key === ' ' && !target.matches('a, .button'))) controls.toggle();
       else if (key === 'ArrowLeft' || key === 'ArrowRight')
-        controls.seek(indexAfterKey(key, steps, shownIndex(play)) ?? 0);
+        controls.seek(...(targetAfterKey(key, steps, shownIndex(play)) ?? [0]));
       else return;
       event.preventDefault();
     };

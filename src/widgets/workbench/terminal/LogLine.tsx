@@ -9,8 +9,8 @@ interface Props {
   readonly isOpenQuestion?: boolean;
 }
 
-/** A marked line that is longer than this wraps in a narrow terminal. */
-const WIDE_COLUMNS = 64;
+/** On a demo's stage, a longer line loses the gaps between its columns. */
+const WIDE_COLUMNS = 56;
 
 export function LogLine({ line, highlight, isProse, isOpenQuestion = false }: Props) {
   if (isOpenQuestion) return <div class="term-question sr-only">{line}</div>;
@@ -18,12 +18,11 @@ export function LogLine({ line, highlight, isProse, isOpenQuestion = false }: Pr
   const parts = splitPrompt(line);
   if (!parts)
     return (
-      <div class={isProse && !isMarked ? 'term-prose' : undefined}>
-        {isMarked ? (
-          <mark data-wide={line.length > WIDE_COLUMNS || undefined}>{line}</mark>
-        ) : (
-          line || '\u00a0'
-        )}
+      <div
+        class={isProse && !isMarked ? 'term-prose' : undefined}
+        data-wide={line.length > WIDE_COLUMNS || undefined}
+      >
+        {isMarked ? <mark>{line}</mark> : line || '\u00a0'}
       </div>
     );
   return (

@@ -20,6 +20,7 @@ interface Props {
   readonly describedBy: string;
   readonly linesBack: number | undefined;
   readonly onResize: (size: ScreenSize) => void;
+  readonly isStaged?: boolean;
 }
 
 /** The most lines to render, because thousands would make the page slow. Older lines remain in the transcript. */
@@ -92,6 +93,7 @@ function Log({ text, view, highlight, linesBack, onResize }: Props) {
   return (
     <div
       class="term-log"
+      data-has-highlight={highlight?.length ? '' : undefined}
       role="log"
       aria-live="off"
       aria-label={text('log', { host: view.host })}
@@ -113,7 +115,7 @@ function Log({ text, view, highlight, linesBack, onResize }: Props) {
   );
 }
 
-function InputLine({ text, terminals, view, describedBy }: Props) {
+function InputLine({ text, terminals, view, describedBy, isStaged }: Props) {
   const id = useId();
   const { host, prompt } = view;
   return (
@@ -124,6 +126,8 @@ function InputLine({ text, terminals, view, describedBy }: Props) {
           {prompt}
         </span>
       </label>
+      {/* A field cannot wrap, so the stage repeats its text. */}
+      {isStaged ? <b aria-hidden="true">{terminals.shown.text}</b> : null}
       <InputField id={id} describedBy={describedBy} terminals={terminals} view={view} />
       <button type="button" class="button" onClick={() => terminals.submit(host)}>
         {text('run')}

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
-import { isHighlighted, type OutputOptions } from './line-style.ts';
+import type { OutputOptions } from './line-style.ts';
 import type { ScreenSize } from './output-scroll.ts';
 import { PasswordField } from './PasswordField.tsx';
 import { fieldName } from './question.ts';
@@ -63,10 +63,6 @@ export function RichScreen({
     else if (takesFocus) mounted.focus();
     return () => mounted.dispose();
   }, [mount, scene, terminals]);
-  // Only a demo, which shows one step's output at a time, changes the type size.
-  const marked = outputFrom === undefined ? [] : view.lines.filter((line) => isHighlighted(line, highlight));
-  const columns = marked.reduce((most, { length }) => Math.max(most, length), 0);
-  useLayoutEffect(() => screen.current?.fitColumns(columns), [mount, scene, terminals, columns]);
   // Reuse the terminal across hosts, because creating one is too slow for a tab click.
   useLayoutEffect(
     () => screen.current?.show(host, { highlight, outputFrom }),

@@ -23,6 +23,8 @@ import { useSpokenOutput } from './useSpokenOutput.ts';
 
 /** The fewest rows reported to the shell. Full-screen programs need this many, even if fewer are visible. */
 const ROWS_MIN = 4;
+/** The columns that a row may lose because it breaks between words. */
+const WORD_COLUMNS = 8;
 
 interface Props extends OutputOptions {
   readonly lang: Lang;
@@ -37,6 +39,8 @@ interface Props extends OutputOptions {
   readonly hideStates?: boolean;
   readonly marksHighlight?: boolean;
   readonly isScripted: boolean | undefined;
+  /** On a demo's stage, all lines wrap, and only the highlighted ones are bright. */
+  readonly isStaged?: boolean;
   /** The keys that lead out of the terminal, as sentences for screen readers. */
   readonly waysOut: string;
   readonly onChooseHost: () => void;
@@ -44,6 +48,7 @@ interface Props extends OutputOptions {
 
 export function SessionWindow(props: Props) {
   const { lang, scene, terminals, hosts, host, screen, panelId, highlight, outputFrom, hideStates } = props;
+  const { isStaged = false } = props;
   const text = terminalTexts(lang);
   const view = useSessionView(scene, host, outputFrom);
   const [size, setSize] = useState<ScreenSize>();
@@ -51,10 +56,11 @@ export function SessionWindow(props: Props) {
   const onResize = useCallback(
     (next: ScreenSize) => {
       terminals.resize(next.columns, Math.max(ROWS_MIN, next.rows));
-      // The plain log scrolls sideways instead of wrapping.
-      setSize(usesXterm ? next : { ...next, columns: Number.POSITIVE_INFINITY });
+      // Off the stage, the plain log scrolls sideways instead of wrapping.
+      const columns = isStaged ? next.columns - WORD_COLUMNS : Number.POSITIVE_INFINITY;
+      setSize(usesXterm ? next : { ...next, columns });
     },
-    [terminals, usesXterm],
+    [terminals, usesXterm, isStaged],
   );
   const { linesBack, hiddenCommand, toggle } = useOutputScroll(terminals, view, size, highlight);
   const hint = terminals.hint.value;
@@ -120,7 +126,7 @@ export function SessionWindow(props: Props) {
             takesFocus={isPlainFocused()}
           />
         ) : (
-          <PlainScreen {...shared} />
+          <PlainScreen {...shared} isStaged={isStaged} />
         )}
         {view.editor && !usesXterm ? null : (
           <KeyRow

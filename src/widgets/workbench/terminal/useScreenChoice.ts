@@ -22,8 +22,8 @@ const STORAGE_KEY = 'quorate-terminal';
 
 export const FULL_TERMINAL_MEDIA = '(pointer: fine) and (min-width: 48rem)';
 
-/** Returns the screen to show. It starts with the plain one, which needs no download. */
-export function useScreenChoice(scene: ClusterScene): ScreenChoice {
+/** Returns the screen to show. It starts with the plain one, which needs no download, and is the one on a demo's stage. */
+export function useScreenChoice(scene: ClusterScene, isStaged = false): ScreenChoice {
   const hasCommand = useComputed(
     () =>
       scene.version.value > 0 &&
@@ -46,7 +46,7 @@ export function useScreenChoice(scene: ClusterScene): ScreenChoice {
   }, [mayLoadXterm]);
 
   useEffect(() => {
-    if (wanted !== 'rich' || mount) return undefined;
+    if (wanted !== 'rich' || mount || isStaged) return undefined;
     let isCancelled = false;
     importWithRetry(() => import('./xterm-screen.ts')).then(
       ({ mountXterm }) => {
@@ -57,10 +57,10 @@ export function useScreenChoice(scene: ClusterScene): ScreenChoice {
     return () => {
       isCancelled = true;
     };
-  }, [wanted, mount]);
+  }, [wanted, mount, isStaged]);
 
   return {
-    kind: wanted === 'plain' ? 'plain' : mount ? 'rich' : 'loading',
+    kind: wanted === 'plain' || isStaged ? 'plain' : mount ? 'rich' : 'loading',
     mount: mount?.mount,
     choose(kind) {
       chosen.current = kind;

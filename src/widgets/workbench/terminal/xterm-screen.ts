@@ -29,16 +29,11 @@ export interface XtermScreen {
    * prompt.
    */
   scrollBack(lines: number | undefined): void;
-  /** Reduces the type size, within limits, so that lines of this length and their table's heading do not wrap. */
-  fitColumns(columns: number): void;
   focus(): void;
   dispose(): void;
 }
 
 const SCROLLBACK_LINES = 5000;
-const FONT_MIN_PX = 11;
-/** The columns by which a table's heading may be longer than its rows. */
-const SPARE_COLUMNS = 4;
 /** The most characters per write. xterm.js yields to the browser between writes, but not within one. */
 const WRITE_CHARACTERS = 10_000;
 /** The number of lines mirrored for screen readers, and the minimum interval between updates. */
@@ -160,17 +155,12 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
       line: terminals.shownLine(session),
     });
   });
-  let neededColumns = 0;
   const onResize = () => {
     isShown = element.clientHeight > 0;
     if (!isShown) return;
     // Read the font size again, because it grows when the terminal on a slide is enlarged.
     terminal.options.fontSize = Number.parseFloat(getComputedStyle(element).fontSize);
     fit.fit();
-    while (terminal.cols < neededColumns && terminal.options.fontSize > FONT_MIN_PX) {
-      terminal.options.fontSize--;
-      fit.fit();
-    }
     options.onResize({ columns: terminal.cols, rows: terminal.rows });
     painter.invalidate();
     painter.repaint(terminal.cols);
@@ -189,11 +179,6 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
     scrollBack(lines) {
       linesBack = lines;
       scroll();
-    },
-    fitColumns(columns) {
-      const wasReduced = terminal.options.fontSize !== Number.parseFloat(getComputedStyle(element).fontSize);
-      neededColumns = columns + SPARE_COLUMNS;
-      if (wasReduced || terminal.cols < neededColumns) onResize();
     },
     focus: () => terminal.focus(),
     dispose() {

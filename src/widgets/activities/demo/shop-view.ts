@@ -1,0 +1,109 @@
+/** The demo's picture as plain data: the workbench's view of the cluster, reduced to the shop and what keeps it open. */
+import { newestDataMs } from '#course/models/faults/copies.ts';
+import type { Lang } from '#i18n/language.ts';
+import type { World } from '#simulator/cluster.ts';
+import type { OrderState } from '../../ui/drawings/cast/Disk.tsx';
+import { clusterView } from '../../workbench/picture/model/index.ts';
+import type { NodeItem, VoteToken } from '../../workbench/picture/view.ts';
+import { withoutPastDowntime } from './slide-picture.ts';
+
+const VMID = '100';
+/** The simulated guest writes every second. The picture shows this much of its work as one order. */
+const ORDER_MS = 15_000;
+const ORDERS_SHOWN = 5;
+
+interface ShownOrder {
+  readonly number: number;
+  readonly state: OrderState;
+}
+
+export interface ShopServer {
+  readonly name: string;
+  readonly state: 'on' | 'off' | 'blocked';
+  readonly shop: 'open' | 'starting' | 'closed' | 'copy' | 'waiting' | undefined;
+  readonly hasHa: boolean;
+  /** How far the shutter of the test container is up, if that is on this server. */
+  readonly container: number | undefined;
+  readonly hasPool: boolean;
+  readonly orders: readonly ShownOrder[];
+  readonly tokens: readonly VoteToken[];
+  readonly votes: string | undefined;
+}
+
+export interface ShopView {
+  readonly servers: readonly ShopServer[];
+  readonly hasQDevice: boolean;
+  readonly replication: { readonly toFirst: boolean; readonly isWorking: boolean } | undefined;
+  /** The shop's downtime, while it lasts or a server is still off. */
+  readonly downtime: { readonly ms: number; readonly isOver: boolean } | undefined;
+}
+
+/** The times at which the shop took its orders. */
+function orderTimes({ guests, kernel }: World): readonly number[] {
+  const times: number[] = [];
+  let waitMs = ORDER_MS;
+  for (const { sinceMs, untilAtMs = kernel.nowMs } of guests.answering[VMID] ?? []) {
+    let atMs = sinceMs + waitMs;
+    for (; atMs <= untilAtMs; atMs += ORDER_MS) times.push(atMs);
+    waitMs = atMs - untilAtMs;
+  }
+  return times;
+}
+
+/** For each node, the latest orders on its copy of the shop's disk. */
+function ordersOn(world: World, nodes: readonly NodeItem[]): readonly (readonly ShownOrder[])[] {
+  const last = world.guests.answering[VMID]?.at(-1);
+  // A running guest's writes reach its disk in batches, so its own host has everything up to its last answer.
+  const newest = nodes.map(({ label }) =>
+    label === last?.host ? (last.untilAtMs ?? world.kernel.nowMs) : (newestDataMs(world, label, VMID) ?? 0),
+  );
+  const lost = world.guests.lostData[VMID] ?? [];
+  const stateAt = (atMs: number): OrderState => {
+    const isLost = lost.some(({ fromMs, untilMs }) => fromMs < atMs && atMs <= untilMs);
+    const holders = nodes.filter((_, at) => atMs <= (newest[at] ?? 0));
+    if (isLost || (holders.length === 1 && !holders[0]?.isOn)) return 'lost';
+    return holders.length === 1 ? 'single' : 'stored';
+  };
+  const latest = [...orderTimes(world).entries()].slice(-ORDERS_SHOWN);
+  return newest.map((untilMs) =>
+    latest.flatMap(([at, atMs]) => (atMs <= untilMs ? { number: at + 1, state: stateAt(atMs) } : [])),
+  );
+}
+
+function shopOn({ guests, isOn }: NodeItem, isShopStranded: boolean): ShopServer['shop'] {
+  const shop = guests.find(({ vmid }) => vmid === VMID);
+  if (!shop) return undefined;
+  if (shop.isReplica) return isOn && isShopStranded ? 'waiting' : 'copy';
+  return shop.open === 1 ? 'open' : shop.open > 0 ? 'starting' : 'closed';
+}
+
+/** `stepStartMs` is when the step on the screen began. */
+export function shopView(world: World, lang: Lang, stepStartMs: number): ShopView {
+  const { nodes, witnesses, replication, summary } = withoutPastDowntime(
+    clusterView(world, lang),
+    stepStartMs,
+    true,
+  );
+  const orders = ordersOn(world, nodes);
+  const isShopStranded = nodes.some(({ isOn, guests }) => !isOn && guests.some((one) => one.isShop));
+  const downtime = summary?.counters.find(({ id }) => id === 'downtime');
+  return {
+    servers: nodes.map((node, at) => ({
+      name: node.label,
+      state: node.isOn ? (node.tone === 'blocked' ? 'blocked' : 'on') : 'off',
+      shop: shopOn(node, isShopStranded),
+      hasHa: node.guests.some(({ isShop, ha }) => isShop && ha),
+      container: node.guests.find(({ vmid, isReplica }) => vmid !== VMID && !isReplica)?.open,
+      hasPool: node.storage.some(({ pool }) => pool),
+      orders: orders[at] ?? [],
+      tokens: node.tokens ?? [],
+      votes: node.votes,
+    })),
+    hasQDevice: witnesses.some(({ links }) => links.length > 0),
+    replication: replication && {
+      toFirst: nodes[0]?.guests.some(({ vmid, isReplica }) => vmid === VMID && isReplica) ?? false,
+      isWorking: replication.tone === 'healthy',
+    },
+    downtime: downtime && { ms: downtime.ms, isOver: downtime.tone === undefined },
+  };
+}
