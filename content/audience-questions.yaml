@@ -2,8 +2,8 @@
 - id: bet
   slide: slide-3
   situation:
-    de: Der Shop läuft auf einem von zwei Servern, und dieser verliert den Strom. Der andere übernimmt automatisch.
-    en: The shop runs on one of two servers, and that one loses power. The other takes over automatically.
+    de: Der Server des Shops verliert den Strom. Ein zweiter übernimmt automatisch.
+    en: The shop’s server loses power. A second one takes over automatically.
   question:
     de: Wie lange ist der Shop geschlossen?
     en: How long is the shop closed?
@@ -42,13 +42,13 @@
     de: Ein ZFS-Pool verteilt seine Daten auf drei Mirrors. Die Disk sdc ist defekt.
     en: A ZFS pool spreads its data over three mirrors. The disk sdc has failed.
   question:
-    de: Welcher weitere Ausfall zerstört den Pool?
-    en: Which further failure destroys the pool?
+    de: Welche Disks sind jetzt unverzichtbar?
+    en: Which disks can the pool not do without?
   answers:
-    - { de: Der jeder beliebigen Disk, en: That of any disk, options: [sda, sdb, sdd, sde, sdf] }
-    - { de: Der von sda oder sdb, en: That of sda or sdb, options: [sda, sdb] }
-    - { de: Nur der von sdd, en: Only that of sdd, options: [sdd] }
-    - { de: Keiner, en: None, options: [none] }
+    - { de: Alle fünf, en: All five, options: [sda, sdb, sdd, sde, sdf] }
+    - { de: sda und sdb, en: sda and sdb, options: [sda, sdb] }
+    - { de: Nur sdd, en: Only sdd, options: [sdd] }
+    - { de: Eine beliebige darf ausfallen, en: Any one may fail, options: [none] }
   notes:
     ask:
       de: Bevor ich ZFS erkläre, fragen wir Ihr Bauchgefühl. Diese sechs Disks bilden drei gespiegelte Paare, die Mirrors. Zusammen ergeben sie einen Speicher, den Pool. Eine Disk ist schon defekt. Welche darf jetzt auf keinen Fall auch noch ausfallen?
@@ -105,13 +105,13 @@
     de: Ceph hält drei Kopien und braucht zwei zum Schreiben. Die Disk von PMX2 ist defekt.
     en: Ceph keeps three copies and needs two to write. The disk of PMX2 has failed.
   question:
-    de: Welcher weitere Ausfall stoppt Ceph?
-    en: Which further failure stops Ceph?
+    de: Welche Nodes sind jetzt unverzichtbar?
+    en: Which nodes can Ceph not do without?
   answers:
-    - { de: Nur der von PMX2, en: Only that of PMX2, options: [PMX2] }
-    - { de: Der von PMX1 oder PMX3, en: That of PMX1 or PMX3, options: [PMX1, PMX3] }
-    - { de: Der jedes beliebigen Nodes, en: That of any node, options: [PMX1, PMX2, PMX3] }
-    - { de: Keiner, en: None, options: [none] }
+    - { de: Nur PMX2, en: Only PMX2, options: [PMX2] }
+    - { de: PMX1 und PMX3, en: PMX1 and PMX3, options: [PMX1, PMX3] }
+    - { de: Alle drei, en: All three, options: [PMX1, PMX2, PMX3] }
+    - { de: Ein beliebiger darf ausfallen, en: Any one may fail, options: [none] }
   notes:
     ask:
       de: Die letzte Frage führt zu drei Servern mit Ceph. Jeder hat hier eine Disk mit einer Kopie der Daten. Ceph schreibt, solange zwei Kopien erreichbar sind. Eine Disk ist schon defekt. Welcher Server darf jetzt nicht ausfallen?

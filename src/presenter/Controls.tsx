@@ -3,6 +3,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import type { Lang } from '../i18n/language.ts';
 import { planOnPage } from '../widgets/activities/demo/page-plan.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
+import { pollOn } from './audience-poll.ts';
 import { audienceUrlOf } from './audience-url.ts';
 import styles from './controls.css?inline';
 import { DemoNotes } from './DemoNotes.tsx';
@@ -64,6 +65,7 @@ export function Controls({ lang, talk, demos, dialog, command, onClose }: Props)
           show={show}
           view={view}
           command={command}
+          poll={pollOn(slide, demo)}
           link={() => audienceUrlOf(slide, lang, demo)}
         />
       )}

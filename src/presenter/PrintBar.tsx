@@ -5,7 +5,9 @@ import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { printTexts } from './demo/print-texts.ts';
 // Imported as strings, because a normal style sheet import would load with every deck before its first slide.
 import stillStyles from './demo/still.css?inline';
+import { addQuestionPage } from './print-pages.ts';
 import styles from './print-view.css?inline';
+import { hasAnswer } from './reveals.ts';
 
 /** The slides to print, in the deck's order. */
 const printedSlides = () =>
@@ -13,9 +15,13 @@ const printedSlides = () =>
     (a, b) => Number(a.style.order) - Number(b.style.order),
   );
 
-/** Replaces the demos with stills and numbers the pages. Returns the titles of the demos that cannot be played. */
+/**
+ * Splits the questions, replaces the demos with stills and numbers the pages. Returns the titles of the demos that
+ * cannot be played.
+ */
 async function addStills(lang: Lang): Promise<readonly string[]> {
   const failed: string[] = [];
+  await Promise.all(printedSlides().filter(hasAnswer).map(addQuestionPage));
   for (const slide of printedSlides()) {
     if (!slide.querySelector('.demo-titles, [data-own="demo"]')) continue;
     const { replaceWithStills } = await importWithRetry(() => import('./demo/still-slides.tsx'));

@@ -17,6 +17,8 @@ interface Props {
   readonly command: (command: Command) => void;
   /** Returns the URL at which the audience can open the slide's current content. */
   readonly link: () => string;
+  /** The question that the slide asks, as text. */
+  readonly poll: string | undefined;
 }
 
 /** The wall-clock time, updated twice a second. */
@@ -72,7 +74,7 @@ function useReservedHeight(): RefObject<HTMLElement> {
   return bar;
 }
 
-export function SpeakerBar({ text, show, view, command, link }: Props) {
+export function SpeakerBar({ text, show, view, command, link, poll }: Props) {
   const bar = useReservedHeight();
   const button = (name: PresenterText, act: () => void, isMain = false) => (
     <button type="button" class={isMain ? 'button button-primary' : 'button'} onClick={act}>
@@ -97,6 +99,15 @@ export function SpeakerBar({ text, show, view, command, link }: Props) {
           refused={text('link.refused')}
           content={async () => link()}
         />
+        {poll ? (
+          <CopyButton
+            key={poll}
+            label={text('poll.copy')}
+            copied={text('poll.copied')}
+            refused={text('poll.refused')}
+            content={() => poll}
+          />
+        ) : null}
         {button('help', () => command('help'))}
       </div>
     </section>

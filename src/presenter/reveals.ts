@@ -1,7 +1,7 @@
 /**
  * Reveals a slide's content step by step. With `data-reveal="items"`, its list appears one item at a time; with
- * `data-reveal="answer"`, the answer appears in one step. Of a list of `.slide-stage` elements, one at a time
- * is marked and shows its picture.
+ * `data-reveal="answer"` or around a `data-answer`, the answer appears in one step. Of a list of `.slide-stage`
+ * elements, one at a time is marked and shows its picture.
  */
 
 export function listItems(slide: Element): readonly Element[] {
@@ -10,9 +10,12 @@ export function listItems(slide: Element): readonly Element[] {
 
 const stagesOf = (slide: Element) => [...slide.querySelectorAll('.slide-stage')];
 
+export const hasAnswer = (slide: Element): boolean =>
+  slide.matches('[data-reveal="answer"]') || slide.querySelector('[data-answer]') !== null;
+
 export function revealCount(slide: HTMLElement): number {
   const { reveal } = slide.dataset;
-  if (reveal === 'answer') return 1;
+  if (hasAnswer(slide)) return 1;
   // The first item or stage is there from the start, so the slide is never empty.
   return Math.max(1, reveal === 'items' ? listItems(slide).length : 0, stagesOf(slide).length) - 1;
 }
@@ -22,7 +25,7 @@ export function showRevealed(slide: HTMLElement, revealed: number): void {
   // With no stage marked, a preview shows the one that is printed.
   const shown = Number.isFinite(revealed) ? Math.min(revealed, stages.length - 1) : undefined;
   for (const [index, stage] of stages.entries()) stage.toggleAttribute('data-shown', index === shown);
-  if (slide.dataset.reveal === undefined) return;
+  if (slide.dataset.reveal === undefined && !hasAnswer(slide)) return;
   slide.dataset.revealed = String(revealed);
   for (const [index, item] of listItems(slide).entries())
     item.toggleAttribute('data-unrevealed', slide.dataset.reveal === 'items' && index > revealed);

@@ -18,15 +18,21 @@ export interface SlideInfo {
   readonly reveals: number;
 }
 
-/** The webinar's slides in order. Those that belong to no lesson are defined in `presenter/webinar.mdx`. */
+/** The page on which the audience answers the webinar's questions. */
+export const QUESTIONS_PAGE = 'presenter/questions';
+
+/**
+ * The webinar's slides in order. Those that belong to no lesson are defined in `presenter/webinar.mdx` and
+ * `content/audience-questions.yaml`.
+ */
 export const WEBINAR_SLIDES = [
   ['1', '3', '4'],
   ['part-cluster', '5', 'migration'],
-  ['part-availability', 'recovery', '6', 'l2-1', '7'],
-  ['part-zfs', '8', 'l5-5', '9', 'snapshots', '10', 'l6-3'],
-  ['part-dual-node', '11', 'quorum', 'third-vote'],
+  ['part-availability', 'recovery', 'question-nines', '6', 'l2-1', '7'],
+  ['part-zfs', '8', 'question-pool', 'l5-5', '9', 'snapshots', '10', 'l6-3'],
+  ['part-dual-node', '11', 'quorum', 'question-quorum', 'third-vote'],
   ['part-demo', '12', 'result', 'fencing'],
-  ['part-outlook', '13', '14', 'takeaways'],
+  ['part-outlook', '13', 'question-ceph', '14', 'takeaways'],
 ].flatMap((section) => section.map((name) => `slide-${name}`));
 
 /** Slides that the webinar once had, and the slides that make their point now. Links, own decks and timetables name them. */

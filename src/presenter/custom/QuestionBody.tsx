@@ -8,8 +8,8 @@ import { optionLetter } from '../../widgets/study/pictures/LetteredAnswers.tsx';
 import { LetteredPicture } from '../../widgets/study/pictures/LetteredPicture.tsx';
 import { valueText } from '../../widgets/study/quiz/model.ts';
 import { InlineMarkdown } from '../../widgets/ui/text/InlineMarkdown.tsx';
+import { useEventState } from '../useEventState.ts';
 import { deckTexts } from './texts.ts';
-import { useEventState } from './useEventState.ts';
 
 /** The lettered choices in the order shown, the answer in terms of those letters, and its reason. */
 function partsOf(question: LocalQuestion, lang: Lang) {

@@ -8,8 +8,10 @@ import { planOnPage } from '../../widgets/activities/demo/page-plan.ts';
 import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { loadExercise } from '../../widgets/workbench/exercises.ts';
 import { TaskRunner } from '../../widgets/workbench/scene/task-runner.ts';
+import { demoQuestion } from '../audience-poll.ts';
 import { DEMO_SLIDE, recordedDemos } from '../custom/demo-plan.ts';
 import { startSimulation } from '../custom/demo-tasks.ts';
+import { insertCopy } from '../print-pages.ts';
 import { captureStills, type Still } from './capture.ts';
 import { StillBody, StillNotes } from './DemoStill.tsx';
 import { printTexts } from './print-texts.ts';
@@ -32,20 +34,29 @@ async function demoOnSlide(id: string, lang: Lang) {
 const element = (tag: string, className: string, textContent = '') =>
   Object.assign(document.createElement(tag), { className, textContent });
 
-/** Inserts a still before the demo's slide, as a copy of that slide, so that it has the deck's look and logo. */
-function addStill(demoSlide: HTMLElement, still: Still, lang: Lang, position: number, stepCount: number) {
-  const slide = demoSlide.cloneNode(true) as HTMLElement;
-  slide.id = `${demoSlide.id}-still-${position + 1}`;
-  slide.dataset.title = still.title;
-  slide.dataset.still = '';
-  slide.removeAttribute('aria-labelledby');
-  slide.setAttribute('aria-label', still.title);
-  const heading = slide.querySelector('h2');
-  heading?.removeAttribute('id');
-  heading?.replaceChildren(still.title);
-
+/** Inserts an empty page before the demo's slide, as a copy of that slide, so that it has the deck's look and logo. */
+function addPage(demoSlide: HTMLElement, name: string, title: string) {
+  const slide = insertCopy(demoSlide, name, title);
+  slide.querySelector('h2')?.replaceChildren(title);
   const body = element('div', 'slide-body');
   slide.querySelector('.slide-body')?.replaceWith(body);
+  return { slide, body };
+}
+
+/** Adds the demo's question and its answer, if they come before this still. */
+function addQuestion(demoSlide: HTMLElement, still: Still): void {
+  const question = demoQuestion();
+  if (!question || !still.steps.some(({ step }) => step.id === question.dataset.step)) return;
+  for (const [at, view] of [...question.content.querySelectorAll('.question-slide')].entries()) {
+    const { slide, body } = addPage(demoSlide, `question-${at + 1}`, question.dataset.title ?? '');
+    body.append(view.cloneNode(true));
+    slide.querySelector('.slide-notes')?.replaceChildren();
+  }
+}
+
+function addStill(demoSlide: HTMLElement, still: Still, lang: Lang, position: number, stepCount: number) {
+  const { slide, body } = addPage(demoSlide, `still-${position + 1}`, still.title);
+  slide.dataset.still = '';
   const source = printTexts(lang)('still.source', { title: demoSlide.dataset.title ?? '', step: stepCount });
   slide.querySelector('.slide-credit, .slide-terms')?.remove();
   slide.querySelector('.slide-foot > span')?.after(element('span', 'slide-terms still-source', source));
@@ -56,7 +67,6 @@ function addStill(demoSlide: HTMLElement, still: Still, lang: Lang, position: nu
   const script = element('div', 'still-script');
   notes?.append(script);
 
-  demoSlide.before(slide);
   render(<BodyRoot lang={lang} still={still} />, body);
   render(<NotesRoot lang={lang} still={still} />, script);
 }
@@ -73,6 +83,7 @@ export async function replaceWithStills(slide: HTMLElement, lang: Lang): Promise
     let stepCount = 0;
     for (const [position, still] of stills.entries()) {
       stepCount += still.steps.length;
+      addQuestion(slide, still);
       addStill(slide, still, lang, position, stepCount);
     }
     if (stills.length > 0) slide.dataset.place = 'away';

@@ -12,11 +12,18 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseFrontmatter } from 'astro/markdown';
 import { LANGUAGES, type Lang, languageFolder, ROOT_LANGUAGE } from '../../i18n/language.ts';
-import { chosenSlides, toDeckChoice, totalSeconds, WEBINAR_SLIDES } from '../../presenter/slides.ts';
+import {
+  chosenSlides,
+  QUESTIONS_PAGE,
+  toDeckChoice,
+  totalSeconds,
+  WEBINAR_SLIDES,
+} from '../../presenter/slides.ts';
 import { type CourseModule, lessonSlug, readCourse } from '../course/course-map.ts';
 import { COURSE_FILE } from '../course/course-schema.ts';
 import { closingSlides, openingSlides } from '../presenter/module-slides.ts';
 import { plannedSlide } from '../presenter/planned-slide.ts';
+import { QUESTIONS_FILE, questionSlides } from '../presenter/question-file.ts';
 import { checkTimetableSlides, readTimetable, TIMETABLE_FILE } from '../workshop/timetable.ts';
 import { withImports } from './lesson-imports.ts';
 
@@ -74,7 +81,7 @@ export function slidesIn(lesson: string, slug: string): string | undefined {
 interface SlideFile {
   readonly lang: Lang;
   readonly slug: string;
-  /** Path of the source page. */
+  /** Path of the source file. */
   readonly lesson: string;
   /** Generates the slides, if they are not written in a page. */
   readonly generate?: () => string;
@@ -99,12 +106,18 @@ function moduleSlideFiles(lang: Lang, module: CourseModule): [string, SlideFile]
   ];
 }
 
+const questionSlideFile = (lang: Lang): [string, SlideFile] => [
+  `${pageBasePath(lang, QUESTIONS_PAGE)}${ALL_SLIDES}`,
+  { lang, slug: QUESTIONS_PAGE, lesson: resolve(QUESTIONS_FILE), generate: () => questionSlides(lang) },
+];
+
 /** All slide files by virtual path, in course order, followed by the webinar's. */
 const readSlideFiles = (): ReadonlyMap<string, SlideFile> =>
   new Map(
     LANGUAGES.flatMap((lang) => [
       ...readCourse().flatMap((module) => moduleSlideFiles(lang, module)),
       pageSlideFile(lang, WEBINAR),
+      questionSlideFile(lang),
     ]),
   );
 

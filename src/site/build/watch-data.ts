@@ -8,6 +8,7 @@ type VitePlugin = NonNullable<NonNullable<AstroUserConfig['vite']>['plugins']>[n
 const WATCHED = [
   { data: 'content/course.yaml', readers: 'src/site/course/course-map.ts' },
   { data: 'content/quizzes/**/*.yaml', readers: 'src/site/quizzes/{bank,pictures}.ts' },
+  { data: 'content/audience-questions.yaml', readers: 'src/site/presenter/question-file.ts' },
   { data: 'content/cards.yaml', readers: 'src/site/quizzes/fact-cards.ts' },
   // Glossary terms are marked, and old anchors inserted, when a lesson is compiled.
   { data: 'content/{course,glossary,old-anchors}.yaml', readers: 'content/docs/**/*.mdx' },

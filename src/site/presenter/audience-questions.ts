@@ -5,6 +5,7 @@ import { answerOf } from '../../course/quiz/pictures/family.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { downtimeAnswers } from '../../widgets/study/bet/downtime-ranges.ts';
 import { optionLetter } from '../../widgets/study/pictures/LetteredAnswers.tsx';
+import { loadScene } from '../../widgets/study/pictures/load-scene.ts';
 import { builtPictureQuestion, pictureEntries } from '../quizzes/pictures.ts';
 import { demoPowerCut } from '../worlds/bet-rows.ts';
 import { QUESTIONS_FILE, readQuestions, type WrittenQuestion } from './question-file.ts';
@@ -32,18 +33,30 @@ function pictureAnswers(written: WrittenQuestion, lang: Lang) {
   };
 }
 
-export async function audienceQuestions(lang: Lang) {
-  const bet = downtimeAnswers((await demoPowerCut()).downtimeMs, lang);
-  return readQuestions().map((written) => ({
-    id: written.id,
-    slide: written.slide,
-    step: written.step,
-    situation: written.situation?.[lang],
-    prompt: written.question[lang],
-    ...(written.picture
-      ? pictureAnswers(written, lang)
-      : { ...bet, picture: undefined, explanation: written.explanation?.[lang] ?? '' }),
-  }));
+/** Also loads the picture's scene, so that the build can draw it. */
+export async function audienceQuestion(id: string, lang: Lang) {
+  const written = readQuestions().find((one) => one.id === id);
+  if (!written) throw new Error(`${QUESTIONS_FILE}: There is no question '${id}'.`);
+  const { step, situation, question, explanation } = written;
+  const asked = { id, step, situation: situation?.[lang], prompt: question[lang] };
+  if (!written.picture) {
+    const bet = downtimeAnswers((await demoPowerCut()).downtimeMs, lang);
+    return { ...asked, ...bet, picture: undefined, explanation: explanation?.[lang] ?? '' };
+  }
+  const answered = pictureAnswers(written, lang);
+  await loadScene(answered.picture.family);
+  return { ...asked, ...answered };
+}
+
+type AudienceQuestion = Awaited<ReturnType<typeof audienceQuestion>>;
+
+export const audienceQuestions = (lang: Lang): Promise<AudienceQuestion[]> =>
+  Promise.all(readQuestions().map(({ id }) => audienceQuestion(id, lang)));
+
+/** The question and its answers on a line each, for a poll or a chat. */
+export function pollText({ situation = '', prompt, answers }: AudienceQuestion): string {
+  const lettered = answers.map((answer, at) => `${optionLetter(at)}: ${answer}`);
+  return [`${situation} ${prompt}`.trim(), ...lettered].join('\n');
 }
 
 /** The question that the live demo asks before the step `step`. `right` is a letter. */

@@ -1,9 +1,18 @@
-/** Reads the questions that the webinar asks its audience. */
+/** Reads the questions that the webinar asks its audience, and writes their slides. */
 import { parse } from 'yaml';
 import * as z from 'zod/mini';
+import de from '../../../content/i18n/audience.de.json' with { type: 'json' };
+import en from '../../../content/i18n/audience.en.json' with { type: 'json' };
+import type { Lang } from '../../i18n/language.ts';
+import { textsFor } from '../../i18n/texts.ts';
 import { contentFile } from '../build/content-file.ts';
 
 export const QUESTIONS_FILE = 'content/audience-questions.yaml';
+
+/** How long the presenter speaks about a question, and again how long the audience has to answer it. */
+export const QUESTION_SECONDS = 30;
+
+export const audienceTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 const translated = z.strictObject({ de: z.string(), en: z.string() });
 
@@ -32,3 +41,24 @@ export type WrittenQuestion = z.infer<typeof questionSchema>;
 export const readQuestions = contentFile(QUESTIONS_FILE, (text) =>
   z.array(questionSchema).parse(parse(text)),
 );
+
+/** The slides of the questions that have notes, as MDX. */
+export function questionSlides(lang: Lang): string {
+  const text = audienceTexts(lang);
+  const slides = readQuestions().flatMap(({ id, slide, lesson, question, notes }) => {
+    if (!notes) return [];
+    const place = `id="${slide}" lesson="" module="webinar" slug="${lesson}"`;
+    return [
+      `<Slide ${place} title="${question[lang]}" seconds={${QUESTION_SECONDS}} live={${QUESTION_SECONDS}}>`,
+      `<AudienceQuestion id="${id}" />`,
+      '<Notes slot="notes">',
+      notes.ask[lang],
+      `<Cue>${text('cue.collect')}</Cue>`,
+      `<Cue>${text('cue.answer')}</Cue>`,
+      notes.answer[lang],
+      '</Notes>',
+      '</Slide>\n',
+    ];
+  });
+  return slides.join('\n\n');
+}

@@ -12,14 +12,22 @@ interface Props {
   readonly answers: readonly string[];
   /** The letter of the answer to mark as right. */
   readonly right?: string | undefined;
+  /** Makes the answers radio buttons with this name, whose values are the letters. */
+  readonly name?: string;
 }
 
-export function LetteredAnswers({ lang, answers, right }: Props): JSX.Element {
+export function LetteredAnswers({ lang, answers, right, name }: Props): JSX.Element {
+  const choice = (letter: string, answer: string) => (
+    <label>
+      <input type="radio" name={name} value={letter} aria-label={`${letter}: ${answer}`} />
+      {answer}
+    </label>
+  );
   return (
     <ul class="lettered-answers not-content">
       {answers.map((answer, at) => (
         <li key={answer} data-right={optionLetter(at) === right ? '' : undefined}>
-          <b>{optionLetter(at)}</b> <span>{answer}</span>
+          <b>{optionLetter(at)}</b> {name ? choice(optionLetter(at), answer) : <span>{answer}</span>}
           {optionLetter(at) === right && <Check role="img" aria-label={pictureTexts(lang)('rightAnswer')} />}
         </li>
       ))}

@@ -5,41 +5,65 @@ import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
 import { NONE } from '../../../course/quiz/pictures/family.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
-import { optionLetter } from './LetteredAnswers.tsx';
+import { LetteredAnswers, optionLetter } from './LetteredAnswers.tsx';
 import { type EventState, PictureStage } from './PictureStage.tsx';
 import { pictureTexts } from './texts.ts';
 import './lettered-picture.css';
 
+/** Written answers, which take the place of the question's own wording and of the letters on its targets. */
+export interface Choices {
+  readonly situation?: string | undefined;
+  readonly answers: readonly string[];
+  /** A letter. */
+  readonly right: string;
+}
+
 interface Props {
   readonly lang: Lang;
   readonly question: PictureQuestion;
+  readonly choices?: Choices;
   readonly event: EventState;
   /** Stands below the question, such as the answer. */
   readonly children: ComponentChildren;
 }
 
-export function LetteredPicture({ lang, question, event, children }: Props): JSX.Element {
+function Wording({ lang, question, choices, event }: Omit<Props, 'children'>): JSX.Element {
+  if (choices)
+    return (
+      <>
+        {choices.situation && <p>{choices.situation}</p>}
+        <LetteredAnswers
+          lang={lang}
+          answers={choices.answers}
+          right={event === 'waiting' ? undefined : choices.right}
+        />
+      </>
+    );
   const texts = pictureTexts(lang);
-  // An audience cannot tap a slide.
-  const wording = question.question.replace(texts('verb.tap'), texts('verb.name'));
   const last = question.options.at(-1);
   return (
-    <div class="lettered-picture">
-      <div class="lettered-text">
-        <p class="lettered-question">
-          <InlineMarkdown text={wording} />
+    <>
+      <p class="lettered-question">
+        {/* An audience cannot tap a slide. */}
+        <InlineMarkdown text={question.question.replace(texts('verb.tap'), texts('verb.name'))} />
+      </p>
+      {last?.id === NONE ? (
+        <p>
+          <b class="picture-letter">{optionLetter(question.options.length - 1)}</b> {last.text}
         </p>
-        {last?.id === NONE ? (
-          <p>
-            <b class="picture-letter">{optionLetter(question.options.length - 1)}</b> {last.text}
-          </p>
-        ) : null}
-        {children}
-      </div>
+      ) : null}
+    </>
+  );
+}
+
+export function LetteredPicture({ children, ...props }: Props): JSX.Element {
+  const { lang, question, choices, event } = props;
+  return (
+    <div class="lettered-picture">
       <PictureStage lang={lang} question={question} event={event}>
         {({ id, text, right }, at, isInPicture) => {
           const isMarked = right && event !== 'waiting';
-          return isInPicture ? (
+          return isInPicture && !choices ? (
             <div key={id} class="picture-target" data-state={isMarked ? 'right' : undefined}>
               <b class="picture-letter">
                 {optionLetter(at)}
@@ -50,6 +74,10 @@ export function LetteredPicture({ lang, question, event, children }: Props): JSX
           ) : null;
         }}
       </PictureStage>
+      <div class="lettered-text">
+        <Wording {...props} />
+        {children}
+      </div>
     </div>
   );
 }

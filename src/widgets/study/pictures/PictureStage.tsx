@@ -23,7 +23,7 @@ interface Props {
   /** The ids of the options that were given as the answer. */
   readonly chosen?: readonly string[];
   /** Renders what fills an option's target. An option without a place in the picture stands below it. */
-  readonly children: (option: Target, at: number, isInPicture: boolean) => ComponentChildren;
+  readonly children?: (option: Target, at: number, isInPicture: boolean) => ComponentChildren;
 }
 
 const NO_STILLS: readonly Moment[] = [];
@@ -73,13 +73,13 @@ export function PictureStage({ lang, question, event, chosen = [], children }: P
             ({ option, at, box }) =>
               box && (
                 <div key={option.id} class="picture-place" style={styleOf(box)}>
-                  {children(option, at, true)}
+                  {children?.(option, at, true)}
                 </div>
               ),
           )}
         </div>
       </div>
-      {options.map(({ option, at, box }) => !box && children(option, at, false))}
+      {options.map(({ option, at, box }) => !box && children?.(option, at, false))}
     </div>
   );
 }

@@ -1,0 +1,33 @@
+/** The body of a slide that asks one of the webinar's picture questions. */
+import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { PictureQuestion } from '../course/quiz/local-question.ts';
+import type { Lang } from '../i18n/language.ts';
+import { type Choices, LetteredPicture } from '../widgets/study/pictures/LetteredPicture.tsx';
+import { loadScene } from '../widgets/study/pictures/load-scene.ts';
+import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
+import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
+import { useEventState } from './useEventState.ts';
+
+interface Props extends Choices {
+  readonly lang: Lang;
+  readonly picture: PictureQuestion;
+  readonly explanation: string;
+}
+
+function WebinarQuestion({ lang, picture, explanation, ...choices }: Props): JSX.Element {
+  const reason = useRef<HTMLParagraphElement>(null);
+  const event = useEventState(reason);
+  return (
+    <LetteredPicture lang={lang} question={picture} choices={choices} event={event}>
+      <p ref={reason} class="question-reason" role="status">
+        {event !== 'waiting' && explanation}
+      </p>
+    </LetteredPicture>
+  );
+}
+
+export default withErrorBoundary(WebinarQuestion, async ({ picture }) => {
+  await importWithRetry(() => loadScene(picture.family));
+  return {};
+});

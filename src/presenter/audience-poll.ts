@@ -1,0 +1,19 @@
+/** Finds the question that the audience is being asked. */
+import type { DemoPlayback } from '../widgets/activities/demo/demo-playback.ts';
+
+/** The live demo's question, if this deck asks it. See `DemoQuestion.astro`. */
+export function demoQuestion(): HTMLTemplateElement | null {
+  const deck = new URLSearchParams(location.search).get('deck');
+  return deck === 'webinar' || deck === 'workshop' ? document.querySelector('#demo-question') : null;
+}
+
+/** The slide's question as text. A demo offers it from the step before its own, so that a poll can be prepared. */
+export function pollOn(slide: string, demo: DemoPlayback | 'loading' | undefined): string | undefined {
+  if (typeof demo !== 'object')
+    return document.getElementById(slide)?.querySelector<HTMLElement>('[data-poll]')?.dataset.poll;
+  const { step, poll } = demoQuestion()?.dataset ?? {};
+  const { stepIndex } = demo.play.value;
+  return demo.selection.steps.slice(stepIndex, stepIndex + 2).some(({ id }) => id === step)
+    ? poll
+    : undefined;
+}
