@@ -1,7 +1,6 @@
 /** Opens a talk in this window: selects its slides, creates its state and synchronises it with the other windows. */
 import { effect } from '@preact/signals';
 import type { Lang } from '../i18n/language.ts';
-import { talkBet } from '../widgets/study/bet/talk-bet.ts';
 import { anchorInAddress, onAddressChange, writeAnchor } from '../widgets/ui/frame/address.ts';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
@@ -153,12 +152,6 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
     read: () => ({ spot: show.pointer.value }),
     write: ({ spot }) => {
       show.pointer.value = spot;
-    },
-  });
-  mirror(`${name}/bet`, leader, {
-    read: () => ({ bet: talkBet.value }),
-    write: ({ bet }) => {
-      talkBet.value = bet;
     },
   });
   syncSlideWithUrl(show, leader);

@@ -85,29 +85,6 @@ test('on one screen, the talk shows its notes, clocks and help, goes full screen
   await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
 });
 
-test('bets from the start of the talk appear beside the result in both windows, and the next talk starts without them', async ({
-  page: speaker,
-}) => {
-  const audience = await openBothViews(speaker, `${TALK}#slide-3`);
-  await expect(currentSlide(speaker).locator('astro-island')).not.toHaveAttribute('ssr', /.*/, PATIENT);
-  for (const field of await currentSlide(speaker).getByRole('textbox').all()) await field.fill('77 min');
-  await currentSlide(speaker).getByRole('button', { name: 'Place your bet' }).click();
-  await speaker.getByRole('button', { name: 'Next' }).focus();
-  await speaker.keyboard.press('End');
-  for (const window of [speaker, audience])
-    await expect(currentSlide(window).locator('.slide-result')).toContainText('Your bet: 77 min', PATIENT);
-  await expect(currentSlide(audience).locator('.bet-worst')).toContainText('At worst 5 min + transfer');
-  await audience.close();
-  await speaker.reload();
-  await expect(currentSlide(speaker)).toContainText('Your bet: 77 min', PATIENT);
-
-  const nextTalk = await speaker.context().newPage();
-  await speaker.close();
-  await nextTalk.goto('/en/presenter/deck/?view=speaker#slide-3');
-  await expect(currentSlide(nextTalk).locator('astro-island')).not.toHaveAttribute('ssr', /.*/, PATIENT);
-  await expect(currentSlide(nextTalk)).toContainText('You have not placed a bet yet');
-});
-
 test('with a saved offline copy, the talk works without a network', async ({ page, context }) => {
   // Every file of the site is loaded.
   test.slow();
@@ -127,7 +104,7 @@ test.describe('on a tablet', () => {
   test.use({ hasTouch: true });
 
   test('a swipe changes slides, unless it starts on a widget', async ({ page }) => {
-    await openDeck(page, `${TALK}#slide-3`);
+    await openDeck(page, '/en/presenter/webinar/#slide-l2-1');
     const hand = await page.context().newCDPSession(page);
     const swipe = async (fromX: number, toX: number, y: number) => {
       const at = (x: number) => ({ touchPoints: [{ x, y }] });

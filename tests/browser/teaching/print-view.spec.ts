@@ -70,7 +70,7 @@ test('all slides print light, unclipped and without controls, with stills of the
   await expect(powerCut.locator('.slide-notes')).toBeVisible();
   const controls = page
     .locator(WEBINAR_SLIDES.map((id) => `#${id}`).join())
-    .locator('.slide-cue, .button-primary, [type="range"], .wager-form input');
+    .locator('.slide-cue, .button-primary, [type="range"]');
   await expect(controls.filter({ visible: true })).toHaveCount(0);
   expect(await page.evaluate(clippedElements)).toEqual([]);
   expect(errors).toEqual([]);
@@ -84,7 +84,7 @@ test('a custom deck prints one 4:3 slide a page, with stills of its demos and th
   await page.goto(`/en/${OWN_DECK}&view=print&format=4:3`);
   const ids = await printedIds(page);
   expect(ids.join(' ').replaceAll('slide-', '')).toBe(
-    'own-title own-text 6 own-demo-still-1 own-demo-still-2 own-question own-exercise 12-still-1 12-still-2 takeaways',
+    'own-title own-text 6 own-demo-still-1 own-demo-still-2 own-question-open own-question own-exercise 12-still-1 12-still-2 takeaways',
   );
   const still = page.locator('#slide-own-demo-still-1');
   await expect(still.locator('.still')).toContainText(/Corosync uses knet.*PMX1.*pvecm status/);

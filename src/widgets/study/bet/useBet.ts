@@ -5,18 +5,16 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Architecture } from '../../../course/worlds/architectures.ts';
 import { architecturesOf, type Bet, type BetDraft, completeBet, emptyBetDraft } from './model.ts';
-import { deleteBet, isInTalk, onBetChange, storeBet, storedBet } from './storage.ts';
+import { deleteBet, onBetChange, storeBet, storedBet } from './storage.ts';
 
 /**
- * Selects the status message. A bet was just saved (`placed`), loaded (`found`), kept for a running presentation
- * (`talk`) or deleted (`forgotten`). With `memory` and `locked` it could not be saved; with `damaged` and `newer` the
- * saved bet cannot be read.
+ * Selects the status message. A bet was just saved (`placed`), loaded (`found`) or deleted (`forgotten`). With
+ * `memory` and `locked` it could not be saved; with `damaged` and `newer` the saved bet cannot be read.
  */
 export type BetStatus =
   | 'start'
   | 'placed'
   | 'found'
-  | 'talk'
   | 'memory'
   | 'locked'
   | 'damaged'
@@ -50,7 +48,7 @@ export function useBet(asked: readonly Architecture[]) {
           draft: { ...emptyBetDraft, ...stored.wager },
           placed: stored.wager,
           isOpen: false,
-          status: isInTalk() ? 'talk' : 'found',
+          status: 'found',
         });
       else setState({ ...blank, status: stored.kind === 'none' ? 'start' : stored.kind });
     };

@@ -10,6 +10,8 @@ import { onBetChange, storedBet } from './storage.ts';
 export function usePlacedBet(): Bet | undefined {
   const [bet, setBet] = useState<Bet | undefined>(undefined);
   useEffect(() => {
+    // The presenter's own bet as a learner is not the audience's.
+    if (document.querySelector('.deck')) return undefined;
     const read = () => {
       const stored = storedBet();
       setBet(stored.kind === 'placed' ? stored.wager : undefined);
