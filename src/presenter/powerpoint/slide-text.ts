@@ -38,7 +38,7 @@ const COVER = 'data';
 /** Office programs set text a little wider than a browser, and would wrap a line that fills its box. */
 const SPARE_SHARE = 0.025;
 
-const words = (text: string) => text.replace(/[ \t\r\n]+/g, ' ');
+const words = (text: string) => text.replace(/[ \t\r\n]+/g, ' ').replaceAll('\u00ad', '');
 const isInline = (element: Element) => /^(inline|contents)$/.test(getComputedStyle(element).display);
 
 function blockOf(element: Element): Element {
