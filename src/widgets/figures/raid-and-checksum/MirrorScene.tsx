@@ -196,6 +196,30 @@ function PriceDisk(props: MirrorDisk & { input: FrameInput; index: DiskIndex }) 
   );
 }
 
+interface LayerProps extends Point {
+  readonly name: string;
+  readonly width?: number;
+  readonly children?: ComponentChildren;
+}
+
+/** A controller or a layer of software, centred on the point. Its children are drawn from the centre of its body. */
+export function Layer({ name, width = MIDDLE.width, children, ...place }: LayerProps) {
+  const [left, top] = [-width / 2, -MIDDLE.height / 2];
+  const box = { x: left, y: top, width, height: MIDDLE.height };
+  return (
+    <At {...place}>
+      <rect {...box} rx={8} fill="var(--panel)" stroke="var(--metal)" stroke-width={1.5} />
+      <path d={`M${left} ${top + 24}v-16q0-8 8-8h${width - 16}q8 0 8 8v16z`} fill="var(--metal)" />
+      <Label x={0} y={top + 17} colour="on-metal" isBold>
+        {name}
+      </Label>
+      <At x={0} y={12}>
+        {children}
+      </At>
+    </At>
+  );
+}
+
 interface Props {
   readonly input: FrameInput;
   readonly name: string;
@@ -212,7 +236,6 @@ export function MirrorScene({ input, name, disks, paid, sales, children }: Props
   const { lang, layout } = input;
   const { tally, shop, middle, cables } = PLACES[layout];
   const count = sales.filter((price) => price !== WRITTEN).length;
-  const [left, top] = [-MIDDLE.width / 2, -MIDDLE.height / 2];
   return (
     <>
       <path
@@ -231,24 +254,9 @@ export function MirrorScene({ input, name, disks, paid, sales, children }: Props
           {mirrorTexts(lang)('pays', { price: priceText(paid, lang) })}
         </Badge>
       )}
-      <At {...middle}>
-        <rect
-          x={left}
-          y={top}
-          {...MIDDLE}
-          rx={8}
-          fill="var(--panel)"
-          stroke="var(--metal)"
-          stroke-width={1.5}
-        />
-        <path d={`M${left} ${top + 24}v-16q0-8 8-8h${MIDDLE.width - 16}q8 0 8 8v16z`} fill="var(--metal)" />
-        <Label x={0} y={top + 17} colour="on-metal" isBold>
-          {name}
-        </Label>
-        <At x={0} y={12}>
-          {children}
-        </At>
-      </At>
+      <Layer {...middle} name={name}>
+        {children}
+      </Layer>
       <PriceDisk input={input} index={0} {...disks[0]} />
       <PriceDisk input={input} index={1} {...disks[1]} />
     </>
