@@ -133,7 +133,7 @@ export const ORIGINAL_POINTS = {
   },
 };
 
-const letters = (text: string) => text.replace(/\s/g, '').toLowerCase();
+const letters = (text: string) => text.replace(/[\s\u00ad]/g, '').toLowerCase();
 
 /** The points that a text makes. Spaces are ignored, because HTML has none between the cells of a table. */
 export const pointsIn = (text: string, points: readonly string[]): string[] =>
