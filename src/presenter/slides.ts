@@ -26,7 +26,7 @@ export const WEBINAR_SLIDES = [
   ['part-zfs', '8', 'l5-5', '9', 'snapshots', '10', 'l6-3'],
   ['part-dual-node', '11', 'quorum', 'third-vote'],
   ['part-demo', '12', 'result', 'fencing'],
-  ['part-outlook', '13', '14', 'takeaways'],
+  ['part-outlook', '14', 'decision', '13', 'takeaways'],
 ].flatMap((section) => section.map((name) => `slide-${name}`));
 
 /** Slides that the webinar once had, and the slides that make their point now. Links, own decks and timetables name them. */
