@@ -15,6 +15,8 @@ interface Props {
 
 /** The approximate capacity of a QR code, in characters. */
 const ENCODABLE_LENGTH = 2900;
+/** Where an address may break: after a slash, and after each dot of the host's name but the last. */
+const BETWEEN_PARTS = /(?<=\/)|(?<=\.)(?=[^/]*\.)/;
 
 export function UrlQrCode({ lang, address, warns }: Props) {
   const text = presenterTexts(lang);
@@ -25,7 +27,9 @@ export function UrlQrCode({ lang, address, warns }: Props) {
     <figure class="stage-code">
       <QrCode address={address} label={text('qr')} />
       <figcaption>
-        {readableUrl(address)}
+        {readableUrl(address)
+          .split(BETWEEN_PARTS)
+          .map((part, at) => [at > 0 && <wbr key={at} />, part])}
         {/#.*=/.test(address) ? <small>{caption('caption.state')}</small> : null}
         {warns && reach !== 'anyone' ? <small>{caption(`caption.${reach}`)}</small> : null}
       </figcaption>

@@ -15,9 +15,10 @@ const CourseCode = withErrorBoundary(UrlQrCode);
 /** Renders the QR code into each placeholder and spells out the links to the course, and does so again when another window changes the public URL. */
 export function showCourseQrCodes(lang: Lang): void {
   const show = () => {
-    const address = publicAddress(pagePath(lang, ''));
-    for (const place of document.querySelectorAll('.slide .course-code'))
+    for (const place of document.querySelectorAll<HTMLElement>('.slide .course-code')) {
+      const address = publicAddress(pagePath(lang, place.dataset.page ?? ''));
       render(<CourseCode lang={lang} address={address} warns={false} />, place);
+    }
     for (const link of document.querySelectorAll<HTMLAnchorElement>('.slide-links a[href*="/how-to/"]')) {
       link.dataset.own ??= link.href;
       link.href = publicAddress(link.dataset.own);

@@ -15,7 +15,7 @@ import { familyCases } from '../../src/site/quizzes/pictures.ts';
 import { playSession } from '../../src/site/sessions/play-session.ts';
 import { workshopSlots } from '../../src/site/workshop/plan.ts';
 import { playedSteps } from '../../src/site/workshop/played-steps.ts';
-import { betRows } from '../../src/site/worlds/bet-rows.ts';
+import { demoPowerCut } from '../../src/site/worlds/bet-rows.ts';
 import { preparedDemo } from '../../src/site/worlds/demo-steps.ts';
 import { lessonSessions } from './lesson-sessions.ts';
 
@@ -31,7 +31,7 @@ async function playGuides(): Promise<void> {
 async function playFaults(): Promise<void> {
   for (const preset of Object.keys(faultPresets) as FaultPreset[])
     for (const architecture of architectures) presetRun(preset, architecture);
-  await betRows(ROOT_LANGUAGE);
+  await demoPowerCut();
 }
 
 function computeQuestions(): void {

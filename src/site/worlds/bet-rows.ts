@@ -1,20 +1,21 @@
-/**
- * Precomputed results for the slide that compares the audience's guesses (the bet) with the actual downtime and data
- * loss. Used when the demo has not been played: in print, or after skipping ahead.
- */
+/** The figures of the slide that settles the bet: the demo's power cut, and the planner's example of a destroyed server. */
 
 import { asyncBuildResult } from '../../course/base/build-results.ts';
 import { DemoPlayer } from '../../course/demo/player.ts';
 import { measurePowerCut, type PowerCut } from '../../course/exercise/facts/power-cut.ts';
 import { DEMO_ID } from '../../course/exercise/play.ts';
+import { planCluster } from '../../course/models/sizing/plan.ts';
 import { simulationTarget } from '../../course/script/target.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
-import { architectures } from '../../course/worlds/architectures.ts';
-import { spanText } from '../../i18n/duration.ts';
 import type { Lang } from '../../i18n/language.ts';
-import type { BetRow } from '../../presenter/BetTable.tsx';
+import { resultTexts } from '../../presenter/result-texts.ts';
+import {
+  optionFigures,
+  planFigures,
+} from '../../widgets/explorables/availability/cluster-planner/figures.ts';
+import { EXAMPLES } from '../../widgets/explorables/availability/cluster-planner/settings.ts';
+import { plannerTexts, timeText } from '../../widgets/explorables/availability/cluster-planner/texts.ts';
 import { loadExercise } from '../exercises/index.ts';
-import { betAnswer } from './fault-runs.ts';
 
 async function playDemo(): Promise<PowerCut> {
   const { start, steps } = await loadExercise(DEMO_ID);
@@ -36,21 +37,19 @@ export function demoPowerCut(): Promise<PowerCut> {
   return played;
 }
 
-/**
- * Returns the downtime and data loss of each architecture. The dual node's row comes from the live demo, so that it
- * agrees with the demo's slide.
- */
-export async function betRows(lang: Lang): Promise<readonly BetRow[]> {
-  const { downtimeMs, lostMs, worstLossMs } = await demoPowerCut();
-  return architectures.map((architecture) => {
-    if (architecture === 'dual-node')
-      return {
-        architecture,
-        downtime: spanText(downtimeMs, lang),
-        lostData: spanText(lostMs, lang),
-        worstLossMs,
-      };
-    const { downtime, lostData } = betAnswer(architecture, lang);
-    return { architecture, downtime, lostData };
+/** Each architecture's downtime and lost work in the planner's words, as bars on one scale. */
+export function destroyedServer(lang: Lang) {
+  const text = plannerTexts(lang);
+  const plan = planCluster(EXAMPLES.factory);
+  const longest = Math.max(...plan.options.flatMap((one) => [one.downtimeMinutes, one.lossMinutes]));
+  const rows = plan.options.map((option) => {
+    const figures = optionFigures(lang, plan, option);
+    const bars = [
+      { label: text('downtime', figures), share: option.downtimeMinutes / longest },
+      { label: text(`loss.${option.architecture}`, figures), share: option.lossMinutes / longest },
+    ];
+    return { name: text(option.architecture), bars };
   });
+  const backup = timeText(lang, plan.needs.backupHours * 60);
+  return { rows, assumptions: resultTexts(lang)('assumptions', { ...planFigures(lang, plan), backup }) };
 }

@@ -52,7 +52,7 @@ test('the short talk starts at its cue, lets the speaker experiment and return, 
   await expect(currentSlide(audience)).toHaveId('slide-16');
   await audience.reload();
   for (const window of [speaker, audience])
-    await expect(window.locator('.bet-table tbody tr').nth(1).locator('strong')).toHaveText(measured);
+    await expect(currentSlide(window).locator('.bet-answer strong')).toHaveText(measured);
   expect(complaints).toEqual([]);
 });
 

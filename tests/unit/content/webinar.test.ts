@@ -4,7 +4,7 @@ import { DemoPlayer } from '../../../src/course/demo/player.ts';
 import { measurePowerCut } from '../../../src/course/exercise/facts/power-cut.ts';
 import { simulationTarget } from '../../../src/course/script/target.ts';
 import { DEFAULT_SEED } from '../../../src/course/start/start.ts';
-import { minuteClockText, spanText } from '../../../src/i18n/duration.ts';
+import { minuteClockText } from '../../../src/i18n/duration.ts';
 import { chosenSlides, linkedSlide, totalSeconds, WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
 import { deckLengths, slideSources, webinarSources } from '../../../src/site/build/slides.ts';
@@ -13,8 +13,9 @@ import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { stateOf } from '../../../src/site/figures/live/Stills.tsx';
 import { HA_TIMEOUTS } from '../../../src/site/figures/worked/failover-plan.ts';
 import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
-import { betRows, demoPowerCut } from '../../../src/site/worlds/bet-rows.ts';
+import { demoPowerCut } from '../../../src/site/worlds/bet-rows.ts';
 import { measuredFailover } from '../../../src/widgets/figures/failover/phases.tsx';
+import { downtimeAnswers } from '../../../src/widgets/study/bet/downtime-ranges.ts';
 import { openSessions } from '../../../src/widgets/workbench/scene/cluster-scene.ts';
 import { lessonSlugs } from '../../../tools/content/lesson-page.ts';
 import { isOnTime, rehearsedWebinar } from '../../../tools/content/rehearsal.ts';
@@ -136,12 +137,12 @@ it('the bet and the failover’s parts have the figures that the webinar’s dem
     if (player.next().kind === 'wait') simulation.apply({ kind: 'advance', ms: 250 });
   }
   const { downtimeMs = 0, lostMs = 0 } = measurePowerCut(simulation.world) ?? {};
-  expect(await betRows('en')).toContainEqual({
-    architecture: 'dual-node',
-    downtime: spanText(downtimeMs, 'en'),
-    lostData: spanText(lostMs, 'en'),
-    worstLossMs: 300_000,
-  });
+  const reference = await demoPowerCut();
+  expect([reference.downtimeMs, reference.lostMs].map((ms) => Math.round(ms / 1000))).toEqual(
+    [downtimeMs, lostMs].map((ms) => Math.round(ms / 1000)),
+  );
+  // The notes of the result slides name this letter.
+  expect(downtimeAnswers(downtimeMs, 'en').right).toBe('C');
 
   const downtimeS = Math.round(downtimeMs / 1000);
   const figure = measuredFailover(Math.round((await demoPowerCut()).downtimeMs / 1000), HA_TIMEOUTS.lockS);
