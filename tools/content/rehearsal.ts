@@ -3,12 +3,15 @@
  * "The talk" is the presentation on which the course is based; "the short talk" is a selection of its slides.
  */
 
+import { planOfDeck } from '../../src/course/demo/plan.ts';
 import { textsIn } from '../../src/course/exercise/compile.ts';
 import { minuteClockText } from '../../src/i18n/duration.ts';
 import type { Lang } from '../../src/i18n/language.ts';
 import { plural } from '../../src/i18n/plural.ts';
+import { WEBINAR_SLIDES } from '../../src/presenter/slides.ts';
 import { slideSources, webinarSources } from '../../src/site/build/slides.ts';
 import { readExercise } from '../../src/site/exercises/files.ts';
+import { QUESTION_SECONDS, readQuestions } from '../../src/site/presenter/question-file.ts';
 import { WORDS_PER_MINUTE } from '../../src/site/presenter/speaking-rate.ts';
 import {
   type Element,
@@ -23,6 +26,9 @@ import {
 
 /** The permitted relative difference between the estimated and the planned time. */
 const TOLERANCE = 0.25;
+
+/** The time in which a step of the webinar's demo is announced, played and explained. */
+const STEP_SECONDS = 45;
 
 export interface RehearsedSlide {
   /** The slide's number or range in the talk, such as `2–3`. Undefined for a slide that only the course has. */
@@ -90,6 +96,43 @@ export function rehearsedWebinar(lang: Lang): readonly RehearsedSlide[] {
     });
 }
 
+/** A slide of the webinar, or a step or question of its demo. */
+interface WebinarPart {
+  readonly name: string;
+  readonly seconds: number;
+  readonly isQuestion: boolean;
+}
+
+/** The steps of the webinar's demo, with the question before the step that it is about. */
+export function webinarDemo(): readonly WebinarPart[] {
+  return (planOfDeck('webinar').steps ?? []).flatMap((name) => [
+    ...readQuestions()
+      .filter(({ step }) => step === name)
+      .map(({ id }) => ({ name: id, seconds: 2 * QUESTION_SECONDS, isQuestion: true })),
+    { name, seconds: STEP_SECONDS, isQuestion: false },
+  ]);
+}
+
+function webinarParts(lang: Lang): readonly WebinarPart[] {
+  return rehearsedWebinar(lang).flatMap(({ title, spokenS, liveS }, at) => {
+    const question = readQuestions().find(({ slide }) => slide === WEBINAR_SLIDES[at]);
+    return question?.step
+      ? [{ name: title, seconds: spokenS, isQuestion: false }, ...webinarDemo()]
+      : { name: question?.id ?? title, seconds: spokenS + liveS, isQuestion: question !== undefined };
+  });
+}
+
+/** How long the webinar's audience only watches before each question, and from the last one to the end. */
+export function audienceWaits(lang: Lang): readonly { readonly until: string; readonly seconds: number }[] {
+  const waits: { until: string; seconds: number }[] = [];
+  let seconds = 0;
+  for (const part of webinarParts(lang)) {
+    if (part.isQuestion) waits.push({ until: part.name, seconds });
+    seconds = part.isQuestion ? 0 : seconds + part.seconds;
+  }
+  return [...waits, { until: 'end', seconds }];
+}
+
 /** The title, goals and summary slides of all modules. They name their module in place of a lesson. */
 export function rehearsedModuleSlides(lang: Lang): readonly RehearsedSlide[] {
   return elementsOf(parsePage(lang, 'presenter/modules', slideSources(lang).join('\n\n')).tree)
@@ -148,6 +191,9 @@ export function rehearsalReport(lang: Lang): readonly string[] {
   const modules = [...new Set(slides.map(({ module }) => module))];
   const steps = Object.values(textsIn(readExercise('labs/live-demo').file, lang).steps ?? {});
   const demo = steps.reduce((seconds, { notes = '' }) => seconds + spokenSeconds(lang, notes), 0);
+  const waits = audienceWaits(lang);
+  const longest = Math.max(...waits.map(({ seconds }) => seconds));
+  const eachWait = waits.map(({ until, seconds }) => `${until} ${clock(seconds)}`).join(', ');
   return [
     `  n lesson meant spoken   cues  title (${lang}, ${WORDS_PER_MINUTE[lang]} words a minute)`,
     ...slides.map(row),
@@ -155,6 +201,7 @@ export function rehearsalReport(lang: Lang): readonly string[] {
     '',
     `${''.padEnd(16)} spoken  in all`,
     sum('webinar', webinar),
+    `${'  longest wait'.padEnd(23)} ${clock(longest).padStart(6)}  for a question (${eachWait})`,
     sum('whole talk', talk),
     sum('short talk', shortTalk(talk)),
     `${'live demo'.padEnd(16)} ${clock(demo).padStart(6)}         ${steps.length} steps, spoken while they are typed`,

@@ -19,7 +19,7 @@ async function inspectPicture(base64: string) {
   return { width, height, isDrawn: new Set(pixels).size > 1 };
 }
 
-/** The title of each exported slide and the start of its notes. Each demo becomes two stills. */
+/** The title of each exported slide and the start of its notes. Each demo becomes two stills, and a question two slides. */
 const SLIDES = [
   ['Our cluster', 'Notes on the title'],
   ['Welcome', 'Notes on the text'],
@@ -27,6 +27,7 @@ const SLIDES = [
   ['Count the votes', 'Notes on the demo'],
   ['Pull the plug', /Pull the plug/],
   [/question/i, 'Notes on the question'],
+  [/question/i, /^Answer/],
   ['Your turn', 'Notes on the exercise'],
   [/./, /./],
   [/./, /./],

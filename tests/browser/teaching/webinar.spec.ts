@@ -2,14 +2,16 @@ import { expect, type Page } from '@playwright/test';
 import { WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
-import { currentSlide, openDeck, PATIENT } from '../support/deck.ts';
+import { currentSlide, openBothViews, openDeck, PATIENT } from '../support/deck.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import { ORIGINAL_POINTS, pointsIn, TALK_POINTS } from '../support/talk-points.ts';
 import { test } from '../support/test.ts';
 import { tooSmall } from '../support/text-sizes.ts';
 
 /** One slide of each layout. The demo's slide is scanned while it plays. */
-const SCANNED = ['1', '3', 'part-cluster', '5', '6', '9', '13', 'takeaways'].map((name) => `slide-${name}`);
+const SCANNED = ['1', '3', 'part-cluster', '5', 'question-nines', '6', '9', '13', 'takeaways'].map(
+  (name) => `slide-${name}`,
+);
 
 test('the webinar makes the points of the talk, and every slide and reveal is unclipped, legible and accessible', async ({
   page,
@@ -29,7 +31,7 @@ test('the webinar makes the points of the talk, and every slide and reveal is un
       text: shown.querySelector<HTMLElement>('.slide-sheet').innerText,
       reveals: Math.max(
         shown.querySelectorAll('.slide-stage').length - 1,
-        shown.querySelectorAll('[data-unrevealed]').length,
+        shown.querySelectorAll('[data-unrevealed], [data-answer]').length,
       ),
     }));
     await expect(page.locator('.stage > [role=status]')).toHaveText(
@@ -131,4 +133,35 @@ test('the clicker steps through a widget in both windows, after a reload and bac
   await speaker.keyboard.press('PageDown');
   await expect(currentSlide(audience)).toHaveId('slide-ceph-terms');
   for (const step of [5, 4]) await press('PageUp', step);
+});
+
+test('a question is copied for a poll, played in both windows, and answered on a phone', async ({
+  context,
+  page: speaker,
+}) => {
+  const audience = await openBothViews(speaker, '/en/presenter/webinar/?deck=webinar#slide-question-quorum');
+  await speaker.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
+  await speaker.evaluate('document.execCommand = () => false; 0');
+  await speaker.getByRole('button', { name: 'Copy question for a poll' }).click();
+  await expect(speaker.locator('.stage-bar textarea')).toHaveValue(/Who has quorum\?\nA: Only PMX1\nB: /);
+  await expect(currentSlide(audience).locator('figcaption')).toContainText('/en/presenter/questions');
+  await expect(currentSlide(audience).locator('[data-right]')).toHaveCount(0);
+  await speaker.keyboard.press('PageDown');
+  for (const window of [speaker, audience]) {
+    await expect(currentSlide(window).locator('[data-right]')).toHaveText('A Only PMX1', PATIENT);
+    await expect(currentSlide(window).getByText('Only PMX1 may act')).toBeVisible(PATIENT);
+  }
+
+  const phone = await context.newPage();
+  await phone.setViewportSize({ width: 320, height: 640 });
+  await phone.goto('/en/presenter/questions/');
+  const bet = phone.locator('.phone-question').first();
+  await expect(bet.locator('summary')).toBeHidden();
+  await bet.getByRole('radio').first().focus();
+  for (const key of ['ArrowDown', 'Tab', 'Enter']) await phone.keyboard.press(key);
+  await expect(bet.locator('details')).toContainText(/Not quite\.\s+Answer C/, { useInnerText: true });
+  await bet.getByRole('radio', { name: /^C/ }).check();
+  await expect(bet.getByText('That is right.')).toBeVisible();
+  expect(await phone.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  await expectNoViolations(phone, { state: 'questions' });
 });

@@ -13,18 +13,24 @@ import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { stateOf } from '../../../src/site/figures/live/Stills.tsx';
 import { HA_TIMEOUTS } from '../../../src/site/figures/worked/failover-plan.ts';
 import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
+import { readQuestions } from '../../../src/site/presenter/question-file.ts';
 import { demoPowerCut } from '../../../src/site/worlds/bet-rows.ts';
 import { measuredFailover } from '../../../src/widgets/figures/failover/phases.tsx';
 import { downtimeAnswers } from '../../../src/widgets/study/bet/downtime-ranges.ts';
 import { openSessions } from '../../../src/widgets/workbench/scene/cluster-scene.ts';
 import { lessonSlugs } from '../../../tools/content/lesson-page.ts';
-import { isOnTime, rehearsedWebinar } from '../../../tools/content/rehearsal.ts';
+import {
+  audienceWaits,
+  isOnTime,
+  rehearsalReport,
+  rehearsedWebinar,
+  webinarDemo,
+} from '../../../tools/content/rehearsal.ts';
 import { figureOf } from '../support/figure-views.tsx';
 import { frameOf, textsIn } from '../widgets/figures/frames.ts';
 import { FAILOVER_FIGURES, SPOILERS } from './spoilers.ts';
 
 const DEMO = 'slide-12';
-const SECONDS_PER_STEP = 60;
 const { steps } = await loadExercise('live-demo');
 const chosen = chosenIndexes(steps, planOfDeck('webinar').steps);
 
@@ -33,10 +39,19 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
   const slides = chosenSlides(planned, 'webinar');
   const rehearsed = rehearsedWebinar(lang);
 
-  it('is planned for 35 minutes, with a minute for each step of its demo', () => {
+  it('is planned for 35 minutes, with time for each step of its demo and for its question', () => {
     expect(totalSeconds(slides)).toBe(35 * 60);
     expect(chosen.map((index) => steps[index].id)).toEqual(planOfDeck('webinar').steps);
-    expect(rehearsed[WEBINAR_SLIDES.indexOf(DEMO)].liveS).toBe(chosen.length * SECONDS_PER_STEP);
+    expect(rehearsed[WEBINAR_SLIDES.indexOf(DEMO)].liveS).toBe(
+      webinarDemo().reduce((sum, { seconds }) => sum + seconds, 0),
+    );
+  });
+
+  it('never lets the audience wait more than seven minutes for a question or for the end', () => {
+    const waits = audienceWaits(lang);
+    expect(waits.map(({ until }) => until)).toEqual([...readQuestions().map(({ id }) => id), 'end']);
+    expect(waits.filter(({ seconds }) => seconds > 7 * 60)).toEqual([]);
+    expect(rehearsalReport(lang).join('\n')).toMatch(/longest wait +\d:\d\d/);
   });
 
   it('shows each of its own slides, and no id occurs twice', () => {

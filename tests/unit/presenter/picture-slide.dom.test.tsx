@@ -5,6 +5,7 @@ import { parseDeck, serializeDeck } from '../../../src/presenter/custom/deck.ts'
 import { mountCustomDeck } from '../../../src/presenter/custom/mount.tsx';
 import { loadDeck } from '../../../src/presenter/custom/saved-deck.ts';
 import { customDecks } from '../../../src/presenter/custom/storage.ts';
+import { addQuestionPage } from '../../../src/presenter/print-pages.ts';
 import { showRevealed } from '../../../src/presenter/reveals.ts';
 import { builtPictureQuestion, familyCases, pictureEntries } from '../../../src/site/quizzes/pictures.ts';
 import { serveQuestions } from '../released/questions.ts';
@@ -65,6 +66,18 @@ it('plays the event only with the reveal step', async () => {
   showRevealed(slide, 1);
   await vi.advanceTimersByTimeAsync(100);
   expect(find('.picture-stage').dataset.event).toBe('over');
+});
+
+it('is printed as the open question, followed by the answer', async () => {
+  const slide = await mount(question.id);
+  const added = addQuestionPage(slide);
+  await vi.advanceTimersByTimeAsync(200);
+  await added;
+  await until(() => expect(slide.querySelector('.picture-stage').dataset.event).toBe('over'));
+  const open = slide.previousElementSibling;
+  expect(open.querySelector('.picture-stage').dataset.event).toBe('waiting');
+  expect(open.querySelector('.slide-notes').textContent).not.toContain('Answer');
+  expect(slide.querySelector('.slide-notes').textContent).toContain('Answer: C');
 });
 
 it('says that a damaged case is missing', async () => {
