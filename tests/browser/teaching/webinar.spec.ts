@@ -43,6 +43,8 @@ test('the webinar makes the points of the talk, and every slide and reveal is un
       if (left > 0) await page.keyboard.press('PageDown');
     }
     if (SCANNED.includes(id)) await expectNoViolations(page, { state: id });
+    if (id === 'slide-decision')
+      await expect(sheet.locator('figcaption')).toHaveText('example.org/course/tools/plan-a-cluster');
     if (id === 'slide-13') {
       await expect(sheet.getByRole('link').first()).toHaveAttribute('href', /pve-docs\/chapter-pvecm/);
       await expect(sheet.getByRole('link').last()).toHaveText('example.org/course/how-to/build-cluster');

@@ -53,9 +53,9 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
     const moduleOf = (slug: string) => slug.split('/')[0];
     // Quorum is explained where the dual node needs it.
     const parts = slugs.map((slug) => (slug === 'clustering/quorum' ? 'dual-node' : moduleOf(slug)));
-    expect(parts.filter((part, at) => part !== parts[at - 1])).toEqual([
-      ...new Set(lessonSlugs().map(moduleOf)),
-    ]);
+    // The links follow the outlook on Ceph and the decision.
+    const modules = [...new Set(lessonSlugs().map(moduleOf))].filter((name) => name !== 'sources');
+    expect(parts.filter((part, at) => part !== parts[at - 1])).toEqual(modules.toSpliced(-1, 0, 'sources'));
     expect(slugs.slice(0, WEBINAR_SLIDES.indexOf(DEMO))).toEqual(
       expect.arrayContaining(['clustering/quorum', 'dual-node/qdevice']),
     );
@@ -63,7 +63,12 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
 
   it('shares slides 5 to 14 with the full talk', () => {
     const shared = slides.filter(({ isOfTalk }) => isOfTalk).map(({ id }) => id);
-    expect(shared.slice(-10)).toEqual(Array.from({ length: 10 }, (_, at) => `slide-${at + 5}`));
+    expect(shared.slice(-10)).toEqual([5, 6, 7, 8, 9, 10, 11, 12, 14, 13].map((n) => `slide-${n}`));
+  });
+
+  it('has a picture for each problem of RAID', () => {
+    const views = webinarSources(lang)[WEBINAR_SLIDES.indexOf('slide-8')].match(/view="[^"]+"/g);
+    expect(new Set(views).size).toBe(6);
   });
 
   it('shows the calculator, the pool tool and the demo', () => {
@@ -164,5 +169,5 @@ it('the bet and the failover’s parts have the figures that the webinar’s dem
 it('the chooser gets the length of every built-in deck', () => {
   const lengths = deckLengths();
   expect(Object.keys(lengths)).toHaveLength(3 + COURSE.length);
-  expect(lengths).toMatchObject({ webinar: 2100, talk: 47 * 60 + 45, short: 20 * 60 + 10 });
+  expect(lengths).toMatchObject({ webinar: 2100, talk: 45 * 60 + 35, short: 19 * 60 + 20 });
 });
