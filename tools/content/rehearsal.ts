@@ -108,7 +108,11 @@ export function webinarDemo(): readonly WebinarPart[] {
   return (planOfDeck('webinar').steps ?? []).flatMap((name) => [
     ...readQuestions()
       .filter(({ step }) => step === name)
-      .map(({ id }) => ({ name: id, seconds: 2 * QUESTION_SECONDS, isQuestion: true })),
+      .map(({ id }) => ({
+        name: id,
+        seconds: QUESTION_SECONDS.spoken + QUESTION_SECONDS.live,
+        isQuestion: true,
+      })),
     { name, seconds: STEP_SECONDS, isQuestion: false },
   ]);
 }

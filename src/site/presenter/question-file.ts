@@ -9,8 +9,8 @@ import { contentFile } from '../build/content-file.ts';
 
 export const QUESTIONS_FILE = 'content/audience-questions.yaml';
 
-/** How long the presenter speaks about a question, and again how long the audience has to answer it. */
-export const QUESTION_SECONDS = 30;
+/** How long the presenter speaks about a question, and how long the audience has to answer it. */
+export const QUESTION_SECONDS = { spoken: 30, live: 35 } as const;
 
 export const audienceTexts = (lang: Lang) => textsFor(lang, { de, en });
 
@@ -49,7 +49,7 @@ export function questionSlides(lang: Lang): string {
     if (!notes) return [];
     const place = `id="${slide}" lesson="" module="webinar" slug="${lesson}"`;
     return [
-      `<Slide ${place} title="${question[lang]}" seconds={${QUESTION_SECONDS}} live={${QUESTION_SECONDS}}>`,
+      `<Slide ${place} title="${question[lang]}" seconds={${QUESTION_SECONDS.spoken}} live={${QUESTION_SECONDS.live}}>`,
       `<AudienceQuestion id="${id}" />`,
       '<Notes slot="notes">',
       notes.ask[lang],
