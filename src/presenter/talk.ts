@@ -1,7 +1,6 @@
 /** Opens a talk in this window: selects its slides, creates its state and synchronises it with the other windows. */
 import { effect } from '@preact/signals';
 import type { Lang } from '../i18n/language.ts';
-import { talkBet } from '../widgets/study/bet/talk-bet.ts';
 import { anchorInAddress, onAddressChange, writeAnchor } from '../widgets/ui/frame/address.ts';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
@@ -155,16 +154,10 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
       show.pointer.value = spot;
     },
   });
-  mirror(`${name}/bet`, leader, {
-    read: () => ({ bet: talkBet.value }),
-    write: ({ bet }) => {
-      talkBet.value = bet;
-    },
-  });
   syncSlideWithUrl(show, leader);
   // Loaded later, because it pulls in the terminal and demo code.
   void afterFirstSlide(() => import('./sync/mirror-page.ts')).then(({ mirrorPage }) => {
-    mirrorPage(name, leader);
+    mirrorPage(name, leader, show);
     loadFonts();
   });
   void afterFirstSlide(() => import('./figure-playback.tsx')).then(({ playFigures }) => playFigures(show));

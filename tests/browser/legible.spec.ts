@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { planOfDeck } from '../../src/course/demo/plan.ts';
+import { readExercise } from '../../src/site/exercises/files.ts';
 import { expectStep, finishStep, resumeDemoClock, stopDemoClock } from './support/demo.ts';
 import { test } from './support/test.ts';
 import { sheet, tooSmall } from './support/text-sizes.ts';
@@ -81,7 +81,7 @@ test("the clicked steps of the webinar's demo up to the failover are legible in 
   page,
 }) => {
   test.slow();
-  const steps = planOfDeck('webinar').steps ?? [];
+  const steps = readExercise('labs/live-demo').file.lists?.webinar ?? [];
   await openDemo(page, '/presenter/webinar/#slide-12', 'click');
   await expectStep(page, steps[0] ?? '', 'ready');
   for (const id of steps.slice(0, steps.indexOf('arm') + 1)) {

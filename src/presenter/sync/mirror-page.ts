@@ -8,7 +8,9 @@ import { adoptParts, followAddress, partsInAddress } from '../../widgets/ui/fram
 import { type ClusterScene, pageScenes } from '../../widgets/workbench/scene/page-scenes.ts';
 import { speedOf } from '../../widgets/workbench/speed.ts';
 import { pageTerminalControllers } from '../../widgets/workbench/terminal/terminal-controller.ts';
+import { DemoRestart } from '../demo/restart.ts';
 import { demoResult } from '../demo-result.ts';
+import type { SlideShow } from '../state.ts';
 import type { LeaderElection } from './leader.ts';
 import { mirror } from './mirror.ts';
 import { mirrorBrowser } from './mirror-browser.ts';
@@ -25,7 +27,8 @@ function whenReady(scene: ClusterScene, act: () => void): void {
 }
 
 /** Mirrors the interactive parts of this page from the leading window. */
-export function mirrorPage(talk: string, leader: LeaderElection): void {
+export function mirrorPage(talk: string, leader: LeaderElection, show: SlideShow): void {
+  const restart = new DemoRestart(show, leader);
   const names = new Map<ClusterScene, string>();
 
   followAddress();
@@ -68,8 +71,9 @@ export function mirrorPage(talk: string, leader: LeaderElection): void {
       },
     });
     // Waits until the mirrors have restored what this window showed before a reload.
+    const takeLead = () => playback.takeLead().then(() => restart.add(name, playback));
     leader.isLeading.subscribe(() =>
-      queueMicrotask(() => (leader.isLeading.peek() ? void playback.takeLead() : playback.yieldLead())),
+      queueMicrotask(() => (leader.isLeading.peek() ? void takeLead() : playback.yieldLead())),
     );
     effect(() => {
       if (name === 'live-demo' && leader.isLeading.value) demoResult.value = playback.play.value.powerCut;

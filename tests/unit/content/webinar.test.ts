@@ -1,10 +1,11 @@
+import lists from 'virtual:exercise-demo-lists';
 import { describe, expect, it } from 'vitest';
 import { chosenIndexes, planOfDeck, stepsToPlay } from '../../../src/course/demo/plan.ts';
 import { DemoPlayer } from '../../../src/course/demo/player.ts';
 import { measurePowerCut } from '../../../src/course/exercise/facts/power-cut.ts';
 import { simulationTarget } from '../../../src/course/script/target.ts';
 import { DEFAULT_SEED } from '../../../src/course/start/start.ts';
-import { minuteClockText, spanText } from '../../../src/i18n/duration.ts';
+import { minuteClockText } from '../../../src/i18n/duration.ts';
 import { chosenSlides, linkedSlide, totalSeconds, WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
 import { deckLengths, slideSources, webinarSources } from '../../../src/site/build/slides.ts';
@@ -13,29 +14,45 @@ import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { stateOf } from '../../../src/site/figures/live/Stills.tsx';
 import { HA_TIMEOUTS } from '../../../src/site/figures/worked/failover-plan.ts';
 import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
-import { betRows, demoPowerCut } from '../../../src/site/worlds/bet-rows.ts';
+import { readQuestions } from '../../../src/site/presenter/question-file.ts';
+import { demoPowerCut } from '../../../src/site/worlds/bet-rows.ts';
 import { measuredFailover } from '../../../src/widgets/figures/failover/phases.tsx';
+import { downtimeAnswers } from '../../../src/widgets/study/bet/downtime-ranges.ts';
 import { openSessions } from '../../../src/widgets/workbench/scene/cluster-scene.ts';
 import { lessonSlugs } from '../../../tools/content/lesson-page.ts';
-import { isOnTime, rehearsedWebinar } from '../../../tools/content/rehearsal.ts';
+import {
+  audienceWaits,
+  isOnTime,
+  rehearsalReport,
+  rehearsedWebinar,
+  webinarDemo,
+} from '../../../tools/content/rehearsal.ts';
 import { figureOf } from '../support/figure-views.tsx';
 import { frameOf, textsIn } from '../widgets/figures/frames.ts';
 import { FAILOVER_FIGURES, SPOILERS } from './spoilers.ts';
 
 const DEMO = 'slide-12';
-const SECONDS_PER_STEP = 60;
 const { steps } = await loadExercise('live-demo');
-const chosen = chosenIndexes(steps, planOfDeck('webinar').steps);
+const chosen = chosenIndexes(steps, planOfDeck('webinar', lists).steps);
 
 describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
   const planned = slideSources(lang).map(plannedSlide);
   const slides = chosenSlides(planned, 'webinar');
   const rehearsed = rehearsedWebinar(lang);
 
-  it('is planned for 35 minutes, with a minute for each step of its demo', () => {
+  it('is planned for 35 minutes, with time for each step of its demo and for its question', () => {
     expect(totalSeconds(slides)).toBe(35 * 60);
-    expect(chosen.map((index) => steps[index].id)).toEqual(planOfDeck('webinar').steps);
-    expect(rehearsed[WEBINAR_SLIDES.indexOf(DEMO)].liveS).toBe(chosen.length * SECONDS_PER_STEP);
+    expect(chosen.map((index) => steps[index].id)).toEqual(planOfDeck('webinar', lists).steps);
+    expect(rehearsed[WEBINAR_SLIDES.indexOf(DEMO)].liveS).toBe(
+      webinarDemo().reduce((sum, { seconds }) => sum + seconds, 0),
+    );
+  });
+
+  it('never lets the audience wait more than seven minutes for a question or for the end', () => {
+    const waits = audienceWaits(lang);
+    expect(waits.map(({ until }) => until)).toEqual([...readQuestions().map(({ id }) => id), 'end']);
+    expect(waits.filter(({ seconds }) => seconds > 7 * 60)).toEqual([]);
+    expect(rehearsalReport(lang).join('\n')).toMatch(/longest wait +\d:\d\d/);
   });
 
   it('shows each of its own slides, and no id occurs twice', () => {
@@ -52,9 +69,9 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
     const moduleOf = (slug: string) => slug.split('/')[0];
     // Quorum is explained where the dual node needs it.
     const parts = slugs.map((slug) => (slug === 'clustering/quorum' ? 'dual-node' : moduleOf(slug)));
-    expect(parts.filter((part, at) => part !== parts[at - 1])).toEqual([
-      ...new Set(lessonSlugs().map(moduleOf)),
-    ]);
+    // The links follow the outlook on Ceph and the decision.
+    const modules = [...new Set(lessonSlugs().map(moduleOf))].filter((name) => name !== 'sources');
+    expect(parts.filter((part, at) => part !== parts[at - 1])).toEqual(modules.toSpliced(-1, 0, 'sources'));
     expect(slugs.slice(0, WEBINAR_SLIDES.indexOf(DEMO))).toEqual(
       expect.arrayContaining(['clustering/quorum', 'dual-node/qdevice']),
     );
@@ -62,7 +79,12 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
 
   it('shares slides 5 to 14 with the full talk', () => {
     const shared = slides.filter(({ isOfTalk }) => isOfTalk).map(({ id }) => id);
-    expect(shared.slice(-10)).toEqual(Array.from({ length: 10 }, (_, at) => `slide-${at + 5}`));
+    expect(shared.slice(-10)).toEqual([5, 6, 7, 8, 9, 10, 11, 12, 14, 13].map((n) => `slide-${n}`));
+  });
+
+  it('has a picture for each problem of RAID', () => {
+    const views = webinarSources(lang)[WEBINAR_SLIDES.indexOf('slide-8')].match(/view="[^"]+"/g);
+    expect(new Set(views).size).toBe(6);
   });
 
   it('shows the calculator, the pool tool and the demo', () => {
@@ -136,12 +158,12 @@ it('the bet and the failover’s parts have the figures that the webinar’s dem
     if (player.next().kind === 'wait') simulation.apply({ kind: 'advance', ms: 250 });
   }
   const { downtimeMs = 0, lostMs = 0 } = measurePowerCut(simulation.world) ?? {};
-  expect(await betRows('en')).toContainEqual({
-    architecture: 'dual-node',
-    downtime: spanText(downtimeMs, 'en'),
-    lostData: spanText(lostMs, 'en'),
-    worstLossMs: 300_000,
-  });
+  const reference = await demoPowerCut();
+  expect([reference.downtimeMs, reference.lostMs].map((ms) => Math.round(ms / 1000))).toEqual(
+    [downtimeMs, lostMs].map((ms) => Math.round(ms / 1000)),
+  );
+  // The notes of the result slides name this letter.
+  expect(downtimeAnswers(downtimeMs, 'en').right).toBe('C');
 
   const downtimeS = Math.round(downtimeMs / 1000);
   const figure = measuredFailover(Math.round((await demoPowerCut()).downtimeMs / 1000), HA_TIMEOUTS.lockS);
@@ -163,5 +185,5 @@ it('the bet and the failover’s parts have the figures that the webinar’s dem
 it('the chooser gets the length of every built-in deck', () => {
   const lengths = deckLengths();
   expect(Object.keys(lengths)).toHaveLength(3 + COURSE.length);
-  expect(lengths).toMatchObject({ webinar: 2100, talk: 47 * 60 + 45, short: 20 * 60 + 10 });
+  expect(lengths).toMatchObject({ webinar: 2100, talk: 45 * 60 + 35, short: 19 * 60 + 20 });
 });

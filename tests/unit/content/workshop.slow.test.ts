@@ -1,3 +1,4 @@
+import lists from 'virtual:exercise-demo-lists';
 import { describe, expect, it } from 'vitest';
 import { planOfDeck } from '../../../src/course/demo/plan.ts';
 import { INCIDENT_MINUTES } from '../../../src/course/exam/blueprint.ts';
@@ -84,7 +85,7 @@ describe('the workshop’s deck', () => {
     const day = slots.flatMap((slot) => slot.slides ?? slot.lab?.id ?? []);
     const order = ['slide-3', 'slide-12', 'slide-result', 'LAB-10', 'LAB-11'];
     expect(day.filter((id) => order.includes(id))).toEqual(order);
-    expect(planOfDeck('workshop')).toEqual(planOfDeck('webinar'));
+    expect(planOfDeck('workshop', lists)).toEqual(planOfDeck('webinar', lists));
   });
 
   it.each(['de', 'en'] as const)(

@@ -1,3 +1,4 @@
+import lists from 'virtual:exercise-demo-lists';
 import { describe, expect, it, vi } from 'vitest';
 import { planOfDeck } from '../../../src/course/demo/plan.ts';
 import { encodeRun } from '../../../src/course/run/saved-run.ts';
@@ -95,7 +96,7 @@ it('copies the webinar’s order, times, reveals and demo steps from its templat
   expect(savedSlides()).toMatchObject([
     { id: 'slide-1', seconds: 60, reveal: false },
     { id: 'slide-11', seconds: 90 },
-    { id: 'slide-12', demo: { steps: planOfDeck('webinar').steps } },
+    { id: 'slide-12', demo: { steps: planOfDeck('webinar', lists).steps } },
     { id: 'slide-takeaways', reveal: true },
   ]);
   expect(textsOf('.builder-summary b')).toEqual(['4 slides · 04:30']);
@@ -154,7 +155,7 @@ it('chooses the live demo’s steps and layouts, and scales the slide’s time',
   await fill('.builder-live-steps select', named('Large terminal', 'option').value);
   expect(textsOf('.builder-actions .num')).toEqual(['11:08']);
   expect(savedSlides()[0].demo).toEqual({
-    steps: planOfDeck('short').steps.slice(0, -1),
+    steps: planOfDeck('short', lists).steps.slice(0, -1),
     layouts: { arm: 'terminal' },
   });
 });

@@ -1,3 +1,4 @@
+import lists from 'virtual:exercise-demo-lists';
 import { describe, expect, it } from 'vitest';
 import { runSync } from '../../../src/course/base/task.ts';
 import { planOfDeck } from '../../../src/course/demo/plan.ts';
@@ -23,12 +24,12 @@ const stillIds = (script: readonly ScriptStep[]) =>
 
 describe('the live demo in print', () => {
   it.each(['short', 'webinar'])('has the steps of the deck "%s" in its script', (deck) => {
-    const plan = planOfDeck(deck);
+    const plan = planOfDeck(deck, lists);
     expect(liveScript(steps, plan, 'en').map(({ step }) => step.id)).toEqual(plan.steps);
   });
 
   it('has six stills in the webinar', () => {
-    expect(stillIds(liveScript(steps, planOfDeck('webinar'), 'en'))).toEqual([
+    expect(stillIds(liveScript(steps, planOfDeck('webinar', lists), 'en'))).toEqual([
       'qdevice',
       'replicate',
       'arm',

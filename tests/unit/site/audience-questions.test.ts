@@ -1,3 +1,4 @@
+import lists from 'virtual:exercise-demo-lists';
 import { describe, expect, it } from 'vitest';
 import { planOfDeck } from '../../../src/course/demo/plan.ts';
 import { audienceQuestions, demoQuestion } from '../../../src/site/presenter/audience-questions.ts';
@@ -23,6 +24,6 @@ describe.each(['de', 'en'] as const)('the questions for the audience (%s)', (lan
 
   it('include one before a step that the webinar’s demo shows', () => {
     expect(demoQuestion(lang)).toMatchObject({ step: 'plug', right: 'D' });
-    expect(planOfDeck('webinar').steps).toContain('plug');
+    expect(planOfDeck('webinar', lists).steps).toContain('plug');
   });
 });
