@@ -1,10 +1,10 @@
 /** Finds the question that the audience is being asked. */
 import type { DemoPlayback } from '../widgets/activities/demo/demo-playback.ts';
+import { asksAudience, planOnPage } from '../widgets/activities/demo/page-plan.ts';
 
 /** The live demo's question, if this deck asks it. See `DemoQuestion.astro`. */
 export function demoQuestion(): HTMLTemplateElement | null {
-  const deck = new URLSearchParams(location.search).get('deck');
-  return deck === 'webinar' || deck === 'workshop' ? document.querySelector('#demo-question') : null;
+  return asksAudience(planOnPage()) ? document.querySelector('#demo-question') : null;
 }
 
 /** The slide's question as text. A demo offers it from the step before its own, so that a poll can be prepared. */

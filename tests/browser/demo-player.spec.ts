@@ -1,4 +1,4 @@
-/** The demo as a film: its opening card, seek bar, full screen, and what a reload keeps. */
+/** The demo as a film: its opening, seek bar, full screen, and what a reload keeps. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import {
@@ -7,7 +7,9 @@ import {
   finishStep,
   isFullScreen,
   seekToStep,
+  shopPicture,
   stopDemoClock,
+  takeOver,
 } from './support/demo.ts';
 import { test } from './support/test.ts';
 
@@ -17,7 +19,7 @@ test.beforeEach(({ context }) =>
 );
 
 const PATIENT = { timeout: 60_000 };
-const card = (page: Page) => page.locator('.demo-opening-title');
+const opening = (page: Page) => page.locator('.demo-opening button');
 const button = (page: Page, name: string) =>
   page.locator('#live-demo').getByRole('button', { name, exact: true });
 
@@ -29,38 +31,35 @@ async function readTimes(page: Page): Promise<number[]> {
   );
 }
 
-test('the card says what will happen before any script has loaded, and Play starts the film', async ({
+test('the running shop is there before any script has loaded, and Play pulls its plug', async ({
   page,
   network,
 }) => {
   const release = await network.hold('**/*.js');
   await page.goto('/en/demo/', { waitUntil: 'commit' });
-  await expect(page.locator('.demo-opening')).toContainText(
-    /First we build the cluster.+pull the plug.+about \d minutes/,
-  );
-  const node = page.locator('[data-node=PMX1]');
-  await expect(node).toBeInViewport({ ratio: 1 });
-  await expect(node).toContainText(/2\/2.votes.*No guests/);
-  await expect(page.locator('#live-demo .button-primary:visible')).toHaveText('Play the demo');
+  await expect(page.locator('.demo-caption')).toContainText('We pull its plug');
+  await expect(shopPicture(page)).toBeInViewport({ ratio: 1 });
+  await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, .+, Shop; PMX2, .+, Copy/);
+  await expect(page.locator('#live-demo .button-primary:visible')).toHaveText(/^Play · \d.min$/);
   release();
-  await expectStep(page, 'two-of-two', 'ready');
+  await expectStep(page, 'plug', 'ready');
   await expectNoViolations(page);
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
-  await expect(button(page, 'Play the demo')).toBeInViewport({ ratio: 1 });
-  await button(page, 'Play the demo').press('Enter');
+  await expect(opening(page)).toBeInViewport({ ratio: 1 });
+  await opening(page).press('Enter');
   await expect(button(page, 'Pause')).toBeFocused();
-  await expect(page.locator('.demo-caption')).toContainText('majority, called quorum');
+  await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, No power, Shop is closed/, PATIENT);
   await expect(button(page, 'Full screen')).toBeInViewport({ ratio: 1 });
 });
 
 test('a seek lands where it is dropped, and the demo plays on from there', async ({ page }) => {
   await page.goto('/en/demo/');
-  await expectStep(page, 'two-of-two', 'ready');
+  await expectStep(page, 'plug', 'ready');
   const [, total] = await readTimes(page);
   const track = page.getByRole('slider', { name: 'Position in the demo' });
   const { width } = await track.boundingBox();
-  for (const share of [0.1, 0.5, 0.8]) {
+  for (const share of [0.8, 0.5, 0.15]) {
     await track.click({ position: { x: share * width, y: 10 } });
     await expect.poll(async () => Math.abs((await readTimes(page))[0] - share * total)).toBeLessThan(3);
   }
@@ -70,19 +69,19 @@ test('a seek lands where it is dropped, and the demo plays on from there', async
   await expect.poll(async () => (await readTimes(page))[0]).toBeGreaterThan(from);
 });
 
-test('“Skip to the power cut” plays from there, even if it is pressed before the scripts have loaded', async ({
+test('a lesson’s demo plays from its first step, even if Play is pressed before the scripts have loaded', async ({
   page,
   network,
 }) => {
   await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
   const release = await network.hold('**/*.js');
   await page.goto('/en/live-demo/failure/#live-demo', { waitUntil: 'commit' });
-  await expect(page.locator('#live-demo [data-part="guest PMX1 100"]')).toBeInViewport();
-  await button(page, 'Skip to the power cut').press('Enter');
+  await expect(shopPicture(page)).toBeInViewport();
+  await opening(page).press('Enter');
   await stopDemoClock(page);
   release();
   await expect(page.locator('.demo-player')).toHaveAttribute('data-state', 'playing', PATIENT);
-  await expect(page.locator('.demo')).toHaveAttribute('data-step', 'plug');
+  await expect(page.locator('.demo')).toHaveAttribute('data-step', 'arm');
 });
 
 test('a link to a lesson’s step shows its cluster from the HTML, and keeps it while the demo opens', async ({
@@ -92,16 +91,14 @@ test('a link to a lesson’s step shows its cluster from the HTML, and keeps it 
   const releaseStep = await network.hold('**/demo-steps/**/type-*');
   const releaseScripts = await network.hold('**/*.js');
   await page.goto('/en/live-demo/failure/#live-demo?live-demo=step:recovery', { waitUntil: 'commit' });
-  const node = page.locator('#live-demo [data-node=PMX1]');
+  const node = shopPicture(page);
   await expect(node).toBeInViewport();
-  await expect(node).toHaveAttribute('data-power', 'off');
+  await expect(node).toHaveAccessibleName(/^PMX1, No power/);
   const [element, text] = [await node.elementHandle(), await node.textContent()];
   releaseScripts();
   await expect(page.locator('astro-island:has(#live-demo)')).not.toHaveAttribute('ssr', PATIENT);
-  await expect(page.locator('#live-demo .wb-view')).toHaveAttribute('inert');
   releaseStep();
   await expectStep(page, 'recovery', 'ready');
-  await expect(page.locator('#live-demo .wb-view')).not.toHaveAttribute('inert');
   expect(await element?.evaluate((one) => one.isConnected && one.textContent)).toBe(text);
 });
 
@@ -113,13 +110,13 @@ test('a link to any other position shows a placeholder until its cluster is ther
   const releaseScripts = await network.hold('**/*.js');
   await page.goto('/en/demo/#live-demo?live-demo=step:plug,version:whole', { waitUntil: 'commit' });
   await expect(page.locator('.demo-bar')).toBeVisible();
-  await expect(card(page)).toBeHidden();
+  await expect(page.locator('.demo-text')).toBeHidden();
   releaseScripts();
-  await expect(page.locator('.demo-title')).toHaveText('Cut the power to PMX1');
+  await expect(page.locator('.demo-caption')).toBeVisible();
   await expect(page.getByText('Loading the cluster')).toBeVisible();
-  await expect(page.locator('[data-node]')).toHaveCount(0);
+  await expect(shopPicture(page)).toHaveCount(0);
   releaseStep();
-  await expect(page.locator('[data-part="guest PMX1 100"]')).toBeVisible(PATIENT);
+  await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, .+, Shop;/, PATIENT);
 });
 
 test('a reload keeps changes that the script has continued with, until a jump discards them', async ({
@@ -148,6 +145,8 @@ test('on a phone, the player says what discards changes, and Undo brings them ba
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/en/demo/#live-demo?live-demo=step:plug');
   await expectStep(page, 'plug', 'ready');
+  await takeOver(page);
+  await expect(page.locator('.pic-guest').first()).toBeVisible();
   const margins = await page.locator('.pic-guest').evaluateAll((guests) =>
     guests.map((guest) => {
       const label = guest.querySelector('b')?.getBoundingClientRect();
@@ -160,7 +159,6 @@ test('on a phone, the player says what discards changes, and Undo brings them ba
   await expectNoSidewaysScroll(page);
   await button(page, 'Return to demo').click();
   await expectStep(page, 'plug', 'ready');
-  await page.locator('.wb-pane-tabs').getByText('Terminal', { exact: true }).click();
   await enterInDemo(page, 'echo kept-$((6 * 7)) > /etc/pve/note');
   await button(page, 'Keep my changes').click();
   await seekToStep(page, 'recovery');
@@ -171,7 +169,6 @@ test('on a phone, the player says what discards changes, and Undo brings them ba
   await expect(page.locator('.demo-discarded')).toBeEmpty();
   await page.reload();
   await expectStep(page, 'plug', 'ready');
-  await page.locator('.wb-pane-tabs').getByText('Terminal', { exact: true }).click();
   await enterInDemo(page, 'cat /etc/pve/note');
   await expect(page.locator('#live-demo .term-log')).toContainText('kept-42');
 

@@ -8,6 +8,7 @@ import {
   finishStep,
   isFullScreen,
   jumpToStep,
+  takeOver,
 } from './support/demo.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
@@ -26,10 +27,10 @@ test('the whole demo plays by keyboard on one screen, and ends with its result b
     localStorage.setItem('quorate.wager', 'v1|single-node:8h,0s|dual-node:7min,13s|ceph:1min,0s'),
   );
   await page.goto('/demo/');
-  await expectStep(page, 'two-of-two', 'ready');
+  await expectStep(page, 'plug', 'ready');
   await button(page, 'Komplett').press('Enter');
   await expectStep(page, 'look-around', 'ready');
-  await button(page, 'Abspielen').focus();
+  await page.locator('.demo-play').focus();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
   await expect(button(page, 'Schritt starten')).toBeFocused();
@@ -37,13 +38,12 @@ test('the whole demo plays by keyboard on one screen, and ends with its result b
   for (const step of (await loadExercise('live-demo')).steps) {
     await finishStep(page, 'Enter');
     await expectResultOnScreen(page, step);
-    if (step.id === 'measure') report = await demo(page).locator('.xterm-rows').innerText();
+    if (step.id === 'measure') report = (await demo(page).locator('.term-log').textContent()) ?? '';
   }
   const outage = page.locator('.demo-outage');
   await expect(outage).toBeInViewport({ ratio: 1 });
   await expect(outage).toContainText(/Ausfallzeit.+Ihre Wette: 7.min.*Datenverlust.+Ihre Wette: 13.s/);
   for (const value of await outage.locator('.demo-measured').allInnerTexts()) {
-    await expect(page.locator('.demo-result')).toContainText(value);
     expect(report.replace(/\s/g, '')).toContain(value.replace(/\s/g, ''));
   }
   await expect(button(page, 'Nächster Schritt')).toBeFocused();
@@ -77,7 +77,7 @@ test('a run that the viewer has taken over survives a reload, and the transcript
   await expectNoSidewaysScroll(page);
   await page.getByRole('link', { name: '4. Add PMX2' }).click();
   await expectStep(page, 'join', 'ready');
-  await expect(button(page, 'Play')).toBeInViewport();
+  await expect(page.locator('.demo-play')).toBeInViewport();
 });
 
 test('a failed download is retried, and a short pane shows the key line', async ({ page, network }) => {
@@ -96,8 +96,8 @@ test('a failed download is retried, and a short pane shows the key line', async 
   }
   await demo(page)
     .locator('[data-pane="terminal"]')
-    .evaluate((pane) => pane.style.setProperty('flex', '0 0 100px'));
-  await expect(button(page, 'Zurück zum Prompt')).toBeVisible();
+    .evaluate((pane) => pane.style.setProperty('flex', '0 0 160px'));
+  await expect(demo(page).locator('.term-log .term-command').last()).not.toBeInViewport();
   await expect(demo(page).locator('.term-log mark').last()).toBeInViewport({ ratio: 0.9 });
 });
 
@@ -113,8 +113,11 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await jumpToStep(page, '2. Create the cluster');
   await expectStep(page, 'create', 'ready');
   expect(await demo(page).boundingBox()).toEqual({ x: 0, y: 0, width: 1366, height: 768 });
+  await takeOver(page);
   await button(page, 'Click path of this step').click();
   await expect(demo(page).locator('.click-path')).toContainText(/Datacenter.+Cluster.+Create Cluster/);
+  await button(page, 'Return to demo').click();
+  await expectStep(page, 'create', 'ready');
 
   await button(page, 'Run step').click();
   const dialog = demo(page).getByRole('dialog');
@@ -134,12 +137,12 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await expectNoViolations(page);
   await finishStep(page, 'Enter');
   await expect(page.locator('.demo-shell-note')).toContainText('vote count');
-  await expect(demo(page).locator('.xterm-rows')).toContainText(/Quorum:\s+1/);
+  await expect(demo(page).locator('.term-log')).toContainText(/Quorum:\s+1/);
 
   await page.goto('/en/live-demo/failure/#live-demo');
   await expectStep(page, 'arm', 'ready');
   await expect(button(page, 'Click')).toHaveAttribute('aria-pressed', 'true');
-  await jumpToStep(page, '4. The guests boot on PMX2');
+  await jumpToStep(page, '4. The shop boots on PMX2');
   await expectStep(page, 'boot', 'ready');
   await button(page, 'Run step').focus();
   await finishStep(page, 'Enter');

@@ -17,7 +17,7 @@ for (const { root, width, height, format, scale } of [
     const slides = await page.locator('.slide[data-of-talk]').count();
     for (let slide = 0; slide < slides; slide++) {
       if (await sheet(page).locator('.demo').count())
-        await expect(sheet(page).locator('.xterm-rows')).toContainText('root@PMX1', PATIENT);
+        await expect(sheet(page).locator('.demo-picture svg')).toBeVisible(PATIENT);
       // Poll, because a slide is only scaled at its first paint.
       await expect.poll(() => tooSmall(page, scale), `slide ${slide + 1}`).toEqual([]);
       await page.keyboard.press('Shift+ArrowRight');
@@ -30,24 +30,16 @@ for (const { root, width, height, format, scale } of [
     expect(await tooSmall(page, 3 * scale)).not.toEqual([]);
   });
 
-/** Runs in the page: lists what distracts the audience from a demo step, or is cut off. */
+/** Runs in the page: lists what is cut off in a demo step. */
 function demoFlaws(slide: Element): string[] {
   const shown = (selector: string) =>
     [...slide.querySelectorAll(selector)].filter((part) => part.checkVisibility({ opacityProperty: true }));
   const isCut = (part: Element) =>
     part.scrollWidth > part.clientWidth + 1 || part.scrollHeight > part.clientHeight + 2;
-  const cells = shown('.tl-strip li');
-  const isOutsideCell = (label: Element) =>
-    label.getBoundingClientRect().right > (label.parentElement?.getBoundingClientRect().right ?? 0);
-  return [
-    ...shown('.pic-power, .pic-node-name svg').map(() => 'a control of the picture'),
-    ...(cells.length > 4 ? [`${cells.length} timeline cells`] : []),
-    ...[
-      ...shown('.tl-strip li > *').filter(isOutsideCell),
-      ...shown('.pic-node-name span, .pic-witness-text, .pic-scroll, .small-picture .pic').filter(isCut),
-      ...shown('.pve-window-body:has(.pve-form)').filter(isCut),
-    ].map((part) => `cut off: ${part.textContent.slice(0, 40)}`),
-  ];
+  const parts = '.demo-text, .demo-outage, .lettered-answers, .pve-window-body:has(.pve-form)';
+  return shown(parts)
+    .filter(isCut)
+    .map((part) => `cut off: ${part.textContent.slice(0, 40)}`);
 }
 
 async function openDemo(page: Page, url: string, form: string): Promise<void> {
@@ -107,22 +99,4 @@ test('the typed failover and its result are legible in a screen share', async ({
     await expectStep(page, step, 'done');
     await expectLegibleDemo(page, step);
   }
-});
-
-test('the presenter reaches the hidden power buttons by pointer and keyboard', async ({ page }) => {
-  await openDemo(page, '/en/presenter/deck/?view=audience&deck=short#slide-12', 'type');
-  await expectStep(page, 'arm', 'ready');
-  const power = (node: string) => sheet(page).getByRole('button', { name: `Cut power: ${node}` });
-  await expect(power('PMX1')).toHaveCSS('opacity', '0');
-  await sheet(page).locator('[data-node="PMX1"] .pic-node-name').focus();
-  await page.keyboard.press('ArrowRight');
-  await expect(power('PMX1')).toBeFocused();
-  await expect(power('PMX1')).toHaveCSS('opacity', '1');
-  await sheet(page).locator('[data-node="PMX2"]').hover();
-  await expect(power('PMX2')).toHaveCSS('opacity', '1');
-  await power('PMX2').click();
-  await expect(sheet(page).locator('[data-node="PMX2"]')).toHaveAttribute('data-power', 'off');
-  // After a click, a clicker's arrow keys belong to the deck again.
-  await page.keyboard.press('Shift+ArrowRight');
-  await expect(page.locator('.slide[data-place="current"]')).not.toHaveId('slide-12');
 });

@@ -3,7 +3,7 @@ import { expect, type Page, type Response } from '@playwright/test';
 import { weightOf } from '../../tools/bench/page-weights.ts';
 import { weighWebInterface } from '../../tools/bench/web-interface-speed.ts';
 import { expectNoViolations } from './support/accessibility.ts';
-import { seekToStep } from './support/demo.ts';
+import { enterInDemo, seekToStep, shopPicture } from './support/demo.ts';
 import { openFully, watchNetwork } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
 import { chooseInMenu } from './support/workbench.ts';
@@ -183,24 +183,21 @@ test('the demo opens and seeks without its programs, and replays if a download f
     Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
   );
   const kilobytes = watchScripts(page);
-  const releaseStep = await network.hold('**/demo-steps/**');
   await page.clock.install();
   await page.goto('/en/demo/#live-demo?live-demo=step:arm');
   await expect(page.locator('astro-island:has(#live-demo)')).not.toHaveAttribute('ssr');
-  await field(page).fill('pvecm status');
-  await field(page).press('Enter');
-  releaseStep();
+  await enterInDemo(page, 'pvecm status');
   await expect(log(page)).toContainText(/Total votes:\s+3/);
   // A seek loads the programs if its step is slow to arrive, so no time passes during this one.
   await page.clock.pauseAt(Date.now() + 60_000);
   await seekToStep(page, 'measure');
   await page.clock.resume();
-  await expect(page.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'off');
+  await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, No power/);
   expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.demo);
 
   await network.fail('**/demo-steps/**');
   await seekToStep(page, 'qdevice');
-  await expect(page.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'on');
+  await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, 2.2.votes/);
 });
 
 for (const tool of ['plan-a-cluster', 'availability-calculator', 'vdev-builder', 'vdev-expansion'] as const) {
@@ -311,7 +308,7 @@ test('a click on a demo that is still loading takes effect afterwards', async ({
   await page.setViewportSize({ width: 1366, height: 768 });
   await openFully(page, '/live-demo/operation/');
   const release = await network.hold('**/*.js');
-  await page.getByRole('button', { name: 'Demo abspielen' }).click();
+  await page.locator('.demo-opening button').click();
   release();
   await expect(page.locator('.demo-player')).toHaveAttribute('data-state', 'playing', { timeout: 60_000 });
 });

@@ -67,7 +67,7 @@ test('the embedded demo plays, seeks and can be taken over without disturbing it
   await page.setViewportSize({ width: 1366, height: 680 });
   await page.goto(plainHost.origin);
   await expect(player).toHaveAttribute('data-state', 'paused');
-  await expect(frame.getByRole('button', { name: 'Play the demo' })).toBeInViewport({ ratio: 1 });
+  await expect(frame.locator('.demo-opening button')).toBeInViewport({ ratio: 1 });
   await expect(frame.locator('.demo-play')).toBeInViewport({ ratio: 1 });
 
   for (const width of [1200, 360]) {
@@ -84,7 +84,7 @@ test('the embedded demo plays, seeks and can be taken over without disturbing it
     await page.setViewportSize({ width, height: 800 });
     await page.goto(host.origin);
     await expect(player).toHaveAttribute('data-state', 'paused');
-    await expect(player).toContainText('Set up replication');
+    await expect(player).toContainText('replication will copy its disk');
     await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
     expect(await page.evaluate(() => [scrollY, document.activeElement?.tagName])).toEqual([0, 'BODY']);
 
@@ -92,12 +92,13 @@ test('the embedded demo plays, seeks and can be taken over without disturbing it
     if (width === 360) {
       await frame.locator('.demo-play').click();
       await page.locator('input').click();
-      await expect(player).toContainText('Both guests have a replica', { timeout: 60_000 });
+      await expect(player).toContainText('PMX2 has a copy', { timeout: 60_000 });
       expect(await page.evaluate(() => [scrollY, document.activeElement?.tagName])).toEqual([0, 'INPUT']);
       await frame.locator('.demo-play').click();
     }
     await player.getByRole('slider').press('ArrowRight');
-    await expect(player).toContainText('Live-migrate the VM');
+    await expect(player).toContainText('We move the shop to PMX2');
+    await frame.getByRole('button', { name: 'Take over' }).click();
     await frame.getByRole('button', { name: 'Terminal', exact: true }).click();
     await frame.locator('.term :is(input, textarea)').focus();
     await page.keyboard.type('pvecm nodes\n');

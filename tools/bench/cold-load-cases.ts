@@ -31,19 +31,23 @@ function typedCommandCase(path: string, command = 'pvecm status', text = 'Total 
   return { path, name: command, moves, answer: { selector: '.term-panel', text } };
 }
 
+/** Opens the demo's whole workbench. Older builds always show it, and there the click does nothing. */
+const TAKE_OVER: UserAction = { selector: ':is(.demo-take-over, .wb-toolbar:not(:has(.demo-take-over)))' };
+
 const FAILOVER_LESSON = '/live-demo/failure/#live-demo';
 
 /**
  * Builds a case that waits until the demo is at the first failover step and its cluster picture shows the guests,
- * then runs a command.
+ * then takes over and runs a command.
  */
 function demoAtFailover(path: string): ColdLoadCase {
   return {
     path,
     olderPath: FAILOVER_LESSON,
     name: 'failover',
-    awaits: ['.demo[data-step=arm][data-phase=ready]', '.wb-view:not([inert]) .pic-guest'],
+    awaits: ['.demo[data-step=arm][data-phase=ready]', ':is(.wb-view:not([inert]) .pic-guest, .shop-name)'],
     moves: [
+      TAKE_OVER,
       {
         selector: ':is(.term-entry input, .xterm-helper-textarea)',
         value: 'pvecm nodes',
@@ -65,35 +69,40 @@ function clusterInLesson(lesson: string, step: string): ColdLoadCase {
     path: `/live-demo/${lesson}/${link}`,
     referencePath: `/demo/${link}`,
     name: 'cluster',
-    moves: [],
+    moves: [TAKE_OVER],
     answer: { selector: `${picture} .pic-node-name`, text: 'PMX1', mustBeInView: true },
   };
 }
 
-/**
- * Builds the cases for entering a lesson's demo: until its cluster is painted, operable or not, at the start and at a
- * linked step; and until a press on Play has changed the button, and has started the first step.
- */
+const PLAY: UserAction = { selector: '.demo-opening .button-primary' };
+
+/** Builds the cases that wait until a press on Play has changed the button, and has started the first step. */
+function playEntrances(path: string): readonly ColdLoadCase[] {
+  const [moves, answer] = [[PLAY], (selector: string) => ({ selector, text: '', mustBeInView: true })];
+  return [
+    { path, name: 'demo pressed', moves, answer: answer('.demo-play[data-action=pause]') },
+    { path, name: 'demo playing', moves, answer: answer('.demo-player[data-state=playing] .demo-caption') },
+  ];
+}
+
+/** Adds the cases that wait until a lesson's demo has painted its cluster, at the start and at a linked step. */
 function lessonEntrances(lesson: string, step: string): readonly ColdLoadCase[] {
   const path = `/live-demo/${lesson}/#live-demo`;
-  const moves = [{ selector: '.demo-opening .button-primary' }];
   const picture = (caption: string) => ({
-    selector: `.demo-player:has(${caption}) ~ * .wb-view .pic-node-name`,
+    selector: `.demo-player:has(${caption}) ~ * :is(.wb-view .pic-node-name, .shop-name)`,
     text: 'PMX1',
     mustBeInView: true,
   });
-  const answer = (selector: string) => ({ selector, text: '', mustBeInView: true });
   return [
     // In older builds, the opening card covers the picture until Play is pressed.
-    { path, name: 'demo painted', moves, answer: picture('.demo') },
+    { path, name: 'demo painted', moves: [PLAY], answer: picture('.demo') },
     {
       path: `${path}?live-demo=step:${step}`,
       name: 'demo painted',
       moves: [],
       answer: picture(`.demo[data-step=${step}]`),
     },
-    { path, name: 'demo pressed', moves, answer: answer('.demo-play[data-action=pause]') },
-    { path, name: 'demo playing', moves, answer: answer('.demo-player[data-state=playing] .demo-caption') },
+    ...playEntrances(path),
   ];
 }
 
@@ -126,6 +135,7 @@ export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
   clusterInLesson('setting-up', 'qdevice'),
   clusterInLesson('operation', 'migrate-live'),
   clusterInLesson('failure', 'plug'),
+  ...playEntrances('/demo/'),
   ...lessonEntrances('setting-up', 'qdevice'),
   ...lessonEntrances('operation', 'migrate-live'),
   ...lessonEntrances('failure', 'plug'),

@@ -79,7 +79,9 @@ export function* captureStills(
     const startMs = start?.atMs ?? 0;
     stills.push({
       ...still,
-      view: isLiveDemo ? shopView(world, lang, startMs) : withoutPastDowntime(clusterView(world, lang), startMs),
+      view: isLiveDemo
+        ? shopView(world, lang, startMs)
+        : withoutPastDowntime(clusterView(world, lang), startMs),
       terminal: terminalOf(scripted, world.output.slice(start?.output)),
       powerCut: step.showsOutage ? measurePowerCut(world) : undefined,
       steps: script.slice(firstStep, at + 1),

@@ -77,7 +77,13 @@ export async function replaceWithStills(slide: HTMLElement, lang: Lang): Promise
   if (!demo) return;
   const { start, steps, script } = demo;
   function* play(): Task<Still[]> {
-    return yield* captureStills(yield* startSimulation(start, lang), steps, script, lang, slide.id === DEMO_SLIDE);
+    return yield* captureStills(
+      yield* startSimulation(start, lang),
+      steps,
+      script,
+      lang,
+      slide.id === DEMO_SLIDE,
+    );
   }
   await new TaskRunner().run(play(), (stills) => {
     let stepCount = 0;

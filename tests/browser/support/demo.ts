@@ -1,6 +1,5 @@
 /** Operates and checks the live demo, in a lesson or on a slide. */
 import { expect, type Page } from '@playwright/test';
-import { typedCommands } from '../../../src/course/demo/typed-commands.ts';
 import type { Step } from '../../../src/course/exercise/exercise.ts';
 import type { Phase } from '../../../src/widgets/activities/demo/model.ts';
 
@@ -37,8 +36,20 @@ export function resumeDemoClock(page: Page): Promise<void> {
   });
 }
 
-/** Runs a command in the demo's plain terminal. */
+/** The demo's picture. Its name describes the servers and the shop. */
+export const shopPicture = (page: Page) => page.locator('#live-demo .demo-picture > svg');
+
+/** Replaces the stage by the whole workbench. */
+export async function takeOver(page: Page): Promise<void> {
+  await page.locator('.demo-take-over').click();
+  await expect(page.locator('.wb[data-stage]').filter({ visible: true })).toHaveCount(0);
+}
+
+/** Takes over and runs a command in the demo's plain terminal. */
 export async function enterInDemo(page: Page, line: string): Promise<void> {
+  await takeOver(page);
+  const tab = page.locator('#live-demo .wb-pane-tabs').getByText('Terminal', { exact: true });
+  if (await tab.isVisible()) await tab.click();
   await page.locator('#live-demo .term-entry input').fill(line);
   await page.keyboard.press('Enter');
 }
@@ -63,23 +74,15 @@ export async function finishStep(page: Page, key: 'Enter' | 'PageDown'): Promise
   await Promise.all([page.keyboard.press(key), page.keyboard.press(key)]);
 }
 
-/**
- * Checks that a finished step's caption, picture, highlighted lines, prompt and timeline or seek bar are all in the
- * viewport.
- */
+/** Checks that a finished step's caption, picture, and highlighted lines or figures are all in the viewport. */
 export async function expectResultOnScreen(page: Page, step: Step): Promise<void> {
   await expectStep(page, step.id, 'done');
   const demo = page.locator('#live-demo');
-  const rows = demo.locator('.xterm-rows > div');
-  const marked = rows.filter({ has: page.locator('[class*="xterm-bg-"]') });
-  const prompt = new RegExp(`^root@${typedCommands(step).at(-1)?.host}:~#\\s*$`);
+  const marked = step.show.map((hasText) => demo.locator('.term-log mark').filter({ hasText }).last());
   const parts = [
-    ...step.show.map((hasText) => marked.filter({ hasText }).last()),
-    // After long output, the terminal shows the highlighted lines and a button that returns to the prompt.
-    rows.filter({ hasText: prompt }).or(demo.locator('.term-jump')).first(),
-    ...['.demo-title', '.demo-result', '[data-picture]', '[data-pane=timeline]:visible, .seek'].map((one) =>
-      demo.locator(one),
-    ),
+    ...(step.showsOutage ? [demo.locator('.demo-outage dl')] : marked),
+    demo.locator('.demo-result'),
+    shopPicture(page),
   ];
   await Promise.all(parts.map((part) => expect(part, step.id).toBeInViewport({ ratio: 0.99 })));
 }

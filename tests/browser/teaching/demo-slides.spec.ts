@@ -3,7 +3,15 @@ import { expect } from '@playwright/test';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
 import { currentSlide, openBothViews, PATIENT } from '../support/deck.ts';
-import { enterInDemo, expectResultOnScreen, expectStep, finishStep, jumpToStep } from '../support/demo.ts';
+import {
+  enterInDemo,
+  expectResultOnScreen,
+  expectStep,
+  finishStep,
+  jumpToStep,
+  shopPicture,
+  takeOver,
+} from '../support/demo.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import { test } from '../support/test.ts';
 
@@ -19,11 +27,12 @@ test('the short talk starts at its cue, lets the speaker experiment and return, 
   await expect(currentSlide(speaker).locator('[data-pane="terminal"]')).toBeHidden();
   await finishStep(speaker, 'PageDown');
   const result = audience.locator('.demo-result');
-  await expect(result).toContainText('PMX2 keeps quorum');
+  await expect(result).toContainText('two of three votes');
   await expect(speaker.locator('.slide-demo-next')).toContainText('Up next: Fencing and recovery');
   await expectNoViolations(speaker, { within: '.slide[data-place="current"]' });
 
-  const screen = currentSlide(audience).locator('.xterm-rows');
+  const screen = currentSlide(audience).locator('.term');
+  await takeOver(speaker);
   await currentSlide(speaker).locator('.xterm-helper-textarea').focus();
   await speaker.keyboard.type('echo what-if\n');
   await expect(screen).toContainText('what-if');
@@ -34,7 +43,7 @@ test('the short talk starts at its cue, lets the speaker experiment and return, 
   await speaker.keyboard.press('PageDown');
   await expect(speaker.locator('.demo .demo-notice')).toContainText('Turn on zeuge');
   await speaker.getByRole('button', { name: 'Return to demo' }).click();
-  await expect(survivor).toHaveAttribute('data-tone', 'healthy');
+  await expect(shopPicture(audience)).toHaveAccessibleName(/PMX2, 2.3.votes/);
   await expect(screen).not.toContainText('what-if');
   await expect(screen).toContainText(/Total votes:\s+2/);
 
@@ -72,6 +81,7 @@ test('both windows show the clicked demo and the speaker’s own clicks, and onl
   await speaker.keyboard.press('F8');
   await expect(audience.getByRole('dialog')).toHaveCount(0);
 
+  await takeOver(speaker);
   const control = (name: string) => speaker.locator(`.pve [data-control="${name}"]`);
   await control('page:replication').click();
   await control('tree:datacenter').click();
@@ -80,6 +90,8 @@ test('both windows show the clicked demo and the speaker’s own clicks, and onl
   await control('button:guest.create-vm').click();
   await control('field:name').pressSequentially('own-vm');
   await expect(audience.locator('[data-control="field:name"]')).toHaveValue('own-vm');
+  await speaker.keyboard.press('F8');
+  await expectStep(speaker, 'join', 'ready');
   await finishStep(speaker, 'PageDown');
   await expectStep(audience, 'join', 'done');
   await expect(audience.getByRole('dialog')).toHaveCount(0);
@@ -87,21 +99,16 @@ test('both windows show the clicked demo and the speaker’s own clicks, and onl
   await expectNoViolations(speaker, { bothThemes: false });
 
   await speaker.getByRole('button', { name: 'Type', exact: true }).click();
-  await expect(currentSlide(audience).locator('.xterm-rows')).toContainText('PMX2 (local)');
+  await expect(currentSlide(audience).locator('.term-log')).toContainText('PMX2 (local)');
 });
 
-test('the webinar’s demo opens with the card, and a reload keeps the speaker’s change', async ({
+test('in the webinar, a reload keeps the speaker’s change, and a rehearsal leaves no trace', async ({
   page: speaker,
   context,
 }) => {
   test.slow();
   await context.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   const audience = await openBothViews(speaker, '/en/presenter/webinar/?deck=webinar#slide-12');
-  for (const window of [speaker, audience])
-    await expect(window.locator('.demo-opening-title')).toHaveText(
-      'What happens when a server loses power?',
-      PATIENT,
-    );
   await expectStep(speaker, 'two-of-two', 'ready');
   await finishStep(speaker, 'PageDown');
   await expectStep(audience, 'two-of-two', 'done');
@@ -118,4 +125,14 @@ test('the webinar’s demo opens with the card, and a reload keeps the speaker�
   await expectStep(speaker, 'qdevice', 'ready');
   await enterInDemo(speaker, 'cat note');
   await expect(speaker.locator('#live-demo .term-log')).toContainText('kept-42');
+
+  await speaker.keyboard.press('F8');
+  await jumpToStep(speaker, '10. Measure the outage');
+  await expectStep(speaker, 'measure', 'ready');
+  await finishStep(speaker, 'PageDown');
+  await expectStep(speaker, 'measure', 'done');
+  await speaker.keyboard.press('Shift+PageUp');
+  await expect(currentSlide(speaker)).toHaveId('slide-part-demo');
+  await speaker.keyboard.press('PageDown');
+  await expectStep(speaker, 'two-of-two', 'ready');
 });

@@ -97,7 +97,7 @@ test('with a saved offline copy, the talk works without a network', async ({ pag
   await openDeck(page, `${TALK}&view=speaker#slide-12`);
   await expectStep(page, 'look-around', 'ready');
   await page.keyboard.press('PageDown');
-  await expect(currentSlide(page).locator('.xterm-rows')).toContainText('pve-manager/', PATIENT);
+  await expect(currentSlide(page).locator('.term-log')).toContainText('pve-manager/', PATIENT);
 });
 
 test.describe('on a tablet', () => {

@@ -1,8 +1,11 @@
-/** The live demo on a slide of the full talk. */
+/** The live demo on a slide. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { DemoRestart } from '../../../src/presenter/demo/restart.ts';
+import { SlideShow } from '../../../src/presenter/state.ts';
 import { LeaderElection } from '../../../src/presenter/sync/leader.ts';
 import { mirrorBrowser } from '../../../src/presenter/sync/mirror-browser.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
+import { demoQuestion } from '../../../src/site/presenter/audience-questions.ts';
 import Demo from '../../../src/widgets/activities/demo/Demo.tsx';
 import { outlineOf } from '../../../src/widgets/activities/demo/outline.ts';
 import { pageDemoPlaybacks } from '../../../src/widgets/activities/demo/page-playbacks.ts';
@@ -16,11 +19,13 @@ beforeEach(stubChannels);
 afterEach(closePage);
 
 const { steps } = await loadExercise('live-demo', 'en');
+const indexOf = (id: string) => steps.findIndex((step) => step.id === id);
+const question = demoQuestion('en');
 
 /** Shows the slide in the window that leads the talk. The clicker calls `playback.next`. */
-async function openSlide(form: 'type' | 'click') {
+async function openSlide(form: 'type' | 'click', deck = 'talk') {
   const name = newName();
-  history.replaceState(null, '', '/en/presenter/deck/?deck=talk');
+  history.replaceState(null, '', `/en/presenter/deck/?deck=${deck}`);
   localStorage.setItem('quorate-demo-form', form);
   openPage(
     <Demo
@@ -31,6 +36,7 @@ async function openSlide(form: 'type' | 'click') {
       outline={outlineOf(steps)}
       from={0}
       layout="slide"
+      question={question}
     />,
   );
   const demo = await until(() => {
@@ -40,22 +46,66 @@ async function openSlide(form: 'type' | 'click') {
     return found[0];
   });
   void demo.playback.takeLead();
-  await untilStep(steps[0].id, 'ready');
+  await untilStep(steps[demo.playback.selection.from].id, 'ready');
   return demo;
 }
 
 it('shows every step in turn with its result, and ends with the measured outage', async () => {
   const { playback } = await openSlide('type');
-  for (const [index, { id, title, showsOutage, done }] of steps.entries()) {
+  for (const { id, showsOutage, done } of steps) {
     playback.next();
     await untilStep(id, 'running');
     playback.next();
     await untilStep(id, 'done');
-    expect(textsOf('.demo-head')).toEqual([`Step ${index + 1} of ${steps.length}: ${title}`]);
     expect(textsOf('.demo-result')).toEqual([
-      showsOutage ? expect.stringMatching(/\d.min.+\d+.s/) : done.replace(/\s+/g, ' '),
+      id === 'measure' ? expect.stringMatching(/\d.min.+\d+.s/) : done.replace(/\s+/g, ' '),
     ]);
+    expect(textsOf('.demo-measured')).toHaveLength(showsOutage ? 2 : 0);
+    expect(textsOf('.demo-text, .demo-picture').join()).not.toMatch(/zeuge|W2016|VM.100/);
   }
+});
+
+it('asks the webinar’s audience before the power cut, and marks the answer with the next press', async () => {
+  const { playback } = await openSlide('type', 'webinar');
+  await playback.jump(indexOf('plug'), true);
+  playback.next();
+  await untilStep('plug', 'ready');
+  expect(textsOf('.demo-caption')).toEqual([question.prompt]);
+  expect([textsOf('.lettered-answers li').length, find('[data-right]')]).toEqual([4, null]);
+  playback.next();
+  playback.next();
+  await untilStep('plug', 'done');
+  expect(textsOf('[data-right] b, .demo-result')).toEqual([question.explanation, question.right]);
+});
+
+it('leaves PMX1 off when a window takes the lead during the power cut', async () => {
+  const { playback, scene } = await openSlide('type');
+  await playback.jump(indexOf('plug'));
+  playback.next();
+  await until(() => expect(scene.world.hardware.hosts.PMX1.power).toBe('off'));
+  playback.follow(JSON.parse(JSON.stringify(playback.shown)));
+  await playback.takeLead();
+  expect([scene.world.hardware.hosts.PMX1.power, playback.play.value.phase]).toEqual(['off', 'done']);
+});
+
+it.each([
+  ['starts a finished demo again after the slide before it', 'measure', [1, 2], 'two-of-two'],
+  ['starts a half-rehearsed demo again after the first slide', 'qdevice', [0, 1, 2], 'two-of-two'],
+  ['continues a demo after a look at the slide before it', 'qdevice', [1, 2], 'replicate'],
+  ['keeps the end of a demo after a later slide', 'measure', [3, 2], 'hold'],
+])('%s', async (_, lastStep, visits, nextStep) => {
+  const { playback, name } = await openSlide('type', 'webinar');
+  find('.wb').parentElement.id = 'c';
+  const slides = ['a', 'b', 'c', 'd'].map((id) => ({ id }));
+  const show = new SlideShow(slides, '16:9', Date.now, slides[2]);
+  const leader = new LeaderElection(name);
+  leader.claim();
+  new DemoRestart(show, leader).add(name, playback);
+  await playback.jump(indexOf(lastStep) + 1, true);
+  for (const index of visits) show.goTo(index);
+  await Promise.resolve();
+  await until(() => expect(playback.play.value.state.kind).not.toBe('seeking'));
+  expect(playback.selection.firstShownFrom(playback.play.value.stepIndex)).toBe(indexOf(nextStep));
 });
 
 it('masks the password of the clicked demo, sends only dots to the audience, and never submits them', async () => {

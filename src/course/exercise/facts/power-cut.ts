@@ -48,7 +48,8 @@ export function measurePowerCut(world: Readonly<ShellWorld>): PowerCut | undefin
     ({ foundAtMs }) => foundAtMs > sinceMs && foundAtMs <= untilAtMs,
   );
   const start = world.events.findLast(
-    (event) => event.type === 'guests.starting' && event.data.vmid === VMID && event.atMs <= untilAtMs,
+    ({ type, data, atMs }) =>
+      type === 'guests.starting' && 'vmid' in data && data.vmid === VMID && atMs <= untilAtMs,
   );
   return {
     downtimeMs: clockSpanMs(sinceMs, untilAtMs),

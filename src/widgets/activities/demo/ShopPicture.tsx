@@ -6,7 +6,7 @@ import { Customers } from '../../ui/drawings/cast/Customer.tsx';
 import { Disk, Order, orderSlotOf } from '../../ui/drawings/cast/Disk.tsx';
 import type { Route } from '../../ui/drawings/cast/geometry.ts';
 import { HaMark } from '../../ui/drawings/cast/HaMark.tsx';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
+import { Badge, Label } from '../../ui/drawings/cast/Label.tsx';
 import { Picture } from '../../ui/drawings/cast/Picture.tsx';
 import { QDevice } from '../../ui/drawings/cast/QDevice.tsx';
 import { Server } from '../../ui/drawings/cast/Server.tsx';
@@ -83,7 +83,7 @@ function ServerWithShop({ lang, server, x, hasShop, isOneOff }: PlaceProps) {
   return (
     <>
       {shop && shop in SHUTTERS && <Customers x={x + CENTRE} y={26} areTurnedAway={shop !== 'open'} />}
-      <Server {...SERVER} x={x} name="" state={state} badge={badge}>
+      <Server {...SERVER} x={x} name="" state={state}>
         <g class="shop-name">
           <Label x={27} y={22} anchor="start" colour="on-metal" size={16} isBold>
             {name}
@@ -95,6 +95,13 @@ function ServerWithShop({ lang, server, x, hasShop, isOneOff }: PlaceProps) {
         {orders.map((order, at) => (
           <Order key={order.number} {...orderSlotOf(DISK, ORDER_SLOTS, at)} {...order} />
         ))}
+        {badge && (
+          <g class="shop-badge">
+            <Badge x={CENTRE} y={SERVER.height} tone={badge.tone}>
+              {badge.text}
+            </Badge>
+          </g>
+        )}
       </Server>
     </>
   );

@@ -1,6 +1,8 @@
 /** Tests that lab checks reject near misses. */
 import { describe, expect, it } from 'vitest';
 import { prefersNode } from '../../../../src/course/exercise/facts/cluster.ts';
+import { lintExercise } from '../../../../src/course/exercise/lint.ts';
+import { readExercise } from '../../../../src/site/exercises/files.ts';
 import { Console } from '../../shell/programs/system/console.ts';
 
 describe('prefersNode', () => {
@@ -26,4 +28,17 @@ describe('prefersNode', () => {
     expect(isPreferred('--nodes PMX1:2,PMX2:1 --disable 1')).toBe(false);
     expect(isPreferred('--nodes PMX1 --strict 1')).toBe(false);
   });
+});
+
+it('refuses a list or a stage that names a step which the demo does not have', () => {
+  const { file } = readExercise('labs/live-demo');
+  const changed = {
+    ...file,
+    lists: { page: ['plug', 'pluck'] },
+    stages: { ha: { steps: ['army'], settles: '1s' } },
+  };
+  expect(lintExercise(changed, true)).toEqual([
+    { path: ['lists', 'page'], message: "There is no step 'pluck'." },
+    { path: ['stages', 'ha'], message: "There is no step 'army'." },
+  ]);
 });

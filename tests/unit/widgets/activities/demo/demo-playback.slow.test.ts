@@ -304,18 +304,16 @@ describe('the demo in Click mode', () => {
     expect(browserOf(scene).state.value).toEqual(saved.browser.state.value);
   });
 
-  it('restarts the step that another window was in the middle of', async () => {
+  it('finishes the step that another window was in the middle of', async () => {
     const [first, whole] = [await setUpClicked(1), await setUpClicked(2)];
     first.playback.next();
     const shown = first.playback.shown;
     for (let tick = 0; tick < 1000 && !first.scene.world.shell.requests?.at(-1)?.upid; tick++)
       first.playback.tick(TICK_MS);
-    const { playback, status, until, fingerprint } = await setUp(0, first.scene.save());
+    const { playback, status, fingerprint } = await setUp(0, first.scene.save());
     playback.follow(shown);
     await playback.takeLead();
-    expect([status(), playback.play.value.form]).toEqual(['create ready paused', 'click']);
-    playback.next();
-    until('create done paused');
+    expect([status(), playback.play.value.form]).toEqual(['create done paused', 'click']);
     expect(fingerprint()).toBe(whole.fingerprint());
   });
 });

@@ -1,5 +1,6 @@
+import lists from 'virtual:exercise-demo-lists';
 import { expect, it } from 'vitest';
-import { chosenIndexes } from '../../../../../src/course/demo/plan.ts';
+import { playingOrder } from '../../../../../src/course/demo/plan.ts';
 import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { NOT_LOADED_STATUS } from '../../../../../src/widgets/activities/demo/model.ts';
 import {
@@ -11,14 +12,13 @@ import {
 } from '../../../../../src/widgets/activities/demo/opening.ts';
 import {
   chaptersOf,
-  indexAfterKey,
   outlineOf,
-  partOf,
   shownSteps,
+  targetAfterKey,
 } from '../../../../../src/widgets/activities/demo/outline.ts';
 
 const outline = outlineOf((await loadExercise('live-demo', 'en')).steps);
-const short = shownSteps(outline, chosenIndexes(outline, planOfVersion('short').steps));
+const short = shownSteps(outline, playingOrder(outline, planOfVersion('short')));
 const indexOf = (id: string): number => outline.findIndex((step) => step.id === id);
 
 it('names a chapter even if its first step is skipped', () => {
@@ -26,19 +26,32 @@ it('names a chapter even if its first step is skipped', () => {
   const chapters = chaptersOf(steps).map(
     ({ title, steps }) => `${title} ${steps.map(({ number }) => number)}`,
   );
-  expect(chapters).toEqual(['Quorum 1', 'Failover 2,3']);
+  expect(chapters).toEqual(['Quorum 1', 'Power cut 2,3']);
 });
 
 it.each([
   ['ArrowRight', 'qdevice', 'replicate'],
   ['ArrowLeft', 'replicate', 'qdevice'],
-  ['ArrowLeft', 'two-of-two', 'two-of-two'],
+  ['ArrowRight', 'measure', 'two-of-two'],
+  ['ArrowLeft', 'two-of-two', 'measure'],
+  ['ArrowLeft', 'plug', 'plug'],
   ['PageUp', 'migrate-live', 'arm'],
-  ['PageDown', 'boot', 'arm'],
-  ['Home', 'boot', 'two-of-two'],
-  ['End', 'arm', 'hold'],
+  ['PageDown', 'boot', 'plug'],
+  ['Home', 'qdevice', 'plug'],
 ])('%s on the seek bar leads from %s to the start of %s', (key, from, to) => {
-  expect(indexAfterKey(key, short, indexOf(from))).toBe(indexOf(to));
+  expect(targetAfterKey(key, short, indexOf(from))).toEqual([indexOf(to)]);
+});
+
+it('plays the power cut first, and ends with the last building step', () => {
+  expect(short.map(({ id }) => id)).toEqual(lists.page);
+  expect(targetAfterKey('End', short, indexOf('boot'))).toEqual([indexOf('arm') + 1, true]);
+});
+
+it('keeps the script’s order in lessons and decks', () => {
+  for (const plan of [planOfVersion('short', ['arm', 'plug']), { steps: lists.page }]) {
+    const order = playingOrder(outline, plan);
+    expect(order).toEqual(order.toSorted((a, b) => a - b));
+  }
 });
 
 it('opens a link at the step and phase at which it was created', () => {
@@ -77,14 +90,4 @@ it('opens a lesson’s part, unless the link may lead outside it', () => {
   ];
   const versions = links.map((fields) => versionOf(outline, fields, ['arm', 'plug']));
   expect(versions).toEqual(['short', 'short', 'whole', 'whole', 'whole']);
-});
-
-it('chooses the opening card by the first step as well as the last', () => {
-  const from = (id: string, steps = outline) => steps.slice(steps.findIndex((step) => step.id === id));
-  expect([short, from('arm', short), outline, from('pools')].map(partOf)).toEqual([
-    'short',
-    'failure',
-    'whole',
-    'other',
-  ]);
 });

@@ -11,7 +11,7 @@ const steps = (await loadExercise('live-demo', 'de')).steps.slice(0, 6);
 const SHORT = ['create', 'alone', 'two-of-two'];
 const TICK_MS = 50;
 
-async function setUp(controls = new PlaybackControls()) {
+async function setUp(controls = new PlaybackControls(), options = {}) {
   const scene = openScene('demo', { scenario: 'empty-pair', lang: 'de', pace: 'paused' });
   const terminals = new TerminalController(scene, ['PMX1', 'PMX2', 'zeuge']);
   await scene.wake();
@@ -19,6 +19,7 @@ async function setUp(controls = new PlaybackControls()) {
     lang: 'de',
     prefersReducedMotion: true,
     chosen: SHORT,
+    ...options,
   });
   void playback.begin();
   controls.attach(playback);
@@ -86,7 +87,7 @@ it('stops when the viewer takes over, and returns to the script', async () => {
 
 it('keeps its position when the version changes', async () => {
   const { controls, status } = await setUp();
-  controls.switchSteps(undefined);
+  controls.switchSteps({});
   expect(await status()).toBe('look-around ready paused');
   for (const [index, expected] of [
     [3, 'ready paused'],
@@ -94,9 +95,39 @@ it('keeps its position when the version changes', async () => {
   ] as const) {
     controls.seek(index);
     await status();
-    controls.switchSteps(SHORT);
+    controls.switchSteps({ steps: SHORT });
     expect(await status()).toBe(`two-of-two ${expected}`);
-    controls.switchSteps(undefined);
+    controls.switchSteps({});
     expect(await status()).toBe('two-of-two ready paused');
   }
+});
+
+it('wraps from the last step of the script to the first, and ends before the step that it began with', async () => {
+  const chosen = ['two-of-two', 'witness', 'create', 'join'];
+  const { playback, controls, status } = await setUp(undefined, { chosen, wraps: true });
+  const seen = new Set<string>();
+  controls.toggle();
+  for (let now = await status(); now.endsWith('playing'); now = await status()) {
+    seen.add(now.split(' ')[0]);
+    playback.tick(4 * TICK_MS);
+  }
+  expect([...seen, await status()]).toEqual([...chosen, 'join done finished']);
+  for (const id of ['create', 'witness', 'two-of-two']) {
+    await playback.back();
+    expect(await status()).toBe(`${id} done paused`);
+  }
+  controls.seek(4, true);
+  expect(await status()).toBe('join done finished');
+  controls.toggle();
+  expect(await status()).toBe('two-of-two ready playing');
+});
+
+it('shows a step with a question first, and starts it with the next press', async () => {
+  const { playback, status } = await setUp(undefined, { pausesBefore: 'alone' });
+  const seen = [];
+  for (let press = 0; press < 4; press++) {
+    playback.next();
+    seen.push(await status());
+  }
+  expect(seen.slice(1)).toEqual(['create done paused', 'alone ready paused', 'alone running playing']);
 });

@@ -46,19 +46,41 @@ const elapsedSeconds = () =>
     .split(':')
     .reduce((sum, part) => 60 * sum + Number(part), 0);
 
-it('announces the chosen version on its card, and shows the cluster of its first step', async () => {
-  openDemo({ link: 'step:look-around,version:whole' });
+const picture = () => find('.demo-picture svg')?.getAttribute('aria-label') ?? '';
+const stage = () => find('.wb').getAttribute('data-stage');
+
+it('opens the short version on the running shop, and the full one on the empty servers', async () => {
+  openDemo();
+  await untilStep('plug', 'ready');
+  await untilText('.demo-opening', /Play · \d.min/);
+  await until(() => expect(picture()).toMatch(/^PMX1, 3.3.votes, Shop; PMX2, 3.3.votes, Copy; QDevice$/));
+  expect([stage(), ...textsOf('.demo-text')]).toEqual([
+    'picture',
+    'This shop runs on the server PMX1. We pull its plug.',
+  ]);
+  await press('Full');
   await untilStep('look-around', 'ready');
-  await untilText('.demo-opening', /two empty servers.+about \d\d minutes/);
-  await untilText('[data-node=PMX1]', 'PMX1');
-  expect(textsOf('[data-node=PMX1]')[0]).not.toContain('2/2');
-  await press('Short');
-  await untilStep('two-of-two', 'ready');
-  await untilText('.demo-opening', /First we build the cluster.+about \d minutes/);
-  await untilText('[data-node=PMX1]', '2/2');
+  await untilText('.demo-opening', /Play · \d\d.min/);
+  await until(() => expect(picture()).toBe('PMX1; PMX2'));
 });
 
-it('seeks by key, plays the failover at the chosen speed, and ends with the result', async () => {
+it('gives the whole workbench to a viewer who takes over, and the stage back to the script', async () => {
+  openDemo({ link: 'step:plug,phase:done' });
+  await untilStep('plug', 'done');
+  expect(stage()).toBe('both');
+  expect(textsOf('.term-log mark')).toEqual(['Total votes: 2', 'Flags: Quorate Qdevice']);
+  await press('Take over');
+  await until(() => expect(find('[data-part="guest PMX1 100"]')).not.toBeNull());
+  expect([stage(), find('.demo-picture'), find('[data-pane=timeline]')?.tagName]).toEqual([
+    null,
+    null,
+    expect.any(String),
+  ]);
+  await press('Return to demo');
+  await until(() => expect(stage()).toBe('both'));
+});
+
+it('seeks by key, plays the failover at the chosen speed, and then shows how it was built', async () => {
   openDemo({ link: 'step:plug' });
   await untilStep('plug', 'ready');
   expect(textsOf('.term-log').join()).not.toContain('migrat');
@@ -66,7 +88,7 @@ it('seeks by key, plays the failover at the chosen speed, and ends with the resu
   fireEvent.keyDown(find('[role=slider]'), { key: 'ArrowRight' });
   await untilStep('recovery', 'ready');
   expect(find('[role=slider]').getAttribute('aria-valuetext')).toBe(
-    'Step 8 of 10, Failover, Fencing and recovery',
+    'Step 2 of 10, Power cut, Fencing and recovery',
   );
   await until(() => expect(location.hash).toMatch(/step:recovery,form:type,version:short$/));
 
@@ -84,9 +106,17 @@ it('seeks by key, plays the failover at the chosen speed, and ends with the resu
   await untilStep('boot', 'running');
   expect(spoken().join()).toMatch(/About \d+ seconds until the result/);
   expect(spoken().join()).not.toMatch(/ha-ma|exit code/);
-  expect(find('[data-part="guest PMX2 100"]')).not.toBeNull();
+  await until(() => expect(picture()).toMatch(/PMX1, No power, Copy; PMX2, .+, Shop/));
+  await untilStep('measure', 'done');
+  await untilText(
+    '.demo-result',
+    /^The shop was closed for 3.min.42.s and lost the orders of the last 32.s\.$/,
+  );
+  expect(textsOf('.demo-phases')[0]).toMatch(/^Wait for fencing: 3.min Boot: 42.s$/);
+  await untilStep('two-of-two', 'ready');
+  await untilText('.demo-caption', /^How was this built\?/);
   fireEvent.keyDown(find('[role=slider]'), { key: 'End' });
-  await untilText('.demo-result', /^The shop is back after \d.min.+, and \d+.s of data are lost\.$/);
+  await untilStep('arm', 'done');
   expect(textsOf('.demo-play')).toEqual(['Play again']);
   expect(textsOf('.demo-time')[0]).toMatch(/^(\S+) \/ \1$/);
 });
@@ -94,7 +124,8 @@ it('seeks by key, plays the failover at the chosen speed, and ends with the resu
 it('fills the window from its first use in a lesson, and ends with the lesson’s part', async () => {
   openDemo({ part: ids.slice(0, 2) });
   await untilStep(ids[0], 'ready');
-  await press('Play the demo');
+  fireEvent.click(find('.demo-opening button'));
+  await untilStep(ids[0], 'running');
   expect(find('[data-full-size]')).not.toBeNull();
   fireEvent.keyDown(find('[role=slider]'), { key: 'End' });
   await untilStep(ids[1], 'done');
@@ -106,5 +137,5 @@ it('fills the window from its first use in a lesson, and ends with the lesson’
 it('follows a link to a step outside the lesson’s part', async () => {
   openDemo({ part: ids.slice(0, 2), link: `step:${ids[2]}` });
   await untilStep(ids[2], 'ready');
-  expect(textsOf('.demo-title')).toEqual([steps[2].title]);
+  expect(textsOf('.demo-caption')).toEqual([steps[2].task]);
 });

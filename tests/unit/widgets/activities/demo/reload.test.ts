@@ -28,9 +28,10 @@ describe.each(['link', 'talk'])(
     it.each([
       [0, 0, 'look-around ready paused'],
       [2, 0, 'alone ready paused'],
-      [2, 1, 'alone ready paused'],
+      // A talk finishes a running step, because its audience has seen it begin.
+      [2, 1, `alone ${kind === 'talk' ? 'done' : 'ready'} paused`],
       [2, 2, 'alone done paused'],
-      [2, 3, 'join ready paused'],
+      [2, 3, `join ${kind === 'talk' ? 'done' : 'ready'} paused`],
     ])('made before step %i, %i presses later', async (step, presses, expected) => {
       const saved = await setUp();
       await saved.playback.jump(step);
