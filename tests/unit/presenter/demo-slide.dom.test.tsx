@@ -67,7 +67,8 @@ it('shows every step in turn with its result, and ends with the measured outage'
 
 it('asks the webinar’s audience before the power cut, and marks the answer with the next press', async () => {
   const { playback } = await openSlide('type', 'webinar');
-  await playback.jump(indexOf('plug'), true);
+  void playback.jump(indexOf('plug'), true);
+  await untilStep('arm', 'done');
   playback.next();
   await untilStep('plug', 'ready');
   expect(textsOf('.demo-caption')).toEqual([question.prompt]);
@@ -80,7 +81,8 @@ it('asks the webinar’s audience before the power cut, and marks the answer wit
 
 it('leaves PMX1 off when a window takes the lead during the power cut', async () => {
   const { playback, scene } = await openSlide('type');
-  await playback.jump(indexOf('plug'));
+  void playback.jump(indexOf('plug'));
+  await untilStep('plug', 'ready');
   playback.next();
   await until(() => expect(scene.world.hardware.hosts.PMX1.power).toBe('off'));
   playback.follow(JSON.parse(JSON.stringify(playback.shown)));
@@ -101,7 +103,8 @@ it.each([
   const leader = new LeaderElection(name);
   leader.claim();
   new DemoRestart(show, leader).add(name, playback);
-  await playback.jump(indexOf(lastStep) + 1, true);
+  void playback.jump(indexOf(lastStep) + 1, true);
+  await untilStep(lastStep, 'done');
   for (const index of visits) show.goTo(index);
   await Promise.resolve();
   await until(() => expect(playback.play.value.state.kind).not.toBe('seeking'));

@@ -368,8 +368,6 @@ export class DemoPlayback {
     batch(() => {
       this.#player.clickedForm = this.screen.clickedForm;
       act();
-      const isLast = this.#player.stepIndex - 1 === this.selection.chosen.at(-1);
-      if (isLast && this.#phase === 'done' && !this.#seeker.isSeeking) this.#player.finishEarly();
       if (this.#player.state.kind === 'playing') void loadAllPrograms();
       if (this.#player.state.kind !== 'taken-over') this.#changes.stopClock();
       this.#publish();
@@ -377,6 +375,8 @@ export class DemoPlayback {
   }
 
   #publish(astray?: PlaybackStatus['astray']): void {
+    const isLast = this.#player.stepIndex - 1 === this.selection.chosen.at(-1);
+    if (isLast && this.#phase === 'done' && !this.#seeker.isSeeking) this.#player.finishEarly();
     const { state, index, marks } = this.#player.memory;
     const { world } = this.#scene;
     const position = { stepIndex: this.#seeker.target ?? index, phase: this.#phase };

@@ -7,7 +7,8 @@ import { yieldToPage } from '../../../../../src/widgets/workbench/scene/script-t
 import { TerminalController } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
 import { openScene } from '../../workbench/scene/open-scene.ts';
 
-const steps = (await loadExercise('live-demo', 'de')).steps.slice(0, 6);
+const { steps: script } = await loadExercise('live-demo', 'de');
+const steps = script.slice(0, 6);
 const SHORT = ['create', 'alone', 'two-of-two'];
 const TICK_MS = 50;
 
@@ -15,7 +16,7 @@ async function setUp(controls = new PlaybackControls(), options = {}) {
   const scene = openScene('demo', { scenario: 'empty-pair', lang: 'de', pace: 'paused' });
   const terminals = new TerminalController(scene, ['PMX1', 'PMX2', 'zeuge']);
   await scene.wake();
-  const playback = new DemoPlayback(steps, scene, terminals, {
+  const playback = new DemoPlayback('wraps' in options ? script : steps, scene, terminals, {
     lang: 'de',
     prefersReducedMotion: true,
     chosen: SHORT,
@@ -102,7 +103,7 @@ it('keeps its position when the version changes', async () => {
   }
 });
 
-it('wraps from the last step of the script to the first, and ends before the step that it began with', async () => {
+it('wraps from the latest chosen step to the earliest, and ends before the step that it began with', async () => {
   const chosen = ['two-of-two', 'witness', 'create', 'join'];
   const { playback, controls, status } = await setUp(undefined, { chosen, wraps: true });
   const seen = new Set<string>();
