@@ -26,7 +26,7 @@ import {
 } from './model.ts';
 import { openingOf } from './opening.ts';
 import { Performer } from './performer.ts';
-import { encodePosition } from './position-link.ts';
+import { encodePosition, positionOf } from './position-link.ts';
 import { adoptRun, createPlayer } from './scene-player.ts';
 import { DemoScreen } from './screen.ts';
 import { Seeker, type SeekProgress } from './seeker.ts';
@@ -103,10 +103,7 @@ export class DemoPlayback {
 
   /** The link fields that, together with the run, open the demo at this position. */
   get linkFields(): Fields {
-    const play = this.play.peek();
-    const isTakenOver = play.state.kind === 'taken-over';
-    const { marks, resumedAt } = this.#player.memory;
-    const position = { ...play, isTakenOver, marks, resumedAt };
+    const position = positionOf(this.play.peek(), this.#player.memory);
     return { ...encodePosition(this.selection.steps, position), ...this.kept.linkFields };
   }
 

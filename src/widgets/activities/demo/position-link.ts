@@ -2,12 +2,12 @@
  * Encodes the demo's position in its script as link fields that accompany the recorded run:
  * `step:plug,phase:done,marks:…`. A mark is the point in the run at which a step begins.
  */
-import type { StepMark } from '../../../course/demo/player.ts';
+import type { PlayerSnapshot, StepMark } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { RunMark } from '../../../course/script/target.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
-import { type Phase, shownIndex } from './model.ts';
+import { type Phase, type PlaybackStatus, shownIndex } from './model.ts';
 
 export interface DemoPosition {
   readonly stepIndex: number;
@@ -17,6 +17,10 @@ export interface DemoPosition {
   readonly marks: readonly (StepMark | undefined)[];
   /** Where the script continued after the viewer's changes, if that was in the current step. */
   readonly resumedAt?: RunMark | undefined;
+}
+
+export function positionOf(play: PlaybackStatus, { marks, resumedAt }: PlayerSnapshot): DemoPosition {
+  return { ...play, isTakenOver: play.state.kind === 'taken-over', marks, resumedAt };
 }
 
 const PHASES = ['ready', 'running', 'done'] as const;
