@@ -1,4 +1,5 @@
 # The questions that the webinar asks its audience, in its order. See docs/authoring/questions.md.
+# cspell:ignore none finished sdf
 - id: bet
   slide: slide-3
   situation:
