@@ -1,6 +1,6 @@
 /**
  * Reveals a slide's content step by step. With `data-reveal="items"`, its list appears one item at a time; with
- * `data-reveal="answer"` or around a `data-answer`, the answer appears in one step. Of a list of `.slide-stage`
+ * `data-reveal="answer"` or around a `data-hides-answer`, the answer appears in one step. Of a list of `.slide-stage`
  * elements, one at a time is marked and shows its picture.
  */
 
@@ -11,7 +11,7 @@ export function listItems(slide: Element): readonly Element[] {
 const stagesOf = (slide: Element) => [...slide.querySelectorAll('.slide-stage')];
 
 export const hasAnswer = (slide: Element): boolean =>
-  slide.matches('[data-reveal="answer"]') || slide.querySelector('[data-answer]') !== null;
+  slide.matches('[data-reveal="answer"]') || slide.querySelector('[data-hides-answer]') !== null;
 
 export function revealCount(slide: HTMLElement): number {
   const { reveal } = slide.dataset;

@@ -112,9 +112,12 @@ test.describe('on a tablet', () => {
       await hand.send('Input.dispatchTouchEvent', { type: 'touchMove', ...at(toX) });
       await hand.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
     };
-    const first = (await currentSlide(page).getAttribute('id')) ?? '';
+    const address = page.url();
     const widget = await currentSlide(page).locator('.widget').first().boundingBox();
     await swipe(500, 300, (widget?.y ?? 0) + 40);
+    await expect(page).toHaveURL(address);
+    const first = 'slide-3';
+    await page.evaluate((id) => location.assign(`#${id}`), first);
     await expect(currentSlide(page)).toHaveAttribute('id', first);
     await swipe(500, 300, 60);
     await expect(currentSlide(page)).not.toHaveAttribute('id', first);

@@ -31,7 +31,7 @@ test('the webinar makes the points of the talk, and every slide and reveal is un
       text: shown.querySelector<HTMLElement>('.slide-sheet').innerText,
       reveals: Math.max(
         shown.querySelectorAll('.slide-stage').length - 1,
-        shown.querySelectorAll('[data-unrevealed], [data-answer]').length,
+        shown.querySelectorAll('[data-unrevealed], [data-hides-answer]').length,
       ),
     }));
     await expect(page.locator('.stage > [role=status]')).toHaveText(

@@ -53,7 +53,9 @@ function draw({ facts, lang, time, chosen }: SceneInput<CephFacts>): Drawing {
   const servers = nodes.map((node) => {
     const state = isDown(node) ? 'off' : stops && time >= OFF_AT + 0.6 ? 'blocked' : 'on';
     const badge = node.isOff ? ({ tone: 'unknown', text: text('off') } as const) : undefined;
-    const label = text(`disk.${node.disk}.${wording}`);
+    const hasCopy = holders.some(({ name }) => name === node.name);
+    // The copy covers the disk's label.
+    const label = hasCopy && stored === 1 ? '' : text(`disk.${node.disk}.${wording}`);
     const disk = { x: 4, y: height - 51, width: WIDTH - 8, height: 39, label };
     return (
       <Server key={node.name} {...boxOf(node)} name={node.name} state={state} badge={badge}>
@@ -64,9 +66,7 @@ function draw({ facts, lang, time, chosen }: SceneInput<CephFacts>): Drawing {
         <Label x={WIDTH / 2} y={wording === 'full' ? 80 : 54} colour="muted">
           {node.disk === 'none' ? label : ''}
         </Label>
-        {holders.some(({ name }) => name === node.name) && (
-          <Block {...copy} state={isDown(node) ? 'damaged' : 'new'} opacity={stored} />
-        )}
+        {hasCopy && <Block {...copy} state={isDown(node) ? 'damaged' : 'new'} opacity={stored} />}
       </Server>
     );
   });
