@@ -27,9 +27,11 @@ export function UrlQrCode({ lang, address, warns }: Props) {
     <figure class="stage-code">
       <QrCode address={address} label={text('qr')} />
       <figcaption>
-        {readableUrl(address)
-          .split(BETWEEN_PARTS)
-          .map((part, at) => [at > 0 && <wbr key={at} />, part])}
+        <span>
+          {readableUrl(address)
+            .split(BETWEEN_PARTS)
+            .map((part, at) => [at > 0 && <wbr key={at} />, part])}
+        </span>
         {/#.*=/.test(address) ? <small>{caption('caption.state')}</small> : null}
         {warns && reach !== 'anyone' ? <small>{caption(`caption.${reach}`)}</small> : null}
       </figcaption>

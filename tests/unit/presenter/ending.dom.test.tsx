@@ -53,7 +53,7 @@ it('leads each QR code to its page at the public address, which breaks only betw
     <div class="course-code" data-page="tools/plan-a-cluster"></div><div class="course-code"></div></div>`;
   showCourseQrCodes('en');
   expect(
-    [...document.querySelectorAll('figcaption')].map(({ innerHTML }) => innerHTML.split('<wbr>')),
+    [...document.querySelectorAll('figcaption > span')].map(({ innerHTML }) => innerHTML.split('<wbr>')),
   ).toEqual([
     ['learn.', 'example.org/', 'course/', 'en/', 'tools/', 'plan-a-cluster'],
     ['learn.', 'example.org/', 'course/', 'en'],
