@@ -2,7 +2,7 @@
 import { prefixIds } from './prefix-ids.ts';
 
 const POLL_MS = 100;
-const PATIENCE_MS = 30_000;
+const PATIENCE_MS = 120_000;
 const LOADING = 'astro-island[ssr], [aria-busy="true"], .course-code:empty';
 
 const pause = () => new Promise((resolve) => setTimeout(resolve, POLL_MS));
@@ -19,10 +19,16 @@ export function insertCopy(slide: HTMLElement, name: string, title = slide.datas
   return copy;
 }
 
-/** Puts a page with the open question before a question's slide, which keeps the answer and the notes' last paragraph. */
+/**
+ * Puts a page with the open question before a question's slide, which keeps the answer and the notes' last paragraph.
+ * A question that does not load in time stays one page.
+ */
 export async function addQuestionPage(slide: HTMLElement): Promise<void> {
+  for (let waited = 0; slide.querySelector(LOADING); waited += POLL_MS) {
+    if (waited > PATIENCE_MS) return;
+    await pause();
+  }
   slide.dataset.revealed = '0';
-  for (let waited = 0; waited < PATIENCE_MS && slide.querySelector(LOADING); waited += POLL_MS) await pause();
   await pause();
   insertCopy(slide, 'open').querySelector('.slide-notes > p:last-of-type')?.remove();
   for (const said of slide.querySelectorAll('.slide-notes > p:not(:last-of-type)')) said.remove();
