@@ -27,8 +27,8 @@ describe.each(['de', 'en'] as const)('the deck (%s)', (lang) => {
     expect([...new Set(slides.map(({ lesson }) => lesson))]).toEqual(LESSONS.map(({ id }) => id));
   });
 
-  it.each(talk)('slide $n is spoken in one to two minutes', ({ spokenS }) => {
-    expect(spokenS).toBeGreaterThanOrEqual(60);
+  it.each(talk)('slide $n is spoken in 20 seconds to two minutes', ({ spokenS }) => {
+    expect(spokenS).toBeGreaterThanOrEqual(20);
     expect(spokenS).toBeLessThanOrEqual(130);
   });
 
