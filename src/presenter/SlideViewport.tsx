@@ -7,7 +7,7 @@ import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
 import type { Dialog } from './Controls.tsx';
 import { executeCommand } from './commands.ts';
-import { type Command, commandOf } from './keys.ts';
+import { type Command, onCommandKey } from './keys.ts';
 import { type Demos, demoOn, useDemos } from './slide-demo.ts';
 import type { SlidePoint } from './state.ts';
 import { onSwipe } from './swipe.ts';
@@ -18,27 +18,6 @@ import './demo-slide.css';
 import './presenter-details.css';
 
 const NOTES_SIZES = [1, 1.15, 1.35, 1.6, 1.9, 2.3];
-
-/** Whether the focused element handles keys itself, such as a text field or the terminal. */
-function isTyping(target: EventTarget | null): boolean {
-  return (
-    target instanceof HTMLElement &&
-    (target.isContentEditable ||
-      target.matches(
-        'input, textarea, select, .xterm *, [role="slider"], [role="tree"] *, [role="menu"] *, .pve, .pve *',
-      ))
-  );
-}
-
-/**
- * Whether the key activates the focused button or link, or moves within a cluster picture that was reached by
- * keyboard. After a click in the picture, the arrow keys still change the slide.
- */
-function isPressing({ target, key }: KeyboardEvent): boolean {
-  if (!(target instanceof Element)) return false;
-  if (/^(Arrow|Home|End)/.test(key)) return target.closest('.pic[data-keyboard]') !== null;
-  return [' ', 'Enter'].includes(key) && target.closest('button, a, summary') !== null;
-}
 
 /** Returns the mouse position on the current slide, from 0 to 1. */
 function spotOf(event: MouseEvent): SlidePoint | undefined {
@@ -77,33 +56,21 @@ function useCommands(lang: Lang, talk: Talk | undefined, demos: Demos, open: (di
   // A layout effect, so that a key pressed as soon as the slide appears is not lost.
   useLayoutEffect(() => {
     if (!talk || talk.view === 'print') return undefined;
-    const onKey = (event: KeyboardEvent) => {
-      const isBusy =
-        isTyping(event.target) || isPressing(event) || document.querySelector('dialog[open]') !== null;
-      const wanted = commandOf(event, isBusy);
-      if (!wanted) return;
-      // Otherwise the terminal would treat the key as user input and stop the demo.
-      event.preventDefault();
-      event.stopPropagation();
-      latest.current(wanted);
-    };
     const onMove = (event: PointerEvent) => {
       const here = spotOf(event);
       if (!here) return;
       spot.current = here;
       if (talk.show.pointer.peek()) talk.show.pointer.value = here;
     };
-    // Listen in the capture phase, so that a clicker's keys reach the talk before the terminal.
-    addEventListener('keydown', onKey, { capture: true });
-    addEventListener('pointermove', onMove);
+    const listening = new AbortController();
+    const { signal } = listening;
+    addEventListener('pointermove', onMove, { signal });
+    onCommandKey((wanted) => latest.current(wanted), signal);
+    scaleTerminalMouse(signal);
     const stopSwipes = onSwipe((wanted) => latest.current(wanted));
-    const mouse = new AbortController();
-    scaleTerminalMouse(mouse.signal);
     return () => {
-      mouse.abort();
+      listening.abort();
       stopSwipes();
-      removeEventListener('keydown', onKey, { capture: true });
-      removeEventListener('pointermove', onMove);
     };
   }, [talk]);
   return command;

@@ -36,6 +36,7 @@ const KEYS: Readonly<Record<string, Command>> = {
   ArrowRight: 'next',
   ArrowDown: 'next',
   ' ': 'next',
+  Enter: 'next',
   n: 'next',
   ArrowLeft: 'back',
   ArrowUp: 'back',
@@ -76,4 +77,43 @@ export function commandOf(pressed: KeyPress, isTyping: boolean): Command | undef
   if (shiftKey && key === 'ArrowRight') return 'skip';
   if (shiftKey && key === 'ArrowLeft') return 'skip-back';
   return KEYS[key.length === 1 ? key.toLowerCase() : key];
+}
+
+const PRESSED = 'button, a, summary, [role="button"]';
+const ADJUSTED = 'select, [role="slider"], input:is([type="checkbox"], [type="radio"], [type="range"])';
+const TYPED_IN = 'input, textarea, .xterm *, [role="tree"] *, [role="menu"] *, .pve, .pve *';
+
+/**
+ * Whether the focused element handles the key itself. A text field or the terminal always does, but any other control
+ * only if it was reached by keyboard: after a click on it, the keys still move through the talk.
+ */
+function isForFocused({ target, key }: KeyboardEvent, isTabbedTo: boolean): boolean {
+  if (!(target instanceof Element)) return false;
+  if (target.matches(ADJUSTED) && !target.closest('.pve')) return isTabbedTo;
+  if (target.matches(TYPED_IN) || (target instanceof HTMLElement && target.isContentEditable)) return true;
+  if (/^(Arrow|Home|End)/.test(key)) return target.closest('.pic[data-keyboard]') !== null;
+  return isTabbedTo && [' ', 'Enter'].includes(key) && target.closest(PRESSED) !== null;
+}
+
+/** Calls `execute` for each key that is meant for the talk, until `signal` aborts. */
+export function onCommandKey(execute: (command: Command) => void, signal: AbortSignal): void {
+  let isTabbedTo = true;
+  const onKey = (event: KeyboardEvent) => {
+    if (event.key === 'Tab') isTabbedTo = true;
+    const isBusy = isForFocused(event, isTabbedTo) || document.querySelector('dialog[open]') !== null;
+    const command = commandOf(event, isBusy);
+    if (!command) return;
+    // Otherwise the terminal would treat the key as user input and stop the demo.
+    event.preventDefault();
+    event.stopPropagation();
+    // A button that kept the focus could still react when Space is released.
+    if (!isBusy && !isTabbedTo && event.target instanceof HTMLElement) event.target.blur();
+    execute(command);
+  };
+  const onPointer = () => {
+    isTabbedTo = false;
+  };
+  // In the capture phase, a clicker's keys reach the talk before the terminal.
+  addEventListener('keydown', onKey, { capture: true, signal });
+  addEventListener('pointerdown', onPointer, { capture: true, signal });
 }

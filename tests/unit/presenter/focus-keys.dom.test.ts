@@ -1,0 +1,52 @@
+import { userEvent } from '@testing-library/user-event';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { onCommandKey } from '../../../src/presenter/keys.ts';
+
+function openTalk(html: string) {
+  document.body.innerHTML = html;
+  const [commands, clicks] = [[], vi.fn()];
+  const listening = new AbortController();
+  onTestFinished(() => listening.abort());
+  onCommandKey((command) => commands.push(command), listening.signal);
+  const control = document.body.firstElementChild;
+  control.addEventListener('click', clicks);
+  return { commands, clicks, control, user: userEvent.setup({ delay: null }) };
+}
+
+const CONTROLS = [
+  '<button>Reset</button>',
+  '<span role="button" tabindex="0">Plug</span>',
+  '<input type="checkbox">',
+  '<input type="radio">',
+];
+
+it.each([...CONTROLS, '<input type="range">', '<select></select>'])(
+  'advances after a click on %s',
+  async (html) => {
+    const { commands, clicks, control, user } = openTalk(html);
+    for (const key of [' ', '{Enter}', '{ArrowRight}', '{PageDown}']) {
+      await user.click(control);
+      await user.keyboard(key);
+    }
+    expect(commands).toEqual(Array(4).fill('next'));
+    expect(clicks).toHaveBeenCalledTimes(4);
+  },
+);
+
+it.each(CONTROLS.filter((html) => !html.includes('role')))(
+  'activates %s after it was reached with Tab',
+  async (html) => {
+    const { commands, clicks, user } = openTalk(html);
+    await user.click(document.body);
+    await user.tab();
+    await user.keyboard(' ');
+    expect(commands).toEqual([]);
+    expect(clicks).toHaveBeenCalledOnce();
+  },
+);
+
+it('leaves typing to a text field that was clicked', async () => {
+  const { commands, control, user } = openTalk('<input>');
+  await user.type(control, '4 min{PageDown}');
+  expect([control.value, commands]).toEqual(['4 min', ['next']]);
+});
