@@ -100,7 +100,8 @@ export function* datasetCandidates(survey: Survey): Generator<Candidate> {
     }
     const limits = { 'arc-limit': 'now', 'arc-limit-configured': 'next-boot' } as const;
     for (const [name, when] of Object.entries(limits)) {
-      const size = `${Math.ceil(arcLimitBytes(after, node, when) / MIB)} MiB`;
+      const bytes = arcLimitBytes(after, node, when);
+      const size = bytes % GIB === 0 ? `${bytes / GIB} GiB` : `${Math.ceil(bytes / MIB)} MiB`;
       yield candidate(name, { node, size }, 'true', `${name} ${node}`);
     }
   }

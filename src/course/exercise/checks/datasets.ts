@@ -1,7 +1,10 @@
 /** Checks of ZFS datasets, volumes and snapshots, and of the ARC. */
 import { reservationFor } from '../../../simulator/zfs/dataset/create.ts';
 import { propertyValue, sizeProperty } from '../../../simulator/zfs/dataset/effective.ts';
+import { findDatasetProperty, ownerProperty } from '../../../simulator/zfs/dataset-properties.ts';
+import { readSize } from '../../../simulator/zfs/parse-size.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
+import { nicenum } from '../../../simulator/zfs/texts/nicenum.ts';
 import type { World } from '../exercise.ts';
 import { hasRoomKept, usedBytes } from '../facts/datasets.ts';
 import {
@@ -18,6 +21,21 @@ import { defineCheck } from './define.ts';
 function propertyOf(world: World, node: string, dataset: string, property: string): string | undefined {
   const pool = poolByName(world, node, poolNameOf(dataset));
   return pool?.content.datasets[dataset] && propertyValue(pool, dataset, property);
+}
+
+/** A stored value as an admin types it for `zfs set`: `10G` or `none` instead of a number of bytes. */
+function typedValue(property: string, stored: string): string {
+  const values = ownerProperty(property) ? '<size> | none' : (findDatasetProperty(property)?.values ?? '');
+  if (!/<size>|16M/.test(values) || !/^\d+$/.test(stored)) return stored;
+  const bytes = BigInt(stored);
+  if (bytes === 0n) return values.includes('none') ? 'none' : stored;
+  // `zfs get` rounds, so its form serves only if it gives the same number again.
+  const forms = [nicenum(bytes), `${bytes >> 30n}G`, `${bytes >> 20n}M`, `${bytes >> 10n}K`];
+  const isExact = (form: string) => {
+    const size = readSize(form);
+    return size.ok && size.value === bytes;
+  };
+  return forms.find(isExact) ?? stored;
 }
 
 const exists = (world: World, node: string, dataset: string): boolean =>
@@ -48,6 +66,7 @@ export const DATASET_CHECKS = {
     parameters: { node: 'host', dataset: 'text', property: 'text', value: 'text' },
     holds: (world, { node, dataset, property, value }) =>
       propertyOf(world, node, dataset, property) === value,
+    shown: ({ property, value }) => ({ value: typedValue(property, value) }),
     evidence: ['zfs get'],
     isLocal: true,
   }),

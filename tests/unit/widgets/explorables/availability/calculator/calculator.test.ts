@@ -210,3 +210,8 @@ describe('the link', () => {
     for (const broken of damaged) expect(codec.decode(broken), JSON.stringify(broken)).toBeNull();
   });
 });
+
+it.each(LANGUAGES)('the heading names no availability, which an entry would contradict (%s)', (lang) => {
+  for (const [preset, settings] of Object.entries(calculatorPresets))
+    expect(questionText(lang, preset, settings)).not.toContain('%');
+});
