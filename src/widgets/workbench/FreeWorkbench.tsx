@@ -10,6 +10,7 @@ import { closeDock, docked, focusTerminal, openDock } from './dock.ts';
 import { type RunRequest, subscribeToRunRequests } from './inbox.ts';
 import type { WorkbenchProps } from './props.ts';
 import { ReuseRunButtons } from './ReuseRunButtons.tsx';
+import { paceField } from './scene/linked-run.ts';
 import { openScene } from './scene/page-scenes.ts';
 import { applyChosenRelease } from './scene/release.ts';
 import { terminalControllerOf } from './terminal/terminal-controller.ts';
@@ -33,7 +34,14 @@ interface Props
 function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, view, ...shared }: Props) {
   const { lang, hosts, canBeOlder } = shared;
   const scene = openScene(name, { scenario, lang, pace, programs: 'on-demand' });
-  const { link } = useExercise({ scene, name, session: hosts[0] ?? '', isFree, store: 'page' });
+  const { link } = useExercise({
+    scene,
+    name,
+    session: hosts[0] ?? '',
+    isFree,
+    store: 'page',
+    fields: () => paceField(scene, pace),
+  });
   const [runRequestCount, setRunRequestCount] = useState(0);
   const isDocked = docked.value === name;
   // A run opened from a ZFS widget's link has custom disks and a pool, so it starts in the pool view.

@@ -11,6 +11,20 @@ import { decodeZfsSandboxStart, startWithZfsSandbox, zfsSandboxFields } from './
 /** The field of a link that holds a run. */
 export const RUN_FIELD = 'run';
 
+const LINKED_PACES = ['paused', '1', '10', '60'] as const;
+
+/** The field that holds the clock's speed, if the user has chosen another than the page's. */
+export function paceField(scene: ClusterScene, pagePace: string): Fields {
+  const pace = LINKED_PACES.find((one) => one === scene.pace.peek() && one !== pagePace);
+  return pace && scene.status.peek() === 'ready' && scene.notice.peek()?.code !== 'idle' ? { pace } : {};
+}
+
+async function openRun({ scene, isFree }: SceneLinkOptions, fields: Fields, isOwn: boolean): Promise<void> {
+  const isOpen = await scene.open(fields[RUN_FIELD] ?? '', isFree, isOwn);
+  const pace = LINKED_PACES.find((one) => one === fields.pace);
+  if (isOpen && pace && !scene.isIncomplete) scene.setPace(pace);
+}
+
 type PresentPart = Exclude<PartReading, { kind: 'absent' }>;
 
 /** The scene that a link opens in, and the `session` in which its setup commands are typed. */
@@ -36,10 +50,10 @@ function isForScene({ isRunOptional }: SceneLinkOptions, part: PartReading): par
  */
 export function openLinkedRun(options: SceneLinkOptions, part: PresentPart): Promise<unknown> {
   if (!isForScene(options, part)) return Promise.resolve();
-  const { scene, session = '', isFree } = options;
+  const { scene, session = '' } = options;
   const fields = part.kind === 'fields' ? part.fields : {};
   const isOwn = JSON.stringify(part) !== JSON.stringify(partInAddress(options.name));
-  if (fields[zfsSandboxFields.bench] === undefined) return scene.open(fields[RUN_FIELD] ?? '', isFree, isOwn);
+  if (fields[zfsSandboxFields.bench] === undefined) return openRun(options, fields, isOwn);
   const read = decodeZfsSandboxStart(fields);
   return read.ok
     ? scene.begin(startWithZfsSandbox(scene.pageStart, session, read.start))

@@ -66,6 +66,18 @@ it('a link has the chosen cluster and its fault, also in the form, the timeline 
   await untilPower('PMX3', 'off');
 });
 
+it('a link opens at the speed at which it was copied, or paused', async () => {
+  await openWorkbench();
+  await cutPower('PMX1');
+  await fill('.wb-controls select', '60');
+  await openWorkbench({ run: runIn(await copyLink()) });
+  await until(() => expect(find('.wb-controls select').value).toBe('60'));
+  await press('Pause', '.wb-play');
+  await openWorkbench({ run: runIn(await copyLink()) });
+  await untilPower('PMX1', 'off');
+  expect(textsOf('.wb-play')).not.toContain('Pause');
+});
+
 it('Reset asks first, and keeps the chosen cluster', async () => {
   await openWorkbench();
   await buildThreeNodes();
