@@ -13,13 +13,15 @@ import {
 import { parseStart } from '../start/schema.ts';
 import type { Start } from '../start/start.ts';
 
-export const ASSIGNMENT_FILE: FileFormat = { format: 'quorate-assignment', version: 2, bytesMax: 2_000_000 };
+export const ASSIGNMENT_FILE: FileFormat = { format: 'quorate-assignment', version: 3, bytesMax: 2_000_000 };
 
 export const ASSIGNMENT_LIMITS = {
   tasks: 40,
   title: 200,
   note: 2000,
   questions: 200,
+  /** The key of a picture question holds the facts of its case. */
+  key: 5000,
   exercise: 1_000_000,
 } as const;
 
@@ -43,7 +45,9 @@ const common = {
  * fixes the order of its options.
  */
 const questionDraw = {
-  questions: z.array(text(60)).check(z.minLength(1), z.maxLength(ASSIGNMENT_LIMITS.questions)),
+  questions: z
+    .array(text(ASSIGNMENT_LIMITS.key))
+    .check(z.minLength(1), z.maxLength(ASSIGNMENT_LIMITS.questions)),
   seed: z.int(),
 };
 
@@ -63,7 +67,8 @@ export const taskSchema = z.discriminatedUnion('kind', [
   z.object({ ...common, kind: z.literal('drill'), case: z.int(), revision }),
   /** `file`: the text of an exercise file. */
   z.object({ ...common, kind: z.literal('exercise'), file: text(ASSIGNMENT_LIMITS.exercise) }),
-  z.object({ ...common, ...questionDraw, kind: z.literal('quiz') }),
+  /** `part`: the id of the course's part, if this is its quiz. */
+  z.object({ ...common, ...questionDraw, kind: z.literal('quiz'), part: z.optional(text(64)) }),
   /** The written part of the final exam. */
   z.object({ ...common, ...questionDraw, kind: z.literal('exam') }),
 ]);
@@ -96,11 +101,12 @@ export function assignmentId({ title, note, createdAt, tasks }: Assignment): str
 export const assignedRevision = (task: TaskOf<'lab' | 'drill'>): number => task.revision ?? OLDEST_REVISION;
 
 /**
- * Serialises an assignment. Uses format version 1 unless a task has a revision, which a version 1 reader would drop,
- * changing the assignment's id.
+ * Serialises an assignment. Uses the oldest format version that has all its fields, because an older reader would drop
+ * a task's `revision` or `part`, changing the assignment's id.
  */
 export function writeAssignment(assignment: Assignment): string {
-  const version = assignment.tasks.some((task) => 'revision' in task) ? ASSIGNMENT_FILE.version : 1;
+  const uses = (field: string) => assignment.tasks.some((task) => field in task);
+  const version = uses('part') ? 3 : uses('revision') ? 2 : 1;
   return writeVersioned({ ...ASSIGNMENT_FILE, version }, assignment);
 }
 

@@ -5,8 +5,11 @@
 import { caseNumberOf, parseCase } from '../drill/case-number.ts';
 import { EXAM_MODULES, INCIDENT_MINUTES, WRITTEN_MINUTES } from '../exam/blueprint.ts';
 import { drawExam } from '../exam/draw.ts';
-import { drawQuiz, MIXED_QUIZ_SIZE, MODULE_QUIZ_SIZE } from '../quiz/draw.ts';
+import { CORE_QUIZ_SIZE, drawQuiz, MIXED_QUIZ_SIZE, MODULE_QUIZ_SIZE } from '../quiz/draw.ts';
+import { drawPartQuiz } from '../quiz/draw-part.ts';
 import type { BankQuestion } from '../quiz/local-bank.ts';
+import type { FamilyCases, PictureEntry } from '../quiz/pictures/entry.ts';
+import type { FamilyId } from '../quiz/pictures/family.ts';
 import type { TaskContent, TrainerSyllabus } from './syllabus.ts';
 
 const MINUTES_PER_QUESTION = 1;
@@ -23,11 +26,15 @@ export type TaskChoice =
   | { readonly kind: 'case'; readonly number: string }
   /** A quiz on one module, or on all modules if `module` is absent. */
   | { readonly kind: 'quiz'; readonly module?: string | undefined }
+  /** The quiz of one of the course's parts. */
+  | { readonly kind: 'part'; readonly part: string }
   | { readonly kind: 'exam' };
 
 interface Sources {
   readonly syllabus: TrainerSyllabus;
   readonly loadBank: (modules: readonly string[]) => Promise<readonly BankQuestion[]>;
+  readonly loadPictures: () => Promise<readonly PictureEntry[]>;
+  readonly casesOf: (family: FamilyId) => Promise<FamilyCases>;
   /** The seed for random draws: any non-negative integer. */
   readonly seed: number;
 }
@@ -60,7 +67,18 @@ async function drawQuizTask(
   return { kind: 'quiz', questions, seed, minutes: questions.length * MINUTES_PER_QUESTION };
 }
 
-/** Builds the task for a choice. Returns undefined if the course has no such lesson, lab, case or module. */
+async function drawPartTask(
+  id: string,
+  { syllabus, loadBank, loadPictures, casesOf, seed }: Sources,
+): Promise<TaskContent | undefined> {
+  const part = syllabus.parts.find((one) => one.id === id);
+  if (!part) return undefined;
+  const [bank, entries] = await Promise.all([loadBank(part.modules), loadPictures()]);
+  const questions = [...(await drawPartQuiz({ bank, entries, casesOf }, part.lessons, seed, CORE_QUIZ_SIZE))];
+  return { kind: 'quiz', part: id, questions, seed, minutes: questions.length * MINUTES_PER_QUESTION };
+}
+
+/** Builds the task for a choice. Returns undefined if the course has no such lesson, lab, case, part or module. */
 export async function resolveChoice(choice: TaskChoice, sources: Sources): Promise<TaskContent | undefined> {
   const { syllabus, loadBank, seed } = sources;
   switch (choice.kind) {
@@ -86,6 +104,8 @@ export async function resolveChoice(choice: TaskChoice, sources: Sources): Promi
       return drillTask(syllabus, choice.number);
     case 'quiz':
       return drawQuizTask(choice.module, sources);
+    case 'part':
+      return drawPartTask(choice.part, sources);
     case 'exam': {
       const questions = [...drawExam(await loadBank(EXAM_MODULES), seed)];
       return { kind: 'exam', questions, seed, minutes: WRITTEN_MINUTES };

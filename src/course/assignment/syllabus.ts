@@ -12,6 +12,11 @@ interface Titled {
 
 /** The learner's version of the catalogue, which omits the causes of drills. */
 export interface Syllabus {
+  /** The course's parts, each with the ids of its modules and lessons. */
+  readonly parts: readonly (Titled & {
+    readonly modules: readonly string[];
+    readonly lessons: readonly string[];
+  })[];
   /** The modules that have quiz questions. */
   readonly modules: readonly Titled[];
   /** `required`: the added lessons that reading this one makes required. */
@@ -43,7 +48,7 @@ export type NewTask = Without<AssignedTask, 'id'>;
 export type TaskContent = Without<AssignedTask, 'id' | 'title'>;
 
 export type TitleTexts = (
-  key: 'title.drill' | 'title.quiz' | 'title.mixed' | 'title.exam',
+  key: 'title.drill' | 'title.quiz' | 'title.part' | 'title.mixed' | 'title.exam',
   values?: Readonly<Record<string, string | number>>,
 ) => string;
 
@@ -75,6 +80,8 @@ export function taskTitleInCourse(
       const known = syllabus.modules.find(({ id }) => asked.has(id));
       if (!known) return undefined;
       if (task.kind === 'exam') return text('title.exam');
+      const part = syllabus.parts.find(({ id }) => id === task.part);
+      if (part) return text('title.part', { part: part.title });
       return asked.size > 1 ? text('title.mixed') : text('title.quiz', { module: known.title });
     }
     case 'exercise':

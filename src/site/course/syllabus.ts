@@ -7,7 +7,8 @@ import { labIds, loadExercise } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';
 import { LESSON_LABS, lessonLink, minutesOf } from '../labs/catalog.ts';
 import { localBank } from '../quizzes/bank.ts';
-import { COURSE, requiredWithLesson } from './course-map.ts';
+import { partQuizzes } from '../quizzes/part-quizzes.ts';
+import { PARTS, requiredWithLesson } from './course-map.ts';
 import { lessonMinutes } from './course-minutes.ts';
 import { lessonLinks } from './lesson-links.ts';
 import { mergedLessons } from './merged-lessons.ts';
@@ -25,10 +26,12 @@ async function labOf(id: string, lang: Lang) {
 
 export async function trainerSyllabus(lang: Lang): Promise<TrainerSyllabus> {
   return {
-    modules: COURSE.filter(({ id }) => localBank(lang, id).length > 0).map(({ id, title }) => ({
-      id,
-      title: title[lang],
-    })),
+    parts: partQuizzes(lang).quizzes.flatMap(({ quiz, title, modules, lessons }) =>
+      lessons ? { id: quiz, title, modules, lessons } : [],
+    ),
+    modules: PARTS.flatMap(({ modules }) => modules)
+      .filter(({ id }) => localBank(lang, id).length > 0)
+      .map(({ id, title }) => ({ id, title: title[lang] })),
     lessons: Object.entries(lessonLinks(lang)).map(([id, { href, label }]) => ({
       id,
       href,
@@ -50,8 +53,9 @@ export async function trainerSyllabus(lang: Lang): Promise<TrainerSyllabus> {
 }
 
 export async function learnerSyllabus(lang: Lang): Promise<Syllabus> {
-  const { modules, lessons, labs, tickets } = await trainerSyllabus(lang);
+  const { parts, modules, lessons, labs, tickets } = await trainerSyllabus(lang);
   return {
+    parts,
     modules,
     lessons: lessons.map(({ id, title, href }) => ({ id, title, href, required: requiredWithLesson(id) })),
     successors: Object.fromEntries(mergedLessons().map(({ id, successor }) => [id, successor.id])),

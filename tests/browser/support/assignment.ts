@@ -14,7 +14,7 @@ export interface SavedFile {
 
 /**
  * A task to add: the label of its kind, and the values of its drop-downs by label, such as
- * `['Quiz', { Module: 'M2' }]`.
+ * `['Lab', { Lab: 'L7.1' }]`.
  */
 type Pick = readonly [kind: string, selects?: Readonly<Record<string, string>>];
 

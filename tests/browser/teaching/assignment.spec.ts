@@ -16,7 +16,7 @@ const TITLE = 'Day 1 <img src=x>';
 test('an assignment is composed, worked through and handed in by keyboard', async ({ page }) => {
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   await page.goto('/en/trainer/assignment/');
-  await compose(page, TITLE, [['Quiz', { Module: 'M2' }], ['Lesson'], ['Drill'], ['Exam']]);
+  await compose(page, TITLE, [['Quiz', { 'Part of the course': 'M2' }], ['Lesson'], ['Drill'], ['Exam']]);
   await button(/^Move down: Quiz/).press('Enter');
   await expect(button(/^Move down: Quiz/)).toBeFocused();
   await button(/^Remove: .*case/).press('Enter');

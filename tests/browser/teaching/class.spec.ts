@@ -35,7 +35,7 @@ test('a recorded drill, a lab and a quiz are assigned, handed in and graded', as
   await page.getByRole('link', { name: 'Add to an assignment' }).click();
   await compose(page, 'Day 1', [
     ['Lab', { Lab: 'L7.1' }],
-    ['Quiz', { Module: 'M2' }],
+    ['Quiz', { 'Part of the course': 'M2' }],
   ]);
   const { link, file } = await share(page);
   const questions = quizOf(file);

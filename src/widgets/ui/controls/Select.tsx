@@ -11,7 +11,8 @@ export function SelectInput<Value extends string | number>({
   onChange,
   ...select
 }: InputProps<Value>) {
-  const all = labelled(options);
+  const groups = [...Map.groupBy(labelled(options), ({ group }) => group)];
+  const all = groups.flatMap(([, members]) => members);
   return (
     <select
       class="input"
@@ -24,11 +25,20 @@ export function SelectInput<Value extends string | number>({
         if (chosen) onChange(chosen.value);
       }}
     >
-      {all.map((option) => (
-        <option key={option.value} value={option.value}>
-          {option.label}
-        </option>
-      ))}
+      {groups.flatMap(([group, members]) => {
+        const items = members.map(({ value, label }) => (
+          <option key={value} value={value}>
+            {label}
+          </option>
+        ));
+        return group ? (
+          <optgroup key={group} label={group}>
+            {items}
+          </optgroup>
+        ) : (
+          items
+        );
+      })}
     </select>
   );
 }

@@ -1,5 +1,6 @@
-/** An option of a `Select` or a `Choice`. A plain value is its own label. */
-export type Option<Value extends string | number> = Value | { readonly value: Value; readonly label: string };
+/** An option of a `Select` or a `Choice`. A plain value is its own label. A `Select` lists a `group` under its name. */
+export type Option<Value extends string | number> =
+  Value | { readonly value: Value; readonly label: string; readonly group?: string };
 
 export interface OptionProps<Value extends string | number> {
   readonly id: string;
@@ -10,4 +11,6 @@ export interface OptionProps<Value extends string | number> {
 
 /** Converts all options to objects with a value and a label. */
 export const labelled = <Value extends string | number>(options: readonly Option<Value>[]) =>
-  options.map((option) => (typeof option === 'object' ? option : { value: option, label: String(option) }));
+  options.map((option) =>
+    typeof option === 'object' ? option : { value: option, label: String(option), group: undefined },
+  );

@@ -17,22 +17,32 @@ import { taskTitleInCourse } from '../../../../src/course/assignment/syllabus.ts
 import { parseCase } from '../../../../src/course/drill/case-number.ts';
 import { BLOCKS, isInBlock, sizeOf } from '../../../../src/course/exam/blueprint.ts';
 import { MIXED_QUIZ_SIZE, MODULE_QUIZ_SIZE } from '../../../../src/course/quiz/draw.ts';
-import { moduleOfKey } from '../../../../src/course/quiz/key.ts';
+import { isPictureKey, moduleOfKey } from '../../../../src/course/quiz/key.ts';
 import { COURSE } from '../../../../src/site/course/course-map.ts';
 import { labIds, loadExercise } from '../../../../src/site/exercises/index.ts';
 import { ticketSummaries } from '../../../../src/site/exercises/tickets.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
+import { partQuizzes } from '../../../../src/site/quizzes/part-quizzes.ts';
+import { pictureEntries } from '../../../../src/site/quizzes/pictures.ts';
 import { assignmentTexts } from '../../../../src/widgets/activities/assignment/texts.ts';
+import { serveQuestions } from '../../released/questions.ts';
 
 const labs = await Promise.all(labIds.map((id) => loadExercise(id)));
 const syllabus = {
+  parts: partQuizzes('en')
+    .quizzes.slice(1)
+    .map((part) => ({ ...part, id: part.quiz })),
   modules: COURSE.map(({ id, title }) => ({ id, title: title.en })),
   lessons: [{ id: 'L1.1', title: '1.1 Clusters', href: '/', minutes: 7 }],
   labs: labs.map(({ id, title, start }) => ({ id, title, start, place: '', minutes: 10 })),
   tickets: await ticketSummaries('en'),
 };
 const loadBank = async (modules) => modules.flatMap((id) => localBank('en', id));
-const resolve = (choice, seed = 5) => resolveChoice(choice, { syllabus, loadBank, seed });
+const pictures = {
+  loadPictures: async () => pictureEntries('en'),
+  casesOf: async (family) => (await serveQuestions(`/questions/${family}.json`)).json(),
+};
+const resolve = (choice, seed = 5) => resolveChoice(choice, { syllabus, loadBank, seed, ...pictures });
 const titleOf = (task) => taskTitleInCourse(task, syllabus, assignmentTexts('en'));
 const drillOf = (task) => parseCase(syllabus.tickets, String(task.case)).drillId;
 
@@ -80,6 +90,20 @@ describe('a choice', () => {
     expect(titleOf(mixed)).toBe('Mixed quiz');
   });
 
+  it.each(syllabus.parts)(
+    'draws the quiz of the part $title, which older releases refuse as newer',
+    async ({ id, title }) => {
+      const task = await resolve({ kind: 'part', part: id });
+      expect(task.questions).toHaveLength(8);
+      expect(task.questions.filter(isPictureKey)).toHaveLength(3);
+      expect(titleOf(task)).toBe(`Quiz on part ${title}`);
+      const assignment = { title, note: '', createdAt: 0, tasks: [{ ...task, id: 't1', title }] };
+      const file = writeAssignment(assignment);
+      expect(JSON.parse(file).version).toBe(3);
+      expect(readAssignment(file)).toEqual(assignment);
+    },
+  );
+
   it('draws an exam by the blueprint', async () => {
     const { questions } = await resolve({ kind: 'exam' });
     expect(BLOCKS.map((block) => questions.filter((key) => isInBlock(block, key)).length)).toEqual(
@@ -94,6 +118,7 @@ describe('a choice', () => {
     { kind: 'drill', ticket: 'join', drill: 'space-1' },
     { kind: 'case', number: '12345' },
     { kind: 'quiz', module: 'M99' },
+    { kind: 'part', part: 'part-later' },
   ])('gives no task for %j', async (choice) => {
     expect(await resolve(choice)).toBeUndefined();
   });

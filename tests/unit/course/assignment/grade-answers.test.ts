@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { BLOCKS, isInBlock } from '../../../../src/course/exam/blueprint.ts';
 import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
+import { builtPictureQuestion, pictureEntries } from '../../../../src/site/quizzes/pictures.ts';
 import { allLabs } from '../../labs/all-labs.ts';
 import { grade, labTask, statuses } from './grading.ts';
 
@@ -29,6 +30,18 @@ describe('a quiz', () => {
       { id: questions[6].id, text: questions[6].question, isMet: false },
       { id: questions[7].id, text: questions[7].question, isMet: false, isUnreached: true },
     ]);
+  });
+
+  it('grades the picture questions of a part’s quiz', async () => {
+    const pictures = pictureEntries('en')
+      .slice(0, 3)
+      .map(({ example }) => builtPictureQuestion(example, 'en'));
+    const results = await grade(
+      taskOf('quiz', pictures),
+      correctWork(pictures),
+      correctWork(pictures.slice(1)),
+    );
+    expect(statuses(results)).toEqual(['passed', 'not-passed']);
   });
 
   it('reports a wrong option or number, but no other typed text', async () => {

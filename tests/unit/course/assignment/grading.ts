@@ -21,6 +21,7 @@ import { loadIncident } from '../../../../src/widgets/activities/drill/load-inci
 import { gradeHandIns } from '../../../../src/widgets/activities/results/grade-job.ts';
 import { loadMaterial } from '../../../../src/widgets/activities/results/grading.ts';
 import type { Learner } from '../../labs/learner.ts';
+import { serveQuestions } from '../../released/questions.ts';
 
 export const tickets = await ticketSummaries('en');
 
@@ -28,6 +29,7 @@ function serve(url: string) {
   if (url === '/en/paper-labs.json') return paperLabs({ params: { locale: 'en' } });
   const file = /^\/en\/questions\/(\w+)\.json$/.exec(url)?.[1];
   if (file === 'retired') return Response.json(retiredBank('en'));
+  if (file && !/^M\d/.test(file)) return serveQuestions(url);
   const bank = file ? localBank('en', file) : [];
   return bank.length > 0 ? Response.json(bank) : new Response('', { status: 404 });
 }

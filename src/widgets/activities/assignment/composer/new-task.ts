@@ -2,7 +2,7 @@
 import { resolveChoice, type TaskChoice } from '#course/assignment/choice.ts';
 import { type NewTask, type TrainerSyllabus, taskTitleInCourse } from '#course/assignment/syllabus.ts';
 import type { Lang } from '#i18n/language.ts';
-import { loadBank } from '../../../study/quiz/load-bank.ts';
+import { loadBank, loadCases, loadPictureEntries } from '../../../study/quiz/load-bank.ts';
 import { ownExercises } from '../../../ui/files/document-store.ts';
 import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
 import { assignmentTexts } from '../texts.ts';
@@ -16,7 +16,13 @@ export async function taskFromChoice(
   const text = composerTexts(lang);
   const seed = Math.floor(Math.random() * 2 ** 31);
   try {
-    const task = await resolveChoice(choice, { syllabus, seed, loadBank: (ids) => loadBank(lang, ids) });
+    const task = await resolveChoice(choice, {
+      syllabus,
+      seed,
+      loadBank: (ids) => loadBank(lang, ids),
+      loadPictures: () => loadPictureEntries(lang),
+      casesOf: (family) => loadCases(lang, family),
+    });
     const title = task && taskTitleInCourse(task, syllabus, assignmentTexts(lang));
     if (task && title) return { ...task, title };
     return text(choice.kind === 'case' ? 'unknownCase' : 'unknownChoice');

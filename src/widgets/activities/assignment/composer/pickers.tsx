@@ -138,24 +138,25 @@ export function DrillPicker({ lang, syllabus: { tickets }, onChoose }: Props) {
   );
 }
 
-export function QuizPicker({ lang, syllabus: { modules }, onChoose }: Props) {
+export function QuizPicker({ lang, syllabus: { parts, modules }, onChoose }: Props) {
   const text = composerTexts(lang);
-  const [module, setModule] = useState(ANY);
+  const [chosen, setChosen] = useState(parts[0]?.id ?? ANY);
+  const choice: TaskChoice = parts.some(({ id }) => id === chosen)
+    ? { kind: 'part', part: chosen }
+    : { kind: 'quiz', module: chosen === ANY ? undefined : chosen };
   return (
-    <AddForm
-      lang={lang}
-      onAdd={() => onChoose({ kind: 'quiz', module: module === ANY ? undefined : module })}
-    >
+    <AddForm lang={lang} onAdd={() => onChoose(choice)}>
       <Select
-        id="composer-module"
-        label={text('module')}
+        id="composer-quiz"
+        label={text('part')}
         hint={`${text('quizHint')} ${assignmentTexts(lang)('passMark', { pass: PASS_PERCENT })}`}
         options={[
-          { value: ANY, label: text('allModules') },
-          ...modules.map(({ id, title }) => ({ value: id, label: `${id.slice(1)} ${title}` })),
+          ...parts.map(({ id, title }) => ({ value: id, label: title })),
+          { value: ANY, label: text('allParts') },
+          ...modules.map(({ id, title }) => ({ value: id, label: title, group: text('modules') })),
         ]}
-        value={module}
-        onChange={setModule}
+        value={chosen}
+        onChange={setChosen}
       />
     </AddForm>
   );
