@@ -1,14 +1,17 @@
-/** The fields for the presenter's name, company, contact, logo and public address. */
+/** The fields for the presenter's name, company, contact, logo, colour, footer and public address. */
+import type { ComponentChildren } from 'preact';
 import { useId, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../i18n/language.ts';
 import { Button } from '../widgets/ui/controls/Button.tsx';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { parsePublicAddress } from '../widgets/ui/frame/public-address.ts';
+import { parseColor, shadesOf } from './accent.ts';
 import { type Presenter, storePresenter } from './presenter.ts';
 import { presenterTexts } from './texts.ts';
 
 /** Longer details still fit on the slides, but in letters that are hard to read. */
 const LEGIBLE_LENGTH = 70;
+const COURSE_ACCENT = '#1a58b8';
 
 interface FieldProps {
   readonly label: string;
@@ -17,26 +20,31 @@ interface FieldProps {
   readonly isInvalid?: boolean;
   readonly isWide?: boolean;
   readonly change: (value: string) => void;
+  /** A control beside the text. */
+  readonly children?: ComponentChildren;
 }
 
-function Field({ label, value, hint, isInvalid, isWide, change }: FieldProps) {
+function Field({ label, value, hint, isInvalid, isWide, change, children }: FieldProps) {
   const id = useId();
   return (
     <div class={isWide ? 'field prep-wide' : 'field'}>
       <label class="field-label" for={id}>
         {label}
       </label>
-      <input
-        class="input"
-        id={id}
-        type="text"
-        value={value}
-        aria-invalid={isInvalid}
-        aria-describedby={hint && `${id}-hint`}
-        onInput={(event) => change(event.currentTarget.value)}
-      />
+      <span class="prep-entry">
+        <input
+          class="input"
+          id={id}
+          type="text"
+          value={value}
+          aria-invalid={isInvalid}
+          aria-describedby={hint && `${id}-hint`}
+          onInput={(event) => change(event.currentTarget.value)}
+        />
+        {children}
+      </span>
       {hint ? (
-        <p class={isInvalid ? 'field-issue' : 'field-hint'} id={`${id}-hint`}>
+        <p class={isInvalid ? 'field-issue' : 'field-hint'} id={`${id}-hint`} aria-live="polite">
           {hint}
         </p>
       ) : null}
@@ -44,13 +52,35 @@ function Field({ label, value, hint, isInvalid, isWide, change }: FieldProps) {
   );
 }
 
-interface LogoProps {
+interface DetailProps {
   readonly lang: Lang;
-  readonly logo: string;
-  readonly change: (logo: string) => void;
+  readonly value: string;
+  readonly change: (value: string) => void;
 }
 
-function LogoField({ lang, logo, change }: LogoProps) {
+function AccentField({ lang, value, change }: DetailProps) {
+  const text = presenterTexts(lang);
+  const color = parseColor(value);
+  const isInvalid = !color && value.trim() !== '';
+  const { light, cover } = shadesOf(color ?? COURSE_ACCENT);
+  const remarks = [
+    light === color ? '' : text('prep.accent.darker', { color: light }),
+    cover === color ? '' : text('prep.accent.lighter'),
+  ];
+  const hint = color ? remarks.join(' ') : text(isInvalid ? 'prep.accent.invalid' : 'prep.accent.hint');
+  return (
+    <Field label={text('prep.accent')} value={value} hint={hint} isInvalid={isInvalid} change={change}>
+      <input
+        type="color"
+        aria-label={text('prep.accent.pick')}
+        value={color ?? COURSE_ACCENT}
+        onInput={(event) => change(event.currentTarget.value)}
+      />
+    </Field>
+  );
+}
+
+function LogoField({ lang, value: logo, change }: DetailProps) {
   const text = presenterTexts(lang);
   const picker = useRef<HTMLInputElement>(null);
   const [problem, setProblem] = useState('');
@@ -107,16 +137,17 @@ export function DetailFields({ lang, presenter, onChange }: Props) {
   const isAddressInvalid = presenter.address.trim() !== '' && !parsePublicAddress(presenter.address);
   return (
     <>
-      {(['name', 'company', 'contact'] as const).map((part) => (
+      {(['name', 'company', 'contact', 'footer'] as const).map((part) => (
         <Field
           key={part}
           label={text(`prep.${part}`)}
+          isWide={part === 'footer'}
           value={presenter[part]}
           hint={presenter[part].length > LEGIBLE_LENGTH ? text('prep.long') : undefined}
           change={change(part)}
         />
       ))}
-      <LogoField lang={lang} logo={presenter.logo} change={change('logo')} />
+      <LogoField lang={lang} value={presenter.logo} change={change('logo')} />
       <Field
         label={text('prep.address')}
         hint={text(isAddressInvalid ? 'prep.addressInvalid' : 'prep.addressHint')}
@@ -125,6 +156,7 @@ export function DetailFields({ lang, presenter, onChange }: Props) {
         value={presenter.address}
         change={change('address')}
       />
+      <AccentField lang={lang} value={presenter.accent} change={change('accent')} />
       <p class="prep-kept" aria-live="polite">
         {text(unsaved.length > 0 ? 'prep.unsaved' : 'prep.kept')}
       </p>

@@ -1,5 +1,6 @@
 /** Saves a deck as a PowerPoint file. The code for that is loaded on the first click. */
 import { useState } from 'preact/hooks';
+import { fileNameOf } from '../course/files/file-name.ts';
 import type { Lang } from '../i18n/language.ts';
 import { saveFile } from '../widgets/ui/browser/save-file.ts';
 import { Button } from '../widgets/ui/controls/Button.tsx';
@@ -14,6 +15,7 @@ interface Props {
   readonly lang: Lang;
   /** The URL of the deck's print view. */
   readonly printView: string;
+  /** The deck's name, for the file's. */
   readonly deck: string;
   readonly presenter: Presenter;
 }
@@ -28,7 +30,7 @@ export function PowerPointButton({ lang, printView, deck, presenter }: Props) {
     const site = ownRoot();
     const root = parsePublicAddress(presenter.address) ?? site;
     const address = reachOf(root) === 'computer' ? undefined : root;
-    const name = `quorate-${deck.toLowerCase()}-${lang}.pptx`;
+    const name = fileNameOf([deck, lang], 'pptx');
     try {
       const { powerPointOf } = await importWithRetry(() => import('./powerpoint/powerpoint.ts'));
       const author = presenter.name.trim();

@@ -37,7 +37,7 @@ interface Props {
   readonly lang: Lang;
   /** The URLs of the webinar, the talk's deck and the deck with the slides of all modules. */
   readonly pages: { readonly webinar: string; readonly talk: string; readonly modules: string };
-  readonly modules: readonly { readonly id: string; readonly title: string }[];
+  readonly modules: readonly { readonly id: string; readonly title: string; readonly part: string }[];
   /** The planned seconds of each built-in deck. */
   readonly lengths: Readonly<Record<string, number>>;
 }
@@ -147,7 +147,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
         <Select
           id={`${id}-module`}
           label={text('prep.module')}
-          options={modules.map((module) => timed(module.id, module.title))}
+          options={modules.map((module) => ({ ...timed(module.id, module.title), group: module.part }))}
           value={choice}
           onChange={setChoice}
         />
@@ -190,7 +190,12 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
             {text('prep.builder')}
           </LinkButton>
         ) : null}
-        <PowerPointButton lang={lang} printView={urlOf('print')} deck={choice} presenter={presenter} />
+        <PowerPointButton
+          lang={lang}
+          printView={urlOf('print')}
+          deck={choice === 'own' ? ownDecks.name : choice}
+          presenter={presenter}
+        />
       </p>
       <h2>{text('prep.checks')}</h2>
       <ul class="prep-checks">

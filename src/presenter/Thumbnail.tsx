@@ -1,6 +1,9 @@
 /** A small, inert picture of a slide. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Wording } from './custom/deck.ts';
+import type { Fit } from './custom/FittedBody.tsx';
+import { keepWordsFitted, reword } from './custom/wording.ts';
 import { prefixIds } from './prefix-ids.ts';
 import './thumbnail.css';
 
@@ -28,10 +31,13 @@ function copyOfSheet(slideId: string): Element | undefined {
 interface Props {
   /** The id of the slide on this page to copy. Without it, `children` is shown instead. */
   readonly slideId?: string;
+  /** The presenter's words for the copy. */
+  readonly wording?: Wording | undefined;
+  readonly onFit?: ((fit: Fit) => void) | undefined;
   readonly children?: ComponentChildren;
 }
 
-export function Thumbnail({ slideId, children }: Props) {
+export function Thumbnail({ slideId, wording, onFit, children }: Props) {
   const box = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
     const element = box.current;
@@ -42,7 +48,11 @@ export function Thumbnail({ slideId, children }: Props) {
     const appearances = new IntersectionObserver((entries) => {
       if (!slideId || !entries.some(({ isIntersecting }) => isIntersecting)) return;
       appearances.disconnect();
-      element.replaceChildren(copyOfSheet(slideId) ?? '');
+      const copy = copyOfSheet(slideId);
+      element.replaceChildren(copy ?? '');
+      if (!copy) return;
+      if (wording) reword(copy, wording);
+      keepWordsFitted(copy, onFit);
     });
     resizes.observe(element);
     appearances.observe(element);
@@ -50,7 +60,7 @@ export function Thumbnail({ slideId, children }: Props) {
       resizes.disconnect();
       appearances.disconnect();
     };
-  }, [slideId]);
+  }, [slideId, wording]);
   return (
     <span class="thumb" ref={box} inert aria-hidden="true">
       {children}

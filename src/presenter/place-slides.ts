@@ -39,8 +39,11 @@ export function slidesOnPage(): readonly SlideInfo[] {
   });
 }
 
-/** Marks each slide with its place in the deck: its number as in the overview, its section and the progress so far. */
-function numberSlides({ slides }: SlideShow): void {
+/**
+ * Marks each slide with its place in the deck: its number as in the overview, its section and the progress so far.
+ * The first and the last slide give the credit.
+ */
+export function numberSlides(slides: readonly Pick<SlideInfo, 'id' | 'title'>[]): void {
   let section: string | undefined;
   for (const [index, { id, title }] of slides.entries()) {
     const sheet = document.querySelector<HTMLElement>(`#${id} .slide-sheet`);
@@ -49,6 +52,7 @@ function numberSlides({ slides }: SlideShow): void {
     if (sheet.querySelector('.slide-section')) section = title;
     if (section) number.dataset.section = section;
     number.textContent = `${index + 1} / ${slides.length}`;
+    sheet.toggleAttribute('data-credited', index === 0 || index === slides.length - 1);
     sheet.style.setProperty('--progress', `${((index + 1) / slides.length) * 100}%`);
   }
 }
@@ -107,7 +111,7 @@ function fitSheets(show: SlideShow): void {
 
 /** Displays the talk's slides in this view and keeps them in sync with its state. */
 export function placeSlides(show: SlideShow, view: View): void {
-  numberSlides(show);
+  numberSlides(show.slides);
   if (view === 'print') {
     placeForPrint(show);
     return;

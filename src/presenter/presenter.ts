@@ -10,9 +10,23 @@ export interface Presenter {
   readonly address: string;
   /** An image as a data URL. */
   readonly logo: string;
+  /** The accent colour, as typed. */
+  readonly accent: string;
+  readonly footer: string;
 }
 
-export const NO_PRESENTER: Presenter = { name: '', company: '', contact: '', address: '', logo: '' };
+export const NO_PRESENTER: Presenter = {
+  name: '',
+  company: '',
+  contact: '',
+  address: '',
+  logo: '',
+  accent: '',
+  footer: '',
+};
+
+/** The details that an own deck can bring along. They take the place of the presenter's. */
+export type DeckLook = { readonly [Part in 'logo' | 'accent' | 'footer']?: string | undefined };
 
 const KEY = 'quorate.presenter';
 
@@ -25,6 +39,8 @@ export function storedPresenter(): Presenter {
     contact: read('contact'),
     address: read('address'),
     logo: read('logo'),
+    accent: read('accent'),
+    footer: read('footer'),
   };
 }
 

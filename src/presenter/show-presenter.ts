@@ -1,19 +1,21 @@
-/** Puts the presenter's name, company, contact and logo on the slides. */
+/** Puts the presenter's name, company, contact, logo, colour and footer on the slides. */
+import { showAccent } from './accent.ts';
 import { fitText } from './fit-text.ts';
-import { storedPresenter } from './presenter.ts';
+import { type DeckLook, storedPresenter } from './presenter.ts';
 
 /** Low enough for a pasted paragraph, because a detail is never cut. */
 const SMALLEST = 0.1;
 const SMALLEST_UNBROKEN = 0.6;
 /** A mail address and a phone number each get their own line. */
 const CONTACT_SEPARATOR = /\s[·•|]\s|[,;]\s/;
-const PLACES = '[data-presenter="name"], [data-presenter="contact"]';
+const PLACES = '[data-presenter="name"], [data-presenter="contact"], [data-presenter="footer"]';
 
 /** What a place says while the presenter has entered nothing. */
 const defaults = new WeakMap<Element, string>();
 
 function fitDetails(frame: Element): void {
   for (const place of frame.querySelectorAll<HTMLElement>(PLACES)) {
+    if (!place.hasChildNodes()) continue;
     // A mail address reads better in smaller letters than broken in two.
     place.style.overflowWrap = 'normal';
     fitText(place, SMALLEST_UNBROKEN, true);
@@ -41,16 +43,21 @@ function fill(place: HTMLElement, lines: readonly string[]): void {
   appearances.observe(frame);
 }
 
-/** @param deckLogo The logo that an own deck brings along. It takes the place of the presenter's. */
-export function showPresenterDetails(deckLogo?: string): void {
-  const { name, company, contact, logo } = storedPresenter();
-  for (const place of document.querySelectorAll<HTMLElement>(PLACES))
-    fill(place, place.dataset.presenter === 'name' ? [name, company] : contact.split(CONTACT_SEPARATOR));
-  const src = deckLogo ?? logo;
-  for (const footer of document.querySelectorAll('.slide .slide-foot')) {
-    const shown = footer.querySelector('.slide-logo');
+export function showPresenterDetails(deck: DeckLook = {}): void {
+  const { name, company, contact, logo, accent, footer } = storedPresenter();
+  const lines: Readonly<Record<string, readonly string[]>> = {
+    name: [name, company],
+    contact: contact.split(CONTACT_SEPARATOR),
+    footer: [deck.footer ?? footer],
+  };
+  showAccent(deck.accent ?? accent);
+  const src = deck.logo ?? logo;
+  for (const foot of document.querySelectorAll('.slide .slide-foot')) {
+    const shown = foot.querySelector('.slide-logo');
     if (shown?.getAttribute('src') === src) continue;
     shown?.remove();
-    if (src) footer.append(Object.assign(new Image(), { src, alt: '', className: 'slide-logo' }));
+    if (src) foot.append(Object.assign(new Image(), { src, alt: '', className: 'slide-logo' }));
   }
+  for (const place of document.querySelectorAll<HTMLElement>(PLACES))
+    fill(place, lines[place.dataset.presenter ?? ''] ?? []);
 }

@@ -7,6 +7,7 @@ import { clockText } from '../../i18n/duration.ts';
 import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
 import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import { showAccent } from '../accent.ts';
 import { DECK_FILE, type DeckSlide, LIMITS } from '../custom/deck.ts';
 import { addFormerSlides } from '../custom/former-slides.ts';
 import { deckProblemText } from '../custom/problem-text.ts';
@@ -14,6 +15,7 @@ import { deckFileName } from '../custom/saved-deck.ts';
 import { customDecks, deckQuery } from '../custom/storage.ts';
 import { deckTexts } from '../custom/texts.ts';
 import { slidesOnPage } from '../place-slides.ts';
+import { storedPresenter } from '../presenter.ts';
 import type { SlideInfo } from '../slides.ts';
 import '../custom/text-slide.css';
 import '../custom/own-slides.css';
@@ -115,6 +117,7 @@ function Builder(course: Course) {
     panel.current?.scrollTo({ top: 0 });
     if (shown.slide) panel.current?.querySelector<HTMLElement>('input, textarea')?.focus();
   }, [shown]);
+  useLayoutEffect(() => showAccent(state.deck.accent ?? storedPresenter().accent), [state.deck.accent]);
 
   const select = (slide: string) => {
     setShown({ panel: 'library', slide });

@@ -4,9 +4,11 @@ import { Button } from '../../widgets/ui/controls/Button.tsx';
 import { FileDrop } from '../../widgets/ui/files/FileDrop.tsx';
 import { readText } from '../../widgets/ui/files/read-text.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import { parseColor } from '../accent.ts';
 import { DECK_FILE, parseDeck } from '../custom/deck.ts';
 import { deckProblemText } from '../custom/problem-text.ts';
 import { exportDeck } from '../custom/saved-deck.ts';
+import { storedPresenter } from '../presenter.ts';
 import type { Editing, Props } from './context.ts';
 import { addDeck, findDuplicateDeck } from './deck-library.ts';
 import { type FileMessage, FileMessages, type FileResult } from './fields.tsx';
@@ -50,16 +52,25 @@ function DeckImport({ editing }: Props) {
   );
 }
 
-/** A deck from an earlier release may bring its own logo, which hides the presenter's. */
-function DeckLogo({ editing: { lang, text, deck, change } }: Props) {
-  if (!deck.logo) return <a href={pagePath(lang, 'presenter')}>{text('logo.elsewhere')}</a>;
+/** A deck can take the presenter's logo, colour and footer along. They then hide those of whoever presents it. */
+function CarriedLook({ editing: { lang, text, deck, change } }: Props) {
+  const { logo, accent, footer } = storedPresenter();
+  const own = { logo: logo || undefined, accent: parseColor(accent), footer: footer.trim() || undefined };
+  const isCarried = Boolean(deck.logo || deck.accent || deck.footer);
+  const look = isCarried ? { logo: undefined, accent: undefined, footer: undefined } : own;
   return (
-    <p class="builder-check">
-      <img class="builder-logo" src={deck.logo} alt={text('logo.current')} />
-      <Button onClick={() => change((current) => ({ ...current, logo: undefined }))}>
-        {text('logo.remove')}
-      </Button>
-    </p>
+    <>
+      <a href={pagePath(lang, 'presenter')}>{text('look.elsewhere')}</a>
+      <p class="builder-check">
+        {deck.logo ? <img class="builder-logo" src={deck.logo} alt={text('logo.current')} /> : null}
+        {isCarried ? text('look.carried') : null}
+        {isCarried || Object.values(own).some(Boolean) ? (
+          <Button onClick={() => change((current) => ({ ...current, ...look }))}>
+            {text(isCarried ? 'look.remove' : 'look.carry')}
+          </Button>
+        ) : null}
+      </p>
+    </>
   );
 }
 
@@ -67,7 +78,7 @@ export function FilePanel({ editing }: Props) {
   const { id, text, deck } = editing;
   return (
     <div class="builder-form">
-      <DeckLogo editing={editing} />
+      <CarriedLook editing={editing} />
       <hr />
       <p>{text('file.hint')}</p>
       <p>

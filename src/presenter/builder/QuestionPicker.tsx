@@ -1,4 +1,4 @@
-/** The quiz questions of a module, to add as slides. */
+/** The quiz questions of a part of the course, to add as slides. */
 import { useEffect, useId, useState } from 'preact/hooks';
 import { moduleOfKey } from '../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
@@ -13,22 +13,23 @@ import { newSlideId, withoutSlide } from './edit.ts';
 
 const QUESTION_SECONDS = 90;
 
-/** The examples of the module's picture questions, and then the first variants of its text questions. */
-async function questionsOf(lang: Lang, module: string): Promise<readonly LocalQuestion[]> {
-  const [entries, bank] = await Promise.all([loadPictureEntries(lang), loadBank(lang, [module])]);
-  const examples = entries.flatMap(({ id, example }) => (moduleOfKey(id) === module ? example : []));
+/** The examples of the modules' picture questions, and then the first variants of its text questions. */
+async function questionsOf(lang: Lang, modules: readonly string[]): Promise<readonly LocalQuestion[]> {
+  const [entries, bank] = await Promise.all([loadPictureEntries(lang), loadBank(lang, modules)]);
+  const examples = entries.flatMap(({ id, example }) => (modules.includes(moduleOfKey(id)) ? example : []));
   const pictures = await loadQuestions(lang, [], examples);
   return [...pictures.values(), ...bank.map(({ variants }) => variants[0])];
 }
 
-export function QuestionPicker({ editing: { lang, text, modules, deck, change, insert } }: Props) {
-  const [module, setModule] = useState('M1');
-  const [banks, setBanks] = useState<Readonly<Record<string, readonly LocalQuestion[]>>>({});
+export function QuestionPicker({ editing: { lang, text, parts, deck, change, insert } }: Props) {
+  const [part, setPart] = useState(0);
+  const [banks, setBanks] = useState<Readonly<Record<number, readonly LocalQuestion[]>>>({});
   useEffect(() => {
-    void loadWithRetry(() => questionsOf(lang, module)).then((bank) =>
-      setBanks((known) => ({ ...known, [module]: bank })),
+    const modules = parts[part]?.modules.map(({ id }) => id) ?? [];
+    void loadWithRetry(() => questionsOf(lang, modules)).then((bank) =>
+      setBanks((known) => ({ ...known, [part]: bank })),
     );
-  }, [module]);
+  }, [part]);
   const toggle = (key: string, slideId: string | undefined) =>
     slideId
       ? change((current) => withoutSlide(current, slideId))
@@ -37,14 +38,14 @@ export function QuestionPicker({ editing: { lang, text, modules, deck, change, i
     <div class="builder-form">
       <Select
         id={useId()}
-        label={text('module')}
-        options={modules.map(({ id, title }) => ({ value: id, label: title }))}
-        value={module}
-        onChange={setModule}
+        label={text('part')}
+        options={parts.map(({ title }, index) => ({ value: index, label: title }))}
+        value={part}
+        onChange={setPart}
         hint={text('questionHint')}
       />
       <ul class="builder-questions">
-        {banks[module]?.map((question) => {
+        {banks[part]?.map((question) => {
           const slide = deck.slides.find((one) => one.kind === 'question' && one.key === question.id);
           return (
             <li key={question.id}>

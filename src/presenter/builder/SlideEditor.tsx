@@ -12,6 +12,7 @@ import { Images } from './Images.tsx';
 import { LiveDemoSteps } from './LiveDemoSteps.tsx';
 import { OtherCase } from './OtherCase.tsx';
 import { Preview } from './Preview.tsx';
+import { WordingFields } from './WordingFields.tsx';
 
 export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSlide }) {
   const { lang, text, change } = editing;
@@ -19,10 +20,26 @@ export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSl
     change((deck) => withSlide(deck, next), `${slide.id} ${field}`);
   const isDemo = slide.kind === 'demo';
   const isLiveDemo = slide.kind === 'course' && slide.id === DEMO_SLIDE;
+  const restoreButton = (field: 'notes' | 'wording') =>
+    slide.kind === 'course' && slide[field] !== undefined ? (
+      <button
+        type="button"
+        class="button-link"
+        onClick={({ currentTarget }) => {
+          // The button disappears, so the field before it takes the focus.
+          currentTarget.previousElementSibling?.querySelector<HTMLElement>('.input')?.focus();
+          edit({ ...slide, [field]: undefined }, `restore ${field}`);
+        }}
+      >
+        {text(`restore.${field}`)}
+      </button>
+    ) : null;
   return (
     <div class="builder-form">
       <div class="builder-editor">
         <div class="builder-form">
+          {slide.kind === 'course' ? <WordingFields editing={editing} slide={slide} /> : null}
+          {restoreButton('wording')}
           {'title' in slide ? (
             <TextInput
               label={text('title')}
@@ -54,20 +71,12 @@ export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSl
           ) : null}
           <TextInput
             label={text('notes')}
-            rows={slide.kind === 'course' && !isLiveDemo ? 13 : 3}
+            rows={slide.kind === 'course' && !isLiveDemo ? 8 : 3}
             value={slide.notes ?? courseNotes(slide.id)}
             maxLength={LIMITS.notes}
             onChange={(notes) => edit({ ...slide, notes }, 'notes')}
           />
-          {slide.kind === 'course' && slide.notes !== undefined ? (
-            <button
-              type="button"
-              class="button-link"
-              onClick={() => edit({ ...slide, notes: undefined }, 'restore')}
-            >
-              {text('restoreNotes')}
-            </button>
-          ) : null}
+          {restoreButton('notes')}
         </div>
         <div class="builder-form">
           {isDemo || isLiveDemo ? null : <Preview editing={editing} slide={slide} />}

@@ -5,7 +5,7 @@ import { clockText } from '../../i18n/duration.ts';
 import { CustomSlideSheet } from '../custom/CustomSlideSheet.tsx';
 import type { DeckSlide } from '../custom/deck.ts';
 import type { Fit } from '../custom/FittedBody.tsx';
-import { type Choice, chosenSlides, toDeckChoice } from '../slides.ts';
+import { chosenSlides, toDeckChoice } from '../slides.ts';
 import { Thumbnail } from '../Thumbnail.tsx';
 import { type Props, slideTitle } from './context.ts';
 import { toDeckSlide } from './course-slides.ts';
@@ -19,7 +19,7 @@ interface PictureProps extends Props {
 
 export function SlidePicture({ editing, slide, onFit }: PictureProps) {
   return slide.kind === 'course' ? (
-    <Thumbnail key={slide.id} slideId={slide.id} />
+    <Thumbnail key={slide.id} slideId={slide.id} wording={slide.wording} onFit={onFit} />
   ) : (
     <Thumbnail key={slide.id}>
       <CustomSlideSheet lang={editing.lang} slide={slide} images={editing.deck.images} onFit={onFit} />
@@ -27,31 +27,35 @@ export function SlidePicture({ editing, slide, onFit }: PictureProps) {
   );
 }
 
-function EmptyDeck({ editing: { text, change, courseSlides, modules } }: Props) {
-  const template = (choice: Choice, label: string) => (
-    <button
-      key={choice}
-      type="button"
-      class="button"
-      onClick={() =>
-        change((deck) => ({
-          ...deck,
-          slides: chosenSlides(courseSlides, choice).map((slide) => toDeckSlide(slide, choice)),
-        }))
-      }
-    >
-      {label}
-    </button>
-  );
+function EmptyDeck({ editing: { text, change, courseSlides, parts } }: Props) {
+  const template = (ids: readonly string[], label: string) => {
+    const slidesOf = (id: string) =>
+      chosenSlides(courseSlides, toDeckChoice(id)).map((slide) => toDeckSlide(slide, id));
+    return (
+      <button
+        key={label}
+        type="button"
+        class="button"
+        onClick={() => change((deck) => ({ ...deck, slides: ids.flatMap(slidesOf) }))}
+      >
+        {label}
+      </button>
+    );
+  };
   return (
     <div class="builder-empty">
       <p>{text('empty')}</p>
-      {(['webinar', 'talk', 'short'] as const).map((choice) => template(choice, text(`startFrom.${choice}`)))}
+      {(['webinar', 'talk', 'short'] as const).map((choice) =>
+        template([choice], text(`startFrom.${choice}`)),
+      )}
       <details>
-        <summary>{text('startFrom.module')}</summary>
-        {modules
-          .filter(({ id }) => id !== 'webinar')
-          .map(({ id, title }) => template(toDeckChoice(id), title))}
+        <summary>{text('startFrom.part')}</summary>
+        {parts.map(({ title, modules }) =>
+          template(
+            modules.map(({ id }) => id),
+            title,
+          ),
+        )}
       </details>
     </div>
   );
@@ -96,10 +100,16 @@ export function SlideList({ editing, selected }: Props & { readonly selected: st
             onDragStart={() => {
               dragged.current = slide.id;
             }}
+            onDragEnd={() => {
+              dragged.current = '';
+            }}
             onDragOver={(event) => event.preventDefault()}
             onDrop={(event) => {
               event.preventDefault();
-              moveTo(dragged.current, index);
+              // A file or a text from elsewhere moves nothing.
+              if (dragged.current && !event.dataTransfer?.types.includes('Files'))
+                moveTo(dragged.current, index);
+              dragged.current = '';
             }}
           >
             <SlidePicture editing={editing} slide={slide} />

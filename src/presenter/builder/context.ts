@@ -7,9 +7,9 @@ import type { DeckTexts } from '../custom/texts.ts';
 import type { SlideInfo } from '../slides.ts';
 import type { DeckState } from './useDeck.ts';
 
-interface CourseModule {
-  readonly id: string;
+interface CoursePart {
   readonly title: string;
+  readonly modules: readonly { readonly id: string; readonly title: string }[];
 }
 
 /** An exercise that can be added to a deck as a slide. */
@@ -23,7 +23,7 @@ export interface ExerciseOffer {
 /** The course material that can be added to a deck. */
 export interface Course {
   readonly lang: Lang;
-  readonly modules: readonly CourseModule[];
+  readonly parts: readonly CoursePart[];
   /** The available labs. `page` is the lab's path below the language root. */
   readonly labs: readonly (ExerciseOffer & { readonly page: string })[];
   readonly tickets: readonly TicketSummary[];
@@ -47,5 +47,6 @@ export interface Props {
 
 export function slideTitle({ lang, text, courseSlides }: Editing, slide: DeckSlide): string {
   if (slide.kind !== 'course') return titleOf(slide, lang);
-  return courseSlides.find(({ id }) => id === slide.id)?.title ?? text('slideMissing');
+  const original = courseSlides.find(({ id }) => id === slide.id);
+  return original ? slide.wording?.title?.trim() || original.title : text('slideMissing');
 }

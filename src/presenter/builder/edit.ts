@@ -1,5 +1,5 @@
 /** Changes to a deck, as pure functions. */
-import { type CustomDeck, type DeckSlide, imageName } from '../custom/deck.ts';
+import { type CustomDeck, type DeckSlide, imageName, type SlideOf } from '../custom/deck.ts';
 
 const IMAGE_NAME_LENGTH = 18;
 
@@ -13,6 +13,13 @@ export function newSlideId({ slides }: CustomDeck): string {
 export function withSlide(deck: CustomDeck, slide: DeckSlide): CustomDeck {
   const index = deck.slides.findIndex(({ id }) => id === slide.id);
   return { ...deck, slides: index < 0 ? [...deck.slides, slide] : deck.slides.with(index, slide) };
+}
+
+/** Rewords one text of a built-in slide. Without `words`, it is the original again. */
+export function withWords(slide: SlideOf<'course'>, key: string, words: string | undefined): DeckSlide {
+  const { [key]: _replaced, ...others } = slide.wording ?? {};
+  const wording = words === undefined ? others : { ...others, [key]: words };
+  return { ...slide, wording: Object.keys(wording).length > 0 ? wording : undefined };
 }
 
 export function withoutSlide(deck: CustomDeck, id: string): CustomDeck {

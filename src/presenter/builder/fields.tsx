@@ -16,8 +16,8 @@ interface TextProps {
   readonly value: string;
   readonly maxLength: number;
   /** If set, renders a text area with this many rows. */
-  readonly rows?: number;
-  readonly hint?: string;
+  readonly rows?: number | undefined;
+  readonly hint?: string | undefined;
   readonly onChange: (value: string) => void;
 }
 

@@ -76,6 +76,8 @@ export function CustomSlideSheet({ lang, slide, demo, ...options }: Props) {
       {demo ? <div class="slide-body">{demo}</div> : null}
       <p class="slide-foot">
         <span />
+        <span class="slide-credit">{deckTexts(lang)('credit')}</span>
+        <span data-presenter="footer" />
       </p>
     </div>
   );

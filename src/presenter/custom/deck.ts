@@ -14,7 +14,7 @@ import { parseStart } from '../../course/start/schema.ts';
 import type { Start } from '../../course/start/start.ts';
 import { migrateVersion1 } from './version-1.ts';
 
-export const DECK_FILE: FileFormat = { format: 'quorate-deck', version: 2, bytesMax: 3_000_000 };
+export const DECK_FILE: FileFormat = { format: 'quorate-deck', version: 3, bytesMax: 3_000_000 };
 
 export const LIMITS = {
   logoBytes: 300_000,
@@ -59,6 +59,9 @@ const exerciseTarget = z.discriminatedUnion('kind', [
   }),
 ]);
 
+/** The presenter's words on a built-in slide, by the keys of `textPlacesOf`. */
+const wording = z.record(text(20), text(LIMITS.body));
+
 const slide = z.discriminatedUnion('kind', [
   // A built-in slide. Without `notes`, it keeps its built-in speaker notes.
   z.object({
@@ -67,6 +70,7 @@ const slide = z.discriminatedUnion('kind', [
     notes: z.optional(commonFields.notes),
     reveal: z.boolean(),
     demo: z.optional(demoPlan),
+    wording: z.optional(wording),
   }),
   z.object({
     ...commonFields,
@@ -136,6 +140,8 @@ const schema = z.object({
     z.refine((slides) => isUnique(slides.map((one) => one.id))),
   ),
   logo: z.optional(dataUrl(LIMITS.logoBytes)),
+  accent: z.optional(z.string().check(z.regex(/^#[\da-f]{6}$/i))),
+  footer: z.optional(text(LIMITS.body)),
   images: z.optional(
     z.array(image).check(
       z.maxLength(LIMITS.images),
@@ -147,13 +153,17 @@ const schema = z.object({
 export type CustomDeck = z.infer<typeof schema>;
 export type DeckSlide = z.infer<typeof slide>;
 export type SlideOf<Kind extends DeckSlide['kind']> = Extract<DeckSlide, { kind: Kind }>;
+export type Wording = z.infer<typeof wording>;
 export type DeckImage = z.infer<typeof image>;
 export type ExerciseTarget = z.infer<typeof exerciseTarget>;
 
 export const EMPTY_DECK: CustomDeck = { slides: [] };
 
+/** Writes version 2, which earlier releases can open, unless the deck has fields that they would drop. */
 export function serializeDeck(deck: CustomDeck): string {
-  return writeVersioned(DECK_FILE, deck);
+  const isReworded = deck.slides.some((one) => one.kind === 'course' && one.wording);
+  const version = isReworded || deck.accent || deck.footer ? DECK_FILE.version : 2;
+  return writeVersioned({ ...DECK_FILE, version }, deck);
 }
 
 export function parseDeck(json: string): CustomDeck | FileProblem {

@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/language.ts';
 import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
+import type { DeckLook } from '../presenter.ts';
 import { type CustomSlide, CustomSlideSheet, titleOf } from './CustomSlideSheet.tsx';
 import type { CustomDeck, SlideOf } from './deck.ts';
 import { registerDeckDemos } from './demo-plan.ts';
@@ -16,6 +17,7 @@ import { deckIdFromUrl, LEGACY_DECK_ID } from './storage.ts';
 import { deckTexts } from './texts.ts';
 import { useQuestion } from './useQuestion.ts';
 import { escapeMarkdown } from './version-1.ts';
+import { keepWordsFitted, reword } from './wording.ts';
 
 const paragraphs = (notes: string) => notes.split(/\n+/).filter((line) => line.trim() !== '');
 
@@ -76,16 +78,22 @@ function addCustomSlide(props: SlideProps): HTMLElement {
 }
 
 /**
- * Applies custom notes to a built-in slide and returns its element, or undefined if the course no longer has the
+ * Applies custom notes and words to a built-in slide and returns its element, or undefined if the course no longer has the
  * slide.
  */
-function editCourseSlide({ id, notes }: SlideOf<'course'>): HTMLElement | undefined {
+function editCourseSlide({ id, notes, wording }: SlideOf<'course'>): HTMLElement | undefined {
   const section = document.getElementById(id);
   if (!section?.matches('.slide')) return undefined;
   const lines = paragraphs(notes ?? '').map((textContent) =>
     Object.assign(document.createElement('p'), { textContent }),
   );
   if (notes !== undefined) section.querySelector('.slide-notes')?.replaceChildren(...lines);
+  const sheet = section.querySelector('.slide-sheet');
+  if (wording && sheet) {
+    reword(sheet, wording);
+    keepWordsFitted(sheet);
+  }
+  section.dataset.title = wording?.title?.trim() || section.dataset.title;
   return section;
 }
 
@@ -108,15 +116,15 @@ export function customTalkName(): string {
 }
 
 /**
- * Adds the custom deck to the page and returns the ids of its slides in order, and its logo. The print view gets
+ * Adds the custom deck to the page and returns the ids of its slides in order, and its look. The print view gets
  * no player, because it replaces the demos with stills.
  */
 export async function mountCustomDeck(
   lang: Lang,
   isPrint: boolean,
-): Promise<{ readonly ids: readonly string[]; readonly logo: string | undefined }> {
+): Promise<{ readonly ids: readonly string[]; readonly look: DeckLook }> {
   addFormerSlides();
-  const { slides, logo, images } = deckToShow(lang);
+  const { slides, images, ...look } = deckToShow(lang);
   registerDeckDemos(slides);
   const hasDemo = !isPrint && slides.some(({ kind }) => kind === 'demo');
   const Player = hasDemo
@@ -131,5 +139,5 @@ export async function mountCustomDeck(
     else if ('reveal' in slide) delete section.dataset.reveal;
     return slide.id;
   });
-  return { ids, logo };
+  return { ids, look };
 }

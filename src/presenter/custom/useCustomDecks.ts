@@ -16,9 +16,11 @@ export function useCustomDecks(defaultName: string) {
   }, []);
   const decks = saved.length > 0 ? saved : [{ id: LEGACY_DECK_ID, name: defaultName }];
   const optionOf = (id: string) => (id === decks[0]?.id ? 'own' : `own:${id}`);
-  const id = (decks.find((deck) => deck.id === wanted) ?? decks[0])?.id ?? LEGACY_DECK_ID;
+  const { id = LEGACY_DECK_ID, name = defaultName } =
+    decks.find((deck) => deck.id === wanted) ?? decks[0] ?? {};
   return {
     id,
+    name,
     query: deckQuery(id),
     value: optionOf(id),
     options: decks.map((deck) => ({ value: optionOf(deck.id), label: deck.name })),

@@ -146,7 +146,7 @@ function boxOf(block: Element, nodes: readonly Node[], sheet: DOMRect): TextBox 
     height: Math.max(...lines.map(({ bottom }) => bottom)) + leading - top,
     lineHeight,
     align,
-    isTitle: block.matches('.slide-sheet > h2'),
+    isTitle: block.closest('.slide-sheet > h2') !== null,
     runs: runsOf(block, nodes, zoom),
   };
 }
@@ -156,6 +156,8 @@ export function liftText(sheet: Element): readonly TextBox[] {
   const lifted = paragraphsIn(sheet).filter(
     ({ block }) =>
       !block.closest(DRAWN) &&
+      // In the picture, the credit cannot be edited.
+      !block.matches('.slide-credit') &&
       !/mono/i.test(getComputedStyle(block).fontFamily) &&
       ![...block.querySelectorAll(DRAWN_INLINE)].some(
         ({ parentElement }) => parentElement && blockOf(parentElement) === block,

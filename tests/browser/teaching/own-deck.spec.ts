@@ -13,6 +13,18 @@ import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 
+test('the builder shows a reworded point on its slide, and warns if it is too long', async ({ page }) => {
+  await page.goto('/en/presenter/builder/');
+  await page.locator('astro-island:not([ssr]) .builder-empty > button').first().click();
+  await page.locator('.builder-open', { hasText: 'Live migration' }).click();
+  const preview = page.locator('.builder-preview');
+  await page.getByLabel('Point 2', { exact: true }).fill('Far too much text. '.repeat(100));
+  await expect(preview).toContainText('This slide is too full');
+  await page.getByLabel('Point 2', { exact: true }).fill('Our own words');
+  await expect(preview.locator('.stage-caption').nth(1)).toContainText('Our own words');
+  await expect(preview).not.toContainText('too full');
+});
+
 test('the builder fits a text to its slide, takes images, and is accessible on any screen', async ({
   page,
   context,
@@ -21,6 +33,7 @@ test('the builder fits a text to its slide, takes images, and is accessible on a
   const edit = (title: string) => page.locator('.builder-open', { hasText: title }).click();
   await saveDeck(context, SHORT_DECK);
   await page.goto('/en/presenter/builder/');
+  await page.locator('astro-island:not([ssr]) .builder-part > summary').first().click();
   await expect(page.locator('.builder-library .thumb .slide-sheet').first()).toBeVisible();
   await page.getByLabel('Move up: Welcome').press('Enter');
   await expect(page.locator('.builder-open').first()).toContainText('Welcome');

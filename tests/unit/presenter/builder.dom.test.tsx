@@ -1,3 +1,4 @@
+import { fireEvent } from '@testing-library/preact';
 import { describe, expect, it, vi } from 'vitest';
 import { planOfDeck } from '../../../src/course/demo/plan.ts';
 import { encodeRun } from '../../../src/course/run/saved-run.ts';
@@ -5,6 +6,7 @@ import { DUAL_NODE } from '../../../src/course/start/presets.ts';
 import Builder from '../../../src/presenter/builder/Builder.tsx';
 import { loadDeck } from '../../../src/presenter/custom/saved-deck.ts';
 import { customDecks } from '../../../src/presenter/custom/storage.ts';
+import { storePresenter } from '../../../src/presenter/presenter.ts';
 import { ownExercises } from '../../../src/widgets/ui/files/document-store.ts';
 import { SHARED_DRILL } from '../course/exercise/shared-files.ts';
 import { chooseFiles } from '../support/choose-files.ts';
@@ -23,9 +25,14 @@ import {
 } from '../widgets/workbench/page.tsx';
 import { addCourseSlides } from './course-slides.ts';
 
+const PARTS = [['M1'], ['M0'], ['M7', 'M8']].map((ids, at) => ({
+  title: `Part ${at + 1}`,
+  modules: ids.map((id) => ({ id, title: id })),
+}));
+
 function openBuilder(tickets = []): void {
   if (!find('.deck')) addCourseSlides();
-  openPage(<Builder lang="en" modules={[]} labs={[]} tickets={tickets} />);
+  openPage(<Builder lang="en" parts={PARTS} labs={[]} tickets={tickets} />);
 }
 
 const deckNames = () => textsOf('.builder-decks option');
@@ -63,7 +70,7 @@ describe('the list of decks', () => {
 
     const files = [
       [saved.slice(0, 80), 'damaged or incomplete'],
-      [saved.replace('"version":2', '"version":3'), 'newer version'],
+      [saved.replace('"version":2', '"version":4'), 'newer version'],
       ['{"slides":[]}', 'not a file of this course'],
       [saved, 'already have this deck as “Day 1”'],
       [saved.padEnd(3_000_001), 'larger than 3 MB'],
@@ -79,7 +86,7 @@ describe('the list of decks', () => {
   });
 
   it('does not overwrite a saved deck of a newer version', async () => {
-    const newer = '{"format":"quorate-deck","version":3}';
+    const newer = '{"format":"quorate-deck","version":4}';
     localStorage.setItem('quorate.presenter.deck', newer);
     openBuilder();
     await untilText('[role=alert]', 'newer version');
@@ -184,4 +191,55 @@ it('records a demo from a link, and reports a step that an edit makes end differ
     { caption: 'The power fails.', result: 'PMX2 takes over.', waitMs: 5000 },
     { title: 'qm status 100' },
   ]);
+});
+
+it('offers the slides and templates by part of the course', async () => {
+  openBuilder();
+  await until(() => expect(textsOf('.builder-library label')[0]).toBe('Quorum'));
+  expect(textsOf('.builder-part > summary')).toEqual(['Part 1', 'Part 2', 'Part 3', 'Webinar']);
+  await press('Part 3', '.builder-empty button');
+  expect(savedSlides().map(({ id }) => id)).toEqual(['slide-11', 'slide-12']);
+});
+
+it('rewords a built-in slide, and restores its words', async () => {
+  openBuilder();
+  await press('Quorum', '.builder-library label');
+  await click('.builder-open');
+  await fill(fieldOf('Title'), 'Majority');
+  await fill(fieldOf('Point 2'), 'Second');
+  expect(savedSlides()[0].wording).toEqual({ title: 'Majority', 'point-2': 'Second' });
+  expect(textsOf('.builder-open')).toEqual(['1 Majority']);
+  await fill(fieldOf('Point 2'), 'Two');
+  expect(savedSlides()[0].wording).toEqual({ title: 'Majority' });
+  await press('Restore the course’s wording');
+  expect([fieldOf('Title').value, savedSlides()[0].wording]).toEqual(['Quorum', undefined]);
+});
+
+it('saves the presenter’s colour and footer in the deck, and removes them', async () => {
+  storePresenter('accent', ' F80');
+  storePresenter('footer', 'Example Ltd');
+  openBuilder();
+  await press('Logo and file');
+  await press('Save my logo, colour and footer in this deck');
+  expect(loadDeck(customDecks.ids()[0])).toEqual({ slides: [], accent: '#ff8800', footer: 'Example Ltd' });
+  await press('Remove them and show mine');
+  expect(loadDeck(customDecks.ids()[0])).toEqual({ slides: [] });
+});
+
+it('moves a slide only while it is being dragged', async () => {
+  openBuilder();
+  await press('Start from the webinar');
+  const row = (at: number) => findAll('.builder-slides > li')[at];
+  const firstTwo = () =>
+    savedSlides()
+      .slice(0, 2)
+      .map(({ id }) => id);
+  fireEvent.dragStart(row(0));
+  fireEvent.drop(row(1));
+  expect(firstTwo()).toEqual(['slide-11', 'slide-1']);
+  fireEvent.drop(row(3));
+  fireEvent.dragStart(row(0));
+  fireEvent.dragEnd(row(0));
+  fireEvent.drop(row(3));
+  expect(firstTwo()).toEqual(['slide-11', 'slide-1']);
 });

@@ -78,12 +78,12 @@ it('keeps the example of every picture question in a deck file', () => {
 });
 
 it('is offered in the builder with its topic, and can take further cases', async () => {
-  const modules = ['M1', 'M5'].map((id) => ({ id, title: id }));
+  const parts = ['M1', 'M5'].map((id) => ({ title: id, modules: [{ id, title: id }] }));
   const savedKey = () => loadDeck(customDecks.ids()[0]).slides[0].key;
-  openPage(<Builder lang="en" modules={modules} labs={[]} tickets={[]} />);
+  openPage(<Builder lang="en" parts={parts} labs={[]} tickets={[]} />);
   vi.stubGlobal('fetch', serveQuestions);
   await press('Quiz questions');
-  await fill(fieldOf('Module'), 'M5');
+  await fill(fieldOf('Part of the course'), '1');
   await press(/^Picture question – Pool redundancy:/, 'label');
   await until(() => expect(savedKey()).toBe(question.id));
   await press(/Question/, '.builder-open');

@@ -16,6 +16,8 @@ import {
 } from '../widgets/workbench/page.tsx';
 import { SHORT_DECK } from './short-deck.ts';
 
+vi.mock('../../../src/presenter/powerpoint/powerpoint.ts', () => ({ powerPointOf: () => new Blob([]) }));
+
 function openPreparation(query = ''): void {
   history.replaceState(null, '', `/${query}`);
   vi.stubGlobal('isSecureContext', false);
@@ -23,7 +25,7 @@ function openPreparation(query = ''): void {
     <Preparation
       lang="en"
       pages={{ webinar: '/webinar/', talk: '/deck/', modules: '/modules/' }}
-      modules={['M2', 'M7'].map((id) => ({ id, title: id }))}
+      modules={['M2', 'M7'].map((id) => ({ id, title: id, part: `Part of ${id}` }))}
       lengths={{ webinar: 2100 }}
     />,
   );
@@ -50,6 +52,24 @@ it('has one entry for the module decks, which a link selects', async () => {
   expect(linkTo('speaker')).toBe('/modules/?view=speaker&deck=M2&format=16:9');
   await fill(fieldOf('Deck'), 'webinar');
   expect(textsOf('label')).not.toContain('Module');
+});
+
+it('remarks on a colour that it adjusts, and on one that it cannot read', async () => {
+  openPreparation();
+  await fill(fieldOf('Your accent colour'), 'ff0');
+  await untilText('.prep-details', /too low on light slides, so they use the darker #\w{6}/);
+  await fill(fieldOf('Your accent colour'), '#12');
+  await untilText('.field-issue', 'This is not a colour');
+  expect(storedPresenter().accent).toBe('#12');
+});
+
+it('names the PowerPoint file after the own deck', async () => {
+  const links = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue().mock.contexts;
+  customDecks.write('1', JSON.stringify({ ...JSON.parse(SHORT_DECK), name: 'Tag 1: Büro/Süd' }));
+  openPreparation('?deck=own');
+  await press('Save as PowerPoint');
+  await untilText('.prep-status', 'has been saved');
+  expect(links[0].download).toBe('quorate-tag-1-büro-süd-en.pptx');
 });
 
 it('saves the public address, and warns if the audience cannot open it', async () => {

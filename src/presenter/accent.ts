@@ -1,0 +1,52 @@
+/** The presenter's accent colour, and its shades that can be read on each kind of slide. */
+import { darken, getContrast, parseToRgba, toHex } from 'color2k';
+
+/** The contrast that WCAG asks of text. */
+const TEXT_CONTRAST = 4.5;
+/** Against white, this leaves enough contrast for a cover's muted text too. */
+const COVER_CONTRAST = 9;
+const LIGHTNESS_STEP = 0.01;
+/** Of each theme's grounds in `tokens.css`, the one that is closest to its text. */
+const GROUNDS = { light: '#f1efe8', dark: '#161d27' } as const;
+
+/** Reads `#e4572e`, `E4572E`, `#f80`, `228, 87, 46`, `rgb(228 87 46)` or `teal` as `#rrggbb`. */
+export function parseColor(typed: string): string | undefined {
+  const channels = /^(?:rgb)?[\s(]*(\d{1,3})[\s,;/]+(\d{1,3})[\s,;/]+(\d{1,3})[\s);]*$/i.exec(typed);
+  const compact = typed.replace(/[\s;]/g, '').replace(/^(?:0x)?(?=(?:[\da-f]{3}){1,2}$)/i, '#');
+  try {
+    const color = channels ? `rgb(${channels.slice(1).join()})` : compact;
+    const [red, green, blue, alpha] = parseToRgba(color);
+    return alpha === 1 && Math.max(red, green, blue) <= 255 ? toHex(color) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Darkens or lightens a colour just enough to reach the contrast. */
+function readableOn(ground: string, color: string, contrast = TEXT_CONTRAST): string {
+  const step = getContrast(ground, 'black') > getContrast(ground, 'white') ? LIGHTNESS_STEP : -LIGHTNESS_STEP;
+  let shade = color;
+  for (let amount = step; getContrast(shade, ground) < contrast; amount += step)
+    shade = toHex(darken(color, amount));
+  return shade;
+}
+
+/** The shades for light slides, dark slides and covers. `glow` is the brightest point of a cover's background. */
+export function shadesOf(color: string) {
+  const glow = readableOn('white', color, COVER_CONTRAST);
+  return {
+    light: readableOn(GROUNDS.light, color),
+    dark: readableOn(GROUNDS.dark, color),
+    cover: readableOn(glow, color),
+    glow,
+  };
+}
+
+/** Colours the page's slides. Without a valid colour, they keep the course's. */
+export function showAccent(typed: string): void {
+  const color = parseColor(typed);
+  const root = document.documentElement;
+  root.toggleAttribute('data-accent', color !== undefined);
+  for (const [name, shade] of Object.entries(color ? shadesOf(color) : {}))
+    root.style.setProperty(`--own-${name}`, shade);
+}
