@@ -5,6 +5,7 @@ import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { printTexts } from './demo/print-texts.ts';
 // Imported as strings, because a normal style sheet import would load with every deck before its first slide.
 import stillStyles from './demo/still.css?inline';
+import { numberSlides } from './place-slides.ts';
 import styles from './print-view.css?inline';
 
 /** The slides to print, in the deck's order. */
@@ -21,12 +22,7 @@ async function addStills(lang: Lang): Promise<readonly string[]> {
     const { replaceWithStills } = await importWithRetry(() => import('./demo/still-slides.tsx'));
     await replaceWithStills(slide, lang).catch(() => failed.push(slide.dataset.title ?? ''));
   }
-  const slides = printedSlides();
-  for (const [index, slide] of slides.entries()) {
-    slide.querySelector('.slide-foot > span')?.replaceChildren(`${index + 1} / ${slides.length}`);
-    const progress = `${((index + 1) / slides.length) * 100}%`;
-    slide.querySelector<HTMLElement>('.slide-sheet')?.style.setProperty('--progress', progress);
-  }
+  numberSlides(printedSlides().map(({ id, dataset }) => ({ id, title: dataset.title ?? '' })));
   return failed;
 }
 

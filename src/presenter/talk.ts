@@ -6,6 +6,7 @@ import { anchorInAddress, onAddressChange, writeAnchor } from '../widgets/ui/fra
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { placeSlides, slidesOnPage, toView, type View } from './place-slides.ts';
+import type { DeckLook } from './presenter.ts';
 import { showPresenterDetails } from './show-presenter.ts';
 import {
   type Choice,
@@ -44,7 +45,7 @@ interface Deck {
   readonly slides: readonly SlideInfo[];
   /** Only windows with the same slides share it. */
   readonly name: string;
-  readonly logo?: string | undefined;
+  readonly look?: DeckLook;
 }
 
 async function deckOf(choice: Choice, lang: Lang, view: View): Promise<Deck> {
@@ -57,10 +58,10 @@ async function deckOf(choice: Choice, lang: Lang, view: View): Promise<Deck> {
   }
   if (choice !== 'own') return { slides: chosenSlides(slidesOnPage(), choice), name: choice };
   const { mountCustomDeck, customTalkName } = await importWithRetry(() => import('./custom/mount.tsx'));
-  const { ids, logo } = await mountCustomDeck(lang, view === 'print');
+  const { ids, look } = await mountCustomDeck(lang, view === 'print');
   const all = slidesOnPage();
   const slides = ids.flatMap((id) => all.find((slide) => slide.id === id) ?? []);
-  return { slides, name: customTalkName(), logo };
+  return { slides, name: customTalkName(), look };
 }
 
 /** Keeps the URL's anchor and the current slide in sync, in both directions. */
@@ -123,14 +124,14 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
   const query = new URLSearchParams(location.search);
   const view = toView(query.get('view'));
   const choice = chosenDeck();
-  const { slides, name: deck, logo } = await deckOf(choice, lang, view);
+  const { slides, name: deck, look } = await deckOf(choice, lang, view);
   const linked = linkedSlide(slides, anchorInAddress());
   const show = new SlideShow(slides, toFormat(query.get('format')), () => Date.now(), linked, widgetStepsOn);
   document.documentElement.toggleAttribute('data-original', choice === 'talk' || choice === 'short');
   placeSlides(show, view);
   hideUnusedPresets();
-  showPresenterDetails(logo);
-  addEventListener('storage', () => showPresenterDetails(logo));
+  showPresenterDetails(look);
+  addEventListener('storage', () => showPresenterDetails(look));
   if (slides.some(({ id }) => document.querySelector(`#${id} .course-code`)))
     void afterFirstSlide(() => import('./course-code.tsx')).then(({ showCourseQrCodes }) =>
       showCourseQrCodes(lang),

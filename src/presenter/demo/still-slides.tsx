@@ -47,7 +47,7 @@ function addStill(demoSlide: HTMLElement, still: Still, lang: Lang, position: nu
   const body = element('div', 'slide-body');
   slide.querySelector('.slide-body')?.replaceWith(body);
   const source = printTexts(lang)('still.source', { title: demoSlide.dataset.title ?? '', step: stepCount });
-  slide.querySelector('.slide-credit, .slide-terms')?.remove();
+  slide.querySelector('.slide-terms')?.remove();
   slide.querySelector('.slide-foot > span')?.after(element('span', 'slide-terms still-source', source));
 
   // The demo slide's own notes introduce the demo, so only the first still keeps them.
