@@ -56,7 +56,7 @@ function namedSentence(
   const beginsWithHost = given.some(
     ([parameter, kind]) => kind.startsWith('host') && template.startsWith(`{${parameter}}`),
   );
-  const sentence = fillPlaceholders(template, { ...values, ...definition.shown?.(args) });
+  const sentence = fillPlaceholders(template, { ...values, ...definition.shown?.(values) });
   return isFirst && !beginsWithHost ? sentence.charAt(0).toUpperCase() + sentence.slice(1) : sentence;
 }
 

@@ -66,7 +66,7 @@ export const DATASET_CHECKS = {
     parameters: { node: 'host', dataset: 'text', property: 'text', value: 'text' },
     holds: (world, { node, dataset, property, value }) =>
       propertyOf(world, node, dataset, property) === value,
-    shown: ({ property, value }) => ({ value: typedValue(property, value) }),
+    shown: ({ property = '', value = '' }) => ({ value: typedValue(property, value) }),
     evidence: ['zfs get'],
     isLocal: true,
   }),

@@ -34,8 +34,8 @@ export interface CheckDefinition<P extends Parameters = Parameters> {
   /** The check's parameters. In a file, the first can be given without its name: `quorate: PMX1`. */
   readonly parameters: P;
   readonly holds: (world: World, args: Arguments<P>) => boolean;
-  /** Arguments that the check's sentence shows in another form than the file has. */
-  readonly shown?: (args: Arguments<P>) => Readonly<Record<string, string>>;
+  /** Given the arguments' texts, returns those that the check's sentence shows in another form. */
+  readonly shown?: (texts: Readonly<Record<string, string>>) => Readonly<Record<string, string>>;
   /** Commands whose output on a real cluster decides the check. Without any, only the simulator can judge it. */
   readonly evidence: readonly string[];
   /** The part of the cluster picture whose click offers this check to a trainer. */
