@@ -58,7 +58,7 @@ function addStill(demoSlide: HTMLElement, still: Still, lang: Lang, position: nu
   const { slide, body } = addPage(demoSlide, `still-${position + 1}`, still.title);
   slide.dataset.still = '';
   const source = printTexts(lang)('still.source', { title: demoSlide.dataset.title ?? '', step: stepCount });
-  slide.querySelector('.slide-credit, .slide-terms')?.remove();
+  slide.querySelector('.slide-terms')?.remove();
   slide.querySelector('.slide-foot > span')?.after(element('span', 'slide-terms still-source', source));
 
   // The demo slide's own notes introduce the demo, so only the first still keeps them.
