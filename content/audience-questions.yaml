@@ -95,8 +95,8 @@
     - { de: Das QDevice liefert sie nach, en: The QDevice supplies them, options: [order-5] }
     - { de: Sie fehlen auf PMX2, en: They are missing on PMX2, options: [order-3] }
   explanation:
-    de: PMX2 startet den Shop mit dem Stand der letzten Replikation. Alles Neuere liegt nur auf PMX1.
-    en: PMX2 starts the shop as it was at the last replication. Anything newer exists only on PMX1.
+    de: PMX2 hat nur den Stand der letzten Replikation. Alles Neuere liegt allein auf PMX1.
+    en: PMX2 has the shop as it was at the last replication. Anything newer exists only on PMX1.
 
 - id: ceph
   slide: slide-question-ceph
