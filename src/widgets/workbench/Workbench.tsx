@@ -197,6 +197,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
           data-front={stage ? 'terminal' : panes.pane}
           data-terminal-size={stage ? undefined : panes.terminalSize}
           data-details={hasDetails && !stage}
+          data-result={stage && props.webHighlight ? '' : undefined}
         >
           <BrowserTabs
             lang={lang}

@@ -95,7 +95,7 @@ test('both windows show the clicked demo and the speaker’s own clicks, and onl
   await finishStep(speaker, 'PageDown');
   await expectStep(audience, 'join', 'done');
   await expect(audience.getByRole('dialog')).toHaveCount(0);
-  await expect(audience.locator('[data-control="tree:node/PMX2"]')).toBeInViewport();
+  await expect(audience.locator('.pve tr[data-highlight]')).toContainText('PMX2');
   await expectNoViolations(speaker, { bothThemes: false });
 
   await speaker.getByRole('button', { name: 'Type', exact: true }).click();
