@@ -39,7 +39,7 @@ steps:
     notes: Fehlt das Paket auf einem Node, bricht die Einrichtung im nächsten Schritt ab.
   qdevice:
     title: QDevice einrichten
-    task: Ein QDevice auf einem kleinen dritten Rechner liefert die dritte Stimme.
+    task: Für eine dritte Stimme richten wir ein QDevice ein, einen Dienst auf einem kleinen dritten Rechner.
     done: Zwei von drei Stimmen genügen, also darf jetzt einer der Rechner ausfallen.
     notes: Das QDevice läuft auf „zeuge“, seine Pakete sind schon installiert. Der Befehl verteilt die Zertifikate und startet den Dienst auf beiden Nodes. Fällt ab jetzt ein Node aus, behält der andere das Quorum.
   pools:
@@ -120,8 +120,8 @@ steps:
     notes: Ab jetzt läuft die Ausfallzeit. PMX2 kann einen Stromausfall nicht von einem Netzwerkfehler unterscheiden. Die Gäste könnten also noch auf PMX1 laufen.
   recovery:
     title: Fencing und Recovery
-    task: Vielleicht ist PMX1 nur nicht erreichbar. PMX2 wartet, bis PMX1 sicher steht, damit der Shop nie doppelt läuft.
-    done: PMX1 gilt jetzt als sicher gestoppt (Fencing), also übernimmt PMX2 den Shop.
+    task: Vielleicht ist PMX1 nur nicht erreichbar. PMX2 wartet, bis er sicher aus ist, damit der Shop nie doppelt läuft.
+    done: Wäre PMX1 nur nicht erreichbar, hätte er sich inzwischen selbst gestoppt (Fencing). Also übernimmt PMX2.
     notes: "Liefe PMX1 noch ohne Quorum, hätte sein Watchdog ihn inzwischen neu gestartet. Starten Sie vor „fencing: acknowledged“ keinen Gast von Hand, sonst läuft er womöglich doppelt."
   boot:
     title: Der Shop bootet auf PMX2

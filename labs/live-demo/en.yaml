@@ -39,7 +39,7 @@ steps:
     notes: If the package is missing on either node, the setup in the next step fails.
   qdevice:
     title: Set up the QDevice
-    task: A QDevice, which runs on a small third machine, adds a third vote.
+    task: For a third vote, we now set up a QDevice, a service on a small third machine.
     done: Two of three votes are enough, so any one machine may now fail.
     notes: The QDevice runs on “zeuge” (witness), and its packages are already installed. The command distributes the certificates and starts the service on both nodes. From now on, if one node fails, the other keeps quorum.
   pools:
@@ -121,7 +121,7 @@ steps:
   recovery:
     title: Fencing and recovery
     task: PMX1 might only be cut off. PMX2 waits until it is certainly off, so that the shop never runs twice.
-    done: PMX1 now counts as safely stopped (fencing), so PMX2 takes over the shop.
+    done: If PMX1 were only cut off, it would have stopped itself by now (fencing), so PMX2 takes over.
     notes: "If PMX1 were still running without quorum, its watchdog would have reset it by now. Never start a guest by hand before “fencing: acknowledged”, or you risk running two copies."
   boot:
     title: The shop boots on PMX2

@@ -11,6 +11,7 @@ import { PlayerBar } from '../widgets/activities/demo/PlayerBar.tsx';
 import { DemoInputModeSwitch, StepInput } from '../widgets/activities/demo/StepInput.tsx';
 import { TakeOverButton } from '../widgets/activities/demo/TakeOverButton.tsx';
 import { timelineOf } from '../widgets/activities/demo/timeline.ts';
+import { demoQuestion } from './audience-poll.ts';
 import { fitNotes } from './fit-text.ts';
 import { presenterTexts } from './texts.ts';
 
@@ -32,10 +33,11 @@ export function DemoNotes({ lang, playback, notes }: Props) {
   const nextIndex = play.phase === 'ready' ? index : playback.selection.chosen.find((one) => one > index);
   const next = nextIndex === undefined ? undefined : steps[nextIndex];
   const hasBegun = index !== playback.selection.from || play.phase !== 'ready' || isOffScript(play);
+  const isAsking = play.phase === 'ready' && step !== undefined && step.id === demoQuestion()?.dataset.step;
   useEffect(() => {
     notes.scrollTop = 0;
     fitNotes(notes);
-  }, [index, hasBegun]);
+  }, [index, hasBegun, isAsking]);
   // After a click on the seek bar, move the focus away so that the arrow keys control the talk again.
   const isClicked = useRef(false);
   const releaseFocus = () => {
@@ -60,7 +62,8 @@ export function DemoNotes({ lang, playback, notes }: Props) {
       {step && hasBegun ? (
         <section class="slide-demo-notes not-content">
           {play.state.kind === 'taken-over' ? <p class="demo-notice">{text('demoIsYours')}</p> : null}
-          {step.notes ? <p class="slide-demo-say">{step.notes}</p> : null}
+          {isAsking ? <p class="slide-demo-say">{text('demoAsk')}</p> : null}
+          {step.notes && !isAsking ? <p class="slide-demo-say">{step.notes}</p> : null}
         </section>
       ) : null}
       {createPortal(

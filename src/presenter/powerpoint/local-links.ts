@@ -14,6 +14,6 @@ export function replaceLocalLinks({ site, address }: Addresses, page = document)
     if (address) link.href = address + link.href.slice(site.length);
     else link.removeAttribute('href');
   }
-  const code = '.course-code, .course-words > :not(:has([data-presenter]))';
+  const code = '.course-code, .course-words > :not(:has([data-presenter], b, a))';
   if (!address) for (const part of page.querySelectorAll(code)) part.remove();
 }

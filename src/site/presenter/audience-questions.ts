@@ -64,5 +64,6 @@ export function demoQuestion(lang: Lang) {
   const written = readQuestions().find(({ step }) => step);
   if (!written?.step) throw new Error(`${QUESTIONS_FILE}: No question names a step of the demo.`);
   const { answers, right, explanation } = pictureAnswers(written, lang);
-  return { step: written.step, prompt: written.question[lang], answers, right, explanation };
+  const hint = audienceTexts(lang)('hint');
+  return { step: written.step, prompt: written.question[lang], answers, right, explanation, hint };
 }

@@ -82,5 +82,5 @@ test('name, company, contact and logo are entered once, and no slide cuts them',
   }
   await page.getByLabel('Ihr Name').clear();
   await page.getByLabel('Ihre Firma').clear();
-  await expect(deck.locator('#slide-1 [data-presenter]')).toBeEmpty();
+  await expect(deck.locator('#slide-1 [data-presenter=name]')).toBeEmpty();
 });

@@ -58,7 +58,7 @@ test('all slides print light, unclipped and without controls, with stills of the
   await expect(pictures('slide-l6-3')).toHaveText([/raidz1-1/, /8\sTB/, /sdc.*sdd/]);
 
   const powerCut = page.locator('[data-still][aria-label="PMX1 loses power"]');
-  await expect(powerCut.locator('[data-node="PMX1"]')).toHaveAttribute('data-power', 'off');
+  await expect(powerCut.locator('.demo-picture > svg')).toHaveAttribute('aria-label', /^PMX1, No power/);
   await expect(powerCut.locator('.still-terminal')).toContainText(/pvecm status.*Total votes: +2/);
   await expect(page.locator('[data-still] .demo-measured').first()).toContainText('min');
 

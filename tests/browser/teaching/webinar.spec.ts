@@ -166,4 +166,6 @@ test('a question is copied for a poll, played in both windows, and answered on a
   await expect(bet.getByText('That is right.')).toBeVisible();
   expect(await phone.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   await expectNoViolations(phone, { state: 'questions' });
+  await phone.reload();
+  await expect(bet.getByRole('radio', { name: /^C/ })).toBeChecked();
 });

@@ -1,7 +1,7 @@
 /** The demo's caption: one sentence on the current step or, once it has run, on its result. */
 import type { RenderableProps } from 'preact';
 import { spanText } from '../../../i18n/duration.ts';
-import { announced } from '../../ui/announce/announced.ts';
+import { announceChanges } from '../../ui/announce/announced.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { PlayerProps } from './controls.ts';
 import { isLoading, noticeOf, shownIndex, showsResult } from './model.ts';
@@ -16,6 +16,8 @@ export interface DemoQuestion {
   readonly answers: readonly string[];
   readonly right: string;
   readonly explanation: string;
+  /** Tells the audience how to answer. */
+  readonly hint: string;
 }
 
 interface Props extends PlayerProps {
@@ -23,6 +25,8 @@ interface Props extends PlayerProps {
   readonly question?: DemoQuestion | undefined;
   /** Whether to show the step's title as well, which may be all that a recorded step has. */
   readonly hasTitle?: boolean;
+  /** Whether the demo waits for Play. Its first caption is spoken when that changes. */
+  readonly isOpening?: boolean;
 }
 
 function sentenceOf({ lang, play, playback, steps, question }: Props): string | undefined {
@@ -41,7 +45,7 @@ function sentenceOf({ lang, play, playback, steps, question }: Props): string | 
 }
 
 function CaptionText(props: Props) {
-  const { lang, play, steps, hasTitle } = props;
+  const { lang, play, steps, hasTitle, isOpening } = props;
   const notice = noticeOf(demoTexts(lang), lang, play);
   if (notice)
     return (
@@ -52,7 +56,13 @@ function CaptionText(props: Props) {
   return (
     <>
       {hasTitle ? <p class="demo-title">{stepAt(steps, shownIndex(play))?.title}</p> : null}
-      <p class={showsResult(play) ? 'demo-result' : 'demo-caption'}>{sentenceOf(props)}</p>
+      <p
+        key={isOpening}
+        class={showsResult(play) ? 'demo-result' : 'demo-caption'}
+        data-unannounced={isOpening || undefined}
+      >
+        {sentenceOf(props)}
+      </p>
     </>
   );
 }
@@ -70,7 +80,8 @@ export function Caption({ children, ...props }: RenderableProps<Props>) {
       data-form={play.form}
       data-phase={isLoading(play) ? 'loading' : play.phase}
     >
-      <div class="demo-text" {...announced}>
+      {/* With any `aria-live` attribute here, Orca takes some announcements for repetitions and drops them. */}
+      <div class="demo-text" ref={announceChanges} tabIndex={-1}>
         {isUnknown ? null : <CaptionText {...props} />}
       </div>
       {children}

@@ -52,13 +52,14 @@ function Votes({ lang, server: { tokens, votes = '', state } }: ServerProps) {
 }
 
 function Guests({ lang, server: { shop, hasHa, container } }: ServerProps) {
-  const isCopy = shop === 'copy' || shop === 'waiting';
+  const isIdle = shop === 'copy' || shop === 'left';
+  const isCopy = isIdle || shop === 'waiting';
   return (
     <>
       {isCopy && <EmptyLot x={CENTRE} y={38} />}
       {shop && !isCopy && <Shop x={CENTRE} y={38} open={SHUTTERS[shop]} />}
       {shop && (
-        <Label x={CENTRE} y={123} colour={shop === 'copy' ? 'muted' : 'ink'} isBold={shop !== 'copy'}>
+        <Label x={CENTRE} y={123} colour={isIdle ? 'muted' : 'ink'} isBold={!isIdle}>
           {demoTexts(lang)(`picture.${shop}`)}
         </Label>
       )}
@@ -110,6 +111,8 @@ function ServerWithShop({ lang, server, x, hasShop, isOneOff }: PlaceProps) {
 interface Props {
   readonly lang: Lang;
   readonly view: ShopView;
+  /** The cluster's clock stands still between the steps, and runs fast within them. */
+  readonly isTimePassing?: boolean;
 }
 
 function Links({ lang, view: { servers, hasQDevice, replication } }: Props) {
@@ -161,6 +164,7 @@ export function ShopPicture(props: Props) {
     hasShop: servers.some(({ shop }) => shop),
     isOneOff: servers.some(({ state }) => state === 'off'),
   };
+  const clock = downtime?.isOver ? 'over' : props.isTimePassing ? 'running' : 'stopped';
   const colour = downtime?.isOver ? 'ink' : 'failed';
   return (
     <Picture {...SIZE} description={descriptionOf(props)}>
@@ -171,12 +175,12 @@ export function ShopPicture(props: Props) {
       {downtime && (
         <>
           <g class="shop-clock">
-            <Label x={MIDDLE} y={30} colour={colour} size={36} isBold>
+            <Label x={MIDDLE} y={28} colour={colour} size={36} isBold>
               {minuteClockText(Math.floor(downtime.ms / 1000))}
             </Label>
           </g>
-          <Label x={MIDDLE} y={47} colour={colour}>
-            {demoTexts(props.lang)('picture.downtime')}
+          <Label x={MIDDLE} y={44} colour={colour}>
+            {demoTexts(props.lang)(`picture.downtime.${clock}`)}
           </Label>
         </>
       )}

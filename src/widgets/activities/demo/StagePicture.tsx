@@ -16,6 +16,7 @@ interface Props {
   /** The prerendered view that stays until then. */
   readonly preview: ShopView | undefined;
   readonly stepStartMs: number;
+  readonly isTimePassing: boolean;
   /** Whether the children are the results, which make the picture small and take the place of its clock. */
   readonly hasResults: boolean;
 }
@@ -36,7 +37,11 @@ export function StagePicture(props: RenderableProps<Props>) {
     <div class="demo-stage" ref={ref} data-results={hasResults ? '' : undefined}>
       <div class="demo-picture">
         {view ? (
-          <ShopPicture lang={lang} view={hasResults ? { ...view, downtime: undefined } : view} />
+          <ShopPicture
+            lang={lang}
+            isTimePassing={props.isTimePassing}
+            view={hasResults ? { ...view, downtime: undefined } : view}
+          />
         ) : (
           <p>{error ?? demoTexts(lang)('loading')}</p>
         )}

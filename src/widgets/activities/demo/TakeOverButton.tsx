@@ -1,17 +1,24 @@
 import { Hand } from 'lucide-preact';
 import { Button } from '../../ui/controls/Button.tsx';
-import { type PlayerProps, withFocusOnPlay } from './controls.ts';
+import { focusTerminal } from '../../workbench/focus.ts';
+import type { PlayerProps } from './controls.ts';
 import { isOffScript } from './model.ts';
 import { demoTexts } from './texts.ts';
 
 /** Stops the script and replaces the stage by the whole workbench. */
-export function TakeOverButton({ lang, play, controls, onUse }: PlayerProps) {
+export function TakeOverButton({ lang, play, controls, onUse, isTimed }: PlayerProps) {
   if (isOffScript(play)) return null;
   const text = demoTexts(lang);
-  const onClick = withFocusOnPlay(() => {
-    controls.request((playback) => playback.takeOver());
+  // On the Return button, a space that is typed for the terminal would discard the viewer's changes.
+  const onClick = ({ currentTarget }: { readonly currentTarget: Element }): void => {
+    const workbench = currentTarget.closest('.wb, .slide') ?? document;
+    workbench.querySelector<HTMLElement>('.demo-text')?.focus();
+    controls.request((playback) => {
+      playback.takeOver();
+      if (isTimed && matchMedia('(pointer: fine)').matches) focusTerminal(workbench);
+    });
     onUse?.();
-  });
+  };
   return (
     <Button isQuiet class="demo-take-over" title={text('takeOver.title')} onClick={onClick}>
       <Hand />

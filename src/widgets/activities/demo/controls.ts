@@ -44,7 +44,7 @@ export function useElapsedMs({ play, playback, steps, isTimed }: PlayerProps): n
 /** Returns the click handler of a control that `act` removes. It first moves the focus to the player's main button. */
 export function withFocusOnPlay(act: () => void): (event: { readonly currentTarget: Element }) => void {
   return ({ currentTarget }) => {
-    currentTarget.closest('.demo-bar, .wb')?.querySelector<HTMLElement>('.demo-play')?.focus();
+    currentTarget.closest('.wb')?.querySelector<HTMLElement>('.demo-play')?.focus();
     act();
   };
 }

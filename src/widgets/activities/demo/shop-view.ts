@@ -20,7 +20,7 @@ interface ShownOrder {
 export interface ShopServer {
   readonly name: string;
   readonly state: 'on' | 'off' | 'blocked';
-  readonly shop: 'open' | 'starting' | 'closed' | 'copy' | 'waiting' | undefined;
+  readonly shop: 'open' | 'starting' | 'closed' | 'copy' | 'waiting' | 'left' | undefined;
   readonly hasHa: boolean;
   /** How far the shutter of the test container is up, if that is on this server. */
   readonly container: number | undefined;
@@ -58,22 +58,31 @@ function ordersOn(world: World, nodes: readonly NodeItem[]): readonly (readonly 
     label === last?.host ? (last.untilAtMs ?? world.kernel.nowMs) : (newestDataMs(world, label, VMID) ?? 0),
   );
   const lost = world.guests.lostData[VMID] ?? [];
-  const stateAt = (atMs: number): OrderState => {
+  const spans = world.guests.answering[VMID] ?? [];
+  /** An order that only a server without power has is missing on the other one, even before the shop starts there. */
+  const stateOn = (node: number, atMs: number): OrderState | undefined => {
+    const taker = spans.findLast(({ sinceMs }) => sinceMs < atMs)?.host;
     const isLost = lost.some(({ fromMs, untilMs }) => fromMs < atMs && atMs <= untilMs);
-    const holders = nodes.filter((_, at) => atMs <= (newest[at] ?? 0));
-    if (isLost || (holders.length === 1 && !holders[0]?.isOn)) return 'lost';
-    return holders.length === 1 ? 'single' : 'stored';
+    const holders = nodes.filter(
+      ({ label }, at) => atMs <= (newest[at] ?? 0) && (!isLost || label === taker),
+    );
+    if (holders.some((holder) => holder === nodes[node])) return holders.length === 1 ? 'single' : 'stored';
+    return isLost || holders.every(({ isOn }) => !isOn) ? 'lost' : undefined;
   };
   const latest = [...orderTimes(world).entries()].slice(-ORDERS_SHOWN);
-  return newest.map((untilMs) =>
-    latest.flatMap(([at, atMs]) => (atMs <= untilMs ? { number: at + 1, state: stateAt(atMs) } : [])),
+  return nodes.map((_, node) =>
+    latest.flatMap(([at, atMs]) => {
+      const state = stateOn(node, atMs);
+      return state ? { number: at + 1, state } : [];
+    }),
   );
 }
 
 function shopOn({ guests, isOn }: NodeItem, isShopStranded: boolean): ShopServer['shop'] {
   const shop = guests.find(({ vmid }) => vmid === VMID);
   if (!shop) return undefined;
-  if (shop.isReplica) return isOn && isShopStranded ? 'waiting' : 'copy';
+  if (shop.isReplica && !isOn) return 'left';
+  if (shop.isReplica) return isShopStranded ? 'waiting' : 'copy';
   return shop.open === 1 ? 'open' : shop.open > 0 ? 'starting' : 'closed';
 }
 

@@ -53,16 +53,25 @@ export function useStage(options: Options): Pick<WorkbenchProps, 'stage' | 'adap
   }
   const powerCut = step?.showsOutage && showsResult(play) ? play.powerCut : undefined;
   const shellNote = play.shellReason && playback?.screen.clicks.value?.shellNote(play.shellReason, lang);
+  const isAsking = play.phase === 'ready';
   const picture = (
-    <StagePicture {...options} stepStartMs={stepStartMs} hasResults={powerCut !== undefined}>
+    <StagePicture
+      isTimePassing={play.phase === 'running'}
+      {...options}
+      stepStartMs={stepStartMs}
+      hasResults={powerCut !== undefined}
+    >
       {options.overlay}
       {powerCut && <OutageResult lang={lang} powerCut={powerCut} />}
       {question && (
-        <LetteredAnswers
-          lang={lang}
-          answers={question.answers}
-          right={play.phase === 'ready' ? undefined : question.right}
-        />
+        <div class="demo-answers">
+          <LetteredAnswers
+            lang={lang}
+            answers={question.answers}
+            right={isAsking ? undefined : question.right}
+          />
+          <p>{isAsking ? question.hint : null}</p>
+        </div>
       )}
       {shellNote && layout === 'both' && (
         <p class="demo-shell-note">{demoTexts(lang)('inTerminal', { reason: shellNote })}</p>

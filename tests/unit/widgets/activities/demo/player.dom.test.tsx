@@ -106,13 +106,13 @@ it('seeks by key, plays the failover at the chosen speed, and then shows how it 
   await untilStep('boot', 'running');
   expect(spoken().join()).toMatch(/About \d+ seconds until the result/);
   expect(spoken().join()).not.toMatch(/ha-ma|exit code/);
-  await until(() => expect(picture()).toMatch(/PMX1, No power, Copy; PMX2, .+, Shop/));
+  await until(() => expect(picture()).toMatch(/PMX1, No power, Old disk; PMX2, .+, Shop/));
   await untilStep('measure', 'done');
   await untilText(
     '.demo-result',
     /^The shop was closed for 3.min.42.s and lost the orders of the last 32.s\.$/,
   );
-  expect(textsOf('.demo-phases')[0]).toMatch(/^Wait for fencing: 3.min Boot: 42.s$/);
+  expect(textsOf('.demo-phases')[0]).toMatch(/^Wait for fencing: 3.min Start and boot: 42.s$/);
   await untilStep('two-of-two', 'ready');
   await untilText('.demo-caption', /^How was this built\?/);
   fireEvent.keyDown(find('[role=slider]'), { key: 'End' });
@@ -126,6 +126,7 @@ it('fills the window from its first use in a lesson, and ends with the lesson’
   await untilStep(ids[0], 'ready');
   fireEvent.click(find('.demo-opening button'));
   await untilStep(ids[0], 'running');
+  expect(spoken().filter((words) => words.includes(steps[0].task))).toHaveLength(1);
   expect(find('[data-full-size]')).not.toBeNull();
   fireEvent.keyDown(find('[role=slider]'), { key: 'End' });
   await untilStep(ids[1], 'done');

@@ -19,8 +19,8 @@ const SAFE = 'stored stored stored';
 it.each([
   ['qdevice', undefined, '', undefined, '', undefined],
   ['arm', 'open', `${SAFE} single single`, 'copy', SAFE, undefined],
-  ['plug', 'closed', `${SAFE} lost lost`, 'waiting', SAFE, { ms: 17_000, isOver: false }],
-  ['boot', 'copy', `${SAFE} lost lost`, 'open', `${SAFE} lost lost`, { ms: 222_000, isOver: true }],
+  ['plug', 'closed', `${SAFE} single single`, 'waiting', `${SAFE} lost lost`, { ms: 17_000, isOver: false }],
+  ['boot', 'left', `${SAFE} single single`, 'open', `${SAFE} lost lost`, { ms: 222_000, isOver: true }],
 ])('shows the shop, its orders and the clock after the step %s', async (id, ...expected) => {
   expect(await after(id)).toEqual(expected);
 });
