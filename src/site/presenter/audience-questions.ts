@@ -8,7 +8,7 @@ import { optionLetter } from '../../widgets/study/pictures/LetteredAnswers.tsx';
 import { loadScene } from '../../widgets/study/pictures/load-scene.ts';
 import { builtPictureQuestion, pictureEntries } from '../quizzes/pictures.ts';
 import { demoPowerCut } from '../worlds/bet-rows.ts';
-import { QUESTIONS_FILE, readQuestions, type WrittenQuestion } from './question-file.ts';
+import { audienceTexts, QUESTIONS_FILE, readQuestions, type WrittenQuestion } from './question-file.ts';
 
 function pictureOf({ id, picture, facts }: WrittenQuestion, lang: Lang): PictureQuestion {
   const entry = pictureEntries(lang).find((one) => one.id === picture);
