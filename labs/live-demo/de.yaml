@@ -120,7 +120,7 @@ steps:
     notes: Ab jetzt läuft die Ausfallzeit. PMX2 kann einen Stromausfall nicht von einem Netzwerkfehler unterscheiden. Die Gäste könnten also noch auf PMX1 laufen.
   recovery:
     title: Fencing und Recovery
-    task: Vielleicht ist PMX1 nur nicht erreichbar. PMX2 wartet, bis er sicher aus ist, damit der Shop nie doppelt läuft.
+    task: Vielleicht ist PMX1 nur nicht erreichbar. PMX2 wartet, bis PMX1 sicher aus ist, damit der Shop nie doppelt läuft.
     done: Wäre PMX1 nur nicht erreichbar, hätte er sich inzwischen selbst gestoppt (Fencing). Also übernimmt PMX2.
     notes: "Liefe PMX1 noch ohne Quorum, hätte sein Watchdog ihn inzwischen neu gestartet. Starten Sie vor „fencing: acknowledged“ keinen Gast von Hand, sonst läuft er womöglich doppelt."
   boot:

@@ -120,8 +120,8 @@ steps:
     notes: The downtime starts now. PMX2 cannot tell a power cut from a network failure, so the guests might still be running on PMX1.
   recovery:
     title: Fencing and recovery
-    task: PMX1 might only be cut off. PMX2 waits until it is certainly off, so that the shop never runs twice.
-    done: If PMX1 were only cut off, it would have stopped itself by now (fencing), so PMX2 takes over.
+    task: PMX1 might only be unreachable. PMX2 waits until PMX1 is certainly off, so that the shop never runs twice.
+    done: If PMX1 were only unreachable, it would have stopped itself by now (fencing), so PMX2 takes over.
     notes: "If PMX1 were still running without quorum, its watchdog would have reset it by now. Never start a guest by hand before “fencing: acknowledged”, or you risk running two copies."
   boot:
     title: The shop boots on PMX2

@@ -69,12 +69,12 @@ export function* instructionsOf(
 }
 
 /**
- * Adds time at the end of a step whose result replaces what the audience has been watching: the picture of a step
- * without commands, or the terminal before the figures of the outage.
+ * Adds time at the end of a step whose result replaces what the audience has been watching: the picture of a
+ * fault, or the terminal before the figures of the outage.
  */
 export function* withFinalLook(step: Step, instructions: Instructions): Instructions {
   const failure = yield* instructions;
-  const isReplaced = step.showsOutage || step.solution.every(({ kind }) => kind !== 'command');
+  const isReplaced = step.showsOutage || step.solution.some(({ kind }) => kind === 'fault');
   if (isReplaced && !failure) yield { kind: 'read', what: 'stage' };
   return failure;
 }
