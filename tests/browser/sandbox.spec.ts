@@ -167,7 +167,7 @@ test('a link with 200 inputs leads to the same World in the browser as in Node, 
   await expect(panel.locator('.pic-description')).toContainText('PMX');
   await expect(page.locator('.scene-notice')).toBeEmpty();
   const link = await copyLink(panel);
-  const saved = decodeRun(link.split('run:')[1] ?? '');
+  const saved = decodeRun(/run:([^,]+)/.exec(link)?.[1] ?? '');
   if (!saved.ok) throw new Error(saved.detail);
   expect(saved.run.entries).toHaveLength(entries.length);
   simulation.replay(checkEntries(simulation, saved.run));

@@ -35,6 +35,7 @@ export const SCANNED_SLUGS = [
   'offline/',
   'placement/',
   'practice/',
+  'presenter/questions/',
   'presenter/webinar/',
   'progress/',
   'raid/layers/',

@@ -23,7 +23,7 @@ export interface DemoQuestion {
 interface Props extends PlayerProps {
   /** The question that belongs to the step on the screen. */
   readonly question?: DemoQuestion | undefined;
-  /** Whether to show the step's title as well, which may be all that a recorded step has. */
+  /** Shows the step's title, which may be all that a recorded step has. Otherwise only a screen reader finds it. */
   readonly hasTitle?: boolean;
   /** Whether the demo waits for Play. Its first caption is spoken when that changes. */
   readonly isOpening?: boolean;
@@ -55,7 +55,9 @@ function CaptionText(props: Props) {
     );
   return (
     <>
-      {hasTitle ? <p class="demo-title">{stepAt(steps, shownIndex(play))?.title}</p> : null}
+      <p class={hasTitle ? 'demo-title' : 'sr-only'} data-unannounced={!hasTitle || undefined}>
+        {stepAt(steps, shownIndex(play))?.title}
+      </p>
       <p
         key={isOpening}
         class={showsResult(play) ? 'demo-result' : 'demo-caption'}

@@ -54,7 +54,7 @@ it('opens the short version on the running shop, and the full one on the empty s
   await untilStep('plug', 'ready');
   await untilText('.demo-opening', /Play · \d.min/);
   await until(() => expect(picture()).toMatch(/^PMX1, 3.3.votes, Shop; PMX2, 3.3.votes, Copy; QDevice$/));
-  expect([stage(), ...textsOf('.demo-text')]).toEqual([
+  expect([stage(), ...textsOf('.demo-caption')]).toEqual([
     'picture',
     'This shop runs on the server PMX1. We pull its plug.',
   ]);
