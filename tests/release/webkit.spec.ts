@@ -21,7 +21,7 @@ const MODULES = 'presenter/modules/';
 async function slideIsReady(webkit: WebKit, id: string): Promise<void> {
   await webkit.waitFor(`${CURRENT}#${id}:not(:has(astro-island[ssr], .job-bar progress))`);
   if (id === DEMO) {
-    await webkit.waitFor(`${CURRENT} .pic-diagram`);
+    await webkit.waitFor(`${CURRENT} .demo-picture svg`);
     await webkit.expectText(`${CURRENT} .xterm-rows`).toContain('root@');
   }
   await webkit.evaluate(() => document.fonts.ready.then(() => true));

@@ -47,24 +47,24 @@ function sentenceOf({ lang, play, playback, steps, question }: Props): string | 
 function CaptionText(props: Props) {
   const { lang, play, steps, hasTitle, isOpening } = props;
   const notice = noticeOf(demoTexts(lang), lang, play);
-  if (notice)
-    return (
-      <p class="demo-notice">
-        <InlineMarkdown text={notice} />
-      </p>
-    );
   return (
     <>
-      <p class={hasTitle ? 'demo-title' : 'sr-only'} data-unannounced={!hasTitle || undefined}>
+      <p class={hasTitle && !notice ? 'demo-title' : 'sr-only'} data-unannounced={!hasTitle || undefined}>
         {stepAt(steps, shownIndex(play))?.title}
       </p>
-      <p
-        key={isOpening}
-        class={showsResult(play) ? 'demo-result' : 'demo-caption'}
-        data-unannounced={isOpening || undefined}
-      >
-        {sentenceOf(props)}
-      </p>
+      {notice ? (
+        <p class="demo-notice">
+          <InlineMarkdown text={notice} />
+        </p>
+      ) : (
+        <p
+          key={isOpening}
+          class={showsResult(play) ? 'demo-result' : 'demo-caption'}
+          data-unannounced={isOpening || undefined}
+        >
+          {sentenceOf(props)}
+        </p>
+      )}
     </>
   );
 }
