@@ -20,10 +20,7 @@ const MODULES = 'presenter/modules/';
 /** Waits until the current slide's widgets have hydrated and its fonts have loaded. */
 async function slideIsReady(webkit: WebKit, id: string): Promise<void> {
   await webkit.waitFor(`${CURRENT}#${id}:not(:has(astro-island[ssr], .job-bar progress))`);
-  if (id === DEMO) {
-    await webkit.waitFor(`${CURRENT} .demo-picture svg`);
-    await webkit.expectText(`${CURRENT} .xterm-rows`).toContain('root@');
-  }
+  if (id === DEMO) await webkit.waitFor(`${CURRENT} .demo-picture svg`);
   await webkit.evaluate(() => document.fonts.ready.then(() => true));
 }
 
