@@ -58,7 +58,7 @@ function scrollLog(log: HTMLElement, linesBack: number | undefined): void {
   log.scrollTop = isScrolledBack ? top.offsetTop - first.offsetTop : log.scrollHeight;
 }
 
-function Log({ text, view, highlight, linesBack, onResize }: Props) {
+function Log({ text, view, highlight, linesBack, onResize, isStaged }: Props) {
   const { ref: log, tabIndex } = useScrollStop<HTMLDivElement>();
   const firstLine = Math.max(0, view.lines.length - LINES_MAX);
   const question = questionOf(view);
@@ -97,7 +97,7 @@ function Log({ text, view, highlight, linesBack, onResize }: Props) {
       role="log"
       aria-live="off"
       aria-label={text('log', { host: view.host })}
-      tabIndex={tabIndex}
+      tabIndex={isStaged ? 0 : tabIndex}
       ref={log}
       translate={false}
     >
