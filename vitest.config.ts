@@ -105,7 +105,8 @@ export default defineConfig(({ mode }) => ({
     ],
     // Plain `vitest` watches the files, so its results would go stale.
     globalSetup: ['main', 'slow'].includes(mode) ? 'tests/unit/support/results-folder.ts' : [],
-    sequence: { sequencer: LongestFirst },
+    // A sequencer of our own would override the flag `--sequence.shuffle.files`.
+    sequence: mode === 'slow' ? { sequencer: LongestFirst } : {},
     testTimeout: 60_000,
     // One core is left out otherwise, and on a machine with two of them that is half of the time.
     maxWorkers: '100%',

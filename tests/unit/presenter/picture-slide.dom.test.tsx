@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { caseKey } from '../../../src/course/quiz/pictures/entry.ts';
 import Builder from '../../../src/presenter/builder/Builder.tsx';
 import { parseDeck, serializeDeck } from '../../../src/presenter/custom/deck.ts';
@@ -28,9 +28,6 @@ beforeEach(() => {
   vi.stubGlobal('fetch', serveQuestions);
   addCourseSlides();
 });
-
-// An effect that is left waiting for a paint would hold up those of the next test.
-afterEach(() => vi.advanceTimersByTimeAsync(200));
 
 async function mount(key) {
   customDecks.write('1', serializeDeck({ slides: [slideOf(key)] }));

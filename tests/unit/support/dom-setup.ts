@@ -1,6 +1,7 @@
-/** Gives each `*.dom.test.ts` fake timers and an empty page, and removes what it leaves on the window. */
+/** Gives each `*.dom.test.ts` fake timers, an empty page and fresh modules, and removes what it leaves on the window. */
 import { cleanup } from '@testing-library/preact/pure';
-import { afterEach, beforeEach, vi } from 'vitest';
+import { options } from 'preact';
+import { afterAll, afterEach, beforeEach, vi } from 'vitest';
 import { FakeIntersectionObserver } from './dom.ts';
 
 let listenerCalls = [];
@@ -9,6 +10,9 @@ let observers = [];
 beforeEach(() => {
   // IndexedDB and the zip libraries schedule their work with these.
   vi.useFakeTimers({ toNotFake: ['setImmediate', 'clearImmediate', 'nextTick', 'queueMicrotask'] });
+  // Effects wait for a paint, which never comes on the clock of a test that has ended. Preact would queue all later
+  // effects behind them, unless it gets a new scheduler.
+  options.requestAnimationFrame = (runEffects) => requestAnimationFrame(() => setTimeout(runEffects));
   vi.stubGlobal('IntersectionObserver', FakeIntersectionObserver);
   for (const name of ['localStorage', 'sessionStorage']) vi.stubGlobal(name, new Storage());
   listenerCalls = [window, document].map((target) => [
@@ -31,4 +35,10 @@ afterEach(async () => {
   vi.unstubAllGlobals();
   // Its caches are weak references, which are only released once the event loop has turned.
   await new Promise((done) => setImmediate(done));
+});
+
+// Test files share a process. Modules keep the state of their page, such as its address, so each file loads them anew.
+afterAll(async () => {
+  await vi.dynamicImportSettled();
+  vi.resetModules();
 });
