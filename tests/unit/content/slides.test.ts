@@ -12,6 +12,9 @@ import {
 /** Each slide’s number is also its position in the deck. */
 const TALK = Array.from({ length: 16 }, (_, index) => String(index + 1));
 
+/** The webinar keeps these slides short, to make room for its questions. The talk shares their notes. */
+const SHORT_SLIDES = ['5', '6', '9', '10', '13', '14'];
+
 const minutes = (slides: readonly RehearsedSlide[]): number => talkTime(slides).all / 60;
 const ofTalk = (slides: readonly RehearsedSlide[]) => slides.filter(({ n }) => n !== undefined);
 
@@ -27,8 +30,8 @@ describe.each(['de', 'en'] as const)('the deck (%s)', (lang) => {
     expect([...new Set(slides.map(({ lesson }) => lesson))]).toEqual(LESSONS.map(({ id }) => id));
   });
 
-  it.each(talk)('slide $n is spoken in 20 seconds to two minutes', ({ spokenS }) => {
-    expect(spokenS).toBeGreaterThanOrEqual(20);
+  it.each(talk)('slide $n is spoken in one to two minutes, unless it is short', ({ n, spokenS }) => {
+    expect(spokenS).toBeGreaterThanOrEqual(SHORT_SLIDES.includes(n) ? 20 : 60);
     expect(spokenS).toBeLessThanOrEqual(130);
   });
 
