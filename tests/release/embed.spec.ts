@@ -115,9 +115,10 @@ test('the embedded demo plays, seeks and can be taken over without disturbing it
   const opening = context.waitForEvent('page');
   await frame.getByRole('link', { name: /transcript/i }).click();
   await expect(await opening).toHaveURL(`${nginx}en/demo/#transcript-migrate-live`);
+  expect(complaints).toEqual([]);
+  // A plain file runs no script that could store anything. It has no icon either, so the browser may report a 404.
   await page.goto(`${nginx}embed.js`);
   expect(await stored()).toEqual(before);
-  expect(complaints).toEqual([]);
 });
 
 test('every widget with embed code has a bare page with the credit to the talk', () => {
