@@ -68,11 +68,11 @@ export { durationIn, type TimeUnit } from './availability/notation/time-unit.ts'
 // The three architectures under the same faults, and the rules for sizing them.
 
 export { REPLICATION_MINUTES } from './course/models/architecture/mean-times.ts';
-export { healableTb, mirrorsTb } from './course/models/sizing/disks.ts';
-export { ASSUMPTIONS } from './course/models/sizing/needs.ts';
-export { type Architecture, architectures } from './course/worlds/architectures.ts';
-export { presetRun } from './course/worlds/preset-runs.ts';
-export type { FaultPreset } from './course/worlds/timeline.ts';
+export { healableTb, mirrorsTb } from './course/models/cluster-planner/disks.ts';
+export { ASSUMPTIONS } from './course/models/cluster-planner/needs.ts';
+export { type Architecture, architectures } from './course/three-architectures/architectures.ts';
+export { presetRun } from './course/three-architectures/preset-runs.ts';
+export type { FaultPreset } from './course/three-architectures/timeline.ts';
 
 // The `values` of the exam and of the lab on the learner's own hardware.
 

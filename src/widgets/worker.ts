@@ -12,8 +12,8 @@ import { simulateFailures } from '../my-cluster/report/simulate.ts';
 import { gradeHandIns } from './activities/results/grade-job.ts';
 import { runYearsJob } from './explorables/availability/thousand-years/job.ts';
 import type { YearsRequest } from './explorables/availability/thousand-years/settings.ts';
-import { runComparisonJob } from './explorables/availability/three-worlds/job.ts';
-import type { ComparisonRequest } from './explorables/availability/three-worlds/request.ts';
+import { runComparisonJob } from './explorables/availability/three-architectures/job.ts';
+import type { ComparisonRequest } from './explorables/availability/three-architectures/request.ts';
 import type { JobMessage, JobRequest } from './ui/job/messages.ts';
 
 type AnyRequest =

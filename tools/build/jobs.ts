@@ -2,9 +2,9 @@
 
 import { FAMILY_IDS } from '../../src/course/quiz/pictures/family.ts';
 import { loadSimulation } from '../../src/course/start/simulation.ts';
-import { architectures } from '../../src/course/worlds/architectures.ts';
-import { presetRun } from '../../src/course/worlds/preset-runs.ts';
-import { type FaultPreset, faultPresets } from '../../src/course/worlds/timeline.ts';
+import { architectures } from '../../src/course/three-architectures/architectures.ts';
+import { presetRun } from '../../src/course/three-architectures/preset-runs.ts';
+import { type FaultPreset, faultPresets } from '../../src/course/three-architectures/timeline.ts';
 import { LANGUAGES, ROOT_LANGUAGE } from '../../src/i18n/language.ts';
 import { guideOf } from '../../src/site/exercises/catalog.ts';
 import { CATALOG, labIds, loadExercise, loadSetup } from '../../src/site/exercises/index.ts';

@@ -1,5 +1,5 @@
 /** Finds the signs that a node boots from a pasted pool. */
-import { isBootPool, isLikelyBootPool } from '../../course/models/expansion/boot-pool.ts';
+import { isBootPool, isLikelyBootPool } from '../../course/models/expand-pool/boot-pool.ts';
 import type { Line } from '../parse/line.ts';
 import type { PastedPool } from '../parse/paste.ts';
 

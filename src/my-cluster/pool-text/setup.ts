@@ -1,9 +1,9 @@
 /** Builds the pool tool's setup from what a text shows, so that it has the size and the usage that ZFS printed. */
-import { ASHIFT } from '../../course/models/expansion/levels.ts';
-import { EXAMPLE, type OwnPool, vdevsOf } from '../../course/models/expansion/own-pool.ts';
-import { LAYOUT_ONLY, type PoolFacts, type VdevHistory } from '../../course/models/pool-design/pool-facts.ts';
-import { isData, isEssential, purposeProperty } from '../../course/models/pool-design/purpose.ts';
-import { MAX_USED } from '../../course/models/pool-design/rows.ts';
+import { ASHIFT } from '../../course/models/expand-pool/levels.ts';
+import { EXAMPLE, type OwnPool, vdevsOf } from '../../course/models/expand-pool/own-pool.ts';
+import { LAYOUT_ONLY, type PoolFacts, type VdevHistory } from '../../course/models/pool-setup/pool-facts.ts';
+import { isData, isEssential, purposeProperty } from '../../course/models/pool-setup/purpose.ts';
+import { MAX_USED } from '../../course/models/pool-setup/rows.ts';
 import { listedBytes, rawBytes, vdevBytes } from '../../simulator/zfs/planner/space.ts';
 import { ROUNDING, sizesOf } from './disk-sizes.ts';
 import type { ShownPool } from './shown-pool.ts';

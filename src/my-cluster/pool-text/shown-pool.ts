@@ -1,8 +1,8 @@
 /** Collects what a pasted text shows of one pool, before anything is derived or assumed. */
 
-import { NEW } from '../../course/models/expansion/real-names.ts';
-import type { PoolFacts } from '../../course/models/pool-design/pool-facts.ts';
-import { byPurpose, type HasPurpose, purposeProperty } from '../../course/models/pool-design/purpose.ts';
+import { NEW } from '../../course/models/expand-pool/real-names.ts';
+import type { PoolFacts } from '../../course/models/pool-setup/pool-facts.ts';
+import { byPurpose, type HasPurpose, purposeProperty } from '../../course/models/pool-setup/purpose.ts';
 import type { Layout } from '../../simulator/zfs/vdev/layout.ts';
 import type { Line } from '../parse/line.ts';
 import type { PastedPool, PastedVdev } from '../parse/paste.ts';

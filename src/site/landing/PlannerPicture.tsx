@@ -1,5 +1,5 @@
 /** The three architectures with the downtime that the planner's example has on each. */
-import { planCluster } from '../../course/models/sizing/plan.ts';
+import { planCluster } from '../../course/models/cluster-planner/plan.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { EXAMPLES } from '../../widgets/explorables/availability/cluster-planner/settings.ts';
 import { timeText } from '../../widgets/explorables/availability/cluster-planner/texts.ts';

@@ -4,7 +4,7 @@ import { asyncBuildResult } from '../../course/base/build-results.ts';
 import { DemoPlayer } from '../../course/demo/player.ts';
 import { measurePowerCut, type PowerCut } from '../../course/exercise/facts/power-cut.ts';
 import { DEMO_ID } from '../../course/exercise/play.ts';
-import { planCluster } from '../../course/models/sizing/plan.ts';
+import { planCluster } from '../../course/models/cluster-planner/plan.ts';
 import { simulationTarget } from '../../course/script/target.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
 import type { Lang } from '../../i18n/language.ts';

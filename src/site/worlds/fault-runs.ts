@@ -3,15 +3,15 @@
  * without JavaScript.
  */
 import { worstLossMs } from '../../course/exercise/facts/power-cut.ts';
-import type { Architecture } from '../../course/worlds/architectures.ts';
-import { presetRun } from '../../course/worlds/preset-runs.ts';
-import type { FaultPreset } from '../../course/worlds/timeline.ts';
+import type { Architecture } from '../../course/three-architectures/architectures.ts';
+import { presetRun } from '../../course/three-architectures/preset-runs.ts';
+import type { FaultPreset } from '../../course/three-architectures/timeline.ts';
 import type { Lang } from '../../i18n/language.ts';
 import {
   type ArchitectureResult,
   type ComparisonResult,
   summariseRun,
-} from '../../widgets/explorables/availability/three-worlds/result.ts';
+} from '../../widgets/explorables/availability/three-architectures/result.ts';
 
 /** The effect of a fault on one architecture. */
 export function faultResult(

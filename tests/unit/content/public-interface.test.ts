@@ -13,7 +13,7 @@ const WIDGET_PAGES = ['docs/code/widgets.md', 'docs/authoring/tools.md'];
 const PLACES = `
   src/course/cards/figures.ts src/course/exam/incidents.ts
   src/course/exercise/checks/ src/course/exercise/facts/ src/course/exercise/ticket-names.ts
-  src/course/models/ src/course/models/expansion/levels.ts src/course/quiz/question.ts
+  src/course/models/ src/course/models/expand-pool/levels.ts src/course/quiz/question.ts
   src/course/quiz/tags.ts src/course/quiz/templates/ src/my-cluster/lab-check/observable-checks.ts
   src/presenter/slides.ts src/site/components/ src/site/course/lesson-schema.ts
   src/site/course/reading-minutes.ts src/site/figures/ src/site/figures/worked/

@@ -5,7 +5,7 @@
 import * as fc from 'fast-check';
 import { poolStateOf } from '../../../src/course/exercise/facts/pools.ts';
 import type { GuestSpec, Start } from '../../../src/course/start/start.ts';
-import { createShellEngine, typeLine } from '../../../src/course/worlds/start.ts';
+import { createShellEngine, typeLine } from '../../../src/course/three-architectures/start.ts';
 import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
 import type { Failure } from '../../../src/my-cluster/report/types.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildStart } from '../../../src/course/start/build.ts';
 import { startSchema } from '../../../src/course/start/schema.ts';
-import { createShellEngine, typeLine } from '../../../src/course/worlds/start.ts';
+import { createShellEngine, typeLine } from '../../../src/course/three-architectures/start.ts';
 import { anonymise } from '../../../src/my-cluster/anonymise.ts';
 import type { Cluster } from '../../../src/my-cluster/assumptions.ts';
 import { type CephLoss, cephImpact } from '../../../src/my-cluster/report/ceph.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { DUAL_NODE } from '../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { buildWorld, createShellEngine, typeLine } from '../../../src/course/worlds/start.ts';
+import { buildWorld, createShellEngine, typeLine } from '../../../src/course/three-architectures/start.ts';
 import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
 import type { Inventory } from '../../../src/my-cluster/inventory.ts';
 import { CLUSTER_TOPICS, NODE_TOPICS } from '../../../src/my-cluster/topics.ts';

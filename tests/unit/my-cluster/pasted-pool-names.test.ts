@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withRealNames } from '../../../src/course/models/expansion/real-names.ts';
+import { withRealNames } from '../../../src/course/models/expand-pool/real-names.ts';
 import { readPools } from '../../../src/my-cluster/pasted-pools.ts';
 import { preselected } from '../../../src/my-cluster/pool-text/boot-signs.ts';
 import { zfsSandboxName } from '../../../src/simulator/scenarios/zfs-sandbox-name.ts';

@@ -1,10 +1,10 @@
 /** Pastes what real ZFS printed into the pool tool, and compares the tool's size and usage with the exact figures. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { reportedBytes } from '../../../src/course/models/expansion/capacity.ts';
-import { replayGame } from '../../../src/course/models/expansion/game.ts';
-import { startOf } from '../../../src/course/models/expansion/own-pool.ts';
-import { waysOf } from '../../../src/course/models/expansion/ways.ts';
+import { reportedBytes } from '../../../src/course/models/expand-pool/capacity.ts';
+import { replayGame } from '../../../src/course/models/expand-pool/game.ts';
+import { startOf } from '../../../src/course/models/expand-pool/own-pool.ts';
+import { waysOf } from '../../../src/course/models/expand-pool/options.ts';
 import { parseSize } from '../../../src/my-cluster/parse/context.ts';
 import { readPools } from '../../../src/my-cluster/pasted-pools.ts';
 

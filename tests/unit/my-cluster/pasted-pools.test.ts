@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { withRealNames } from '../../../src/course/models/expansion/real-names.ts';
-import { writeRack, writeVdevs } from '../../../src/course/models/pool-design/notation.ts';
+import { withRealNames } from '../../../src/course/models/expand-pool/real-names.ts';
+import { writeRack, writeVdevs } from '../../../src/course/models/pool-setup/notation.ts';
 import { readPools } from '../../../src/my-cluster/pasted-pools.ts';
 import { zfsSandboxName } from '../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { Console } from '../shell/programs/system/console.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { reportedBytes } from '../../../src/course/models/expansion/capacity.ts';
-import { stepsOf } from '../../../src/course/models/expansion/commands.ts';
-import { replayGame, withSetup } from '../../../src/course/models/expansion/game.ts';
-import { startOf } from '../../../src/course/models/expansion/own-pool.ts';
-import { planScript } from '../../../src/course/models/expansion/plan-script.ts';
-import { withRealNames } from '../../../src/course/models/expansion/real-names.ts';
-import { wayOf } from '../../../src/course/models/expansion/ways.ts';
+import { reportedBytes } from '../../../src/course/models/expand-pool/capacity.ts';
+import { stepsOf } from '../../../src/course/models/expand-pool/commands.ts';
+import { replayGame, withSetup } from '../../../src/course/models/expand-pool/game.ts';
+import { startOf } from '../../../src/course/models/expand-pool/own-pool.ts';
+import { planScript } from '../../../src/course/models/expand-pool/plan-script.ts';
+import { withRealNames } from '../../../src/course/models/expand-pool/real-names.ts';
+import { wayOf } from '../../../src/course/models/expand-pool/options.ts';
 import { readPools } from '../../../src/my-cluster/pasted-pools.ts';
 import { setupOfShown } from '../../../src/my-cluster/pool-text/setup.ts';
 import { zfsSandboxName } from '../../../src/simulator/scenarios/zfs-sandbox-name.ts';

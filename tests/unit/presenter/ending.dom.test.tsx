@@ -1,6 +1,6 @@
 import { render } from 'preact';
 import { afterEach, describe, expect, it } from 'vitest';
-import { planCluster } from '../../../src/course/models/sizing/plan.ts';
+import { planCluster } from '../../../src/course/models/cluster-planner/plan.ts';
 import BetAnswer from '../../../src/presenter/BetAnswer.tsx';
 import { showCourseQrCodes } from '../../../src/presenter/course-code.tsx';
 import { demoResult } from '../../../src/presenter/demo-result.ts';

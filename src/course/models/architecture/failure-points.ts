@@ -1,6 +1,6 @@
 /** Computes which guests stay available once power, network, nodes or disks have failed and HA has reacted. */
 import { steadyState } from '../../../simulator/quorum/steady-state.ts';
-import type { Architecture } from '../../worlds/architectures.ts';
+import type { Architecture } from '../../three-architectures/architectures.ts';
 
 export const QDEVICE_PLACES = ['none', 'guest', 'external'] as const;
 

@@ -4,7 +4,7 @@
  * the simulator.
  */
 import { yearHours } from '../../../availability/downtime.ts';
-import type { Architecture } from '../../worlds/architectures.ts';
+import type { Architecture } from '../../three-architectures/architectures.ts';
 import { PLANNED_FAILOVER_MINUTES } from '../cluster/failover-seconds.ts';
 
 /** The course's example server. */

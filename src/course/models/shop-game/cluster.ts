@@ -11,7 +11,7 @@ import { presets } from '../../../simulator/scenarios/presets.ts';
 import { poolByName } from '../../../simulator/zfs/pool-state.ts';
 import { simulationOf } from '../../start/simulation.ts';
 import type { Start } from '../../start/start.ts';
-import { createShellEngine, GUEST, typeLine } from '../../worlds/start.ts';
+import { createShellEngine, GUEST, typeLine } from '../../three-architectures/start.ts';
 import { brokenParts, type Game, NODES, type PartId, partOf, partsIn, type Safeguard } from './game.ts';
 
 const DISKS = { 1: 'nvme0n1', 2: 'nvme1n1' } as const;

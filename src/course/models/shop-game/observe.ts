@@ -4,7 +4,7 @@ import { isReachedByClients } from '../../../simulator/guests/client-reach.ts';
 import { findGuest } from '../../../simulator/guests/config.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { guestStates, targetId } from '../../../simulator/replication/state.ts';
-import { GUEST } from '../../worlds/start.ts';
+import { GUEST } from '../../three-architectures/start.ts';
 import { poolDisksOf, START_MS } from './cluster.ts';
 import { NODES, type NodeName } from './game.ts';
 import { CUSTOMER_S, type NodeView, otherNode, type Snapshot } from './rounds.ts';

@@ -3,7 +3,7 @@ import type { ShellWorld } from '../../../shell/types.ts';
 import { clientView, downtimeMs } from '../../../simulator/experiments/client-view.ts';
 import { masterOf } from '../../../simulator/experiments/failover.ts';
 import type { Engine } from '../../../simulator/kernel/engine.ts';
-import { GUEST } from '../../worlds/start.ts';
+import { GUEST } from '../../three-architectures/start.ts';
 import { isWon } from './challenges.ts';
 import { applyMove, setUpNewDisk, startEngine } from './cluster.ts';
 import { CHALLENGES, type Game, NODES, type PartId } from './game.ts';

@@ -1,7 +1,7 @@
 /** Names the reason for what the simulator did in a round. It decides no outcome itself. */
 import type { ShellWorld } from '../../../shell/types.ts';
 import { type Obstacle, obstacleOf } from '../../../simulator/story/outages.ts';
-import { GUEST } from '../../worlds/start.ts';
+import { GUEST } from '../../three-architectures/start.ts';
 import { poolDisksOf } from './cluster.ts';
 import { brokenParts, type Game, NODES, type NodeName, type PartId, partOf, partsIn } from './game.ts';
 import { type NodeView, openNodeOf, otherNode, type Reason, type Round, type Snapshot } from './rounds.ts';

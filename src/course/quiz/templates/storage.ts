@@ -4,7 +4,7 @@
 import { expectedReadErrors, readErrorProbability, TERABYTE } from '../../../availability/read-errors.ts';
 import { slopBytes } from '../../../simulator/zfs/space/pool-space.ts';
 import { raidzAllocation } from '../../../simulator/zfs/vdev/raidz.ts';
-import { installerArcGb } from '../../models/sizing/memory.ts';
+import { installerArcGb } from '../../models/cluster-planner/memory.ts';
 import { xor } from '../../models/storage/xor.ts';
 import { type Pick, template } from '../template.ts';
 import { round } from './numbers.ts';

@@ -1,5 +1,5 @@
 /** Module 3: the planner's figures for the factory, and the usable share of each cluster size. */
-import { planCluster } from '../../../course/models/sizing/plan.ts';
+import { planCluster } from '../../../course/models/cluster-planner/plan.ts';
 import { EXAMPLES } from '../../../widgets/explorables/availability/cluster-planner/settings.ts';
 import { minutes, percent, type WorkedValue } from './worked-value.ts';
 

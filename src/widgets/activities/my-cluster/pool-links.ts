@@ -1,9 +1,9 @@
 /** The link fields that open a pool in the capacity calculator and in the pool tool. Both get only its data vdevs. */
 
-import { isBootPool } from '../../../course/models/expansion/boot-pool.ts';
-import { diskSizeRange } from '../../../course/models/pool-design/design.ts';
-import { writeRack, writeVdevs } from '../../../course/models/pool-design/notation.ts';
-import { MAX_USED } from '../../../course/models/pool-design/rows.ts';
+import { isBootPool } from '../../../course/models/expand-pool/boot-pool.ts';
+import { diskSizeRange } from '../../../course/models/pool-setup/design.ts';
+import { writeRack, writeVdevs } from '../../../course/models/pool-setup/notation.ts';
+import { MAX_USED } from '../../../course/models/pool-setup/rows.ts';
 import type { Pool, Vdev } from '../../../my-cluster/inventory.ts';
 import { layoutOf } from '../../../my-cluster/vdev-layout.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';

@@ -1,7 +1,7 @@
 /** Stills of the four problems of RAID that have no live figure. */
 import type { ComponentChildren } from 'preact';
-import de from '#content/i18n/figure-raid-problems.de.json' with { type: 'json' };
-import en from '#content/i18n/figure-raid-problems.en.json' with { type: 'json' };
+import de from '#content/i18n/figure-raid-and-checksum-problems.de.json' with { type: 'json' };
+import en from '#content/i18n/figure-raid-and-checksum-problems.en.json' with { type: 'json' };
 import {
   At,
   Badge,

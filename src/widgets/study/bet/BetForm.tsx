@@ -1,6 +1,6 @@
 /** The form for the learner's bet: a guess of each architecture's downtime and data loss after a power cut. */
 
-import type { Architecture } from '../../../course/worlds/architectures.ts';
+import type { Architecture } from '../../../course/three-architectures/architectures.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ArchitecturePicture } from '../../ui/drawings/ArchitecturePicture.tsx';

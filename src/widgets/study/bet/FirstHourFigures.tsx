@@ -1,6 +1,6 @@
 /** Shows the downtime and data loss that the learner measured in the first hour, above the simulator's results. */
 import type { Measurement } from '../../../course/record/sections.ts';
-import { architectures } from '../../../course/worlds/architectures.ts';
+import { architectures } from '../../../course/three-architectures/architectures.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Table } from '../../ui/readouts/Table.tsx';

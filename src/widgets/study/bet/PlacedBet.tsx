@@ -4,7 +4,7 @@
  */
 
 import { formatDuration } from '../../../availability/notation/duration.ts';
-import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
+import { type Architecture, architectures } from '../../../course/three-architectures/architectures.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';

@@ -4,7 +4,7 @@
  */
 import { useState } from 'preact/hooks';
 import { readEntry } from '../../../course/record/record.ts';
-import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
+import { type Architecture, architectures } from '../../../course/three-architectures/architectures.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';

@@ -6,7 +6,7 @@
 import type { Range } from '../../../availability/issue.ts';
 import { readDuration } from '../../../availability/notation/duration.ts';
 import type { Duration } from '../../../availability/notation/time-unit.ts';
-import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
+import { type Architecture, architectures } from '../../../course/three-architectures/architectures.ts';
 
 export const guessKinds = ['downtime', 'lostData'] as const;
 export type GuessKind = (typeof guessKinds)[number];

@@ -3,7 +3,7 @@
  * renders an empty form; the browser then loads the saved bet.
  */
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { Architecture } from '../../../course/worlds/architectures.ts';
+import type { Architecture } from '../../../course/three-architectures/architectures.ts';
 import { architecturesOf, type Bet, type BetDraft, completeBet, emptyBetDraft } from './model.ts';
 import { deleteBet, onBetChange, storeBet, storedBet } from './storage.ts';
 

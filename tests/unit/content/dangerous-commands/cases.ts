@@ -115,14 +115,14 @@ export const CASES = [
   },
   {
     name: 'mirroring a single disk beside a RAIDZ',
-    places: ['zfs-limits/shrinking', 'content/i18n/pool-tool#result.stopgap'],
+    places: ['zfs-limits/shrinking', 'content/i18n/expand-pool#result.stopgap'],
     start: { pools: RAIDZ, broken: 'PMX1# zpool add -f tank sdd' },
     lines: ['PMX1# zpool attach tank sdd sde'],
     shows: ['PMX1# zpool status tank', /mirror-1/],
   },
   {
     name: 'taking a disk out of a mirror',
-    places: ['content/i18n/pool-tool#rule.not-top-level'],
+    places: ['content/i18n/expand-pool#rule.not-top-level'],
     start: { pools: [{ ...MIRROR, vdevs: 'mirror sda sdb sdc' }] },
     lines: ['PMX1# zpool detach tank sdc'],
     costs: ['fewer-disks'],
@@ -130,7 +130,7 @@ export const CASES = [
   },
   {
     name: 'swapping a disk without a free bay',
-    places: ['content/i18n/pool-tool#needsBays'],
+    places: ['content/i18n/expand-pool#needsBays'],
     start: { pools: [MIRROR] },
     lines: [
       'PMX1# zpool offline tank sdb',

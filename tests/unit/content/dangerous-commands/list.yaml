@@ -68,12 +68,12 @@ tested:
   src/simulator/zfs/planner:
     by: [course/models/pasted/sweep, course/models/pasted/move]
     commands: [zpool add, zpool attach, zpool create, zpool detach, zpool remove, zpool replace]
-  src/course/models/pool-design:
+  src/course/models/pool-setup:
     by: [course/models/pasted/sweep, course/models/pasted/move]
     commands: [zpool add, zpool attach, zpool create, zpool detach, zpool remove, zpool replace]
-  src/course/models/expansion: { by: course/models/pasted/sweep, commands: [zpool add] }
-  src/widgets/explorables/zfs/pool-tool: { by: course/models/expansion/removal, commands: [zpool checkpoint] }
-  src/widgets/explorables/zfs/vdev-builder: { by: course/models/pasted/sweep, commands: [zpool create] }
+  src/course/models/expand-pool: { by: course/models/pasted/sweep, commands: [zpool add] }
+  src/widgets/explorables/zfs/expand-pool: { by: course/models/expansion/removal, commands: [zpool checkpoint] }
+  src/widgets/explorables/zfs/capacity-calculator: { by: course/models/pasted/sweep, commands: [zpool create] }
 
 # The page leaves the procedure to a guide that plays it, and links to that guide. Or another step of the guide plays it.
 leftToGuide:
@@ -128,7 +128,7 @@ harmless:
 readersChoice:
   how-to/move-to-new-pool#stop-if-other-files: [delete data]
   how-to/move-to-new-pool#stop-if-too-small: [delete data]
-  content/i18n/pool-extras#rebuildTooSmall: [delete data]
+  content/i18n/expand-pool-extras#rebuildTooSmall: [delete data]
   content/i18n/my-cluster-fixes#fix.cephReserve: [delete data]
   content/i18n/my-cluster-fixes#fix.fullPool: [delete data]
   content/i18n/my-cluster-fixes#fix.localStorage: [delete data]
@@ -166,9 +166,9 @@ simulatorOnly:
   index#*: [shut down a node]
   sandbox: [shut down a node]
   terminal: [systemctl stop corosync]
-  content/i18n/arena#kind.expected-votes: [pvecm expected]
+  content/i18n/three-architectures#kind.expected-votes: [pvecm expected]
   content/i18n/exam#*: [shut down a node]
-  content/i18n/pool-tool#*: [pull a disk]
+  content/i18n/expand-pool#*: [pull a disk]
   content/i18n/figure-*: [shut down a node, restart something, pull a cable, delete data]
   content/i18n/placement#lost: [restart something]
   content/i18n/power-cut#*: [shut down a node]
@@ -204,7 +204,7 @@ simulatorOnly:
   src/course/web-interface/actions/node: [ifreload, shutdown, systemctl poweroff, systemctl reboot]
   src/course/web-interface/actions/storage: [pvesm remove]
   src/course/models/shop-game: [echo, zpool attach, zpool create, zpool detach]
-  src/course/worlds: [echo, pvecm expected, qm rollback, qm stop]
+  src/course/three-architectures: [echo, pvecm expected, qm rollback, qm stop]
   src/my-cluster/twin: [sed, systemctl stop]
   src/widgets/explorables/cluster/quorum: [pvecm expected]
   src/widgets/explorables/zfs/fill-level: [zpool create]
@@ -238,7 +238,7 @@ named:
   content/course.yaml: [shut down a node, pull a disk, delete data]
   content/diagrams/replication-run: [delete data]
   content/i18n/click-path#reason.pool-devices: [delete data]
-  content/i18n/pool-extras#move.create: [pull a disk]
+  content/i18n/expand-pool-extras#move.create: [pull a disk]
   content/i18n/my-cluster#why.*: [pvecm expected]
   content/i18n/my-cluster-fixes#fix.haFrozen: [restart something]
   content/i18n/my-cluster-fixes#fix.note.bootPool: [delete data]
@@ -248,9 +248,9 @@ named:
   content/i18n/picture-expansion#question.remove: [zpool remove]
   content/i18n/scene#damaged.bench-lines: [zpool create]
   content/i18n/timeline#phase.dataset-destroyed: [zfs destroy]
-  content/i18n/vdev-builder#issue.option: [zpool create]
-  content/i18n/vdev-builder#issue.other-command: [zpool create]
-  content/i18n/vdev-builder#refusedTitle: [zpool create]
+  content/i18n/capacity-calculator#issue.option: [zpool create]
+  content/i18n/capacity-calculator#issue.other-command: [zpool create]
+  content/i18n/capacity-calculator#refusedTitle: [zpool create]
   content/quizzes/exam.yaml: [zpool attach]
   content/quizzes/live-demo.yaml:
     [pvecm add, pvecm add 192.0.2.11, pvecm add 192.0.2.12, pvecm expected 2, pvecm qdevice setup, zpool attach]

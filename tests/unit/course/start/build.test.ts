@@ -3,9 +3,9 @@ import { answersOn, isQuorate, memberCount } from '../../../../src/course/exerci
 import { parseStart } from '../../../../src/course/start/schema.ts';
 import { loadSimulation, simulationOf } from '../../../../src/course/start/simulation.ts';
 import type { SetupEntry } from '../../../../src/course/start/start.ts';
-import { drawFailures } from '../../../../src/course/worlds/random-faults.ts';
-import { runTimeline } from '../../../../src/course/worlds/run.ts';
-import { faultPresets } from '../../../../src/course/worlds/timeline.ts';
+import { drawFailures } from '../../../../src/course/three-architectures/random-faults.ts';
+import { runTimeline } from '../../../../src/course/three-architectures/run.ts';
+import { faultPresets } from '../../../../src/course/three-architectures/timeline.ts';
 import { answeredSpans } from '../../../../src/simulator/guests/client-reach.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
 import { storiesOf } from '../../../../src/simulator/story/stories.ts';

@@ -5,7 +5,7 @@ import { playStep } from '../../../../src/course/exercise/play.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { parseSolution } from '../../../../src/course/script/script.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { createShellEngine, typeLine } from '../../../../src/course/worlds/start.ts';
+import { createShellEngine, typeLine } from '../../../../src/course/three-architectures/start.ts';
 import { COLLECT_COMMAND } from '../../../../src/my-cluster/collect-command.ts';
 import { COURSE_NAMES, valuesOf } from '../../../../src/my-cluster/lab-check/names.ts';
 import { definitionOf } from '../../../../src/shell/simulation.ts';

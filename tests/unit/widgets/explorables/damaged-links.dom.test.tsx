@@ -1,14 +1,14 @@
 import { render } from '@testing-library/preact/pure';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import BlockBuilder from '../../../../src/widgets/explorables/availability/block-builder/BlockBuilder.tsx';
+import BlockBuilder from '../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
 import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
 import NinesRuler from '../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
-import TimelineScale from '../../../../src/widgets/explorables/availability/timeline-scale/TimelineScale.tsx';
+import TimelineScale from '../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
 import FillLevel from '../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
-import ExpansionGame from '../../../../src/widgets/explorables/zfs/pool-tool/ExpansionGame.tsx';
-import FromAToB from '../../../../src/widgets/explorables/zfs/pool-tool/FromAToB.tsx';
-import RemoveCheck from '../../../../src/widgets/explorables/zfs/pool-tool/RemoveCheck.tsx';
-import VdevBuilder from '../../../../src/widgets/explorables/zfs/vdev-builder/VdevBuilder.tsx';
+import ExpansionGame from '../../../../src/widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
+import FromAToB from '../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
+import RemoveCheck from '../../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
+import VdevBuilder from '../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
 
 const UNREADABLE = ['nonsense', '%E0%A4%A'];

@@ -1,6 +1,6 @@
 /** The comparison of the three architectures beside the full simulator. */
 import { describe, expect, it } from 'vitest';
-import { presetRun } from '../../../../src/course/worlds/preset-runs.ts';
+import { presetRun } from '../../../../src/course/three-architectures/preset-runs.ts';
 import { downtimeMs } from '../../../../src/simulator/experiments/client-view.ts';
 import { HA_TIMEOUTS } from '../../../../src/site/figures/worked/failover-plan.ts';
 import { FIGURES } from '../../../../src/widgets/figures/architecture/ArchitectureFigures.tsx';

@@ -1,7 +1,7 @@
 /** The figures that introduce Ceph beside the full simulator. */
 import { describe, expect, it } from 'vitest';
-import { presetRun } from '../../../../src/course/worlds/preset-runs.ts';
-import { runTimeline } from '../../../../src/course/worlds/run.ts';
+import { presetRun } from '../../../../src/course/three-architectures/preset-runs.ts';
+import { runTimeline } from '../../../../src/course/three-architectures/run.ts';
 import { FIGURES } from '../../../../src/widgets/figures/ceph/CephFigures.tsx';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 

@@ -1,8 +1,8 @@
 /** The figures on the parts of a dual node beside the full simulator. */
 import { describe, expect, it } from 'vitest';
-import { planDisks } from '../../../../src/course/models/sizing/disks.ts';
-import { planMemory } from '../../../../src/course/models/sizing/memory.ts';
-import { ASSUMPTIONS } from '../../../../src/course/models/sizing/needs.ts';
+import { planDisks } from '../../../../src/course/models/cluster-planner/disks.ts';
+import { planMemory } from '../../../../src/course/models/cluster-planner/memory.ts';
+import { ASSUMPTIONS } from '../../../../src/course/models/cluster-planner/needs.ts';
 import { masterOf } from '../../../../src/simulator/experiments/failover.ts';
 import { isQuorate } from '../../../../src/simulator/quorum/views.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';

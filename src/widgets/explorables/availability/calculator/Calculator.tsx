@@ -1,6 +1,6 @@
 /** The availability calculator: availability, downtime, MTBF and MTTR can each be entered, and the others follow. */
 import type { JSX } from 'preact';
-import { calculate } from '#course/models/calculator.ts';
+import { calculate } from '#course/models/calculator/model.ts';
 import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';

@@ -9,7 +9,7 @@ import {
   countedHours,
   monthLengths,
   yearLengths,
-} from '#course/models/calculator.ts';
+} from '#course/models/calculator/model.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { applyDefinitions } from './entry.ts';

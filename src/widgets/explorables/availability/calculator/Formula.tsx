@@ -1,7 +1,7 @@
 /** Shows the availability formula in symbols, with the reader's numbers, and with its result. */
 import type { JSX } from 'preact';
 import type { Expression } from '#availability/expression.ts';
-import { repairOf } from '#course/models/calculator-values.ts';
+import { repairOf } from '#course/models/calculator/values.ts';
 import { ExpressionMath } from '../../../ui/formula/ExpressionMath.tsx';
 import type { ResultProps } from './props.ts';
 import { summarize } from './sentences.ts';

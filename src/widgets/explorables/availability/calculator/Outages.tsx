@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { formatHours } from '#availability/notation/duration.ts';
 import { hoursOf } from '#availability/notation/time-unit.ts';
-import { shownTime } from '#course/models/calculator-values.ts';
+import { shownTime } from '#course/models/calculator/values.ts';
 import { Customers } from '../../../ui/drawings/cast/Customer.tsx';
 import { Picture } from '../../../ui/drawings/cast/Picture.tsx';
 import { Shop } from '../../../ui/drawings/cast/Shop.tsx';

@@ -1,8 +1,8 @@
 /** The sentence with which the calculator begins. Its gaps are the fields for the MTBF and the MTTR. */
 import type { JSX } from 'preact';
 import { timeUnits } from '#availability/notation/time-unit.ts';
-import { type CalculatorView, timeRange } from '#course/models/calculator.ts';
-import { shownTime } from '#course/models/calculator-values.ts';
+import { type CalculatorView, timeRange } from '#course/models/calculator/model.ts';
+import { shownTime } from '#course/models/calculator/values.ts';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import type { Offer } from './comparison.ts';
 import { entryIssue } from './entry.ts';

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
 import { readServiceHours } from '#availability/notation/service-hours.ts';
-import { countedHours } from '#course/models/calculator.ts';
+import { countedHours } from '#course/models/calculator/model.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { TextField } from '../../../ui/controls/TextField.tsx';
 import { useDraft } from '../../../ui/controls/useDraft.ts';

@@ -4,8 +4,8 @@
  */
 import type { JSX } from 'preact';
 import { formatHours, spellDuration } from '#availability/notation/duration.ts';
-import { type CalculatorSettings, calculate } from '#course/models/calculator.ts';
-import { shownTime } from '#course/models/calculator-values.ts';
+import { type CalculatorSettings, calculate } from '#course/models/calculator/model.ts';
+import { shownTime } from '#course/models/calculator/values.ts';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { InlineMarkdown } from '../../../ui/text/InlineMarkdown.tsx';
 import { inputKey, settingsOf } from './comparison.ts';

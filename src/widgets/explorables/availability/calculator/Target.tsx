@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { rangeIssue } from '#availability/issue.ts';
 import { hoursOf } from '#availability/notation/time-unit.ts';
-import { countedHours, soughtKinds, timeRange } from '#course/models/calculator.ts';
+import { countedHours, soughtKinds, timeRange } from '#course/models/calculator/model.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';

@@ -1,6 +1,6 @@
 /** What the calculator computes for the three architectures, beside the class that the talk gives each. */
 import type { SlideClass } from '#availability/classes.ts';
-import { calculate } from '#course/models/calculator.ts';
+import { calculate } from '#course/models/calculator/model.ts';
 import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
 import { durationText } from '#i18n/duration.ts';
 import type { Lang } from '#i18n/language.ts';

@@ -4,8 +4,8 @@
  */
 import { hoursOf } from '#availability/notation/time-unit.ts';
 import { roundFloatNoise } from '#availability/notation/units.ts';
-import { type CalculatorSettings, type Sought, scaleDuration } from '#course/models/calculator.ts';
-import { shownTime } from '#course/models/calculator-values.ts';
+import { type CalculatorSettings, type Sought, scaleDuration } from '#course/models/calculator/model.ts';
+import { shownTime } from '#course/models/calculator/values.ts';
 import type { EnteredDowntime } from './downtime-entry.ts';
 
 export const OFFERS = ['mtbf', 'mttr'] as const;

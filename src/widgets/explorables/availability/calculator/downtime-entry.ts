@@ -4,7 +4,7 @@ import { accepted, type Checked, type Range } from '#availability/issue.ts';
 import { readDuration } from '#availability/notation/duration.ts';
 import { hoursOf } from '#availability/notation/time-unit.ts';
 import { roundFloatNoise } from '#availability/notation/units.ts';
-import { type CalculatorSettings, countedHours } from '#course/models/calculator.ts';
+import { type CalculatorSettings, countedHours } from '#course/models/calculator/model.ts';
 import type { Lang } from '#i18n/language.ts';
 
 /** The unit of a number that is typed without one. */

@@ -12,8 +12,8 @@ import {
   type Sought,
   soughtKinds,
   timeRange,
-} from '#course/models/calculator.ts';
-import { shownAvailability, shownTime } from '#course/models/calculator-values.ts';
+} from '#course/models/calculator/model.ts';
+import { shownAvailability, shownTime } from '#course/models/calculator/values.ts';
 import { type CalculatorState, type Offer, settingsOf, withBaseline } from './comparison.ts';
 import { availabilityWith, type EnteredDowntime } from './downtime-entry.ts';
 

@@ -1,4 +1,4 @@
-import type { CalculatorResult } from '#course/models/calculator.ts';
+import type { CalculatorResult } from '#course/models/calculator/model.ts';
 import type { Lang } from '#i18n/language.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import type { CalculatorState } from './comparison.ts';

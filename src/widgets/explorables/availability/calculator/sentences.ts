@@ -11,9 +11,9 @@ import {
   type CalculatorView,
   calculate,
   countedHours,
-} from '#course/models/calculator.ts';
-import { advise } from '#course/models/calculator-advice.ts';
-import { shownAvailability, shownTime } from '#course/models/calculator-values.ts';
+} from '#course/models/calculator/model.ts';
+import { advise } from '#course/models/calculator/advice.ts';
+import { shownAvailability, shownTime } from '#course/models/calculator/values.ts';
 import type { Lang } from '#i18n/language.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
 import type { CalculatorState } from './comparison.ts';

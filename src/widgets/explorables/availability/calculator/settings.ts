@@ -12,9 +12,9 @@ import {
   soughtKinds,
   timeRange,
   yearLengths,
-} from '#course/models/calculator.ts';
+} from '#course/models/calculator/model.ts';
 import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
-import type { Architecture } from '#course/worlds/architectures.ts';
+import type { Architecture } from '#course/three-architectures/architectures.ts';
 import {
   duration,
   type Format,

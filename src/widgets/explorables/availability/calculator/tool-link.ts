@@ -1,6 +1,6 @@
 /** The links of the calculator's own page: without earlier values, and as short as `#99.95` for an availability alone. */
 import { percentOf, readPercent, roundAvailability } from '#availability/notation/percent.ts';
-import { type CalculatorSettings, goalRange } from '#course/models/calculator.ts';
+import { type CalculatorSettings, goalRange } from '#course/models/calculator/model.ts';
 import type { Lang } from '#i18n/language.ts';
 import { encodeFields, type Fields, fragmentTo } from '../../../ui/frame/fragment.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';

@@ -1,7 +1,7 @@
 /** The folded form with everything that a plan assumes, each value with its source. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { ASSUMPTIONS, type Assumptions as Assumed } from '#course/models/sizing/needs.ts';
+import { ASSUMPTIONS, type Assumptions as Assumed } from '#course/models/cluster-planner/needs.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { AmountField, type PlannerProps } from './Fields.tsx';

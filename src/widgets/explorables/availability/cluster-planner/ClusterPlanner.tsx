@@ -1,7 +1,7 @@
 /** "Plan a cluster": from a workload and two limits to the simplest architecture and its parts. */
 import type { JSX } from 'preact';
-import { excessOf, planCluster } from '#course/models/sizing/plan.ts';
-import type { Architecture } from '#course/worlds/architectures.ts';
+import { excessOf, planCluster } from '#course/models/cluster-planner/plan.ts';
+import type { Architecture } from '#course/three-architectures/architectures.ts';
 import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';

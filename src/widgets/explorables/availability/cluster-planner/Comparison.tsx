@@ -1,6 +1,6 @@
 /** The three architectures side by side. Where there is no room, each is a card with its own labels. */
 import type { JSX } from 'preact';
-import type { Option, Plan } from '#course/models/sizing/plan.ts';
+import type { Option, Plan } from '#course/models/cluster-planner/plan.ts';
 import { ArchitecturePicture } from '../../../ui/drawings/ArchitecturePicture.tsx';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';

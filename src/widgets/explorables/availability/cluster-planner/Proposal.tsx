@@ -1,8 +1,8 @@
 /** The parts that make a plan a proposal: what to buy and what it leaves open, and on paper a head and a foot. */
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { needsSpare } from '#course/models/sizing/needs.ts';
-import type { Plan } from '#course/models/sizing/plan.ts';
+import { needsSpare } from '#course/models/cluster-planner/needs.ts';
+import type { Plan } from '#course/models/cluster-planner/plan.ts';
 import { type Lang, LOCALES } from '#i18n/language.ts';
 import { readStorage } from '../../../ui/browser/web-storage.ts';
 import { QrCode } from '../../../ui/drawings/QrCode.tsx';

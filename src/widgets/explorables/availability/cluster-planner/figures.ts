@@ -2,9 +2,9 @@
 import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
 import { BOOT_SECONDS, FAILOVER_SECONDS } from '#course/models/cluster/failover-seconds.ts';
 import { OVERHEAD_S } from '#course/models/cluster/replication-timeline.ts';
-import { WORKING_HOURS } from '#course/models/sizing/copy-times.ts';
-import { plannedOsds, snapshotRoomPercent } from '#course/models/sizing/disks.ts';
-import type { Option, Plan } from '#course/models/sizing/plan.ts';
+import { WORKING_HOURS } from '#course/models/cluster-planner/copy-times.ts';
+import { plannedOsds, snapshotRoomPercent } from '#course/models/cluster-planner/disks.ts';
+import type { Option, Plan } from '#course/models/cluster-planner/plan.ts';
 import type { Lang } from '#i18n/language.ts';
 import type { TextValues } from '#i18n/placeholders.ts';
 import { withUnit } from '../../../ui/text/units.ts';

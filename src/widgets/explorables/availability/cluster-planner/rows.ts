@@ -1,7 +1,7 @@
 /** The rows of the comparison: what each says about an architecture, and the sum behind it. */
-import { installerArcGb } from '#course/models/sizing/memory.ts';
-import { needsSpare } from '#course/models/sizing/needs.ts';
-import type { Option, Plan } from '#course/models/sizing/plan.ts';
+import { installerArcGb } from '#course/models/cluster-planner/memory.ts';
+import { needsSpare } from '#course/models/cluster-planner/needs.ts';
+import type { Option, Plan } from '#course/models/cluster-planner/plan.ts';
 import type { TextKey } from './texts.ts';
 
 export const ROWS = [

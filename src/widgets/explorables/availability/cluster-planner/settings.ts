@@ -1,9 +1,9 @@
 /** The planner's inputs with their limits, its examples, and its part of a link. */
 import type { Range } from '#availability/issue.ts';
 import type { Unit } from '#availability/notation/units.ts';
-import { SSD_SIZES_TB } from '#course/models/sizing/disks.ts';
-import { ASSUMPTIONS, type Assumptions, type Needs } from '#course/models/sizing/needs.ts';
-import type { Architecture } from '#course/worlds/architectures.ts';
+import { SSD_SIZES_TB } from '#course/models/cluster-planner/disks.ts';
+import { ASSUMPTIONS, type Assumptions, type Needs } from '#course/models/cluster-planner/needs.ts';
+import type { Architecture } from '#course/three-architectures/architectures.ts';
 import type { Lang } from '#i18n/language.ts';
 import {
   type Format,

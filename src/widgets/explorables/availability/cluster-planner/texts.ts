@@ -3,7 +3,7 @@ import { fixedDecimals, formatNumber, significant } from '#availability/notation
 import { roundFloatNoise } from '#availability/notation/units.ts';
 import de from '#content/i18n/cluster-planner.de.json' with { type: 'json' };
 import en from '#content/i18n/cluster-planner.en.json' with { type: 'json' };
-import { TB } from '#course/models/sizing/disks.ts';
+import { TB } from '#course/models/cluster-planner/disks.ts';
 import { type Lang, noBreakSpace } from '#i18n/language.ts';
 import { type Texts, textsFor } from '#i18n/texts.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';

@@ -5,7 +5,7 @@ import {
   QDEVICE_PLACES,
   type Setup,
 } from '#course/models/architecture/failure-points.ts';
-import { architectures } from '#course/worlds/architectures.ts';
+import { architectures } from '#course/three-architectures/architectures.ts';
 import {
   anyText,
   type Format,

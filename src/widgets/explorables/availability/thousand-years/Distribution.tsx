@@ -1,11 +1,11 @@
 /** The distribution of annual downtime, as a stacked bar per architecture and as a table. */
 import '../../../ui/drawings/meter.css';
 import { formatHours } from '#availability/notation/duration.ts';
-import type { Architecture } from '#course/worlds/architectures.ts';
+import type { Architecture } from '#course/three-architectures/architectures.ts';
 import type { Lang } from '#i18n/language.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
-import { ArchitectureTable } from '../three-worlds/ArchitectureTable.tsx';
-import { comparisonTexts } from '../three-worlds/texts.ts';
+import { ArchitectureTable } from '../three-architectures/ArchitectureTable.tsx';
+import { comparisonTexts } from '../three-architectures/texts.ts';
 import { bins, type DowntimeStatistics } from './model.ts';
 import { yearsTexts } from './texts.ts';
 

@@ -5,8 +5,8 @@
 import { formatHours } from '#availability/notation/duration.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
 import type { Lang } from '#i18n/language.ts';
-import { ArchitectureTable } from '../three-worlds/ArchitectureTable.tsx';
-import { comparisonTexts } from '../three-worlds/texts.ts';
+import { ArchitectureTable } from '../three-architectures/ArchitectureTable.tsx';
+import { comparisonTexts } from '../three-architectures/texts.ts';
 import { type DowntimeStatistics, type Expectation, hoursOf, unavailabilityOf } from './model.ts';
 import { yearsTexts } from './texts.ts';
 

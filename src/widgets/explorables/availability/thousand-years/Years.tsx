@@ -1,14 +1,14 @@
 /** A Monte Carlo simulation of years of random failures on three architectures. */
 import { formatHours } from '#availability/notation/duration.ts';
 import { exact, formatNumber } from '#availability/notation/format-number.ts';
-import { architectures } from '#course/worlds/architectures.ts';
+import { architectures } from '#course/three-architectures/architectures.ts';
 import type { Lang } from '#i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { JobBar } from '../../../ui/job/JobBar.tsx';
-import { comparisonTexts } from '../three-worlds/texts.ts';
+import { comparisonTexts } from '../three-architectures/texts.ts';
 import { Bars, Counts } from './Distribution.tsx';
 import { ANSWERS, outageFreeYearsAnswer } from './guess.ts';
 import { MeanTable } from './MeanTable.tsx';

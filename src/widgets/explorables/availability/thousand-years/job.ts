@@ -1,6 +1,6 @@
 /** The worker job that simulates years of random failures, one architecture after another. */
-import { architectures } from '#course/worlds/architectures.ts';
-import { simulateYears } from '#course/worlds/years.ts';
+import { architectures } from '#course/three-architectures/architectures.ts';
+import { simulateYears } from '#course/three-architectures/years.ts';
 import type { YearsPart } from './model.ts';
 import type { YearsRequest } from './settings.ts';
 

@@ -6,7 +6,7 @@ import { slideClasses } from '#availability/classes.ts';
 import { redundantUnavailability } from '#availability/combine.ts';
 import { yearHours } from '#availability/downtime.ts';
 import { availabilityFromRepair } from '#availability/repair.ts';
-import { type Architecture, architectures } from '#course/worlds/architectures.ts';
+import { type Architecture, architectures } from '#course/three-architectures/architectures.ts';
 import { server, type YearsSettings } from './settings.ts';
 
 /** A batch of simulated years for one architecture, as sent by the worker. */

@@ -2,7 +2,7 @@
  * Parameters of the thousand-year simulation: fixed values from the course's examples, and three that the reader can
  * change.
  */
-import type { FailureRates } from '#course/worlds/random-faults.ts';
+import type { FailureRates } from '#course/three-architectures/random-faults.ts';
 import { linkCodec, oneOf } from '../../../ui/controls/link-fields.ts';
 
 /** The choices for the percentage of node failures that are common-cause failures, which hit all nodes at once. */

@@ -1,6 +1,6 @@
 /** The Ceph explorer's labels, and the summary sentence that describes the cluster's state. */
-import de from '#content/i18n/ceph-explorer.de.json' with { type: 'json' };
-import en from '#content/i18n/ceph-explorer.en.json' with { type: 'json' };
+import de from '#content/i18n/ceph.de.json' with { type: 'json' };
+import en from '#content/i18n/ceph.en.json' with { type: 'json' };
 import { type CephState, majorityOf, POOL_SIZE } from '#course/models/architecture/ceph-model.ts';
 import type { Lang } from '#i18n/language.ts';
 import { textsFor } from '#i18n/texts.ts';

@@ -17,7 +17,7 @@ import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { BlockFrame, Lane, Moves, Result } from '../parts/parts.tsx';
+import { BlockFrame, Lane, Moves, Result } from '../block-parts/parts.tsx';
 import { BitGrid, printable } from './BitGrid.tsx';
 import './mirror.css';
 import { FLIP, MIRROR_PRESETS, mirrorCodec, mirrorOutcome } from './settings.ts';

@@ -27,7 +27,7 @@ import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Status, StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { BlockFrame, Moves, Result } from '../parts/parts.tsx';
+import { BlockFrame, Moves, Result } from '../block-parts/parts.tsx';
 import { blockInFocus, isQuestionPool, TREE_PRESETS, treeCodec, treeOutcome } from './settings.ts';
 import { type BitFlipTexts, bitFlipTexts, COPY_TONES } from './texts.ts';
 import './tree.css';

@@ -3,8 +3,8 @@
  */
 import { LifeBuoy, NotebookPen, Tags, Zap } from 'lucide-preact';
 import type { JSX } from 'preact';
-import { rowsOf, type Scale } from '#course/models/pool-design/blocks.ts';
-import type { Purpose } from '#course/models/pool-design/purpose.ts';
+import { rowsOf, type Scale } from '#course/models/pool-setup/blocks.ts';
+import type { Purpose } from '#course/models/pool-setup/purpose.ts';
 import type { Lang } from '#i18n/language.ts';
 import type { DrawnDisk } from './parts.ts';
 import { diskSizeText, drawingTexts, unusedText } from './texts.ts';

@@ -5,8 +5,8 @@
 import { LogOut, Plus } from 'lucide-preact';
 import type { ComponentProps, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Scale } from '#course/models/pool-design/blocks.ts';
-import { isAuxiliary, purposeOf } from '#course/models/pool-design/purpose.ts';
+import type { Scale } from '#course/models/pool-setup/blocks.ts';
+import { isAuxiliary, purposeOf } from '#course/models/pool-setup/purpose.ts';
 import type { Lang } from '#i18n/language.ts';
 import { Disk, Disks, Vdev, Vdevs } from '../../../ui/drawings/Pool.tsx';
 import { DiskFace } from './DiskFace.tsx';

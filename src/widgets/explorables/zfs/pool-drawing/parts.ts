@@ -1,6 +1,6 @@
 /** The data types of the pool drawing, and helpers for its selectable parts. */
-import type { FilledDisk } from '#course/models/pool-design/blocks.ts';
-import type { HasPurpose } from '#course/models/pool-design/purpose.ts';
+import type { FilledDisk } from '#course/models/pool-setup/blocks.ts';
+import type { HasPurpose } from '#course/models/pool-setup/purpose.ts';
 import type { PlanDisk } from '#simulator/zfs/planner/task.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 

@@ -1,6 +1,6 @@
 /** Names every check that the options of these commands turn off. It belongs beside any command for copying. */
 import type { JSX } from 'preact';
-import { overridesIn } from '#course/models/pool-design/force.ts';
+import { overridesIn } from '#course/models/pool-setup/force.ts';
 import type { Lang } from '#i18n/language.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { setupTexts } from './texts.ts';

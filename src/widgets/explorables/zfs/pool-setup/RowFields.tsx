@@ -1,10 +1,10 @@
 /** Form fields for one row of a pool setup: the vdev type, the number and size of its disks, and the number of such vdevs. */
 import type { ComponentChildren, JSX } from 'preact';
-import { diskCatalogue, diskSizeRange } from '#course/models/pool-design/design.ts';
-import type { VdevKind } from '#course/models/pool-design/edit.ts';
-import { isAuxiliary, isData } from '#course/models/pool-design/purpose.ts';
-import { isRepeatable } from '#course/models/pool-design/row-groups.ts';
-import { type DiskRow, layoutOfRow, requiredDisks, type VdevRow } from '#course/models/pool-design/rows.ts';
+import { diskCatalogue, diskSizeRange } from '#course/models/pool-setup/design.ts';
+import type { VdevKind } from '#course/models/pool-setup/edit.ts';
+import { isAuxiliary, isData } from '#course/models/pool-setup/purpose.ts';
+import { isRepeatable } from '#course/models/pool-setup/row-groups.ts';
+import { type DiskRow, layoutOfRow, requiredDisks, type VdevRow } from '#course/models/pool-setup/rows.ts';
 import type { Lang } from '#i18n/language.ts';
 import { issueText } from '../../../ui/controls/issue-text.ts';
 import { Select, SelectInput } from '../../../ui/controls/Select.tsx';

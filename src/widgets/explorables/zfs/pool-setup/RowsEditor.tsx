@@ -1,8 +1,8 @@
 /** Edits a list of vdevs or of free disks. Equal vdevs share a row, which has a field for their number. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { diskCatalogue } from '#course/models/pool-design/design.ts';
-import { byPurpose, isData, type Purpose, purposeOf, purposes } from '#course/models/pool-design/purpose.ts';
+import { diskCatalogue } from '#course/models/pool-setup/design.ts';
+import { byPurpose, isData, type Purpose, purposeOf, purposes } from '#course/models/pool-setup/purpose.ts';
 import {
   describeSameRows,
   editGroup,
@@ -10,8 +10,8 @@ import {
   type RowGroup,
   suggestRow,
   ungroupRows,
-} from '#course/models/pool-design/row-groups.ts';
-import { type DiskRow, layoutOfRow, type VdevRow } from '#course/models/pool-design/rows.ts';
+} from '#course/models/pool-setup/row-groups.ts';
+import { type DiskRow, layoutOfRow, type VdevRow } from '#course/models/pool-setup/rows.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { RowList } from '../../../ui/controls/RowList.tsx';
 import { purposeName, purposeRule } from './purpose-text.ts';

@@ -5,11 +5,11 @@ import {
   fillDisks,
   type Scale,
   sampleBlocks,
-} from '#course/models/pool-design/blocks.ts';
-import { topLevelsOf } from '#course/models/pool-design/design.ts';
-import { isData } from '#course/models/pool-design/purpose.ts';
-import { disksAt } from '#course/models/pool-design/rows.ts';
-import type { PoolSetup } from '#course/models/pool-design/setup.ts';
+} from '#course/models/pool-setup/blocks.ts';
+import { topLevelsOf } from '#course/models/pool-setup/design.ts';
+import { isData } from '#course/models/pool-setup/purpose.ts';
+import { disksAt } from '#course/models/pool-setup/rows.ts';
+import type { PoolSetup } from '#course/models/pool-setup/setup.ts';
 import { sizeRefusal } from '#simulator/zfs/vdev/parse-vdev-spec.ts';
 
 /**

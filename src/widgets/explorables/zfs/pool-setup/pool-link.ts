@@ -1,10 +1,10 @@
 /** The key in the URL fragment under which the pool tools pass a pool to each other. */
 
-import { ashiftRange, versions } from '#course/models/pool-design/design.ts';
-import type { PoolAdapter, SharedPool } from '#course/models/pool-design/handover.ts';
-import { readRack, readVdevs, writeRack, writeVdevs } from '#course/models/pool-design/notation.ts';
-import { SOURCES } from '#course/models/pool-design/pool-facts.ts';
-import { MAX_USED } from '#course/models/pool-design/rows.ts';
+import { ashiftRange, versions } from '#course/models/pool-setup/design.ts';
+import type { PoolAdapter, SharedPool } from '#course/models/pool-setup/handover.ts';
+import { readRack, readVdevs, writeRack, writeVdevs } from '#course/models/pool-setup/notation.ts';
+import { SOURCES } from '#course/models/pool-setup/pool-facts.ts';
+import { MAX_USED } from '#course/models/pool-setup/rows.ts';
 import { oneOf, whole } from '../../../ui/controls/link-fields.ts';
 import { encodeFields, type Fields } from '../../../ui/frame/fragment.ts';
 import { hasWrongChecksum } from './checksum.ts';

@@ -5,9 +5,9 @@
 import { accepted, type Checked, refused } from '#availability/issue.ts';
 import { chooseReading, quantityReadings } from '#availability/notation/quantity.ts';
 import { convert } from '#availability/notation/units.ts';
-import { COMMON_SIZES } from '#course/models/expansion/disk-sizes.ts';
-import { diskCatalogue, diskSizeRange } from '#course/models/pool-design/design.ts';
-import { type DiskRow, equalRuns, sizesOf } from '#course/models/pool-design/rows.ts';
+import { COMMON_SIZES } from '#course/models/expand-pool/disk-sizes.ts';
+import { diskCatalogue, diskSizeRange } from '#course/models/pool-setup/design.ts';
+import { type DiskRow, equalRuns, sizesOf } from '#course/models/pool-setup/rows.ts';
 import type { Lang } from '#i18n/language.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 

@@ -3,7 +3,7 @@
  * the links that lead to the other tools.
  */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import type { PoolAdapter, SetupProblem, SharedPool } from '#course/models/pool-design/handover.ts';
+import type { PoolAdapter, SetupProblem, SharedPool } from '#course/models/pool-setup/handover.ts';
 import type { Lang } from '#i18n/language.ts';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
 import { formatFragment, parseFragment, readPart, withPart } from '../../../ui/frame/fragment.ts';

@@ -22,7 +22,7 @@ import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { BlockFrame, Lane, Moves, Result } from '../parts/parts.tsx';
+import { BlockFrame, Lane, Moves, Result } from '../block-parts/parts.tsx';
 import './power-cut.css';
 import { STRIPE_PRESETS, stripeCodec, stripeOutcome } from './settings.ts';
 import { type PowerCutTexts, powerCutTexts } from './texts.ts';

@@ -9,7 +9,7 @@ import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { BlockFrame } from '../parts/parts.tsx';
+import { BlockFrame } from '../block-parts/parts.tsx';
 import './power-cut.css';
 import { TXG_PRESETS, txgCodec, txgOutcome } from './settings.ts';
 import { ORDER, ShopPicture, TreePicture } from './TxgPictures.tsx';

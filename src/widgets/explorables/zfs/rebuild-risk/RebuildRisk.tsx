@@ -24,7 +24,7 @@ import { indices } from '../../../ui/controls/indices.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Status, StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { BlockFrame } from '../parts/parts.tsx';
+import { BlockFrame } from '../block-parts/parts.tsx';
 import './rebuild-risk.css';
 import { codec, GUESSES, PRESETS, type RebuildSettings, rebuildOutcome, STOPS } from './settings.ts';
 

@@ -21,7 +21,7 @@ import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { BlockFrame, Lane } from '../parts/parts.tsx';
+import { BlockFrame, Lane } from '../block-parts/parts.tsx';
 import './pool-space.css';
 import { POOL_PRESETS, poolCodec, poolOutcome } from './settings.ts';
 import { type SharedBlockTexts, sharedBlockTexts } from './texts.ts';

@@ -17,7 +17,7 @@ import { Button } from '../../../ui/controls/Button.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { BlockFrame, Moves } from '../parts/parts.tsx';
+import { BlockFrame, Moves } from '../block-parts/parts.tsx';
 import { BlockTable } from './BlockTable.tsx';
 import { SNAPSHOT_PRESETS, snapshotCodec, snapshotOutcome } from './settings.ts';
 import './shared-blocks.css';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { outcomeOf, singlePointsOf } from '../../../../../src/course/models/architecture/failure-points.ts';
 import { STACKS, traceFault } from '../../../../../src/course/models/architecture/storage-layers.ts';
-import { runTimeline } from '../../../../../src/course/worlds/run.ts';
-import { faultPresets } from '../../../../../src/course/worlds/timeline.ts';
+import { runTimeline } from '../../../../../src/course/three-architectures/run.ts';
+import { faultPresets } from '../../../../../src/course/three-architectures/timeline.ts';
 import {
   EXAMPLES,
   withPartToggled,

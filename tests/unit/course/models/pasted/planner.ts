@@ -1,16 +1,16 @@
 /** The pool planner's answers, as a user copies them. */
 import { expect } from 'vitest';
-import { planScript, rebuildScript } from '../../../../../src/course/models/expansion/plan-script.ts';
+import { planScript, rebuildScript } from '../../../../../src/course/models/expand-pool/plan-script.ts';
 import {
   gameOfRequest,
   type PlanRequest,
   puzzles,
-} from '../../../../../src/course/models/pool-planner/plan-request.ts';
+} from '../../../../../src/course/models/expand-pool/plan-request.ts';
 import { isEssential } from '../../../../../src/simulator/zfs/planner/state.ts';
 import type { PlanVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
 import { toleratedFailures } from '../../../../../src/simulator/zfs/vdev/survival.ts';
-import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';
-import { type Planned, viewOf } from '../pool-planner/planned.ts';
+import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
+import { type Planned, viewOf } from '../expand-pool/planned.ts';
 import { LESS_REDUNDANCY, WorkingCluster } from './cluster.ts';
 
 export const plannerSandboxStart = (request: PlanRequest) => sandboxStart(gameOfRequest(request));

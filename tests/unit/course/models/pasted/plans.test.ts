@@ -3,12 +3,12 @@
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
-import { wayOf } from '../../../../../src/course/models/expansion/ways.ts';
-import { gameOfRequest, puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
-import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';
-import FromAToB from '../../../../../src/widgets/explorables/zfs/pool-tool/FromAToB.tsx';
-import { planFeedback } from '../../../../../src/widgets/explorables/zfs/pool-tool/plan-text.ts';
-import { viewOf } from '../pool-planner/planned.ts';
+import { wayOf } from '../../../../../src/course/models/expand-pool/options.ts';
+import { gameOfRequest, puzzles } from '../../../../../src/course/models/expand-pool/plan-request.ts';
+import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
+import FromAToB from '../../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
+import { planFeedback } from '../../../../../src/widgets/explorables/zfs/expand-pool/plan-text.ts';
+import { viewOf } from '../expand-pool/planned.ts';
 import { WorkingCluster } from './cluster.ts';
 import { copiedLines, expectSafePlan, plannerSandboxStart } from './planner.ts';
 

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { brokenParts, partsIn } from '../../../../../src/course/models/shop-game/game.ts';
 import { afterMove, newSession } from '../../../../../src/course/models/shop-game/play.ts';
-import { createShellEngine } from '../../../../../src/course/worlds/start.ts';
+import { createShellEngine } from '../../../../../src/course/three-architectures/start.ts';
 import { cloneWorld } from '../../../../../src/simulator/kernel/simulation.ts';
 import { gameFrame } from '../../../../../src/widgets/figures/shop-game/frame.tsx';
 

@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import { newestDataMs } from '../../../../../src/course/models/faults/copies.ts';
 import { brokenParts, NODES, partOf, partsIn } from '../../../../../src/course/models/shop-game/game.ts';
 import { afterMove, newSession } from '../../../../../src/course/models/shop-game/play.ts';
-import { createShellEngine } from '../../../../../src/course/worlds/start.ts';
+import { createShellEngine } from '../../../../../src/course/three-architectures/start.ts';
 import { masterOf } from '../../../../../src/simulator/experiments/failover.ts';
 import { cloneWorld } from '../../../../../src/simulator/kernel/simulation.ts';
 import { obstacleOf } from '../../../../../src/simulator/story/outages.ts';

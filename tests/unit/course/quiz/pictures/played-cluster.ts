@@ -1,6 +1,6 @@
 /** The shop's cluster in the simulator, with a chosen HA master, for playing the faults of picture questions. */
 import { simulationOf } from '../../../../../src/course/start/simulation.ts';
-import { createShellEngine } from '../../../../../src/course/worlds/start.ts';
+import { createShellEngine } from '../../../../../src/course/three-architectures/start.ts';
 import { masterOf } from '../../../../../src/simulator/experiments/failover.ts';
 import { isReachedByClients } from '../../../../../src/simulator/guests/client-reach.ts';
 import { cloneWorld } from '../../../../../src/simulator/kernel/simulation.ts';

@@ -2,16 +2,16 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runSync } from '../../../../../src/course/base/task.ts';
-import { type Change, plannedChange, taskOf } from '../../../../../src/course/models/expansion/change.ts';
-import { positionOf } from '../../../../../src/course/models/expansion/game.ts';
-import { planLayout } from '../../../../../src/course/models/pool-planner/model.ts';
-import { type PlanRequest, puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
-import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/pool-tool/game-view.ts';
-import { planCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/plan-link.ts';
-import { noteTexts, planFeedback } from '../../../../../src/widgets/explorables/zfs/pool-tool/plan-text.ts';
+import { type Change, plannedChange, taskOf } from '../../../../../src/course/models/expand-pool/change.ts';
+import { positionOf } from '../../../../../src/course/models/expand-pool/game.ts';
+import { planLayout } from '../../../../../src/course/models/expand-pool/plan.ts';
+import { type PlanRequest, puzzles } from '../../../../../src/course/models/expand-pool/plan-request.ts';
+import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/expand-pool/game-view.ts';
+import { planCodec } from '../../../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
+import { noteTexts, planFeedback } from '../../../../../src/widgets/explorables/zfs/expand-pool/plan-text.ts';
 import { testSeed } from '../../../../seed.ts';
-import { planOf } from '../../../course/models/pool-planner/planned.ts';
-import { detailsOn } from '../../../widgets/explorables/zfs/pool-tool/opened-tool.ts';
+import { planOf } from '../../../course/models/expand-pool/planned.ts';
+import { detailsOn } from '../../../widgets/explorables/zfs/expand-pool/opened-tool.ts';
 import { requests } from './random-requests.ts';
 
 type Rows = [start: string, free: string, wanted: string, used?: number];

@@ -1,12 +1,12 @@
 /** Types the planner's commands into the simulated shell, on a pool with default properties. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { replayGame } from '../../../../../src/course/models/expansion/game.ts';
+import { replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
 import {
   type PlanRequest,
   puzzleNames,
   puzzles,
-} from '../../../../../src/course/models/pool-planner/plan-request.ts';
+} from '../../../../../src/course/models/expand-pool/plan-request.ts';
 import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { isLarger } from '../../../../../src/simulator/zfs/planner/disk-choice.ts';
 import { layoutKeyword, vdevName as plannedName } from '../../../../../src/simulator/zfs/planner/format.ts';
@@ -16,9 +16,9 @@ import type { PlanVdev, ReachedVdev } from '../../../../../src/simulator/zfs/pla
 import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
 import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';
+import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
 import { testSeed } from '../../../../seed.ts';
-import { type Planned, planOf } from '../../../course/models/pool-planner/planned.ts';
+import { type Planned, planOf } from '../../../course/models/expand-pool/planned.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
 import { quota } from '../../../support/quota.ts';
 import { requests } from './random-requests.ts';

@@ -1,9 +1,9 @@
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { gameAdapter } from '../../../../../src/course/models/expansion/adapter.ts';
-import { waysOf } from '../../../../../src/course/models/expansion/ways.ts';
-import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
-import { toRows } from '../../../../../src/course/models/pool-design/rows.ts';
+import { gameAdapter } from '../../../../../src/course/models/expand-pool/adapter.ts';
+import { waysOf } from '../../../../../src/course/models/expand-pool/options.ts';
+import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
+import { toRows } from '../../../../../src/course/models/pool-setup/rows.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../../src/course/start/simulation.ts';
 import { gapsOf } from '../../../../../src/my-cluster/report/gaps.ts';
@@ -20,7 +20,7 @@ import {
 } from '../../../../../src/widgets/activities/my-cluster/pool-links.ts';
 import { decodeCluster, encodeCluster } from '../../../../../src/widgets/activities/my-cluster/share-link.ts';
 import { decodePool } from '../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
-import { builderCodec } from '../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
+import { builderCodec } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import { clusterView } from '../../../../../src/widgets/workbench/picture/model/index.ts';
 import { clusterOf, rowsOf } from '../../../my-cluster/support.ts';
 

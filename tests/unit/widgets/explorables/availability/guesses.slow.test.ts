@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { addInParallel } from '../../../../../src/course/models/block-diagram/edit.ts';
 import { isWorking } from '../../../../../src/course/models/block-diagram/failure.ts';
-import { splitLongest } from '../../../../../src/course/models/outage-record/edit.ts';
-import { simulateYears } from '../../../../../src/course/worlds/years.ts';
+import { splitLongest } from '../../../../../src/course/models/outage-timeline/edit.ts';
+import { simulateYears } from '../../../../../src/course/three-architectures/years.ts';
 import { faultResults } from '../../../../../src/site/worlds/fault-runs.ts';
 import {
   bestDevice,
   DEVICES,
-} from '../../../../../src/widgets/explorables/availability/block-builder/guess.ts';
-import { presetDiagrams } from '../../../../../src/widgets/explorables/availability/block-builder/presets.ts';
-import { builderTexts } from '../../../../../src/widgets/explorables/availability/block-builder/texts.ts';
+} from '../../../../../src/widgets/explorables/availability/block-diagram/guess.ts';
+import { presetDiagrams } from '../../../../../src/widgets/explorables/availability/block-diagram/presets.ts';
+import { builderTexts } from '../../../../../src/widgets/explorables/availability/block-diagram/texts.ts';
 import { answerOf } from '../../../../../src/widgets/explorables/availability/failure-points/guess.ts';
 import {
   codecFor,
@@ -23,13 +23,13 @@ import {
   requestOf,
   yearsCodec,
 } from '../../../../../src/widgets/explorables/availability/thousand-years/settings.ts';
-import { fasterToRecover } from '../../../../../src/widgets/explorables/availability/three-worlds/guess.ts';
+import { fasterToRecover } from '../../../../../src/widgets/explorables/availability/three-architectures/guess.ts';
 import {
   NO_FAULT,
   presetOf,
-} from '../../../../../src/widgets/explorables/availability/three-worlds/settings.ts';
-import { trendAfterSplit } from '../../../../../src/widgets/explorables/availability/timeline-scale/guess.ts';
-import { timelinePresets } from '../../../../../src/widgets/explorables/availability/timeline-scale/settings.ts';
+} from '../../../../../src/widgets/explorables/availability/three-architectures/settings.ts';
+import { trendAfterSplit } from '../../../../../src/widgets/explorables/availability/outage-timeline/guess.ts';
+import { timelinePresets } from '../../../../../src/widgets/explorables/availability/outage-timeline/settings.ts';
 
 const text = builderTexts('en');
 const diagrams = presetDiagrams(text);

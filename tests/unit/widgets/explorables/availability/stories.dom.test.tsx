@@ -1,11 +1,11 @@
 /** What a reader finds out with the explorables about availability. */
 import { fireEvent } from '@testing-library/preact/pure';
 import { describe, expect, it } from 'vitest';
-import BlockBuilder from '../../../../../src/widgets/explorables/availability/block-builder/BlockBuilder.tsx';
+import BlockBuilder from '../../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
 import Calculator from '../../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
 import FailurePoints from '../../../../../src/widgets/explorables/availability/failure-points/FailurePoints.tsx';
 import NinesRuler from '../../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
-import TimelineScale from '../../../../../src/widgets/explorables/availability/timeline-scale/TimelineScale.tsx';
+import TimelineScale from '../../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
 import {
   choose,
   expectLinkRestores,

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import QuorumExplorer from '../../../../../src/widgets/explorables/cluster/quorum/QuorumExplorer.tsx';
 import { button, expectShown, open, press } from '../widget-page.ts';
-import { preparePage } from '../zfs/pool-tool/tool-page.ts';
+import { preparePage } from '../zfs/expand-pool/tool-page.ts';
 
 preparePage();
 

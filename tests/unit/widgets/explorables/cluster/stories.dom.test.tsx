@@ -7,7 +7,7 @@ import MigrationExplorer from '../../../../../src/widgets/explorables/cluster/mi
 import QuorumExplorer from '../../../../../src/widgets/explorables/cluster/quorum/QuorumExplorer.tsx';
 import ReplicationExplorer from '../../../../../src/widgets/explorables/cluster/replication/ReplicationExplorer.tsx';
 import { expectLinkRestores, expectShown, open, press, shown, slide, tick } from '../widget-page.ts';
-import { preparePage } from '../zfs/pool-tool/tool-page.ts';
+import { preparePage } from '../zfs/expand-pool/tool-page.ts';
 
 preparePage();
 

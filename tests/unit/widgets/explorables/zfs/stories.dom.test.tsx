@@ -10,7 +10,7 @@ import RebuildRisk from '../../../../../src/widgets/explorables/zfs/rebuild-risk
 import PoolSpace from '../../../../../src/widgets/explorables/zfs/shared-blocks/PoolSpace.tsx';
 import SnapshotBlocks from '../../../../../src/widgets/explorables/zfs/shared-blocks/SnapshotBlocks.tsx';
 import StorageLayers from '../../../../../src/widgets/explorables/zfs/storage-layers/StorageLayers.tsx';
-import VdevBuilder from '../../../../../src/widgets/explorables/zfs/vdev-builder/VdevBuilder.tsx';
+import VdevBuilder from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import {
   button,
   choose,
@@ -27,7 +27,7 @@ import {
   unfold,
   write,
 } from '../widget-page.ts';
-import { preparePage } from './pool-tool/tool-page.ts';
+import { preparePage } from './expand-pool/tool-page.ts';
 
 preparePage();
 

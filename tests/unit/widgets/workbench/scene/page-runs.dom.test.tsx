@@ -1,8 +1,8 @@
 /** The run that a workbench page opens: its own saved one, or the pool of a ZFS widget's link. */
 import { afterEach, expect, it } from 'vitest';
 import FillLevel from '../../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
-import FromAToB from '../../../../../src/widgets/explorables/zfs/pool-tool/FromAToB.tsx';
-import RemoveCheck from '../../../../../src/widgets/explorables/zfs/pool-tool/RemoveCheck.tsx';
+import FromAToB from '../../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
+import RemoveCheck from '../../../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
 import { savedFields, workId } from '../../../../../src/widgets/ui/frame/saved-part.ts';
 import { recordStore } from '../../../../../src/widgets/ui/record/store.ts';
 import FreeWorkbench from '../../../../../src/widgets/workbench/FreeWorkbench.tsx';

@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { replayGame } from '../../../../../src/course/models/expansion/game.ts';
-import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
-import { problemsOf } from '../../../../../src/course/models/pool-design/problems.ts';
-import { isAuxiliary, purposeOf } from '../../../../../src/course/models/pool-design/purpose.ts';
+import { replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
+import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
+import { problemsOf } from '../../../../../src/course/models/pool-setup/problems.ts';
+import { isAuxiliary, purposeOf } from '../../../../../src/course/models/pool-setup/purpose.ts';
 import {
   gameOfRequest,
   puzzleNames,
   puzzles,
-} from '../../../../../src/course/models/pool-planner/plan-request.ts';
+} from '../../../../../src/course/models/expand-pool/plan-request.ts';
 import { startSimulation } from '../../../../../src/shell/simulation.ts';
 import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { vdevName as shownName } from '../../../../../src/simulator/zfs/planner/format.ts';
@@ -16,16 +16,16 @@ import { wholeDiskBytes } from '../../../../../src/simulator/zfs/vdev/device.ts'
 import { vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
 import { fillStart } from '../../../../../src/widgets/explorables/zfs/fill-level/terminal-start.ts';
-import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-tool/Details.tsx';
-import { REMOVALS, removalCodec } from '../../../../../src/widgets/explorables/zfs/pool-tool/removal-link.ts';
-import { builderStart } from '../../../../../src/widgets/explorables/zfs/vdev-builder/terminal-start.ts';
+import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
+import { REMOVALS, removalCodec } from '../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
+import { builderStart } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/terminal-start.ts';
 import { openSessions } from '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import {
   decodeZfsSandboxStart,
   encodeZfsSandboxStart,
   type ZfsSandboxStart,
 } from '../../../../../src/widgets/workbench/scene/zfs-sandbox-link.ts';
-import { removalPools } from '../../../course/models/expansion/removal-pools.ts';
+import { removalPools } from '../../../course/models/expand-pool/removal-pools.ts';
 
 /** Starts the linked ZFS sandbox and runs the link's commands. Returns the pool, the output and the disks. */
 function openSandbox(start: ZfsSandboxStart | undefined) {

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isPoolHealthy } from '../../../../../src/course/exercise/facts/cluster.ts';
-import { writeCommand } from '../../../../../src/course/models/pool-design/command-line.ts';
-import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
+import { writeCommand } from '../../../../../src/course/models/capacity-calculator/command-line.ts';
+import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
 import { OPENZFS_VERSIONS } from '../../../../../src/simulator/zfs/features.ts';
 import { fragmentTo, parseFragment, readPart } from '../../../../../src/widgets/ui/frame/fragment.ts';
 import {

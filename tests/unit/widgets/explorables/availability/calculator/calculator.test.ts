@@ -11,8 +11,8 @@ import {
   soughtKinds,
   timeRange,
   yearLengths,
-} from '../../../../../../src/course/models/calculator.ts';
-import { shownTime } from '../../../../../../src/course/models/calculator-values.ts';
+} from '../../../../../../src/course/models/calculator/model.ts';
+import { shownTime } from '../../../../../../src/course/models/calculator/values.ts';
 import { LANGUAGES } from '../../../../../../src/i18n/language.ts';
 import {
   OFFERS,

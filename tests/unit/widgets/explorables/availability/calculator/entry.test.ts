@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { assert, describe, expect, it } from 'vitest';
 import { readPercent } from '../../../../../../src/availability/notation/percent.ts';
-import { calculate, goalRange } from '../../../../../../src/course/models/calculator.ts';
+import { calculate, goalRange } from '../../../../../../src/course/models/calculator/model.ts';
 import {
   repairOf,
   shownAvailability,
   shownTime,
-} from '../../../../../../src/course/models/calculator-values.ts';
+} from '../../../../../../src/course/models/calculator/values.ts';
 import { LANGUAGES } from '../../../../../../src/i18n/language.ts';
 import type { CalculatorState } from '../../../../../../src/widgets/explorables/availability/calculator/comparison.ts';
 import { readDowntime } from '../../../../../../src/widgets/explorables/availability/calculator/downtime-entry.ts';

@@ -2,12 +2,12 @@ import { assert, describe, expect, it } from 'vitest';
 import { yearHours } from '../../../../../../src/availability/downtime.ts';
 import { hoursOf } from '../../../../../../src/availability/notation/time-unit.ts';
 import { COMMON_SHARE, SERVER } from '../../../../../../src/course/models/architecture/mean-times.ts';
-import { calculate } from '../../../../../../src/course/models/calculator.ts';
+import { calculate } from '../../../../../../src/course/models/calculator/model.ts';
 import { PLANNED_FAILOVER_MINUTES } from '../../../../../../src/course/models/cluster/failover-seconds.ts';
-import { CLUSTERS, partsOf } from '../../../../../../src/course/worlds/clusters.ts';
-import { startWorld } from '../../../../../../src/course/worlds/start.ts';
-import type { MasterLocation } from '../../../../../../src/course/worlds/timeline.ts';
-import { playEpisode } from '../../../../../../src/course/worlds/years.ts';
+import { CLUSTERS, partsOf } from '../../../../../../src/course/three-architectures/clusters.ts';
+import { startWorld } from '../../../../../../src/course/three-architectures/start.ts';
+import type { MasterLocation } from '../../../../../../src/course/three-architectures/timeline.ts';
+import { playEpisode } from '../../../../../../src/course/three-architectures/years.ts';
 import {
   ARCHITECTURE_RESULTS,
   talkText,

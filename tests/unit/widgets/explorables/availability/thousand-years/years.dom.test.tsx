@@ -1,6 +1,6 @@
 import { act } from '@testing-library/preact/pure';
 import { expect, it, vi } from 'vitest';
-import { architectures } from '../../../../../../src/course/worlds/architectures.ts';
+import { architectures } from '../../../../../../src/course/three-architectures/architectures.ts';
 import Years from '../../../../../../src/widgets/explorables/availability/thousand-years/Years.tsx';
 import { expectShown, open, press, tick } from '../../widget-page.ts';
 

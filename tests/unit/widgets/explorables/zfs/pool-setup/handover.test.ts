@@ -1,40 +1,40 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { gameAdapter } from '../../../../../../src/course/models/expansion/adapter.ts';
-import { LEVEL_IDS } from '../../../../../../src/course/models/expansion/levels.ts';
-import { builderAdapter } from '../../../../../../src/course/models/pool-design/adapter.ts';
+import { gameAdapter } from '../../../../../../src/course/models/expand-pool/adapter.ts';
+import { LEVEL_IDS } from '../../../../../../src/course/models/expand-pool/levels.ts';
+import { builderAdapter } from '../../../../../../src/course/models/capacity-calculator/adapter.ts';
 import {
   diskCatalogue,
   diskSizeRange,
   topLevelsOf,
   versions,
-} from '../../../../../../src/course/models/pool-design/design.ts';
-import type { PoolAdapter, SharedPool } from '../../../../../../src/course/models/pool-design/handover.ts';
-import { writeVdevs } from '../../../../../../src/course/models/pool-design/notation.ts';
-import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
+} from '../../../../../../src/course/models/pool-setup/design.ts';
+import type { PoolAdapter, SharedPool } from '../../../../../../src/course/models/pool-setup/handover.ts';
+import { writeVdevs } from '../../../../../../src/course/models/pool-setup/notation.ts';
+import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import {
   diskRow,
   fromRows,
   KINDS_WITHOUT_DRAID,
   MAX_USED,
   requiredDisks,
-} from '../../../../../../src/course/models/pool-design/rows.ts';
-import { puzzles } from '../../../../../../src/course/models/pool-planner/plan-request.ts';
+} from '../../../../../../src/course/models/pool-setup/rows.ts';
+import { puzzles } from '../../../../../../src/course/models/expand-pool/plan-request.ts';
 import { drawnDisks } from '../../../../../../src/widgets/explorables/zfs/pool-setup/drawn-disks.ts';
 import {
   currentPool,
   decodePool,
   encodePool,
 } from '../../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
-import { feedbackOf } from '../../../../../../src/widgets/explorables/zfs/pool-tool/feedback.ts';
-import { planCodec } from '../../../../../../src/widgets/explorables/zfs/pool-tool/plan-link.ts';
+import { feedbackOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/feedback.ts';
+import { planCodec } from '../../../../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
 import {
   REMOVALS,
   removalCodec,
-} from '../../../../../../src/widgets/explorables/zfs/pool-tool/removal-link.ts';
-import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
+} from '../../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
+import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import type { SettingsCodec } from '../../../../../../src/widgets/ui/frame/useLinkedSettings.ts';
-import { gameCodec, toolOf } from '../pool-tool/opened-tool.ts';
+import { gameCodec, toolOf } from '../expand-pool/opened-tool.ts';
 
 const size = fc.oneof(
   fc.constantFrom(...Object.values(diskCatalogue)),

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { diskCatalogue, diskSizeRange } from '../../../../../../src/course/models/pool-design/design.ts';
-import { diskRow } from '../../../../../../src/course/models/pool-design/rows.ts';
+import { diskCatalogue, diskSizeRange } from '../../../../../../src/course/models/pool-setup/design.ts';
+import { diskRow } from '../../../../../../src/course/models/pool-setup/rows.ts';
 import {
   readSizes,
   sizesText,

@@ -1,0 +1,132 @@
+/**
+ * A reliability block diagram editor: models a service as blocks in series and in parallel, and shows the formula and
+ * the block most worth improving.
+ */
+import { useState } from 'preact/hooks';
+import { formatHours } from '#availability/notation/duration.ts';
+import type { Lang } from '#i18n/language.ts';
+import { Presets } from '../../../ui/controls/Presets.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import './block-diagram.css';
+import { moveBeside } from '#course/models/block-diagram/edit.ts';
+import { buildDiagramView } from '#course/models/block-diagram/model.ts';
+import { writeDiagram } from '#course/models/block-diagram/notation.ts';
+import { type Group, selectableId } from '#course/models/block-diagram/tree.ts';
+import { Actions } from './Actions.tsx';
+import { DiagramView } from './DiagramView.tsx';
+import { Editor } from './Editor.tsx';
+import { Findings, Total } from './Findings.tsx';
+import { bestDevice, DEVICES, savings } from './guess.ts';
+import { type BuilderPreset, presetDiagrams } from './presets.ts';
+import { builderCodec } from './settings.ts';
+import { selectionText, summaryText } from './summary.ts';
+import { builderTexts } from './texts.ts';
+import { useDragging } from './useDragging.ts';
+
+interface BlockBuilderProps {
+  readonly lang: Lang;
+  readonly preset?: BuilderPreset;
+  readonly id?: string;
+}
+
+function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBuilderProps) {
+  const text = builderTexts(lang);
+  const presets = presetDiagrams(text);
+  const linked = useLinkedSettings(builderCodec(id, presets[preset]));
+  const { settings: root, change } = linked;
+  const [wanted, select] = useState('');
+  const selectedId = selectableId(root, wanted);
+  const view = buildDiagramView(root);
+  // Failed blocks are stored with the diagram that they apply to, so any edit clears them.
+  const diagram = writeDiagram(root);
+  const [failure, setFailure] = useState<{ readonly diagram: string; readonly ids: readonly string[] }>();
+  const failedIds = failure?.diagram === diagram ? failure.ids : [];
+  // The total reflects all duplicated blocks, so the downtime saved by the latest duplication is stored separately.
+  const [duplicate, setDuplicate] = useState<{ readonly diagram: string; readonly savedHours: number }>();
+  const onDuplicate = (next: Group): void => {
+    setDuplicate({
+      diagram: writeDiagram(next),
+      savedHours: view.downtimeHours - buildDiagramView(next).downtimeHours,
+    });
+    change(next);
+  };
+  const saved = savings(presets.chain).map((hours, at) => [DEVICES[at], formatHours(hours, lang)]);
+  const options = Object.fromEntries(DEVICES.map((device) => [device, text(`block.${device}`)]));
+  const guess = {
+    options,
+    outcome: bestDevice(presets.chain, root),
+    isOffTrack: !linked.holds(presets.chain),
+    reason: text('savings', Object.fromEntries(saved)),
+    onGuess: (device: string) =>
+      select(presets.chain.members[Object.keys(options).indexOf(device)]?.id ?? ''),
+  };
+  const dragging = useDragging((draggedId, target) => {
+    select(draggedId);
+    change(moveBeside(root, draggedId, target.id, target.side));
+  });
+  // A link brings the reader's own diagram, to which the lesson's question and examples do not apply.
+  const isFromLink = linked.phase === 'linked';
+  const examples = (
+    <Presets
+      lang={lang}
+      linked={linked}
+      presets={presets}
+      label={(name) => text(`preset.${name}`)}
+      legend={text('presets')}
+    />
+  );
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={text}
+      isCompact
+      question={text(isFromLink ? 'question.linked' : preset === 'chain' ? 'question.chain' : 'question')}
+      {...(preset === 'chain' ? { guess } : {})}
+      onReset={() => setFailure(undefined)}
+      more={
+        <>
+          {!isFromLink && examples}
+          <Editor lang={lang} id={id} root={root} selectedId={selectedId} change={change} select={select} />
+          {isFromLink && examples}
+          <Disclosure title={text('details')}>
+            <Findings lang={lang} root={root} view={view} />
+          </Disclosure>
+        </>
+      }
+      summary={`${selectionText(lang, root, wanted)} ${summaryText(lang, view)}`.trim()}
+    >
+      <div class="bb-top">
+        <Total
+          lang={lang}
+          view={view}
+          savedHours={duplicate?.diagram === diagram ? duplicate.savedHours : 0}
+        />
+        <Actions
+          lang={lang}
+          root={root}
+          selectedId={selectedId}
+          failedIds={failedIds}
+          change={onDuplicate}
+          fail={(ids) => setFailure({ diagram, ids })}
+        />
+      </div>
+      <div class="bb-diagram">
+        <DiagramView
+          lang={lang}
+          group={root}
+          view={view}
+          selectedId={selectedId}
+          failedIds={failedIds}
+          dragging={dragging}
+          select={select}
+        />
+      </div>
+    </LinkedFrame>
+  );
+}
+
+export default withErrorBoundary(BlockBuilder);

@@ -1,0 +1,65 @@
+/** The outages as input fields, the keyboard alternative to drawing them. */
+import type { TimeUnit } from '#availability/notation/time-unit.ts';
+import { addInLongestUptime } from '#course/models/outage-timeline/edit.ts';
+import {
+  lengthRange,
+  maximumOutages,
+  startRange,
+  type TimelineSettings,
+} from '#course/models/outage-timeline/model.ts';
+import type { Lang } from '#i18n/language.ts';
+import { DurationField } from '../../../ui/controls/DurationField.tsx';
+import { RowList } from '../../../ui/controls/RowList.tsx';
+import { timelineTexts } from './texts.ts';
+
+const units: readonly TimeUnit[] = ['min', 'h', 'd'];
+
+interface Props {
+  readonly lang: Lang;
+  readonly id: string;
+  readonly settings: TimelineSettings;
+  readonly change: (settings: TimelineSettings) => void;
+}
+
+export function OutageList({ lang, id, settings, change }: Props) {
+  const text = timelineTexts(lang);
+  const { outages } = settings;
+  return (
+    <RowList
+      legend={text('outages')}
+      rows={outages}
+      max={maximumOutages}
+      onChange={(rows) => change({ ...settings, outages: rows })}
+      onAdd={() => change(addInLongestUptime(settings))}
+      words={{
+        add: text('add'),
+        remove: text('remove'),
+        removeRow: (number) => text('removeOf', { number }),
+        full: text('full', { maximum: maximumOutages }),
+      }}
+    >
+      {(outage, edit, number) => (
+        <>
+          <DurationField
+            lang={lang}
+            id={`${id}-start-${number}`}
+            label={text('start', { number })}
+            value={outage.start}
+            range={startRange}
+            units={units}
+            onChange={(start) => edit({ start })}
+          />
+          <DurationField
+            lang={lang}
+            id={`${id}-length-${number}`}
+            label={text('length', { number })}
+            value={outage.length}
+            range={lengthRange}
+            units={units}
+            onChange={(length) => edit({ length })}
+          />
+        </>
+      )}
+    </RowList>
+  );
+}

@@ -1,0 +1,93 @@
+/** Lets the reader draw outages on a timeline, and derives the availability, MTTF and MTTR from them. */
+import type { TimeUnit } from '#availability/notation/time-unit.ts';
+import { splitLongest } from '#course/models/outage-timeline/edit.ts';
+import { evaluateTimeline, maximumOutages, recordRange } from '#course/models/outage-timeline/model.ts';
+import type { Lang } from '#i18n/language.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { Choice } from '../../../ui/controls/Choice.tsx';
+import { DurationField } from '../../../ui/controls/DurationField.tsx';
+import { Presets } from '../../../ui/controls/Presets.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { TRENDS, trendAfterSplit } from './guess.ts';
+import { OutageList } from './OutageList.tsx';
+import { Strips } from './Strips.tsx';
+import { type TimelinePreset, timelineCodec, timelinePresets } from './settings.ts';
+import { summaryText } from './summary.ts';
+import { timelineTexts } from './texts.ts';
+import './outage-timeline.css';
+import { MtbfComparison, ObservedFigures } from './ObservedFigures.tsx';
+
+const recordUnits: readonly TimeUnit[] = ['h', 'd', 'a'];
+
+interface TimelineScaleProps {
+  readonly lang: Lang;
+  readonly preset?: TimelinePreset;
+  readonly id?: string;
+}
+
+function TimelineScale({ lang, preset = 'tight', id = 'timeline-scale' }: TimelineScaleProps) {
+  const text = timelineTexts(lang);
+  const linked = useLinkedSettings(timelineCodec(id, timelinePresets[preset]));
+  const { settings, change, field } = linked;
+  const view = evaluateTimeline(settings);
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={text}
+      isCompact
+      guess={{
+        options: Object.fromEntries(TRENDS.map((trend) => [trend, text(`guess.${trend}`)])),
+        outcome: trendAfterSplit(timelinePresets[preset], settings),
+      }}
+      more={
+        <div class="tl-controls">
+          <div class="widget-stack">
+            <OutageList lang={lang} id={id} settings={settings} change={change} />
+            <DurationField
+              {...field('record')}
+              lang={lang}
+              label={text('record')}
+              range={recordRange}
+              units={recordUnits}
+            />
+            <Presets
+              lang={lang}
+              linked={linked}
+              presets={timelinePresets}
+              label={(name) => text(`preset.${name}`)}
+              legend={text('presets')}
+            />
+          </div>
+          <div class="widget-stack">
+            <Choice
+              {...field('convention')}
+              legend={text('convention')}
+              options={(['uptime', 'cycle'] as const).map((value) => ({
+                value,
+                label: text(`convention.${value}`),
+              }))}
+            />
+            {view.readings ? <MtbfComparison lang={lang} readings={view.readings} /> : null}
+          </div>
+        </div>
+      }
+      summary={summaryText(lang, settings, view)}
+    >
+      <div class="tl-top">
+        <ObservedFigures lang={lang} view={view} />
+        <Button
+          disabled={settings.outages.length >= maximumOutages || settings.outages.length === 0}
+          onClick={() => change(splitLongest(settings))}
+        >
+          {text('split')}
+        </Button>
+      </div>
+      <Strips lang={lang} settings={settings} view={view} change={change} />
+    </LinkedFrame>
+  );
+}
+
+export default withErrorBoundary(TimelineScale);

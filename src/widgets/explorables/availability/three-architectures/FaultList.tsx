@@ -1,0 +1,59 @@
+/** The editable list of faults, each with its kind and time. */
+import type { TimeUnit } from '#availability/notation/time-unit.ts';
+import { faultKinds } from '#course/three-architectures/timeline.ts';
+import type { Lang } from '#i18n/language.ts';
+import { DurationField } from '../../../ui/controls/DurationField.tsx';
+import { RowList } from '../../../ui/controls/RowList.tsx';
+import { Select } from '../../../ui/controls/Select.tsx';
+import { faultsMax, faultTimeRange, type PlannedFault } from './settings.ts';
+import { comparisonTexts } from './texts.ts';
+
+const units: readonly TimeUnit[] = ['s', 'min', 'h'];
+const firstFault: PlannedFault = { kind: 'node', at: { value: 4, unit: 'min' } };
+
+interface Props {
+  readonly lang: Lang;
+  readonly id: string;
+  readonly value: readonly PlannedFault[];
+  readonly onChange: (faults: readonly PlannedFault[]) => void;
+}
+
+export function FaultList({ lang, id, value: faults, onChange }: Props) {
+  const text = comparisonTexts(lang);
+  return (
+    <RowList
+      legend={text('faults')}
+      rows={faults}
+      max={faultsMax}
+      onChange={onChange}
+      onAdd={() => onChange([...faults, faults.at(-1) ?? firstFault])}
+      words={{
+        add: text('add'),
+        remove: text('remove'),
+        removeRow: (number) => text('removeOf', { number }),
+        full: text('full', { maximum: faultsMax }),
+      }}
+    >
+      {(fault, edit, number) => (
+        <>
+          <Select
+            id={`${id}-kind-${number}`}
+            label={text('kind', { number })}
+            value={fault.kind}
+            options={faultKinds.map((value) => ({ value, label: text(`kind.${value}`) }))}
+            onChange={(kind) => edit({ kind })}
+          />
+          <DurationField
+            lang={lang}
+            id={`${id}-at-${number}`}
+            label={text('at', { number })}
+            value={fault.at}
+            range={faultTimeRange}
+            units={units}
+            onChange={(at) => edit({ at })}
+          />
+        </>
+      )}
+    </RowList>
+  );
+}

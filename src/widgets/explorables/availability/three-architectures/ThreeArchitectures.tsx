@@ -1,0 +1,117 @@
+/**
+ * Applies one timeline of faults to a single node, a ZFS dual node and a Ceph cluster, and compares the downtime and
+ * data loss that a client sees.
+ */
+import { architectures } from '#course/three-architectures/architectures.ts';
+import { masterLocations, presetNames } from '#course/three-architectures/timeline.ts';
+import type { Lang } from '#i18n/language.ts';
+import { usePlacedBet } from '../../../study/bet/usePlacedBet.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { Choice } from '../../../ui/controls/Choice.tsx';
+import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
+import { Select } from '../../../ui/controls/Select.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { JobBar } from '../../../ui/job/JobBar.tsx';
+import './three-architectures.css';
+import { FaultList } from './FaultList.tsx';
+import { ANSWERS, fasterToRecover } from './guess.ts';
+import { Lanes } from './Lanes.tsx';
+import { ResultTable } from './ResultTable.tsx';
+import type { ComparisonResult } from './result.ts';
+import { StepLists } from './StepLists.tsx';
+import { NO_FAULT, presetOf, presetSettings } from './settings.ts';
+import { summaryText } from './summary.ts';
+import { comparisonTexts } from './texts.ts';
+import { useComparison } from './useComparison.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly id?: string;
+  /** The result of preset F3 (a power cut), simulated at build time. */
+  readonly initial: ComparisonResult;
+}
+
+/** The fault presets that a presenter's clicker steps through, in the order of the slide's speaker notes. */
+const PRESENTATION_PRESETS = ['F3', 'F9', 'F8'] as const;
+
+function ArchitectureComparison({ lang, id = 'arena', initial }: Props) {
+  const text = comparisonTexts(lang);
+  const { linked, timeline, job, play, results, isInitial } = useComparison(id, lang, initial);
+  const { settings, change, field } = linked;
+  const preset = presetOf(settings);
+  const learnerEstimate = usePlacedBet();
+  const isPowerCutPreset = preset === 'F3' || preset === 'F4';
+  const isHealthy = timeline.faults.length === 0;
+  const isDone = isInitial || job.phase === 'done';
+  return (
+    <LinkedFrame
+      lang={lang}
+      linked={linked}
+      text={text}
+      isCompact
+      guess={{
+        options: Object.fromEntries(ANSWERS.map((answer) => [answer, text(`guess.${answer}`)])),
+        outcome: fasterToRecover(preset, results),
+      }}
+      stageClass="widget-stack arena"
+      details={
+        <Disclosure title={text('edit')}>
+          <FaultList lang={lang} {...field('faults')} />
+          <Choice
+            {...field('master')}
+            legend={text('master')}
+            options={masterLocations.map((value) => ({ value, label: text(`master.${value}`) }))}
+          />
+          <StepLists lang={lang} results={results} />
+        </Disclosure>
+      }
+      summary={
+        isDone
+          ? summaryText(lang, results)
+          : text(`happened.${job.phase === 'idle' && !isHealthy ? 'running' : job.phase}`)
+      }
+    >
+      <div class="arena-choice">
+        <Button isPrimary onClick={() => change(presetSettings('F3'))}>
+          {text('cutPower')}
+        </Button>
+        <Select
+          id={`${id}-preset`}
+          label={text('preset')}
+          value={preset ?? (isHealthy ? 'none' : 'own')}
+          options={(
+            ['none', ...presetNames, ...(preset || isHealthy ? [] : (['own'] as const))] as const
+          ).map((value) => ({ value, label: text(`preset.${value}`) }))}
+          onChange={(name) => name !== 'own' && change(name === 'none' ? NO_FAULT : presetSettings(name))}
+        />
+        <ClickerSteps
+          values={PRESENTATION_PRESETS}
+          current={preset}
+          onChange={(name) => change(presetSettings(name))}
+        />
+        <JobBar
+          phase={isInitial ? 'idle' : job.phase}
+          progress={job.parts.length / architectures.length}
+          label={text('progress', { done: job.parts.length, all: architectures.length })}
+          buttonLabels={{ cancel: text('cancel'), again: text('again') }}
+          cancel={job.cancel}
+          run={play}
+        />
+      </div>
+      <Lanes lang={lang} timeline={timeline} results={results} />
+      <ResultTable
+        lang={lang}
+        results={results}
+        absent={
+          isHealthy ? 'healthy' : job.phase === 'idle' || job.phase === 'running' ? 'waiting' : 'missing'
+        }
+        bet={isPowerCutPreset ? learnerEstimate : undefined}
+      />
+      {job.phase === 'broken' && <p>{text('happened.broken')}</p>}
+    </LinkedFrame>
+  );
+}
+
+export default withErrorBoundary(ArchitectureComparison);

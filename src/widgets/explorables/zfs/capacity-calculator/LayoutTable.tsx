@@ -1,0 +1,121 @@
+/** Recommends a layout for the pool's disks, and compares it with the others. Selecting a row applies its layout. */
+import type { ComponentChildren, JSX } from 'preact';
+import { useRef } from 'preact/hooks';
+import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
+import type { Design } from '#course/models/pool-setup/design.ts';
+import { efficiencyOf, layoutKey, layoutsOf } from '#course/models/capacity-calculator/layouts.ts';
+import { builderViewOf } from '#course/models/capacity-calculator/model.ts';
+import { problemsOf } from '#course/models/pool-setup/problems.ts';
+import { isData } from '#course/models/pool-setup/purpose.ts';
+import {
+  MAX_SAFETY_COST,
+  type Recommendation,
+  recommend,
+} from '#course/models/capacity-calculator/recommendation.ts';
+import type { Lang } from '#i18n/language.ts';
+import { announced } from '../../../ui/announce/announced.ts';
+import { Table } from '../../../ui/readouts/Table.tsx';
+import { decimalText } from '../../../ui/text/byte-text.ts';
+import { mayFailText, percentText, speedText } from './labels.ts';
+import type { EditorProps } from './props.ts';
+import { describeVdevs } from './summary.ts';
+import { builderTexts } from './texts.ts';
+import './layout-table.css';
+
+const COLUMNS = ['layout', 'usable', 'failures', 'iops'] as const;
+
+function notesOf(lang: Lang, design: Design, isRecommended: boolean): ComponentChildren {
+  const text = builderTexts(lang);
+  const layout = design.vdevs[0]?.layout;
+  const spares = design.vdevs.find(({ purpose }) => purpose === 'spare')?.disks.length;
+  const notes = [
+    layout?.type === 'draid' && `${layout.data}d:${layout.spares}s`,
+    spares && text.plural('spares', spares),
+    problemsOf(design).overridable.length > 0 && text('needsForce'),
+    isRecommended && text('recommended'),
+  ];
+  return notes.filter(Boolean).flatMap((note, at, all) => [
+    ' ',
+    <small key={note}>
+      {note}
+      {at < all.length - 1 && ','}
+    </small>,
+  ]);
+}
+
+function Results({ lang, design }: { readonly lang: Lang; readonly design: Design }): JSX.Element {
+  const text = builderTexts(lang);
+  const view = builderViewOf(design);
+  if (view.kind !== 'result') return <td colSpan={COLUMNS.length - 1}>{text('impossibleMove')}</td>;
+  const bytes = effectiveBytes(view.capacity);
+  return (
+    <>
+      <td class="vb-usable" style={{ '--share': efficiencyOf(design, bytes) }}>
+        <b>{decimalText(bytes, lang)}</b>
+      </td>
+      <td>{mayFailText(lang, view.survival.guaranteed)}</td>
+      <td>{speedText(lang, view.speed.randomRead, view.speed.randomWrite)}</td>
+    </>
+  );
+}
+
+function Recommended({ lang, layout, reason }: Recommendation & { readonly lang: Lang }): JSX.Element {
+  const text = builderTexts(lang);
+  const vdevs = layout.vdevs.filter(isData);
+  const name = describeVdevs(lang, vdevs);
+  const isMixed = vdevs.some(({ disks }) => new Set(disks.map((slot) => layout.rack[slot])).size > 1);
+  return (
+    <p class="vb-recommended" {...announced}>
+      <b>{text(reason === 'noRedundancy' ? 'recommended.none' : `recommended.${layout.owner}`, { name })}</b>{' '}
+      {text(`reason.${reason}`, { cost: percentText(lang, MAX_SAFETY_COST) })}{' '}
+      {isMixed && text('reason.mixed')}
+    </p>
+  );
+}
+
+export function LayoutTable({ lang, linked }: EditorProps): JSX.Element {
+  const { id, settings: design, change } = linked;
+  const text = builderTexts(lang);
+  const listed = layoutsOf(design);
+  // The reader's own layout keeps its row while others are tried, until the disks or the other vdevs change.
+  const custom = useRef<{ readonly vdevs: Design['vdevs']; readonly context: string }>();
+  const context = JSON.stringify([design.rack, listed[0]?.vdevs]);
+  const current = layoutKey(design);
+  if (current !== '' && !listed.map(layoutKey).includes(current))
+    custom.current = { vdevs: design.vdevs, context };
+  const own = custom.current?.context === context ? [{ ...design, vdevs: custom.current.vdevs }] : [];
+  const recommended = recommend(design);
+  const recommendedKey =
+    recommended && recommended.reason !== 'noRedundancy' && layoutKey(recommended.layout);
+  return (
+    <>
+      {recommended && <Recommended lang={lang} {...recommended} />}
+      <div class="vb-layouts widget-later" hidden={current === ''}>
+        <Table
+          label={text('layouts')}
+          caption={`${design.owner === 'volume' ? text('volumeNote') : ''} ${text('layoutsNote')}`.trim()}
+          headings={COLUMNS.map((column) => text(`column.${column}`))}
+        >
+          {[...listed, ...own].map((layout, at) => {
+            const isCurrent = layoutKey(layout) === current;
+            const select = () => isCurrent || change(layout);
+            return (
+              <tr key={at} onClick={select}>
+                <th scope="row">
+                  <label class="choice-option">
+                    <input type="radio" name={`${id}-layout`} checked={isCurrent} onChange={select} />
+                    <span>
+                      {describeVdevs(lang, layout.vdevs.filter(isData))}
+                      {notesOf(lang, layout, layoutKey(layout) === recommendedKey)}
+                    </span>
+                  </label>
+                </th>
+                <Results lang={lang} design={layout} />
+              </tr>
+            );
+          })}
+        </Table>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,72 @@
+/** The capacity tool's collapsible panels: a block's layout, the calculation, failures and later changes. */
+import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
+import type { Design } from '#course/models/pool-setup/design.ts';
+import type { BuilderResult } from '#course/models/capacity-calculator/model.ts';
+import { isEssential } from '#course/models/pool-setup/purpose.ts';
+import type { Lang } from '#i18n/language.ts';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
+import { Failures } from './Failures.tsx';
+import { NextMoves } from './NextMoves.tsx';
+import './panels.css';
+import { CapacityBreakdown } from './CapacityBreakdown.tsx';
+import { capacityStepsOf } from './capacity-steps.ts';
+import { SectorGrid, SectorLegend } from './SectorGrid.tsx';
+import { builderTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly design: Design;
+  readonly view: BuilderResult;
+}
+
+/** The maximum number of distinct vdev geometries for which a block is drawn. */
+const blockLimit = 3;
+
+export function Panels({ lang, design, view }: Props) {
+  const text = builderTexts(lang);
+  const { capacity, survival, moves } = view;
+  const [block] = capacity.blocks;
+  const values = { ...survival, version: design.version };
+  return (
+    <div class="vb-panels">
+      <Disclosure
+        title={text('block')}
+        isOpen
+        note={
+          block
+            ? text('blockSummary', {
+                size: binaryText(block.logicalBytes, lang),
+                allocated: binaryText(block.allocatedBytes, lang),
+              })
+            : ''
+        }
+      >
+        {capacity.blocks.slice(0, blockLimit).map((facts) => (
+          <SectorGrid key={JSON.stringify(facts.vdev)} lang={lang} block={facts} />
+        ))}
+        <SectorLegend lang={lang} />
+      </Disclosure>
+      <Disclosure title={text('way')} note={decimalText(effectiveBytes(capacity), lang)} isOpen>
+        <CapacityBreakdown lang={lang} steps={capacityStepsOf(lang, design, capacity)} />
+      </Disclosure>
+      <Disclosure
+        title={text('failures')}
+        note={text(
+          survival.guaranteed === survival.best ? 'failuresSummary.same' : 'failuresSummary.both',
+          values,
+        )}
+      >
+        <Failures
+          lang={lang}
+          view={view}
+          hasOtherDisks={!design.vdevs.every(isEssential)}
+          hasDraid={design.vdevs.some(({ layout }) => layout.type === 'draid')}
+        />
+      </Disclosure>
+      <Disclosure title={text('next')} note={text('nextSummary', values)}>
+        <NextMoves lang={lang} design={design} moves={moves} />
+      </Disclosure>
+    </div>
+  );
+}

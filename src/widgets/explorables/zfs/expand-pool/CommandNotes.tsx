@@ -1,0 +1,44 @@
+/** What the reader must know before copying the commands, and the guide for a wish that needs a new pool. */
+import type { JSX } from 'preact';
+import type { Step } from '#course/models/expand-pool/plan-script.ts';
+import { vdevOfDisk } from '#course/models/expand-pool/pool.ts';
+import { isAnonymised, NEW } from '#course/models/expand-pool/real-names.ts';
+import { pagePath } from '../../../ui/frame/page-path.ts';
+import { requirementNotes } from './pasted-text.ts';
+import { toolTexts } from './texts.ts';
+import type { Tool } from './tool.ts';
+
+export function CommandNotes({
+  tool,
+  steps,
+}: {
+  readonly tool: Tool;
+  readonly steps: readonly Step[];
+}): JSX.Element | null {
+  const { lang, linked, scene, wish } = tool;
+  const text = toolTexts(lang);
+  if (wish && ['parity', 'raidz', 'fewer'].includes(wish.kind) && !scene.isPreview)
+    return <a href={pagePath(lang, 'how-to/move-to-new-pool')}>{text('moveGuide')}</a>;
+  if (steps.length === 0 || scene.position.goal) return null;
+  const { names } = linked.settings;
+  const script = tool.named(steps.map(({ command }) => command).join());
+  const attempts = [...scene.position.history, ...scene.attempts];
+  const replacesOnlyCopy = attempts.some(
+    ({ before, move }) => move.verb === 'replace' && vdevOfDisk(before, move.target)?.layout.type === 'disk',
+  );
+  return (
+    <p class="widget-note">
+      {tool.named(requirementNotes(lang, linked.settings.setup, attempts).join(' '))}{' '}
+      {script.includes('-o ashift') && `${text('keepsAshift')} `}
+      {scene.position.history.length > 0 && `${text('allSteps')} `}
+      {names && isAnonymised(names) && `${text('anonymised')} `}
+      {names ? script.includes(NEW) && text('newNames') : text('exampleNames')}{' '}
+      {steps.some(({ kind }) => kind === 'replace') && (
+        <>
+          {text(replacesOnlyCopy ? 'keepsDisk' : 'needsBays')}{' '}
+          <a href={pagePath(lang, 'how-to/grow-pool')}>{text('growGuide')}</a>.
+        </>
+      )}
+    </p>
+  );
+}

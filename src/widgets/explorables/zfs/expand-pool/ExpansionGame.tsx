@@ -1,0 +1,28 @@
+/** The pool tool, opened on a puzzle or, with the level `free`, at rest on an example pool. */
+import type { JSX } from 'preact';
+import type { Game } from '#course/models/expand-pool/game.ts';
+import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
+import type { Lang } from '#i18n/language.ts';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { PoolTool } from './ExpandPool.tsx';
+import { toolCodec } from './settings.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly level?: Game['level'];
+  readonly id?: string;
+  /** For a slide: a clicker steps through the ways to more space. */
+  readonly hasWays?: boolean;
+}
+
+function ExpansionGame({
+  lang,
+  hasWays = false,
+  level = hasWays ? 'free' : 'protect',
+  id = 'expansion-game',
+}: Props): JSX.Element {
+  const codec = toolCodec(id, { level, setup: EXAMPLE, version: '2.4', moves: [] });
+  return <PoolTool lang={lang} codec={codec} hasSteps={hasWays} />;
+}
+
+export default withErrorBoundary(ExpansionGame);

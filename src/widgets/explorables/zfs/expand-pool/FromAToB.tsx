@@ -1,0 +1,20 @@
+/** The pool tool, opened on "Plan any layout". */
+import type { JSX } from 'preact';
+import { type PuzzleName, puzzles } from '#course/models/expand-pool/plan-request.ts';
+import type { Lang } from '#i18n/language.ts';
+import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { EXTRAS } from './extras.ts';
+import { PoolTool } from './ExpandPool.tsx';
+import { planCodec } from './plan-link.ts';
+
+interface Props {
+  readonly lang: Lang;
+  readonly puzzle?: PuzzleName;
+  readonly id?: string;
+}
+
+function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: Props): JSX.Element {
+  return <PoolTool lang={lang} codec={planCodec(id, puzzles[puzzle])} extras={EXTRAS} />;
+}
+
+export default withErrorBoundary(FromAToB);

@@ -1,0 +1,156 @@
+/** What follows the result: the commands, the buttons that lead on, and the folded details. */
+import type { JSX } from 'preact';
+import { stepOf, stepsOf, withFacts } from '#course/models/expand-pool/commands.ts';
+import { poolSurvival } from '#course/models/expand-pool/failure.ts';
+import { LEVEL_IDS, POOL } from '#course/models/expand-pool/levels.ts';
+import { planScript, type Step } from '#course/models/expand-pool/plan-script.ts';
+import { certainRefusal } from '#course/models/expand-pool/requirements.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { AddOptions } from './AddOptions.tsx';
+import { CommandNotes } from './CommandNotes.tsx';
+import { Commands } from './Commands.tsx';
+import { EMPTY_DRAFT } from './draft.ts';
+import { failureTestInput, type GameView } from './game-view.ts';
+import { toolTexts } from './texts.ts';
+import type { ToolWithExtras } from './useTool.ts';
+
+interface Props {
+  readonly tool: ToolWithExtras;
+}
+
+/** A wish is not advisable if ZFS refuses it, or if fewer disks may fail afterwards. */
+function isAdvisable({ wish, scene: { before, pool } }: ToolWithExtras): boolean {
+  if (!wish) return true;
+  const hasLostDisk = wish.kind === 'fewer';
+  return (
+    !!before && !hasLostDisk && poolSurvival(pool.vdevs).guaranteed >= poolSurvival(before.vdevs).guaranteed
+  );
+}
+
+/** The steps that lead to the pool in the picture. On the reader's own pool, they begin with the earlier changes. */
+function stepsTo({ position, change, attempts, draft: { move } }: GameView): Step[] {
+  const answer = change?.plan?.answer;
+  const own = answer?.ok ? answer.steps : attempts.flatMap(stepsOf);
+  const earlier = position.goal ? [] : position.history.flatMap(stepsOf);
+  const steps = [...earlier, ...(move && own.length === 0 ? [stepOf(move)] : own)];
+  const { facts } = position.conditions;
+  return facts ? withFacts(steps, [...position.history, ...attempts], facts) : steps;
+}
+
+/** The buttons use `aria-disabled`, so that they keep the focus. */
+function PuzzleButtons({ tool }: Props): JSX.Element {
+  const { position, draft, canRun, hasHint } = tool.scene;
+  const { hint, status } = position;
+  const text = toolTexts(tool.lang);
+  const next = LEVEL_IDS.find((_, at) => LEVEL_IDS[at - 1] === tool.linked.settings.level);
+  const isSolved = status === 'solved' && !draft.move;
+  const showHint = (): void =>
+    tool.setInput(hasHint ? { draft: { selected: [], move: hint } } : { draft: EMPTY_DRAFT, hasHint: true });
+  return (
+    <>
+      <Button
+        isPrimary={isSolved || canRun}
+        data-run
+        aria-disabled={!isSolved && !canRun}
+        // Ignore the second click of a double click on Run, which would open the next level before the result is seen.
+        onClick={({ detail }) =>
+          isSolved ? detail < 2 && tool.openLevel(next ?? 'free') : canRun && tool.goOn()
+        }
+      >
+        {text(isSolved ? (next ? 'next' : 'toOwnPool') : 'run')}
+      </Button>
+      <Button aria-disabled={!hint} onClick={() => hint && showHint()}>
+        {text(hasHint ? 'showMove' : 'hint')}
+      </Button>
+    </>
+  );
+}
+
+function Buttons({ tool }: Props): JSX.Element {
+  const { scene } = tool;
+  const { position, draft, failed, change, canRun } = scene;
+  const text = toolTexts(tool.lang);
+  const isPending = draft.move !== undefined || draft.selected.length > 0;
+  const canUndo = position.accepted.length > 0 && !change;
+  const canBreak = position.goal || scene.isPreview || failed || !(isPending || change);
+  return (
+    <div class="button-row">
+      {position.goal && <PuzzleButtons tool={tool} />}
+      {!position.goal && canRun && isAdvisable(tool) && (
+        <Button isPrimary data-run onClick={tool.goOn}>
+          {text('goOn')}
+        </Button>
+      )}
+      {(isPending || canUndo) && (
+        <Button
+          isPrimary={!isPending && (position.status === 'dead-end' || position.isMistake)}
+          onClick={() => (isPending ? tool.setInput({ draft: EMPTY_DRAFT }) : tool.undo())}
+        >
+          {text(isPending ? 'cancel' : 'undo')}
+        </Button>
+      )}
+      {canBreak && (
+        <button
+          type="button"
+          class="button-link"
+          onClick={() => tool.setInput(failed ? { draft } : failureTestInput(scene))}
+        >
+          {text(failed ? 'endTest' : 'test')}
+        </button>
+      )}
+    </div>
+  );
+}
+
+export function NextSteps({ tool }: Props): JSX.Element {
+  const { lang, linked, scene, extras, wish } = tool;
+  const { position, draft, attempt, change } = scene;
+  const text = toolTexts(lang);
+  const { facts } = position.conditions;
+  const isRefused = attempt?.result.ok === false || wish?.warning !== undefined;
+  const refusal = wish?.warning ?? (attempt && certainRefusal(attempt, facts));
+  // A feature that the pool is known to lack is enabled in plain view.
+  const isShown = ({ kind, command }: Step): boolean =>
+    kind !== 'enable' || Boolean(facts?.disabled.some((feature) => command.includes(feature)));
+  const hasCommands = !tool.isBootPool && isAdvisable(tool) && (!change || scene.isPreview);
+  const steps = hasCommands ? stepsTo(scene) : [];
+  const script = (some: readonly Step[]): string[] =>
+    planScript({ pool: POOL, version: linked.settings.version }, some).map(tool.named);
+  const plan = change === tool.plan ? change?.plan : undefined;
+  return (
+    <div
+      class="widget-stack"
+      onKeyDownCapture={({ key }) => key === 'Escape' && tool.setInput({ draft: EMPTY_DRAFT })}
+    >
+      {draft.move?.verb === 'add' && (
+        <AddOptions
+          lang={lang}
+          pool={position.pool}
+          move={draft.move}
+          onChange={(move) => tool.setInput({ draft: { selected: [], move } })}
+        />
+      )}
+      {plan && extras && <extras.PlanAnswer tool={tool} plan={plan} />}
+      <CommandNotes tool={tool} steps={isRefused ? [] : steps} />
+      <Commands
+        key={script(steps).join()}
+        lang={lang}
+        lines={script(steps.filter(isShown))}
+        copied={position.goal || isRefused ? undefined : script(steps)}
+        refusal={refusal && tool.named(refusal)}
+      />
+      <Buttons tool={tool} />
+      <div class="pool-folds">
+        {steps.length > 0 && !isRefused && (
+          <Disclosure title={text('real')} onToggle={tool.loadExtras}>
+            {extras && <extras.RealPool tool={tool} />}
+          </Disclosure>
+        )}
+        <Disclosure title={text('details')} onToggle={tool.loadExtras}>
+          {extras && <extras.Details tool={tool} />}
+        </Disclosure>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,151 @@
+/** The forms for any pool and for any target. An invalid pool stays in its form until it is corrected. */
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { TROUBLES } from '#course/models/expand-pool/apply.ts';
+import { withSetup } from '#course/models/expand-pool/game.ts';
+import { MAX_DISKS, type OwnPool } from '#course/models/expand-pool/own-pool.ts';
+import { ashiftRange, maxRackSlots, versions } from '#course/models/pool-setup/design.ts';
+import { vdevKinds } from '#course/models/pool-setup/edit.ts';
+import { sizeProblem } from '#course/models/pool-setup/handover.ts';
+import { writeRack, writeVdevs } from '#course/models/pool-setup/notation.ts';
+import { isAuxiliary, isData } from '#course/models/pool-setup/purpose.ts';
+import {
+  diskCount,
+  fromRows,
+  MAX_USED,
+  type PoolRows,
+  toRows,
+  type VdevRow,
+} from '#course/models/pool-setup/rows.ts';
+import { Select } from '../../../ui/controls/Select.tsx';
+import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
+import { ONE_MIRROR, RowsEditor, TWO_DISKS } from '../pool-setup/RowsEditor.tsx';
+import { setupTexts } from '../pool-setup/texts.ts';
+import { extraTexts } from './extra-texts.ts';
+import type { Tool } from './tool.ts';
+
+interface Form extends PoolRows {
+  readonly vdevs: readonly (VdevRow & { readonly ashift: number })[];
+}
+
+const ASHIFTS = [...Array(ashiftRange.maximum + 1).keys()].slice(ashiftRange.minimum);
+
+const keyOf = ({ rack, vdevs, ashift, ashifts }: OwnPool): string =>
+  [writeRack(rack), writeVdevs(vdevs), ashift, ashifts].join();
+
+function formOf(setup: OwnPool): Form {
+  const rows = toRows(setup);
+  return {
+    ...rows,
+    vdevs: rows.vdevs.map((row, at) => ({ ...row, ashift: setup.ashifts?.[at] ?? setup.ashift })),
+  };
+}
+
+function setupOfForm(form: Form, setup: OwnPool): OwnPool {
+  const ashifts = form.vdevs.map(({ ashift }) => ashift);
+  const ashift = form.vdevs.find(isData)?.ashift ?? setup.ashift;
+  return { ...setup, ...fromRows(form), ashift, ashifts: new Set(ashifts).size > 1 ? ashifts : undefined };
+}
+
+export function PoolForm({ tool: { lang, linked } }: { readonly tool: Tool }): JSX.Element {
+  const { id, settings, field } = linked;
+  const { setup, moves, trouble = 'none' } = settings;
+  const [text, label] = [extraTexts(lang), setupTexts(lang)];
+  const [draft, setDraft] = useState<{ readonly form: Form; readonly key: string }>();
+  const form = draft?.key === keyOf(setup) ? draft.form : formOf(setup);
+  const edit = (changes: Partial<Form>): void => {
+    const edited = setupOfForm({ ...form, ...changes }, setup);
+    const next = sizeProblem(edited, MAX_DISKS) ? setup : edited;
+    setDraft({ form: { ...form, ...changes }, key: keyOf(next) });
+    // The pasted names no longer fit once the disks are in other vdevs.
+    const names = writeVdevs(next.vdevs) === writeVdevs(setup.vdevs) ? settings.names : undefined;
+    if (next !== setup) linked.change({ ...withSetup(settings, next), names, marks: undefined });
+  };
+  const room = maxRackSlots - diskCount([...form.vdevs, ...form.free]);
+  const rows = { lang, knownSizes: setup.rack.filter(Boolean) };
+  return (
+    <div class="setup-fields">
+      <div>
+        {moves.length > 0 && <p class="widget-note">{text('beforeChanges')}</p>}
+        <RowsEditor
+          {...rows}
+          kinds={vdevKinds}
+          id={`${id}-vdevs`}
+          legend={label('pool')}
+          remainingDisks={Math.min(room, MAX_DISKS - diskCount(form.vdevs))}
+          firstRow={{ ...ONE_MIRROR, ashift: setup.ashift }}
+          value={form.vdevs}
+          onChange={(vdevs) => edit({ vdevs })}
+        >
+          {(row, editRow, rowId) =>
+            !isAuxiliary(row) && (
+              <Select
+                id={`${rowId}-ashift`}
+                label="ashift"
+                options={ASHIFTS}
+                value={row.ashift}
+                onChange={(ashift) => editRow({ ashift })}
+              />
+            )
+          }
+        </RowsEditor>
+        {!form.vdevs.some(isData) && (
+          <p class="field-issue" role="alert">
+            {label('noVdev')}
+          </p>
+        )}
+        <p class="field-hint">{label('sizeHint')}</p>
+      </div>
+      <RowsEditor
+        {...rows}
+        id={`${id}-free`}
+        legend={label('free')}
+        remainingDisks={room}
+        firstRow={TWO_DISKS}
+        value={form.free}
+        onChange={(free) => edit({ free })}
+      />
+      <div class="setup-row">
+        <WholeNumberField
+          lang={lang}
+          id={`${id}-used`}
+          label={label('used')}
+          unit="%"
+          minimum={0}
+          maximum={MAX_USED}
+          value={setup.used}
+          onChange={(used) => linked.change(withSetup(settings, { ...setup, used }))}
+        />
+        <Select {...field('version')} label="OpenZFS" options={versions} />
+        <Select
+          {...field('trouble')}
+          value={trouble}
+          label={text('trouble')}
+          options={TROUBLES.map((value) => ({ value, label: text(`trouble.${value}`) }))}
+        />
+      </div>
+    </div>
+  );
+}
+
+export function TargetForm({
+  tool,
+  target,
+}: {
+  readonly tool: Tool;
+  readonly target: readonly VdevRow[];
+}): JSX.Element {
+  const { lang, linked } = tool;
+  return (
+    <RowsEditor
+      kinds={vdevKinds}
+      {...linked.field('wanted')}
+      lang={lang}
+      legend={extraTexts(lang)('wanted')}
+      remainingDisks={MAX_DISKS - diskCount(target)}
+      knownSizes={linked.settings.setup.rack.filter(Boolean)}
+      firstRow={ONE_MIRROR}
+      value={target}
+    />
+  );
+}

@@ -1,0 +1,86 @@
+/**
+ * Keeps the names of a pasted pool, which often contain serial numbers, out of the address. The address has
+ * placeholders and the key under which this tab stores the names, so that they survive a reload.
+ */
+import { useState } from 'preact/hooks';
+import { anonymised, isAnonymised, type RealNames } from '#course/models/expand-pool/real-names.ts';
+import { readSessionStorage, writeSessionStorage } from '../../../ui/browser/web-storage.ts';
+import { linkWith } from '../../../ui/frame/address.ts';
+import {
+  type LinkedSettings,
+  type SettingsCodec,
+  useLinkedSettings,
+} from '../../../ui/frame/useLinkedSettings.ts';
+import { mayBoot, namesFormat, type Settings } from './settings.ts';
+
+/** The reader's choice whether a copied link has the real names. */
+export interface NameSharing {
+  readonly value: boolean;
+  readonly onChange: (keepsNames: boolean) => void;
+}
+
+/** The names that this page has seen, as link text by key. They also serve a browser that blocks its storage. */
+const known = new Map<string, string>();
+
+const storageName = (key: string): string => `quorate-kept pool-names ${key}`;
+
+/** The key is random, because a hash of the names would let others confirm a guessed serial number. */
+function storeNames(names: RealNames): string {
+  const text = namesFormat.write(names);
+  const key =
+    [...known].find(([, other]) => other === text)?.[0] ??
+    crypto.getRandomValues(new Uint32Array(1)).join('');
+  known.set(key, text);
+  writeSessionStorage(storageName(key), text);
+  return key;
+}
+
+function storedNames(key: string): RealNames | null {
+  const text = known.get(key) ?? readSessionStorage(storageName(key));
+  if (text === null) return null;
+  known.set(key, text);
+  return namesFormat.read(text);
+}
+
+const realNamesOf = ({ names }: Settings): RealNames | undefined =>
+  names && !isAnonymised(names) ? names : undefined;
+
+function withoutRealNames(settings: Settings): Settings {
+  const names = realNamesOf(settings);
+  return names ? { ...settings, names: anonymised(names, mayBoot(settings)) } : settings;
+}
+
+const addressCodec = (codec: SettingsCodec<Settings>): SettingsCodec<Settings> => ({
+  ...codec,
+  encode(settings) {
+    const names = realNamesOf(settings);
+    return codec.encode({ ...withoutRealNames(settings), namesKey: names && storeNames(names) });
+  },
+  decode(fields) {
+    const decoded = codec.decode(fields);
+    if (!decoded) return null;
+    const { namesKey, ...settings } = decoded;
+    const names = namesKey && storedNames(namesKey);
+    return names && names.disks.length === settings.names?.disks.length ? { ...settings, names } : settings;
+  },
+});
+
+/** Like `useLinkedSettings`. `sharing` is undefined while the pool has no real names. */
+export function usePrivateNames(codec: SettingsCodec<Settings>): {
+  readonly linked: LinkedSettings<Settings>;
+  readonly sharing: NameSharing | undefined;
+} {
+  const linked = useLinkedSettings(addressCodec(codec));
+  // The choice applies to one pool's names, and not to those of the next paste.
+  const [released, setReleased] = useState<RealNames>();
+  const names = realNamesOf(linked.settings);
+  const link = (settings = linked.settings): string =>
+    linkWith(codec.id, codec.encode(settings.names === released ? settings : withoutRealNames(settings)));
+  return {
+    linked: { ...linked, link },
+    sharing: names && {
+      value: names === released,
+      onChange: (keepsNames) => setReleased(keepsNames ? names : undefined),
+    },
+  };
+}

@@ -1,0 +1,143 @@
+/** The sentence below the pool's picture at rest, and for a chosen way or wish. */
+import { usageLimit } from '#course/models/expand-pool/capacity.ts';
+import { claimedBy, gainOf } from '#course/models/expand-pool/change.ts';
+import { poolSurvival, worstDisks } from '#course/models/expand-pool/failure.ts';
+import type { Attempt } from '#course/models/expand-pool/game.ts';
+import type { OwnPool } from '#course/models/expand-pool/own-pool.ts';
+import type { Pool } from '#course/models/expand-pool/pool.ts';
+import {
+  assumptionOfRefusal,
+  certainRefusal,
+  hasUncheckedUsage,
+  isEvacuation,
+  usageAfter,
+  usageLimitOf,
+} from '#course/models/expand-pool/requirements.ts';
+import type { Way } from '#course/models/expand-pool/options.ts';
+import type { Wish } from '#course/models/expand-pool/refused-changes.ts';
+import type { PoolFacts } from '#course/models/pool-setup/pool-facts.ts';
+import { isData, isEssential } from '#course/models/pool-setup/purpose.ts';
+import type { Lang } from '#i18n/language.ts';
+import { isLarger } from '#simulator/zfs/planner/disk-choice.ts';
+import { vdevName } from '#simulator/zfs/planner/format.ts';
+import { hasParity } from '#simulator/zfs/planner/goal.ts';
+import { smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
+import { decimalText } from '../../../ui/text/byte-text.ts';
+import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import { diskSizeText } from '../pool-drawing/texts.ts';
+import { limitValues } from './pasted-text.ts';
+import { toolTexts } from './texts.ts';
+import type { Feedback, Tool } from './tool.ts';
+
+const joined = (...sentences: (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ');
+
+export function restFeedback({ lang, scene, ways, isBootPool }: Tool): Feedback {
+  const text = toolTexts(lang);
+  const { vdevs } = scene.pool;
+  const title = ways.length > 0 ? text('rest') : '';
+  if (isBootPool) return { tone: 'degraded', title: text('rest.boot'), body: '' };
+  if (ways.some(({ kind }) => kind === 'claim'))
+    return { title: text('rest.claim'), body: text('rest.claim.body') };
+  if (poolSurvival(vdevs).guaranteed === 0)
+    return { title, body: text('rest.unprotected', { name: worstDisks(vdevs, 1).join() }) };
+  return { title, body: text(vdevs.some(hasParity) ? 'rest.parity' : 'rest.mirror') };
+}
+
+export function wayFeedback(
+  lang: Lang,
+  { kind, vdev, bays, attempts, incoming: [size = 0] }: Way,
+  { vdevs }: Pool,
+): Feedback {
+  const text = toolTexts(lang);
+  const spares = vdevs.filter(({ purpose }) => purpose === 'spare');
+  const hasSmallSpares =
+    spares.length > 0 && spares.every((spare) => isLarger(size, smallestDiskBytes(spare)));
+  const values = { count: vdev.disks.length + 1, size: diskSizeText(lang, size) };
+  const tolerated = poolSurvival(kind === 'larger' ? [vdev] : vdevs.filter(isData)).guaranteed;
+  const key = kind === 'all-larger' ? 'larger' : kind;
+  const claimed = claimedBy(attempts);
+  const body = joined(
+    // With less padding in the wider rows, the gain can even exceed the disk's size.
+    kind === 'widen' && gainOf(attempts) < size && text('result.widen.less', values),
+    text(`result.${key}.body`, values),
+    key === 'larger' && bays === 0 && text(`result.larger.${tolerated > 1 ? 'weaker' : 'unprotected'}`),
+    claimed > 0 && text('result.claims', { size: decimalText(claimed, lang, 2) }),
+    hasSmallSpares && kind !== 'widen' && text('result.smallSpares'),
+  );
+  return { title: text(`result.${key}`, values), body };
+}
+
+/** The verdict on a removal that ZFS accepts as far as the pool is known. It names the first thing that is not. */
+function removableText(lang: Lang, setup: OwnPool, attempt: Attempt): string {
+  const text = toolTexts(lang);
+  const { facts } = setup;
+  if (!facts || !isEvacuation(attempt)) return text('result.removable');
+  const limit = hasUncheckedUsage(setup) && usageLimitOf(setup, [attempt]);
+  if (limit) return text('result.removable.usage', limitValues(limit));
+  if (facts.disabled.includes('device_removal')) return text('result.removable.disabled');
+  if (facts.sizes === 'assumed') return text('result.removable.sizes');
+  if (facts.ashift === 'assumed') return text('result.removable.ashift');
+  return text(facts.enabled.includes('device_removal') ? 'result.removable' : 'result.removable.feature');
+}
+
+/** The answer to a move that only an assumed value stands against. */
+export function doubtFeedback(lang: Lang, attempt: Attempt, facts?: PoolFacts): Feedback | undefined {
+  const text = toolTexts(lang);
+  const assumption = assumptionOfRefusal(attempt, facts);
+  return assumption && { tone: 'degraded', title: text('doubt'), body: text(`doubt.${assumption}`) };
+}
+
+/** `effect` says what the wish's move does if ZFS accepts it. */
+export function wishFeedback(
+  lang: Lang,
+  { kind, attempts: [attempt], warning }: Wish,
+  effect: string,
+  setup: OwnPool,
+): Feedback {
+  const text = toolTexts(lang);
+  const impossible = { tone: 'failed', title: text('impossible') } as const;
+  if (!attempt) return { ...impossible, body: text(kind === 'parity' ? 'result.parity' : 'result.raidz') };
+  const { before, move, result } = attempt;
+  const vdev = before.vdevs.find((one) => 'target' in move && vdevName(one) === move.target);
+  const doubt = doubtFeedback(lang, attempt, setup.facts);
+  if (doubt) return doubt;
+  if (!result.ok) {
+    // ZFS checks the layout last, so its message may name another obstacle.
+    const isHidden =
+      ['raidz-present', 'ashift-differs'].includes(result.rule) &&
+      certainRefusal(attempt, setup.facts)?.includes('invalid config') === false;
+    const isUnprotected = kind === 'remove' && vdev && isEssential(vdev) && vdev.layout.type === 'disk';
+    const limit = setup.facts && vdev && result.rule === 'no-space' ? usageLimit(before.vdevs, vdev) : 0;
+    const body = joined(
+      text(`rule.${result.rule}`),
+      limit > 0 && text('needs.usage', { bytes: zfsSizeText(limit) }),
+      result.rule === 'last-vdev' && before.vdevs.some(hasParity) && text('result.neverShrinks'),
+      isHidden && text('result.firstObstacle'),
+      isUnprotected && text('result.stopgap'),
+      kind === 'fewer' && text('result.newPool'),
+    );
+    return kind === 'remove'
+      ? { ...impossible, title: text('result.notRemovable'), body }
+      : { ...impossible, body };
+  }
+  if (kind === 'single') {
+    const isPermanent = before.vdevs.some(hasParity);
+    const body = joined(
+      warning && text('result.single.forced'),
+      isPermanent && text('result.single.permanent'),
+    );
+    return { tone: 'failed', title: text('result.single'), body };
+  }
+  if (kind === 'fewer') {
+    const isUnprotected = poolSurvival(result.pool.vdevs).guaranteed === 0;
+    return {
+      tone: 'degraded',
+      title: text(isUnprotected ? 'result.fewer.last' : 'result.fewer'),
+      body: effect,
+    };
+  }
+  if (kind === 'copy') return { title: text('result.copy'), body: effect };
+  const used = usageAfter(setup, attempt);
+  const body = joined(effect, used !== undefined && text('result.usageAfter', { used }));
+  return { title: removableText(lang, setup, attempt), body };
+}

@@ -1,0 +1,203 @@
+/**
+ * The pool tool's state and its link. A puzzle is `level:larger,zfs:2.4,moves:replace.tank.sda.sdc~detach.tank.sdb`.
+ * The reader's own pool follows in the capacity calculator's notation, with the question that is open:
+ * `level:free,ask:add,disks:4*hdd4,vdevs:mirror.0-1,ashift:12,used:75`. The tool puts a checksum before the fields.
+ */
+import { TROUBLES } from '#course/models/expand-pool/apply.ts';
+import { isBootPool } from '#course/models/expand-pool/boot-pool.ts';
+import { type Game, replayGame } from '#course/models/expand-pool/game.ts';
+import { LEVEL_IDS } from '#course/models/expand-pool/levels.ts';
+import { formatMove, type Move, parseMove } from '#course/models/expand-pool/move.ts';
+import { EXAMPLE, MAX_DISKS, type OwnPool } from '#course/models/expand-pool/own-pool.ts';
+import { isPlainName, type RealNames } from '#course/models/expand-pool/real-names.ts';
+import { WAY_KINDS } from '#course/models/expand-pool/options.ts';
+import { WISH_KINDS } from '#course/models/expand-pool/refused-changes.ts';
+import { ashiftRange, diskCatalogue, maxRackSlots, versions } from '#course/models/pool-setup/design.ts';
+import { sizeProblem } from '#course/models/pool-setup/handover.ts';
+import { readRack, readVdevs, writeRack, writeVdevs } from '#course/models/pool-setup/notation.ts';
+import { isData } from '#course/models/pool-setup/purpose.ts';
+import { MAX_USED, type VdevRow } from '#course/models/pool-setup/rows.ts';
+import { type Format, linkCodec, list, oneOf, row, whole } from '../../../ui/controls/link-fields.ts';
+import type { Fields } from '../../../ui/frame/fragment.ts';
+import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { checksummed } from '../pool-setup/checksum.ts';
+import { withLinkedFacts, writeFacts } from './facts-link.ts';
+import { ifSet, sizeFormat, vdevsFormat } from './row-formats.ts';
+
+const QUESTIONS = [...WAY_KINDS, ...WISH_KINDS, 'plan'] as const;
+export type Question = (typeof QUESTIONS)[number];
+
+interface Mark {
+  readonly moves: number;
+  readonly slots: number;
+}
+
+export interface Settings extends Game {
+  /** Undefined while the tool is at rest. */
+  readonly question?: Question | undefined;
+  /** The size of the disks to buy for the chosen way, unless it is the proposed one. */
+  readonly size?: number | undefined;
+  /** The vdev or disk of the question `remove`. */
+  readonly removed?: string | undefined;
+  /** The target of the question `plan`. */
+  readonly wanted?: readonly VdevRow[] | undefined;
+  /** For each change that was made, the number of moves and of slots before it. Undo returns there. */
+  readonly marks?: readonly Mark[] | undefined;
+  /** Set if the pool was pasted. */
+  readonly names?: RealNames | undefined;
+  /** Only in the address, where `names` are placeholders: the key under which this tab stores the real ones. */
+  readonly namesKey?: string | undefined;
+}
+
+export function mayBoot({ names, setup }: Settings): boolean {
+  const dataSlots = setup.vdevs.filter(isData).flatMap(({ disks }) => disks);
+  return names !== undefined && isBootPool(names, dataSlots);
+}
+
+export const AT_REST = {
+  question: undefined,
+  size: undefined,
+  removed: undefined,
+  wanted: undefined,
+} as const;
+
+const move: Format<Move> = {
+  read: (text) => parseMove(`zpool ${text.replaceAll('.', ' ')}`) ?? null,
+  write: (one) => formatMove(one).split(' ').slice(1).join('.'),
+};
+const name: Format<string> = { read: (text) => (isPlainName(text) ? text : null), write: String };
+const nameColumns = row<Omit<RealNames, 'mayBoot'>>('!', {
+  pool: name,
+  disks: list(name, '~'),
+  vdevs: list(name, '~'),
+});
+/** The pool, its disks and the numbers of its vdevs, as in `data!sda~sdb!0`. `!boot` can follow. */
+export const namesFormat: Format<RealNames> = {
+  read(text) {
+    const withBoot = text.endsWith('!boot') && nameColumns.read(text.replace(/!boot$/, ''));
+    return withBoot ? { ...withBoot, mayBoot: true } : nameColumns.read(text);
+  },
+  write: (names) => nameColumns.write(names) + (names.mayBoot ? '!boot' : ''),
+};
+const targetFormat: typeof vdevsFormat = {
+  read: (text) => vdevsFormat.read(text === 'none' ? '' : text),
+  write: (rows) => vdevsFormat.write(rows) || 'none',
+};
+export const ashiftFormat = whole(ashiftRange.minimum, ashiftRange.maximum);
+
+/** A link that names no disks has the free ones with which earlier releases opened. */
+const DEFAULT_RACK = [
+  ...Array<number>(6).fill(diskCatalogue.hdd4),
+  ...Array<number>(4).fill(diskCatalogue.hdd8),
+];
+
+const setupCodec = linkCodec<OwnPool>(
+  '',
+  { ...EXAMPLE, rack: DEFAULT_RACK, ashifts: undefined },
+  {
+    rack: ['disks', { read: readRack, write: writeRack }],
+    ashift: ashiftFormat,
+    used: whole(0, MAX_USED),
+    ashifts: ifSet(list(ashiftFormat, '.')),
+  },
+);
+
+function readSetup(fields: Fields): OwnPool | null {
+  const setup = setupCodec.decode(fields);
+  const vdevs = setup && readVdevs(fields.vdevs ?? writeVdevs(setup.vdevs), setup.rack);
+  return vdevs && withLinkedFacts({ ...setup, vdevs }, fields);
+}
+
+/** The fields with which every release began its links. */
+const FIRST_FIELDS = ['level', 'zfs', 'moves'];
+
+/**
+ * Tells a link without a checksum that was cut short, as far as its fields show that. Whenever a release wrote more
+ * than the first fields, it ended with `vdevs`, and these have one disk for each name and one ashift each.
+ */
+function isCutShort(fields: Fields, { setup, names }: Settings): boolean {
+  const keys = Object.keys(fields);
+  const isFromRelease =
+    keys.length > FIRST_FIELDS.length && FIRST_FIELDS.every((key, at) => keys[at] === key);
+  if (fields.vdevs === undefined && (isFromRelease || names)) return true;
+  if (setup.ashifts && setup.ashifts.length !== setup.vdevs.length) return true;
+  return names !== undefined && names.disks.length !== setup.vdevs.flatMap(({ disks }) => disks).length;
+}
+
+/** Returns the settings, or null if their pool cannot exist or a move names a disk that is not there. */
+export const ifValid = (settings: Settings): Settings | null => {
+  const { setup, marks = [] } = settings;
+  const keepsDisks = marks.every(({ slots }) => setup.vdevs.every(({ disks }) => Math.max(...disks) < slots));
+  return keepsDisks && !sizeProblem(setup, MAX_DISKS) && replayGame(settings).isValid ? settings : null;
+};
+
+export function toolCodec(id: string, initial: Settings): SettingsCodec<Settings> {
+  // Links from earlier releases that name no level must still open the first level.
+  const level = initial.level === 'free' ? LEVEL_IDS[0] : initial.level;
+  const codec = linkCodec(
+    id,
+    initial,
+    {
+      level: oneOf([...LEVEL_IDS, 'free']),
+      version: ['zfs', oneOf(versions)],
+      moves: list(move, '~'),
+      question: ['ask', ifSet(oneOf(QUESTIONS))],
+      size: ifSet(sizeFormat),
+      removed: ['vdev', ifSet(name)],
+      wanted: ifSet(targetFormat),
+      marks: ifSet(list(row<Mark>('.', { moves: whole(0, 9999), slots: whole(1, maxRackSlots) }), '~')),
+      trouble: ifSet(oneOf(TROUBLES)),
+      names: ifSet(namesFormat),
+      namesKey: ['tab', ifSet(name)],
+    },
+    {
+      defaults: {
+        ...AT_REST,
+        level,
+        version: '2.4',
+        moves: [],
+        marks: undefined,
+        trouble: undefined,
+        names: undefined,
+        namesKey: undefined,
+      },
+    },
+  );
+  return checksummed({
+    ...codec,
+    encode: (settings) => ({
+      ...codec.encode(settings),
+      ...(settings.level === 'free' && {
+        ...setupCodec.encode(settings.setup),
+        ...writeFacts(settings.setup),
+        vdevs: writeVdevs(settings.setup.vdevs),
+      }),
+    }),
+    decode: (fields) => {
+      const settings = codec.decode(fields);
+      const setup = settings?.level === 'free' ? readSetup(fields) : EXAMPLE;
+      if (!settings || !setup) return null;
+      const read = { ...settings, setup };
+      return read.level === 'free' && !('sum' in fields) && isCutShort(fields, read) ? null : ifValid(read);
+    },
+  });
+}
+
+/**
+ * The codec for a component that had a link format of its own. Links in today's format begin with a checksum or a level.
+ * In the earlier one, `required` followed `pool`, so a link that has only `pool` was cut short.
+ */
+export function withEarlierLinks<Earlier>(
+  earlier: SettingsCodec<Earlier>,
+  { pool, required }: { readonly pool: string; readonly required: string },
+  convert: (value: Earlier) => Settings,
+): SettingsCodec<Settings> {
+  const codec = toolCodec(earlier.id, convert(earlier.initial));
+  const decode = (fields: Fields): Settings | null => {
+    if ('sum' in fields || 'level' in fields) return codec.decode(fields);
+    if (pool in fields && !(required in fields)) return null;
+    const value = earlier.decode(fields);
+    return value && ifValid(convert(value));
+  };
+  return { ...codec, decode };
+}

@@ -1,9 +1,0 @@
-import de from '#content/i18n/pool-extras.de.json' with { type: 'json' };
-import en from '#content/i18n/pool-extras.en.json' with { type: 'json' };
-import type { Lang } from '#i18n/language.ts';
-import { type Texts, textsFor } from '#i18n/texts.ts';
-
-/** The texts of the parts that load on demand. */
-export function extraTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}

@@ -1,9 +1,0 @@
-import type { Design } from '#course/models/pool-design/design.ts';
-import type { Lang } from '#i18n/language.ts';
-import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-
-/** The props shared by the vdev builder's editors. */
-export interface EditorProps {
-  readonly lang: Lang;
-  readonly linked: LinkedSettings<Design>;
-}

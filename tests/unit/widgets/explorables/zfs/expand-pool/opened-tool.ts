@@ -1,0 +1,41 @@
+/** Opens the pool tool on given settings, without a browser. */
+import { h } from 'preact';
+import { render } from 'preact-render-to-string';
+import type { Game } from '../../../../../../src/course/models/expand-pool/game.ts';
+import { EXAMPLE } from '../../../../../../src/course/models/expand-pool/own-pool.ts';
+import type { Lang } from '../../../../../../src/i18n/language.ts';
+import { Details } from '../../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
+import { EXTRAS } from '../../../../../../src/widgets/explorables/zfs/expand-pool/extras.ts';
+import {
+  type Feedback,
+  feedbackOf,
+} from '../../../../../../src/widgets/explorables/zfs/expand-pool/feedback.ts';
+import type { GameView } from '../../../../../../src/widgets/explorables/zfs/expand-pool/game-view.ts';
+import {
+  type Settings,
+  toolCodec,
+} from '../../../../../../src/widgets/explorables/zfs/expand-pool/settings.ts';
+import { type Tool, useTool } from '../../../../../../src/widgets/explorables/zfs/expand-pool/useTool.ts';
+
+/** The codec of `<ExpansionGame>`. */
+export const gameCodec = (id: string, level: Game['level']) =>
+  toolCodec(id, { level, setup: EXAMPLE, version: '2.4', moves: [] });
+
+export function toolOf(lang: Lang, settings: Settings): Tool {
+  let tool: Tool;
+  const Probe = () => {
+    tool = useTool(lang, toolCodec('tool', settings), EXTRAS);
+    return null;
+  };
+  render(h(Probe, {}));
+  return tool;
+}
+
+/** The parts of a tool that its texts need, while the reader works in the picture and no question is open. */
+const showing = (lang: Lang, scene: GameView) =>
+  ({ lang, scene, ways: [], linked: { settings: {} }, named: String }) as Tool;
+
+export const feedbackOn = (lang: Lang, scene: GameView): Feedback => feedbackOf(showing(lang, scene));
+
+export const detailsOn = (lang: Lang, scene: GameView): string =>
+  render(h(Details, { tool: showing(lang, scene) }));
