@@ -22,7 +22,7 @@ import { ownRoot } from '../widgets/ui/frame/public-address.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
 import type { InputMode } from '../widgets/workbench/input-mode.ts';
 import { checkPublicUrl } from './audience-address.ts';
-import { Check } from './Check.tsx';
+import { Check } from './ChecklistItem.tsx';
 import { useCustomDecks } from './custom/useCustomDecks.ts';
 import type { View } from './place-slides.ts';
 import { toDeckChoice } from './slides.ts';
@@ -89,7 +89,7 @@ function OfflineCheck({ lang, text }: CheckProps) {
   );
 }
 
-const loadDeckCheck = () => import('./custom/DeckCheck.tsx');
+const loadDeckCheck = () => import('./custom/DeckPreflight.tsx');
 
 function Preparation({ lang, pages, modules, lengths }: Props) {
   const text = presenterTexts(lang);

@@ -4,7 +4,7 @@ import { useRef } from 'preact/hooks';
 import type { PictureQuestion } from '../course/quiz/local-question.ts';
 import type { Lang } from '../i18n/language.ts';
 import { type Choices, LetteredPicture } from '../widgets/study/pictures/LetteredPicture.tsx';
-import { loadScene } from '../widgets/study/pictures/load-scene.ts';
+import { loadScene } from '../widgets/study/pictures/load-drawing.ts';
 import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { useEventState } from './useEventState.ts';

@@ -3,7 +3,7 @@
  * its own copy of the simulator.
  */
 import type { GradeRequest } from '../course/assignment/grade/material.ts';
-import { type CheckRequest, checkFiles } from '../course/maker/check-file.ts';
+import { type CheckRequest, checkFiles } from '../course/make-exercise/validate-file.ts';
 import type { Game } from '../course/models/shop-game/game.ts';
 import { playGame } from '../course/models/shop-game/play.ts';
 import type { Cluster } from '../my-cluster/assumptions.ts';

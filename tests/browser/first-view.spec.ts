@@ -1,8 +1,8 @@
 /** A lab's first step is in its HTML: what a learner sees and does before any script has arrived. */
 import { expect, type Page } from '@playwright/test';
-import { goToNextStep } from './support/guide.ts';
 import type { Network } from './support/network.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 
 const LONG_TIMEOUT = { timeout: 60_000 };

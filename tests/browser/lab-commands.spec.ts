@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
-import { goToNextStep } from './support/guide.ts';
+import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 
 const PATIENT = { timeout: 60_000 };

@@ -2,14 +2,14 @@
 import { expect, type Page } from '@playwright/test';
 import { FIRST_HOUR_ID, labSlug } from '../../src/site/exercises/catalog.ts';
 import { loadExercise } from '../../src/site/exercises/index.ts';
-import { linesOf, openingTexts } from '../unit/widgets/activities/lab/guide-lines.ts';
+import { linesOf, openingTexts } from '../unit/widgets/activities/lab/task-pane-lines.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { textAt } from './support/built-site.ts';
-import { goToNextStep } from './support/guide.ts';
 import { hardestOfEachKind, largest, loadLabs } from './support/lab-kinds.ts';
 import { expectWorkbenchInView, firstHourCheck, LAPTOP, layoutCheck } from './support/lab-layout.ts';
 import { findLayoutFlaws } from './support/layout.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 import { changeLanguage } from './support/workbench.ts';
 

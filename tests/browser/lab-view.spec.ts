@@ -2,7 +2,7 @@
 
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { goToNextStep } from './support/guide.ts';
+import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 import { speedUp } from './support/workbench.ts';
 

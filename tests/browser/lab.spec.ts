@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { goToNextStep } from './support/guide.ts';
 import { LabDriver } from './support/lab-driver.ts';
 import { expectWorkbenchInView } from './support/lab-layout.ts';
+import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 import { changeLanguage } from './support/workbench.ts';
 
@@ -78,7 +78,7 @@ test('a lab starts after a failed download is retried, and its first step works 
 }) => {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.setViewportSize({ width: 390, height: 844 });
-  const restore = await network.fail('**/guide-parts.*.js');
+  const restore = await network.fail('**/task-pane-parts.*.js');
   await page.goto('/en/labs/lab-02/');
   const retry = page.getByRole('button', { name: /^(Retry|Try again)/ });
   await expect(retry).toBeVisible(PATIENT);

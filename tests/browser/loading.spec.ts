@@ -254,7 +254,7 @@ test('without speculation rules, a lesson prefetches its lab when the reader com
   expect(fetched).not.toContain('/en/labs/lab-01/');
   await page.locator('a[data-lab]').scrollIntoViewIfNeeded();
   await expect.poll(() => fetched).toContain('/en/labs/lab-01/');
-  await expect.poll(() => fetched.some((path) => /guide-parts\..*\.en\.js$/.test(path))).toBe(true);
+  await expect.poll(() => fetched.some((path) => /task-pane-parts\..*\.en\.js$/.test(path))).toBe(true);
 });
 
 test('a lesson loads the styles of its folded terminal only when the section opens', async ({ page }) => {

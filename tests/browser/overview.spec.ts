@@ -1,7 +1,7 @@
 /** Tests the course overview, the course's sidebar, and what a returning learner sees. */
 import { expect, type Page } from '@playwright/test';
-import { formatRecord } from '../../src/course/record/format.ts';
-import { EMPTY_RECORD, type LearnerRecord, withEntry } from '../../src/course/record/record.ts';
+import { formatRecord } from '../../src/course/progress/format.ts';
+import { EMPTY_RECORD, type LearnerRecord, withEntry } from '../../src/course/progress/saved-progress.ts';
 import { CORE_LESSONS, LESSONS } from '../../src/site/course/course-map.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/test.ts';

@@ -1,8 +1,8 @@
 import { expect, type Page } from '@playwright/test';
+import { parseRecord } from '../../src/course/progress/format.ts';
+import { readEntry } from '../../src/course/progress/saved-progress.ts';
 import { byKey } from '../../src/course/quiz/local-bank.ts';
 import { shownOrder } from '../../src/course/quiz/shuffle.ts';
-import { parseRecord } from '../../src/course/record/format.ts';
-import { readEntry } from '../../src/course/record/record.ts';
 import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '../../src/site/course/course-map.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { placementModules } from '../../src/site/quizzes/placement.ts';

@@ -1,8 +1,13 @@
 /** Doing more never shows less: reads every count, percentage and tick from the real pages while a random learner works. */
 import { expect, type Page } from '@playwright/test';
 import * as fc from 'fast-check';
-import { formatRecord } from '../../src/course/record/format.ts';
-import { EMPTY_RECORD, type LearnerRecord, readEntry, withEntry } from '../../src/course/record/record.ts';
+import { formatRecord } from '../../src/course/progress/format.ts';
+import {
+  EMPTY_RECORD,
+  type LearnerRecord,
+  readEntry,
+  withEntry,
+} from '../../src/course/progress/saved-progress.ts';
 import { CORE_LESSONS, LESSONS } from '../../src/site/course/course-map.ts';
 import { TEST_SEED } from '../seed.ts';
 import { openFully } from './support/quiet-network.ts';

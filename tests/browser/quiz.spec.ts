@@ -1,9 +1,9 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { formatRecord } from '../../src/course/progress/format.ts';
+import { EMPTY_RECORD, withEntry } from '../../src/course/progress/saved-progress.ts';
 import { drawQuiz, MODULE_QUIZ_SIZE as SIZE } from '../../src/course/quiz/draw.ts';
 import { byKey } from '../../src/course/quiz/local-bank.ts';
 import { startRound } from '../../src/course/quiz/round.ts';
-import { formatRecord } from '../../src/course/record/format.ts';
-import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
 import { CORE_LESSONS } from '../../src/site/course/course-map.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { samplesOf } from '../released/samples.ts';

@@ -1,7 +1,7 @@
 /** A lab in the frame of a learning management system, and in a laptop's window at 200 % zoom. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll } from './support/accessibility.ts';
-import { goToNextStep } from './support/guide.ts';
+import { goToNextStep } from './support/task-pane.ts';
 import { test } from './support/test.ts';
 
 const PATIENT = { timeout: 60_000 };

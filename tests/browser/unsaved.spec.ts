@@ -1,8 +1,8 @@
 /** Tests work that the browser cannot store: the notice, the export, and the prompt before leaving. */
 import { expect, type Page } from '@playwright/test';
-import { exerciseDraftFile } from '../../src/widgets/activities/maker/draft.ts';
+import { exerciseDraftFile } from '../../src/widgets/activities/make-exercise/draft.ts';
 import { nearlyPassedExam } from './support/exam.ts';
-import { DRILL, openMaker, typeCommand } from './support/maker.ts';
+import { DRILL, openMaker, typeCommand } from './support/make-exercise.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom, fillStorage } from './support/storage.ts';
 import { test } from './support/test.ts';

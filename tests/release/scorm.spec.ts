@@ -1,7 +1,7 @@
 /** The SCORM packages in a runtime that saves as Moodle's does, on a server without directory indexes. */
 import { type BrowserContext, expect, type Frame } from '@playwright/test';
-import { formatRecord } from '../../src/course/record/format.ts';
-import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
+import { formatRecord } from '../../src/course/progress/format.ts';
+import { EMPTY_RECORD, withEntry } from '../../src/course/progress/saved-progress.ts';
 import { LESSONS } from '../../src/site/course/course-map.ts';
 import { nearlyPassedExam } from '../browser/support/exam.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom } from '../browser/support/storage.ts';

@@ -11,7 +11,7 @@ import { incidentOf } from '../../src/course/drill/incident.ts';
 import type { Exercise } from '../../src/course/exercise/exercise.ts';
 import { nodesOf } from '../../src/course/exercise/facts/since-start.ts';
 import { playSetup, playStep } from '../../src/course/exercise/play.ts';
-import { bindStandalone } from '../../src/course/maker/standalone-exercise.ts';
+import { bindStandalone } from '../../src/course/make-exercise/standalone-exercise.ts';
 import { rightAnswer } from '../../src/course/quiz/right-answer.ts';
 import { answerSchema } from '../../src/course/quiz/saved-round.ts';
 import { runAtOnce } from '../../src/course/script/run.ts';

@@ -4,8 +4,8 @@
  */
 import type { Browser, Page, Response } from '@playwright/test';
 import { START_FRAGMENT } from '../../src/course/practice/today.ts';
-import { formatRecord } from '../../src/course/record/format.ts';
-import { EMPTY_RECORD, type LearnerRecord, withEntry } from '../../src/course/record/record.ts';
+import { formatRecord } from '../../src/course/progress/format.ts';
+import { EMPTY_RECORD, type LearnerRecord, withEntry } from '../../src/course/progress/saved-progress.ts';
 import { LESSONS } from '../../src/site/course/course-map.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
 import { type Load, loadOnce, pressEarly, RUNS, summary } from './first-figure.ts';

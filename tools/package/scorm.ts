@@ -4,7 +4,7 @@
  */
 
 import manifest from '../../package.json' with { type: 'json' };
-import { PASS_PERCENT } from '../../src/course/record/progress.ts';
+import { PASS_PERCENT } from '../../src/course/progress/progress.ts';
 import { type Lang, languageFolder, splitLanguage } from '../../src/i18n/language.ts';
 import { bundleScript } from '../../src/site/build/bundle-script.ts';
 import { withPolicy } from '../../src/site/build/csp.ts';

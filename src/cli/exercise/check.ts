@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Problem, problemOf } from '../../course/exercise/problem.ts';
-import { playExercise } from '../../course/maker/check-file.ts';
+import { playExercise } from '../../course/make-exercise/validate-file.ts';
 import { FALLBACK_LANGUAGE } from '../../i18n/language.ts';
 import {
   codeOf,

@@ -13,7 +13,7 @@ import { neverChecked } from '../../my-cluster/sentences/never-checked.ts';
 import { assess, isoDay } from '../../my-cluster/sentences/report-text.ts';
 import { rowText } from '../../my-cluster/sentences/row-text.ts';
 import { myClusterTexts } from '../../my-cluster/sentences/texts.ts';
-import { withAssumedStorage } from '../../my-cluster/twin/guests.ts';
+import { withAssumedStorage } from '../../my-cluster/simulated-copy/guests.ts';
 import { simulateRows } from './simulate.ts';
 import { sitePath } from './site-path.ts';
 

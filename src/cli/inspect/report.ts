@@ -18,7 +18,7 @@ import {
   titleText,
 } from '../../my-cluster/sentences/report-text.ts';
 import { type ClusterTexts, myClusterTexts } from '../../my-cluster/sentences/texts.ts';
-import { withAssumedStorage } from '../../my-cluster/twin/guests.ts';
+import { withAssumedStorage } from '../../my-cluster/simulated-copy/guests.ts';
 import { simulateRows } from './simulate.ts';
 import { sitePath } from './site-path.ts';
 

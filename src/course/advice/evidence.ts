@@ -1,12 +1,12 @@
 /** Collects evidence of a learner's skills from all sections of the record. Reading a lesson does not count. */
 import { readAttempts } from '../exam/attempt.ts';
 import type { TASKS } from '../exam/tasks.ts';
+import { drillResult } from '../progress/drills.ts';
+import { helpVerdict } from '../progress/help.ts';
+import { type LearnerRecord, readEntry, readSection, writtenAt } from '../progress/saved-progress.ts';
+import type { DrillResult } from '../progress/sections.ts';
 import { idOfKey, isPictureKey } from '../quiz/key.ts';
 import { parseRound } from '../quiz/saved-round.ts';
-import { drillResult } from '../record/drills.ts';
-import { helpVerdict } from '../record/help.ts';
-import { type LearnerRecord, readEntry, readSection, writtenAt } from '../record/record.ts';
-import type { DrillResult } from '../record/sections.ts';
 import type { CourseOutline } from './outline.ts';
 import { isGuessed, PLACEMENT_QUIZ } from './placement.ts';
 

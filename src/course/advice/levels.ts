@@ -1,6 +1,6 @@
 /** Rates a learner's level in each module from their results (the evidence) in its lessons. */
-import type { ModuleOutline } from '../record/progress.ts';
-import { type LearnerRecord, readEntry } from '../record/record.ts';
+import type { ModuleOutline } from '../progress/progress.ts';
+import { type LearnerRecord, readEntry } from '../progress/saved-progress.ts';
 import type { Evidence } from './evidence.ts';
 
 export type Level = 'unassessed' | 'weak' | 'fair' | 'good';

@@ -1,5 +1,5 @@
 /** The course structure that study advice needs: the modules, and the lesson of every assessable item. */
-import type { ModuleOutline } from '../record/progress.ts';
+import type { ModuleOutline } from '../progress/progress.ts';
 
 /** Maps the id of a question, lab or drill to the id of its lesson. */
 type Lessons = Readonly<Record<string, string>>;

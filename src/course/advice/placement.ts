@@ -1,12 +1,12 @@
 /** The placement test: which questions it asks, and what its answers let a learner skip. */
 import { textSeed } from '../../simulator/kernel/random.ts';
+import type { PlacementResult, Score } from '../progress/sections.ts';
 import { type Answer, isRightAnswer, isSkipped } from '../quiz/grade.ts';
 import { idOfKey } from '../quiz/key.ts';
 import { type BankQuestion, instantiate } from '../quiz/local-bank.ts';
 import type { Questions, Round } from '../quiz/round.ts';
 import { toSavedRound } from '../quiz/saved-round.ts';
 import { shuffledIndexes } from '../quiz/shuffle.ts';
-import type { PlacementResult, Score } from '../record/sections.ts';
 
 /** The id of the running test among the record's quizzes. */
 export const PLACEMENT_QUIZ = 'placement';

@@ -1,8 +1,8 @@
 /** Builds a hand-in from the work on one assignment. It includes nothing else from the learner record. */
 
 import type { Task } from '../base/task.ts';
+import { type LearnerRecord, readEntry } from '../progress/saved-progress.ts';
 import { readAnswers } from '../quiz/question-work.ts';
-import { type LearnerRecord, readEntry } from '../record/record.ts';
 import { type AssignedTask, type Assignment, assignmentId } from './assignment.ts';
 import type { HandIn, TaskWork } from './hand-in.ts';
 import { runWorkOf } from './run-work.ts';

@@ -5,8 +5,8 @@
 import * as z from 'zod/mini';
 import type { FileProblem } from '../files/problem.ts';
 import { type FileFormat, parseFields, readVersioned, writeVersioned } from '../files/versioned.ts';
+import { COUNTED_KINDS } from '../progress/help.ts';
 import { answerSchema } from '../quiz/saved-round.ts';
-import { COUNTED_KINDS } from '../record/help.ts';
 import { RUN_LIMITS } from '../run/limits.ts';
 import { ASSIGNMENT_LIMITS, taskId } from './assignment.ts';
 

@@ -2,7 +2,7 @@
 import type { Debrief } from '../drill/debrief.ts';
 import type { Warning } from '../exercise/attempt.ts';
 import type { Judgement } from '../judge/judge.ts';
-import type { Help } from '../record/help.ts';
+import type { Help } from '../progress/help.ts';
 
 /** The result for one goal or question. */
 export interface GradedItem {

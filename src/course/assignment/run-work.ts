@@ -3,7 +3,7 @@
 import { isObject, parseJson } from '../base/json.ts';
 import type { Task } from '../base/task.ts';
 import { revisionIn } from '../exercise/revision.ts';
-import { type Help, NO_HELP } from '../record/help.ts';
+import { type Help, NO_HELP } from '../progress/help.ts';
 import { readRun } from '../run/saved-run.ts';
 import { type Moment, type TaskWork, workSchema } from './hand-in.ts';
 import { journalOf } from './journal.ts';

@@ -1,5 +1,5 @@
 /** Lists the assignments that a learner has opened. Avoids importing their schema, so that any page can use it. */
-import { type LearnerRecord, readSection } from '../record/record.ts';
+import { type LearnerRecord, readSection } from '../progress/saved-progress.ts';
 
 export const ASSIGNMENT_KEY_PREFIX = 'assignment:';
 

@@ -1,5 +1,5 @@
 /** The assignments that a learner has opened, and the work on them, in the record's `runs` section. */
-import { type LearnerRecord, readEntry, readSection, withEntry } from '../record/record.ts';
+import { type LearnerRecord, readEntry, readSection, withEntry } from '../progress/saved-progress.ts';
 import { type Assignment, assignmentId, readAssignment, writeAssignment } from './assignment.ts';
 import { ASSIGNMENT_KEY_PREFIX } from './saved-ids.ts';
 

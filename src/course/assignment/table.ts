@@ -1,5 +1,5 @@
 /** The results of a class: a row for each hand-in, totals, and what most people missed. */
-import { helpVerdict } from '../record/help.ts';
+import { helpVerdict } from '../progress/help.ts';
 import type { AssignedTask } from './assignment.ts';
 import type { Journal } from './hand-in.ts';
 import { nameKey, plainText } from './plain-text.ts';

@@ -1,7 +1,7 @@
 /** Reads a learner's progress on an assigned task from the learner record. */
 
+import { type LearnerRecord, readEntry } from '../progress/saved-progress.ts';
 import { readQuestionWork } from '../quiz/question-work.ts';
-import { type LearnerRecord, readEntry } from '../record/record.ts';
 import type { AssignedTask } from './assignment.ts';
 import { runStatusOf } from './run-work.ts';
 import { workKey } from './saved.ts';

@@ -1,5 +1,5 @@
 /** Decides which flash cards are due. */
-import { type LearnerRecord, readSection } from '../record/record.ts';
+import { type LearnerRecord, readSection } from '../progress/saved-progress.ts';
 import { midnight } from './days.ts';
 
 /** A failed card that returns in a few minutes is still due today. */

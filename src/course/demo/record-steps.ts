@@ -3,7 +3,6 @@ import type { SessionState, ShellWorld } from '../../shell/types.ts';
 import { cloneWorld, type JournalEntry, type Simulation } from '../../simulator/kernel/simulation.ts';
 import { isMilestone } from '../../simulator/story/milestones.ts';
 import type { Task } from '../base/task.ts';
-import { replayRecording, stepOutcome } from './check-recording.ts';
 import { clicksAsCommands, isAtPrompt, type RecordedRun } from './clicks-as-commands.ts';
 import { POLL_MS } from './player.ts';
 import { printedWords, progressFingerprint } from './recorded-state.ts';
@@ -18,6 +17,7 @@ import {
   type StepOutcome,
   WAIT_MS_MAX,
 } from './recording.ts';
+import { replayRecording, stepOutcome } from './verify-recording.ts';
 
 /** Extra time after a step's last event, so that the cluster picture and the logs can catch up. */
 const SETTLE_MS = 1000;

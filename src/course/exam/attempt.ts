@@ -3,10 +3,10 @@
  * cluster.
  */
 
+import { type LearnerRecord, readEntry, readSection, withEntry } from '../progress/saved-progress.ts';
+import type { ExamResult } from '../progress/sections.ts';
 import { isRightAnswer } from '../quiz/grade.ts';
 import type { Questions } from '../quiz/round.ts';
-import { type LearnerRecord, readEntry, readSection, withEntry } from '../record/record.ts';
-import type { ExamResult } from '../record/sections.ts';
 import { type Attempt, attemptSchema } from './attempt-schema.ts';
 import { PRACTICAL_MINUTES, scoreWritten, WRITTEN_MINUTES } from './blueprint.ts';
 import { startClock } from './clock.ts';

@@ -1,9 +1,9 @@
 /** The exam's blueprint: time limits, the mix of questions in the written part, and its pass rules. */
 
+import { PASS_PERCENT } from '../progress/progress.ts';
+import type { Score } from '../progress/sections.ts';
 import { moduleOfKey } from '../quiz/key.ts';
 import type { Level, Topic } from '../quiz/local-bank.ts';
-import { PASS_PERCENT } from '../record/progress.ts';
-import type { Score } from '../record/sections.ts';
 
 export const WRITTEN_MINUTES = 60;
 /** The time limit for building the cluster in the practical part. Each incident is timed separately. */

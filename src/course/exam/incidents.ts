@@ -1,8 +1,8 @@
 /** Draws the troubleshooting incidents of the exam's practical part, and tracks them from start to result. */
 import { textSeed } from '../../simulator/kernel/random.ts';
 import type { TicketEntry } from '../drill/tickets.ts';
-import { drillHelp } from '../record/drills.ts';
-import { type LearnerRecord, readEntry } from '../record/record.ts';
+import { drillHelp } from '../progress/drills.ts';
+import { type LearnerRecord, readEntry } from '../progress/saved-progress.ts';
 import type { Attempt } from './attempt-schema.ts';
 import { INCIDENT_MINUTES, INCIDENTS_TO_PASS } from './blueprint.ts';
 import { startClock } from './clock.ts';

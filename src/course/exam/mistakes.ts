@@ -1,8 +1,8 @@
 /** Finds the likely reason for a wrong measurement by comparing it with what a known mistake would give. */
 
 import type { Failover } from '../exercise/facts/failovers.ts';
+import type { Measurement } from '../progress/sections.ts';
 import { gradeNumber, isTooHigh } from '../quiz/grade-number.ts';
-import type { Measurement } from '../record/sections.ts';
 import { type Mistake, TOLERANCE_S } from './tasks.ts';
 
 type Report = keyof Measurement;

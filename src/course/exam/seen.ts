@@ -1,11 +1,11 @@
 /** The questions that a learner has already been asked, anywhere in the course. */
 
 import { isObject } from '../base/json.ts';
+import { type LearnerRecord, listEntries, readEntry } from '../progress/saved-progress.ts';
+import { isSectionValue } from '../progress/sections.ts';
 import { missedCardId } from '../quiz/key.ts';
 import { readAnswers } from '../quiz/question-work.ts';
 import { parseRound } from '../quiz/saved-round.ts';
-import { type LearnerRecord, listEntries, readEntry } from '../record/record.ts';
-import { isSectionValue } from '../record/sections.ts';
 import { readAttempts } from './attempt.ts';
 
 /** When each question key was last seen, in milliseconds since 1970. */

@@ -4,7 +4,7 @@
  */
 import { textSeed } from '../../simulator/kernel/random.ts';
 import type { FailoverTimes } from '../exercise/facts/failovers.ts';
-import type { Measurement } from '../record/sections.ts';
+import type { Measurement } from '../progress/sections.ts';
 import type { Start } from '../start/start.ts';
 
 export const EXAM_ID = 'exam';

@@ -3,10 +3,10 @@
  * no credit.
  */
 
+import { type HelpKind, helpVerdict, NO_HELP, readHelp, withHelp, writeHelp } from '../progress/help.ts';
+import { FIRST_HOUR_ID } from '../progress/progress.ts';
+import { type LearnerRecord, readEntry, withEntry } from '../progress/saved-progress.ts';
 import type { Answer } from '../quiz/grade.ts';
-import { type HelpKind, helpVerdict, NO_HELP, readHelp, withHelp, writeHelp } from '../record/help.ts';
-import { FIRST_HOUR_ID } from '../record/progress.ts';
-import { type LearnerRecord, readEntry, withEntry } from '../record/record.ts';
 
 export type LabEvent =
   | { readonly kind: HelpKind | 'predicted' | 'continued' }

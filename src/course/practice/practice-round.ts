@@ -1,9 +1,9 @@
 /** The current round of practice in the learner record. Its second pass holds the twins of the missed pictures. */
 import * as z from 'zod/mini';
 import { daysBetween } from '../cards/days.ts';
+import { type LearnerRecord, readEntry, withEntry, writtenAt } from '../progress/saved-progress.ts';
 import type { Round } from '../quiz/round.ts';
 import { parseRound, toSavedRound } from '../quiz/saved-round.ts';
-import { type LearnerRecord, readEntry, withEntry, writtenAt } from '../record/record.ts';
 import { RATINGS } from './readiness.ts';
 
 const keys = z.readonly(z.array(z.string()).check(z.maxLength(100)));

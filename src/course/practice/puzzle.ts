@@ -1,7 +1,8 @@
 /** Today's puzzle: one picture question that is the same for everyone with the same local date. */
+
+import { type LearnerRecord, readEntry, withEntry } from '../progress/saved-progress.ts';
 import { drawCase, type FamilyCases, type PictureEntry } from '../quiz/pictures/entry.ts';
 import { type CaseLevel, FAMILY_IDS } from '../quiz/pictures/family.ts';
-import { type LearnerRecord, readEntry, withEntry } from '../record/record.ts';
 
 /** Selects a case once its family's cases are downloaded. */
 export interface CaseDraw {

@@ -1,10 +1,10 @@
 /** How ready a learner is for each block of the exam. It is advice, and rests only on answers that were graded. */
 import * as z from 'zod/mini';
 import { BLOCKS, isInBlock } from '../exam/blueprint.ts';
+import { dateOf, type LoggedAnswer, latestAnswers, parseLog } from '../progress/answer-log.ts';
+import { PASS_PERCENT } from '../progress/progress.ts';
+import { type LearnerRecord, readSection, writtenAt } from '../progress/saved-progress.ts';
 import { idOfKey, isPictureKey } from '../quiz/key.ts';
-import { dateOf, type LoggedAnswer, latestAnswers, parseLog } from '../record/answer-log.ts';
-import { PASS_PERCENT } from '../record/progress.ts';
-import { type LearnerRecord, readSection, writtenAt } from '../record/record.ts';
 
 /** A rating's position is the number of filled segments in its bar. */
 export const RATINGS = ['unknown', 'shaky', 'fair', 'solid', 'ready'] as const;

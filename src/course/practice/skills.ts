@@ -2,9 +2,9 @@
 import { isDueToday, withPossibleDue } from '../cards/due.ts';
 import { parseCardHistory } from '../cards/saved-cards.ts';
 import { withGrade } from '../cards/schedule.ts';
+import { type LearnerRecord, readEntry, withEntry } from '../progress/saved-progress.ts';
+import { isCount } from '../progress/sections.ts';
 import { CASE_LEVELS, type FamilyId } from '../quiz/pictures/family.ts';
-import { type LearnerRecord, readEntry, withEntry } from '../record/record.ts';
-import { isCount } from '../record/sections.ts';
 
 const STEPS_PER_LEVEL = 3;
 const STEP_MAX = CASE_LEVELS.length * STEPS_PER_LEVEL - 1;

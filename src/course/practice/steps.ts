@@ -5,12 +5,12 @@
 import { daysBetween } from '../cards/days.ts';
 import { parseCardHistory } from '../cards/saved-cards.ts';
 import { type Grade, withGrade } from '../cards/schedule.ts';
+import { LOG_PREFIX, latestAnswers, parseLog } from '../progress/answer-log.ts';
+import { type LearnerRecord, readEntry, withEntry } from '../progress/saved-progress.ts';
 import { type Answer, isRightAnswer } from '../quiz/grade.ts';
 import { idOfKey, missedCardId, moduleOfKey } from '../quiz/key.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
 import { currentQuestionId, withAnswer, withNext } from '../quiz/round.ts';
-import { LOG_PREFIX, latestAnswers, parseLog } from '../record/answer-log.ts';
-import { type LearnerRecord, readEntry, withEntry } from '../record/record.ts';
 import { type PracticeRound, readRound, withRound } from './practice-round.ts';
 import { withPuzzleResult } from './puzzle.ts';
 import { withPossibleTimes } from './readiness.ts';

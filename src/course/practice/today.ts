@@ -1,7 +1,7 @@
 /** What other pages need to offer today's practice. It loads neither the scheduler nor a schema library. */
 import { daysBetween } from '../cards/days.ts';
-import { type LearnerRecord, readEntry } from '../record/record.ts';
-import { isCount } from '../record/sections.ts';
+import { type LearnerRecord, readEntry } from '../progress/saved-progress.ts';
+import { isCount } from '../progress/sections.ts';
 
 /** The fragment of a link to `/practice/` that begins or continues today's round at once. */
 export const START_FRAGMENT = '#?practice=start:1';

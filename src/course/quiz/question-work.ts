@@ -3,7 +3,7 @@
  */
 import * as z from 'zod/mini';
 import { parseJson } from '../base/json.ts';
-import type { Values } from '../record/sections.ts';
+import type { Values } from '../progress/sections.ts';
 import { type Answer, matchesQuestionType } from './grade.ts';
 import type { LocalQuestion } from './local-question.ts';
 import { answerSchema } from './saved-round.ts';

@@ -1,5 +1,5 @@
 /** A quiz round: each question is asked once, and then the wrongly answered ones are repeated until none is left. */
-import type { Score } from '../record/sections.ts';
+import type { Score } from '../progress/sections.ts';
 import { type Answer, grade } from './grade.ts';
 import type { LocalQuestion } from './local-question.ts';
 

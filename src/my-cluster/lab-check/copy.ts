@@ -6,7 +6,7 @@
 import type { Start } from '../../course/start/start.ts';
 import { defaultAssumptions } from '../assumptions.ts';
 import type { Guest, Inventory, Storage } from '../inventory.ts';
-import { twinStart } from '../twin/start.ts';
+import { twinStart } from '../simulated-copy/start.ts';
 
 /**
  * Whether a node is offline or quorum is lost. The copy then gets no guests, because HA and replication would change

@@ -13,7 +13,7 @@ import {
   type PlacedOsd,
   pastedPoolsOf,
   poolsOf,
-} from '../twin/ceph-layout.ts';
+} from '../simulated-copy/ceph-layout.ts';
 import type { StorageImpact } from './types.ts';
 
 export interface CephLoss {

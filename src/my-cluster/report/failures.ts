@@ -6,7 +6,7 @@
 import type { Cluster } from '../assumptions.ts';
 import type { Inventory, Storage } from '../inventory.ts';
 import { physicalName, uniqueName } from '../resolve/names.ts';
-import { type Cable, cablesOf, labelOf, switchesOf } from '../twin/cabling.ts';
+import { type Cable, cablesOf, labelOf, switchesOf } from '../simulated-copy/cabling.ts';
 import type { Failure } from './types.ts';
 
 export function qdeviceName({ nodes }: Inventory): string {

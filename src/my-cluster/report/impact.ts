@@ -1,10 +1,10 @@
 /** Computes each failure's impact on quorum, nodes, networks and storage. Equivalent failures are simulated once. */
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { Cluster } from '../assumptions.ts';
-import { type Cable, cablesOf } from '../twin/cabling.ts';
-import { networkFaults, nodeFaults } from '../twin/faults.ts';
-import { type FaultOutcome, type LeanCopy, leanCopy } from '../twin/lean.ts';
-import { networksOf } from '../twin/networks.ts';
+import { type Cable, cablesOf } from '../simulated-copy/cabling.ts';
+import { networkFaults, nodeFaults } from '../simulated-copy/faults.ts';
+import { type FaultOutcome, type LeanCopy, leanCopy } from '../simulated-copy/lean.ts';
+import { networksOf } from '../simulated-copy/networks.ts';
 import { cablesDown } from './failures.ts';
 import { poolImpact } from './pool-impact.ts';
 import { quorumImpact } from './quorum-impact.ts';

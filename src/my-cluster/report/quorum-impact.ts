@@ -2,8 +2,8 @@
 
 import type { Cluster } from '../assumptions.ts';
 import type { Inventory } from '../inventory.ts';
+import type { FaultOutcome } from '../simulated-copy/lean.ts';
 import { isRead } from '../topics.ts';
-import type { FaultOutcome } from '../twin/lean.ts';
 import type { Impact } from './types.ts';
 
 function votesOf({ nodes }: Inventory, names?: readonly string[]): number {

@@ -2,9 +2,9 @@
 
 import type { Cluster } from '../assumptions.ts';
 import { hasOneServer, type Inventory, MULTIPATH_TYPES, type Node, type Storage } from '../inventory.ts';
+import type { Cable } from '../simulated-copy/cabling.ts';
+import { failedOsd } from '../simulated-copy/ceph-layout.ts';
 import { isRead } from '../topics.ts';
-import type { Cable } from '../twin/cabling.ts';
-import { failedOsd } from '../twin/ceph-layout.ts';
 import { cephImpact } from './ceph.ts';
 import type { Failure, StorageImpact } from './types.ts';
 

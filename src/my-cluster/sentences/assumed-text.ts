@@ -5,8 +5,8 @@ import type { Guest, Node, Pool, Storage } from '../inventory.ts';
 import { storageSystems } from '../report/failures.ts';
 import { hasUnknownStorage, runningGuests } from '../report/running.ts';
 import { writtenStorages } from '../risks/fill-levels.ts';
+import { withAssumedStorage } from '../simulated-copy/guests.ts';
 import { isRead } from '../topics.ts';
-import { withAssumedStorage } from '../twin/guests.ts';
 import { guestLabel, nameList } from './names.ts';
 import type { ClusterTexts } from './texts.ts';
 

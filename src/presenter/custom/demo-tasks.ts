@@ -1,13 +1,13 @@
 /** Records and checks demos. It needs the whole simulator, so pages import it on demand. */
 
 import type { Task } from '../../course/base/task.ts';
+import { recordSteps } from '../../course/demo/record-steps.ts';
 import {
   type ChangedStep,
   checkRecording,
   type ReplayedStep,
   replayRecording,
-} from '../../course/demo/check-recording.ts';
-import { recordSteps } from '../../course/demo/record-steps.ts';
+} from '../../course/demo/verify-recording.ts';
 import { checkEntries } from '../../course/run/replay.ts';
 import { readRun } from '../../course/run/saved-run.ts';
 import { type Start, toStart } from '../../course/start/start.ts';

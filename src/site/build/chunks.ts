@@ -15,7 +15,7 @@ export const WORKBENCH_RUNTIME = [
 ];
 
 /** Modules that a lab imports lazily but always needs, besides its own exercise. */
-export const LAB_RUNTIME = ['src/widgets/activities/lab/guide-parts.ts'];
+export const LAB_RUNTIME = ['src/widgets/activities/lab/task-pane-parts.ts'];
 
 /** The same for the live demo. */
 export const DEMO_RUNTIME = [
@@ -61,8 +61,8 @@ const RULES: readonly ChunkRule[] = [
   // A lesson's questions need these, and would otherwise load the whole frame of the widgets.
   {
     chunk: 'page-base',
-    from: ['src/site/client/check-question.ts'],
-    path: /format-number|text\/backticks|announce|quiz\/(key|missed|check-answer)\./,
+    from: ['src/site/client/lesson-question.ts'],
+    path: /format-number|text\/backticks|announce|quiz\/(key|missed|lesson-answer)\./,
   },
   // Picture questions share these with the simulator, and would otherwise load its chunks.
   { chunk: 'page-base', from: [PRACTICE, ...SIMULATOR], path: /i18n\/list\.|files\/base64-url/ },
@@ -97,7 +97,11 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'saved-runs', from: TERMINAL, path: /course\/(run|files)\/|start\/.*schema|shell\/session\// },
   { chunk: 'shell-words', from: TERMINAL, path: /shell\/(language\/|limits|near-names)/ },
   { chunk: 'widget-frame', from: LAB, path: /widgets\/ui\/(?!drawings)|copy-text|i18n\/ownership/ },
-  { chunk: 'guide-frame', from: LAB, path: /workbench\/guide\/|texts\.ts|i18n\/(workbench|terminal|lab)\./ },
+  {
+    chunk: 'guide-frame',
+    from: LAB,
+    path: /workbench\/task-pane\/|texts\.ts|i18n\/(workbench|terminal|lab)\./,
+  },
 
   // What labs, the web interface and `qm` add to a terminal.
   // Labs share this small module with the web interface, which would otherwise load all of the next chunk.
@@ -124,7 +128,7 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'unit-fields', from: [CALCULATOR], path: /controls\/(Duration|Percent)Field\./ },
 
   // The demo shares these small modules with the decks.
-  { chunk: 'architectures', from: [DEMO], path: /worlds\/architectures/ },
+  { chunk: 'architectures', from: [DEMO], path: /three-architectures\/architectures/ },
   { chunk: 'bet', from: [DEMO], path: /study\/bet\// },
   {
     chunk: 'demo-base',

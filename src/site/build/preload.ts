@@ -147,7 +147,7 @@ function withPreloads(
   return withHeadAndEnd(html, HOLD_PAINT, end.join(''));
 }
 
-const SCENE_MODULE = /\/pictures\/scenes\/([a-z-]+)\.tsx$/;
+const SCENE_MODULE = /\/pictures\/drawings\/([a-z-]+)\.tsx$/;
 /** Activates the preload links of the family that a puzzle's link names, or else those of a newcomer's round. */
 const PRELOAD_SCENE =
   "document.head.append(document.getElementById('scene-'+(/~([a-z-]+)-ey/.exec(location.hash)?.[1]??'first'))?.content??'')";

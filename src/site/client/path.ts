@@ -5,10 +5,10 @@ import {
   type LearningPath,
   solvedDrills,
   stopOf,
-} from '../../course/record/learning-path.ts';
-import { nextStep } from '../../course/record/next-step.ts';
+} from '../../course/progress/learning-path.ts';
+import { nextStep } from '../../course/progress/next-step.ts';
 import { fillPlaceholders } from '../../i18n/placeholders.ts';
-import { recordStore } from '../../widgets/ui/record/store.ts';
+import { recordStore } from '../../widgets/ui/progress/store.ts';
 import { drawProgress } from './progress-marks.ts';
 
 interface PathData {

@@ -1,8 +1,9 @@
-/** Fills in each `CoreStatus.astro`: the learner's result in the core, and on top of it the deeper lessons. */
-import { type CoreOutline, coreProgress } from '../../course/record/core-progress.ts';
-import { countIn } from '../../course/record/progress.ts';
+/** Fills in each `ShortCourseStatus.astro`: the learner's result in the core, and on top of it the deeper lessons. */
+
+import { countIn } from '../../course/progress/progress.ts';
+import { type CoreOutline, coreProgress } from '../../course/progress/short-course.ts';
 import { fillPlaceholders } from '../../i18n/placeholders.ts';
-import { recordStore } from '../../widgets/ui/record/store.ts';
+import { recordStore } from '../../widgets/ui/progress/store.ts';
 
 export function initCompletionDisplay(): void {
   const data = document.querySelector<HTMLElement>('[data-outline]')?.dataset.outline;

@@ -1,7 +1,7 @@
 /** Shows the marks of `ItemLink.astro`: on finished lessons, labs and passed quizzes, and on lessons that can be skipped. */
-import { isPartQuizPassed, skippableLessons } from '../../course/record/progress.ts';
-import { type LearnerRecord, readEntry } from '../../course/record/record.ts';
-import type { Section } from '../../course/record/sections.ts';
+import { isPartQuizPassed, skippableLessons } from '../../course/progress/progress.ts';
+import { type LearnerRecord, readEntry } from '../../course/progress/saved-progress.ts';
+import type { Section } from '../../course/progress/sections.ts';
 
 export function drawProgress(record: LearnerRecord): void {
   const skipped = skippableLessons(record);

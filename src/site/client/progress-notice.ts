@@ -13,8 +13,8 @@ import {
   SAVE_EVENT,
   storeOrReport,
 } from '../../widgets/ui/frame/unsaved.ts';
-import { downloadRecord } from '../../widgets/ui/record/export.ts';
-import { recordStore } from '../../widgets/ui/record/store.ts';
+import { downloadRecord } from '../../widgets/ui/progress/export.ts';
+import { recordStore } from '../../widgets/ui/progress/store.ts';
 
 const DISMISSED_KEY = 'quorate-dismissed';
 

@@ -2,11 +2,11 @@
  * Marks a lesson as read when the learner presses the button, follows the link to the next step, has answered all its
  * questions, or reaches its end after some reading time.
  */
-import { withLessonRead } from '../../course/record/added-lessons.ts';
-import { FIRST_HOUR_ID } from '../../course/record/progress.ts';
-import { withEntry } from '../../course/record/record.ts';
+import { withLessonRead } from '../../course/progress/added-lessons.ts';
+import { FIRST_HOUR_ID } from '../../course/progress/progress.ts';
+import { withEntry } from '../../course/progress/saved-progress.ts';
 import { requestPersistence } from '../../widgets/ui/browser/persist.ts';
-import { recordStore } from '../../widgets/ui/record/store.ts';
+import { recordStore } from '../../widgets/ui/progress/store.ts';
 import { drawProgress } from './progress-marks.ts';
 import { reportRecordProblems } from './progress-notice.ts';
 

@@ -4,9 +4,9 @@
  */
 
 import { getCollection } from 'astro:content';
+import { EMPTY_RECORD } from '../../course/progress/saved-progress.ts';
+import { type CoreOutline, coreProgress } from '../../course/progress/short-course.ts';
 import { CORE_QUIZ_SIZE } from '../../course/quiz/draw.ts';
-import { type CoreOutline, coreProgress } from '../../course/record/core-progress.ts';
-import { EMPTY_RECORD } from '../../course/record/record.ts';
 import { LANGUAGES, languageFolder } from '../../i18n/language.ts';
 import { LESSON_LABS, minutesOf } from '../labs/catalog.ts';
 import type { siteTexts } from '../lang.ts';

@@ -1,8 +1,8 @@
 /** The steps of the course with their pages and names. */
 
 import { PLACEMENT_QUIZ } from '../../course/advice/placement.ts';
-import { CORE_QUIZ } from '../../course/record/core-progress.ts';
-import type { LearningPath, LearningStep } from '../../course/record/learning-path.ts';
+import type { LearningPath, LearningStep } from '../../course/progress/learning-path.ts';
+import { CORE_QUIZ } from '../../course/progress/short-course.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { formatFragment, parseFragment, withPart } from '../../widgets/ui/frame/fragment.ts';
 import { FIRST_HOUR_ID } from '../exercises/catalog.ts';

@@ -2,7 +2,7 @@
 
 import { moveLessonWork, resumeUrl } from '../../widgets/activities/lab/saved-work.ts';
 import { formatFragment, parseFragment } from '../../widgets/ui/frame/fragment.ts';
-import { recordStore } from '../../widgets/ui/record/store.ts';
+import { recordStore } from '../../widgets/ui/progress/store.ts';
 
 function redirectToLab(link: HTMLAnchorElement): void {
   const { lab: name = '', exercise = '', continueLabel = '' } = link.dataset;

@@ -1,10 +1,11 @@
 /** The examples that the two ZFS tools open with, and their results. */
-import { gainOf } from '../../course/models/expand-pool/change.ts';
-import { type Game, replayGame } from '../../course/models/expand-pool/game.ts';
-import { EXAMPLE } from '../../course/models/expand-pool/own-pool.ts';
-import { wayOf } from '../../course/models/expand-pool/options.ts';
+
 import { capacityOf, effectiveBytes } from '../../course/models/capacity-calculator/capacity.ts';
 import { presetDesigns } from '../../course/models/capacity-calculator/presets.ts';
+import { gainOf } from '../../course/models/expand-pool/change.ts';
+import { type Game, replayGame } from '../../course/models/expand-pool/game.ts';
+import { wayOf } from '../../course/models/expand-pool/options.ts';
+import { EXAMPLE } from '../../course/models/expand-pool/own-pool.ts';
 import type { Lang } from '../../i18n/language.ts';
 import type { Layout } from '../../simulator/zfs/vdev/layout.ts';
 import { Block } from '../../widgets/ui/drawings/cast/Block.tsx';

@@ -1,8 +1,8 @@
 /** The landing page's texts for a returning learner: where they stopped, and today's practice. */
 import de from '../../../content/i18n/recap.de.json' with { type: 'json' };
 import en from '../../../content/i18n/recap.en.json' with { type: 'json' };
-import { FIRST_HOUR_ID } from '../../course/record/progress.ts';
-import { type LearnerRecord, readEntry, writtenAt } from '../../course/record/record.ts';
+import { FIRST_HOUR_ID } from '../../course/progress/progress.ts';
+import { type LearnerRecord, readEntry, writtenAt } from '../../course/progress/saved-progress.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { textsFor } from '../../i18n/texts.ts';
 

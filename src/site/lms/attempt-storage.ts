@@ -1,12 +1,12 @@
 /** Stores the notes on a learner's attempts, and finds the records of those attempts. */
-import { formatRecord, parseRecord } from '../../course/record/format.ts';
+import { formatRecord, parseRecord } from '../../course/progress/format.ts';
 import {
   EMPTY_RECORD,
   type LearnerRecord,
   listEntries,
   mergeRecords,
   recordOf,
-} from '../../course/record/record.ts';
+} from '../../course/progress/saved-progress.ts';
 import {
   type Attempt,
   type AttemptState,

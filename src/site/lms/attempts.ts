@@ -11,8 +11,8 @@ import {
   listEntries,
   recordOf,
   sectionsWithNewWork,
-} from '../../course/record/record.ts';
-import { isCount } from '../../course/record/sections.ts';
+} from '../../course/progress/saved-progress.ts';
+import { isCount } from '../../course/progress/sections.ts';
 import type { Placement } from './placement.ts';
 import { type Course, earnsCredit } from './result.ts';
 

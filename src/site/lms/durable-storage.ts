@@ -4,8 +4,8 @@
  * from which the next launch restores what is missing.
  */
 import { parseJson } from '../../course/base/json.ts';
-import { formatRecord, parseRecord } from '../../course/record/format.ts';
-import { mergeRecords } from '../../course/record/record.ts';
+import { formatRecord, parseRecord } from '../../course/progress/format.ts';
+import { mergeRecords } from '../../course/progress/saved-progress.ts';
 import type { Database, Items } from './database.ts';
 import { keysOf, type ListableStorage } from './learner-storage.ts';
 

@@ -1,16 +1,16 @@
 /** The page that the LMS launches. It holds the SCORM session while the learner moves through the course in its frame. */
-import { parseRecord } from '../../course/record/format.ts';
+import { parseRecord } from '../../course/progress/format.ts';
 import {
   EMPTY_RECORD,
   type LearnerRecord,
   readSection,
   sectionsWithNewWork,
-} from '../../course/record/record.ts';
-import { isInSummary, summarize, withSummary } from '../../course/record/summary.ts';
+} from '../../course/progress/saved-progress.ts';
+import { isInSummary, summarize, withSummary } from '../../course/progress/summary.ts';
 import { SAVE_EVENT } from '../../widgets/ui/frame/unsaved.ts';
-import { localBackend } from '../../widgets/ui/record/backend.ts';
-import { downloadRecord } from '../../widgets/ui/record/export.ts';
-import { RecordStore } from '../../widgets/ui/record/store.ts';
+import { localBackend } from '../../widgets/ui/progress/backend.ts';
+import { downloadRecord } from '../../widgets/ui/progress/export.ts';
+import { RecordStore } from '../../widgets/ui/progress/store.ts';
 import { openAttempt } from './attempt-storage.ts';
 import { openDatabase } from './database.ts';
 import { DurableStorage } from './durable-storage.ts';
@@ -20,7 +20,7 @@ import { placementOf } from './placement.ts';
 import { noteLaunch } from './presenter-keys.ts';
 import { type Course, shortCourseState } from './result.ts';
 import { findApiWindow, ScormSession } from './scorm.ts';
-import { createServerCheck } from './server-check.ts';
+import { createServerCheck } from './server-probe.ts';
 
 const RETRY_MS = 30_000;
 

@@ -1,8 +1,8 @@
 /** Migrates data that earlier SCORM packages stored under their path, which changes with each upload. */
-import { formatRecord, parseRecord } from '../../course/record/format.ts';
-import { withImported } from '../../course/record/import.ts';
-import { EMPTY_RECORD } from '../../course/record/record.ts';
-import { summarize } from '../../course/record/summary.ts';
+import { formatRecord, parseRecord } from '../../course/progress/format.ts';
+import { withImported } from '../../course/progress/import.ts';
+import { EMPTY_RECORD } from '../../course/progress/saved-progress.ts';
+import { summarize } from '../../course/progress/summary.ts';
 import { type KeyScope, keysOf, type ListableStorage, scopedKey } from './learner-storage.ts';
 import { moodleActivity } from './placement.ts';
 

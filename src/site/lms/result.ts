@@ -1,14 +1,19 @@
 /** The status and the score that a learner record earns in an LMS. */
-import type { ModuleLesson } from '../../course/record/added-lessons.ts';
-import { CORE_QUIZ } from '../../course/record/core-progress.ts';
+import type { ModuleLesson } from '../../course/progress/added-lessons.ts';
 import {
   completionOf,
   isQuizPassed,
   type ModuleOutline,
   PASS_PERCENT,
-} from '../../course/record/progress.ts';
-import { type LearnerRecord, readEntry, readSection, writtenAt } from '../../course/record/record.ts';
-import { bestExam, hasReadAll } from '../../course/record/standing.ts';
+} from '../../course/progress/progress.ts';
+import {
+  type LearnerRecord,
+  readEntry,
+  readSection,
+  writtenAt,
+} from '../../course/progress/saved-progress.ts';
+import { CORE_QUIZ } from '../../course/progress/short-course.ts';
+import { bestExam, hasReadAll } from '../../course/progress/standing.ts';
 import { isInterimScore } from './resend.ts';
 
 export const COMPLETION_RULES = ['exam', 'reading', 'short-course'] as const;

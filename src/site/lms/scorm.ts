@@ -6,12 +6,12 @@
  * then it is unconfirmed, and is sent again.
  */
 import { isObject, parseJson } from '../../course/base/json.ts';
-import { EMPTY_RECORD, type LearnerRecord } from '../../course/record/record.ts';
-import { summarize } from '../../course/record/summary.ts';
+import { EMPTY_RECORD, type LearnerRecord } from '../../course/progress/saved-progress.ts';
+import { summarize } from '../../course/progress/summary.ts';
 import type { AttemptState } from './attempts.ts';
 import { interimValue, respell } from './resend.ts';
 import { type CmiValues, type Course, improvedResultValues } from './result.ts';
-import type { ServerCheck, ServerState } from './server-check.ts';
+import type { ServerCheck, ServerState } from './server-probe.ts';
 
 export interface ScormApi {
   LMSInitialize(empty: ''): string;

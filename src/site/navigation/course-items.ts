@@ -1,5 +1,5 @@
 /** The lessons and quizzes of the course, as the map and the sidebar list them. */
-import { CORE_QUIZ } from '../../course/record/core-progress.ts';
+import { CORE_QUIZ } from '../../course/progress/short-course.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { CORE_LESSONS, CORE_QUIZ_SLUG, LESSON_PAGES } from '../course/course-map.ts';
 import { CORE_OUTLINE, lessonMinutes } from '../course/course-minutes.ts';

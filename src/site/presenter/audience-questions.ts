@@ -5,7 +5,7 @@ import { answerOf } from '../../course/quiz/pictures/family.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { downtimeAnswers } from '../../widgets/study/bet/downtime-ranges.ts';
 import { optionLetter } from '../../widgets/study/pictures/LetteredAnswers.tsx';
-import { loadScene } from '../../widgets/study/pictures/load-scene.ts';
+import { loadScene } from '../../widgets/study/pictures/load-drawing.ts';
 import { builtPictureQuestion, pictureEntries } from '../quizzes/pictures.ts';
 import { demoPowerCut } from '../worlds/bet-rows.ts';
 import { audienceTexts, QUESTIONS_FILE, readQuestions, type WrittenQuestion } from './question-file.ts';

@@ -4,12 +4,12 @@
  * workbenches without an exercise.
  */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { HelpKind } from '../../course/record/help.ts';
+import type { HelpKind } from '../../course/progress/help.ts';
 import { isSameStart } from '../../course/start/start.ts';
 import { linkWith, onAddressChange, partInAddress } from '../ui/frame/address.ts';
 import type { Fields } from '../ui/frame/fragment.ts';
 import { pageWork, savedFields, savePart } from '../ui/frame/saved-part.ts';
-import { Ownership, type SavedWork } from '../ui/record/ownership.ts';
+import { Ownership, type SavedWork } from '../ui/progress/ownership.ts';
 import { Autosave, type SaveReason } from './scene/autosave.ts';
 import {
   linkedFields,

@@ -13,7 +13,7 @@ import type { Fault } from '../../../src/simulator/hardware/types.ts';
 import { labSlug } from '../../../src/site/exercises/catalog.ts';
 import { labName, loadSetup } from '../../../src/site/exercises/index.ts';
 import { parseFragment, readPart } from '../../../src/widgets/ui/frame/fragment.ts';
-import { expectFewButtons } from './guide.ts';
+import { expectFewButtons } from './task-pane.ts';
 import { probe, typeOver } from './widgets.ts';
 
 /** A long timeout, because some steps take minutes of simulated time. */

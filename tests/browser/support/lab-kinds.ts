@@ -3,7 +3,7 @@ import type { Exercise } from '../../../src/course/exercise/exercise.ts';
 import { commandsOf } from '../../../src/course/script/script.ts';
 import { builtInCatalog, FIRST_HOUR_ID, guideOf } from '../../../src/site/exercises/catalog.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { firstStepLines } from '../../unit/widgets/activities/lab/guide-lines.ts';
+import { firstStepLines } from '../../unit/widgets/activities/lab/task-pane-lines.ts';
 
 const ENTRIES = builtInCatalog().filter(({ kind, id }) => kind === 'lab' && id !== FIRST_HOUR_ID);
 

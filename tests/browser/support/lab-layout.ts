@@ -1,7 +1,7 @@
 /** Checks a state of a lab on a phone and on a laptop. */
 import { expect, type Page } from '@playwright/test';
-import { expectFewButtons } from './guide.ts';
 import { expectNothingClipped } from './layout.ts';
+import { expectFewButtons } from './task-pane.ts';
 
 const PATIENT = { timeout: 60_000 };
 export const LAPTOP = { width: 1366, height: 768 };

@@ -4,10 +4,10 @@ import { startAttempt, withAttempt } from '../../../src/course/exam/attempt.ts';
 import { INCIDENTS_TO_PASS } from '../../../src/course/exam/blueprint.ts';
 import { drawExam } from '../../../src/course/exam/draw.ts';
 import { TASKS } from '../../../src/course/exam/tasks.ts';
-import { withLessonRead } from '../../../src/course/record/added-lessons.ts';
-import { CORE_QUIZ } from '../../../src/course/record/core-progress.ts';
-import { drillHelp, withDrillHelp, withDrillResult } from '../../../src/course/record/drills.ts';
-import { type LearnerRecord, readEntry, withEntry } from '../../../src/course/record/record.ts';
+import { withLessonRead } from '../../../src/course/progress/added-lessons.ts';
+import { drillHelp, withDrillHelp, withDrillResult } from '../../../src/course/progress/drills.ts';
+import { type LearnerRecord, readEntry, withEntry } from '../../../src/course/progress/saved-progress.ts';
+import { CORE_QUIZ } from '../../../src/course/progress/short-course.ts';
 import {
   CORE_LESSONS,
   COURSE,

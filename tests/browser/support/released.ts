@@ -7,7 +7,7 @@ import { expect, type Page } from '@playwright/test';
 import { listedHosts, type Sample } from '../../released/samples.ts';
 import { LONG_TIMEOUT } from './admin.ts';
 import { takeOver } from './demo.ts';
-import { typeCommand } from './maker.ts';
+import { typeCommand } from './make-exercise.ts';
 import { waitForWidget } from './widgets.ts';
 import { expectPictureReady } from './workbench.ts';
 

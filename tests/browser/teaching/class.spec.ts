@@ -3,9 +3,9 @@
 import { type Browser, expect, type Page } from '@playwright/test';
 import { LONG_TIMEOUT } from '../support/admin.ts';
 import { answerQuiz, compose, handIn, quizOf, share, tasksOf } from '../support/assignment.ts';
-import { goToNextStep } from '../support/guide.ts';
-import { DRILL, recordDrill, typeCommand } from '../support/maker.ts';
+import { DRILL, recordDrill, typeCommand } from '../support/make-exercise.ts';
 import { dropFiles, readTable, waitForGrading } from '../support/results.ts';
+import { goToNextStep } from '../support/task-pane.ts';
 import { test } from '../support/test.ts';
 
 const CREATE_POOL = 'zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B';

@@ -4,8 +4,8 @@ import { expect } from '@playwright/test';
 import { packFile } from '../../../src/course/files/packed.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../../unit/course/exercise/shared-files.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
-import { goToNextStep } from '../support/guide.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
+import { goToNextStep } from '../support/task-pane.ts';
 import { test } from '../support/test.ts';
 import { changeLanguage } from '../support/workbench.ts';
 

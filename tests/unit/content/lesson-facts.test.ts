@@ -3,7 +3,11 @@ import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { capacityOf, effectiveBytes } from '../../../src/course/models/capacity-calculator/capacity.ts';
 import { planDisks } from '../../../src/course/models/cluster-planner/disks.ts';
-import { ARC_BASE_GB, installerArcGb, planMemory } from '../../../src/course/models/cluster-planner/memory.ts';
+import {
+  ARC_BASE_GB,
+  installerArcGb,
+  planMemory,
+} from '../../../src/course/models/cluster-planner/memory.ts';
 import { ASSUMPTIONS } from '../../../src/course/models/cluster-planner/needs.ts';
 import { FULL_PERCENT } from '../../../src/my-cluster/limits.ts';
 import { FILL_LIMIT_PERCENT } from '../../../src/my-cluster/risks/remedies/plan.ts';

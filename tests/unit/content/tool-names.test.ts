@@ -10,8 +10,11 @@ import { navigationTexts } from '../../../src/site/navigation/texts.ts';
 const TOOLS = {
   'plan-a-cluster': { titles: ['cluster-planner:title', 'landing:planner'], links: [] },
   'availability-calculator': { titles: ['calculator:title', 'landing:calculator'], links: [] },
-  'vdev-builder': { titles: ['vdev-builder:title', 'landing:capacity'], links: ['my-cluster:pool.builder'] },
-  'vdev-expansion': { titles: ['pool-tool:title', 'landing:pool'], links: [] },
+  'vdev-builder': {
+    titles: ['capacity-calculator:title', 'landing:capacity'],
+    links: ['my-cluster:pool.builder'],
+  },
+  'vdev-expansion': { titles: ['expand-pool:title', 'landing:pool'], links: [] },
 };
 const FORMER_NAMES = /vdev builder|vdev-Baukasten|expansion planner|removal check/i;
 

@@ -10,7 +10,7 @@ import { controlOf, type Gesture } from '../../../src/course/web-interface/brows
 import { makeGesture } from '../../../src/course/web-interface/make-gesture.ts';
 import { nextGesture } from '../../../src/course/web-interface/next-gesture.ts';
 import { withResponses } from '../../../src/course/web-interface/press.ts';
-import { ClickGuide } from '../../../src/widgets/activities/lab/click/click-guide.ts';
+import { ClickGuide } from '../../../src/widgets/activities/lab/click/click-tracker.ts';
 import { faultControl, WAIT_CONTROL } from '../../../src/widgets/activities/lab/controls.ts';
 import { browserOf } from '../../../src/widgets/workbench/browser.ts';
 import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { labStatus, withLabEvent } from '../../../src/course/exercise/credit.ts';
-import { EMPTY_RECORD } from '../../../src/course/record/record.ts';
+import { EMPTY_RECORD } from '../../../src/course/progress/saved-progress.ts';
 import { tabOf } from '../../../src/course/web-interface/browser.ts';
 import { hintsOf } from '../../../src/widgets/activities/lab/click/ClickMode.tsx';
 import { openClickLab } from './click-learner.ts';

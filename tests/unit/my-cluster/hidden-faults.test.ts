@@ -4,7 +4,7 @@ import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
 import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
-import { twinStart } from '../../../src/my-cluster/twin/start.ts';
+import { twinStart } from '../../../src/my-cluster/simulated-copy/start.ts';
 import { withPrompt } from './ceph-outputs.ts';
 import { clusterOf, corosyncConf, importOrThrow, rowsOf } from './support.ts';
 

@@ -6,9 +6,9 @@ import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
 import type { Guest, Inventory, Node, Uplink, Vdev } from '../../../src/my-cluster/inventory.ts';
 import { failuresOf } from '../../../src/my-cluster/report/failures.ts';
 import { impactsOf } from '../../../src/my-cluster/report/impact.ts';
-import { faultsOf } from '../../../src/my-cluster/twin/faults.ts';
-import { hardwareOf } from '../../../src/my-cluster/twin/hardware.ts';
-import { twinStart } from '../../../src/my-cluster/twin/start.ts';
+import { faultsOf } from '../../../src/my-cluster/simulated-copy/faults.ts';
+import { hardwareOf } from '../../../src/my-cluster/simulated-copy/hardware.ts';
+import { twinStart } from '../../../src/my-cluster/simulated-copy/start.ts';
 
 function nodes(count: number, more: (at: number) => Partial<Node> = () => ({})): Node[] {
   return Array.from({ length: count }, (_, at) => ({

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { reportedBytes } from '../../../src/course/models/expand-pool/capacity.ts';
 import { replayGame } from '../../../src/course/models/expand-pool/game.ts';
-import { startOf } from '../../../src/course/models/expand-pool/own-pool.ts';
 import { waysOf } from '../../../src/course/models/expand-pool/options.ts';
+import { startOf } from '../../../src/course/models/expand-pool/own-pool.ts';
 import { parseSize } from '../../../src/my-cluster/parse/context.ts';
 import { readPools } from '../../../src/my-cluster/pasted-pools.ts';
 

@@ -5,7 +5,7 @@ import { longestGap } from '../../../src/my-cluster/report/schedule-gap.ts';
 import type { Row } from '../../../src/my-cluster/report/types.ts';
 import { verdictOf } from '../../../src/my-cluster/report/verdict.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { twinStart } from '../../../src/my-cluster/twin/start.ts';
+import { twinStart } from '../../../src/my-cluster/simulated-copy/start.ts';
 import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
 import { clusterOf, corosyncConf, rowsOf } from './support.ts';
 

@@ -5,7 +5,7 @@ import { parsePaste } from '../../../src/my-cluster/parse/parse.ts';
 import { simulateFailures } from '../../../src/my-cluster/report/simulate.ts';
 import type { Row } from '../../../src/my-cluster/report/types.ts';
 import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
-import { withAssumedStorage } from '../../../src/my-cluster/twin/guests.ts';
+import { withAssumedStorage } from '../../../src/my-cluster/simulated-copy/guests.ts';
 
 /** Parses pasted output and returns its facts as `--facts` prints them, or the reason why it was refused. */
 export function facts(text: string) {

@@ -1,8 +1,8 @@
 /** After a login, which leaves only the database, each attempt in an LMS finds its own record again. */
 import { createStore, setMany } from 'idb-keyval';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { parseRecord } from '../../../src/course/record/format.ts';
-import { readSection } from '../../../src/course/record/record.ts';
+import { parseRecord } from '../../../src/course/progress/format.ts';
+import { readSection } from '../../../src/course/progress/saved-progress.ts';
 import { findLesson } from '../../../src/site/course/course-map.ts';
 import { launch, prepareWindow, RECORD_KEY } from '../site/lms/launch-page.ts';
 import { OPENED } from './opened.ts';

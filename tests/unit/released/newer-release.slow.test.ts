@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { readAssignment } from '../../../src/course/assignment/assignment.ts';
-import { readStandaloneExercise } from '../../../src/course/maker/standalone-exercise.ts';
+import { readStandaloneExercise } from '../../../src/course/make-exercise/standalone-exercise.ts';
 import { outcomeOf } from '../../../src/course/run/outcome.ts';
 import { decodeRun, encodeRun } from '../../../src/course/run/saved-run.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';

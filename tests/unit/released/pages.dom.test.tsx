@@ -1,9 +1,9 @@
 /** Samples in the widget of their page, with the texts and settings that a browser test would look for. */
 import { fireEvent, render } from '@testing-library/preact/pure';
 import { afterEach, expect, test, vi } from 'vitest';
+import { formatRecord } from '../../../src/course/progress/format.ts';
+import { CORE_QUIZ } from '../../../src/course/progress/short-course.ts';
 import { CORE_QUIZ_SIZE, MODULE_QUIZ_SIZE } from '../../../src/course/quiz/draw.ts';
-import { CORE_QUIZ } from '../../../src/course/record/core-progress.ts';
-import { formatRecord } from '../../../src/course/record/format.ts';
 import { CORE_LESSONS, COURSE, PARTS, PLACEMENT_QUESTIONS } from '../../../src/site/course/course-map.ts';
 import { courseOutline } from '../../../src/site/course/progress-outline.ts';
 import { ticketSummaries } from '../../../src/site/exercises/tickets.ts';
@@ -22,8 +22,8 @@ import PartQuizzes from '../../../src/widgets/study/quiz/PartQuizzes.tsx';
 import Quiz from '../../../src/widgets/study/quiz/Quiz.tsx';
 import { adoptParts, writeAnchor } from '../../../src/widgets/ui/frame/address.ts';
 import { parseFragment } from '../../../src/widgets/ui/frame/fragment.ts';
-import { localBackend } from '../../../src/widgets/ui/record/backend.ts';
-import { recordStore } from '../../../src/widgets/ui/record/store.ts';
+import { localBackend } from '../../../src/widgets/ui/progress/backend.ts';
+import { recordStore } from '../../../src/widgets/ui/progress/store.ts';
 import { readSettings, readText, squeeze } from '../../released/read-page.ts';
 import { madeAt, pathOf } from '../../released/samples.ts';
 import { OPENED } from './opened.ts';

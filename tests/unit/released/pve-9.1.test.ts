@@ -4,10 +4,10 @@ import jsonSchema from '../../../labs/exercise.schema.json' with { type: 'json' 
 import { assignmentId, readAssignment } from '../../../src/course/assignment/assignment.ts';
 import { fingerprintOf } from '../../../src/course/base/fingerprint.ts';
 import { runSync } from '../../../src/course/base/task.ts';
-import { checkRecording } from '../../../src/course/demo/check-recording.ts';
 import { highlightPattern } from '../../../src/course/demo/highlight.ts';
+import { checkRecording } from '../../../src/course/demo/verify-recording.ts';
 import { practicalStart } from '../../../src/course/exam/tasks.ts';
-import { readStandaloneExercise } from '../../../src/course/maker/standalone-exercise.ts';
+import { readStandaloneExercise } from '../../../src/course/make-exercise/standalone-exercise.ts';
 import { outcomeOf } from '../../../src/course/run/outcome.ts';
 import { decodeRun } from '../../../src/course/run/saved-run.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { parseCardHistory } from '../../../src/course/cards/saved-cards.ts';
+import { migrate } from '../../../src/course/progress/migrate.ts';
+import { readSection } from '../../../src/course/progress/saved-progress.ts';
 import { byKey } from '../../../src/course/quiz/local-bank.ts';
 import { currentQuestionId, wrongIds } from '../../../src/course/quiz/round.ts';
 import { parseRound, withKnownQuestions } from '../../../src/course/quiz/saved-round.ts';
-import { migrate } from '../../../src/course/record/migrate.ts';
-import { readSection } from '../../../src/course/record/record.ts';
 import { retiredBank } from '../../../src/site/quizzes/bank.ts';
 import { OPENED } from './opened.ts';
 

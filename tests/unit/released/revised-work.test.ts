@@ -6,7 +6,7 @@ import { readHandIn, writeHandIn } from '../../../src/course/assignment/hand-in.
 import { progressOf } from '../../../src/course/assignment/task-progress.ts';
 import { runSync } from '../../../src/course/base/task.ts';
 import { unpackFile } from '../../../src/course/files/packed.ts';
-import { readEntry } from '../../../src/course/record/record.ts';
+import { readEntry } from '../../../src/course/progress/saved-progress.ts';
 import { ownVerdictOf } from '../../../src/widgets/activities/assignment/learner/OwnGrader.tsx';
 import { loadExercise } from '../../../src/widgets/workbench/exercises.ts';
 import { FOURTH_RELEASE, fieldsOf } from '../../released/samples.ts';

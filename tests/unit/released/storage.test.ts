@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { unpackFile } from '../../../src/course/files/packed.ts';
-import { parseRecord } from '../../../src/course/record/format.ts';
-import { finishedStops } from '../../../src/course/record/learning-path.ts';
-import { migrate } from '../../../src/course/record/migrate.ts';
-import { EMPTY_RECORD, readEntry, readSection } from '../../../src/course/record/record.ts';
-import { summarize, withSummary } from '../../../src/course/record/summary.ts';
+import { parseRecord } from '../../../src/course/progress/format.ts';
+import { finishedStops } from '../../../src/course/progress/learning-path.ts';
+import { migrate } from '../../../src/course/progress/migrate.ts';
+import { EMPTY_RECORD, readEntry, readSection } from '../../../src/course/progress/saved-progress.ts';
+import { summarize, withSummary } from '../../../src/course/progress/summary.ts';
 import { CORE_LESSONS, findLesson, LESSONS } from '../../../src/site/course/course-map.ts';
 import { coursePath } from '../../../src/site/course/course-path.ts';
 import { improvedResultValues } from '../../../src/site/lms/result.ts';

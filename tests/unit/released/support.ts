@@ -1,10 +1,10 @@
 /** What the tests of samples share: a sample's record, and the comparison with what it must keep. */
 import { expect } from 'vitest';
-import { parseRecord } from '../../../src/course/record/format.ts';
-import { withSuccessors } from '../../../src/course/record/merged-lessons.ts';
-import { migrate } from '../../../src/course/record/migrate.ts';
-import { EMPTY_RECORD } from '../../../src/course/record/record.ts';
-import { withSummary } from '../../../src/course/record/summary.ts';
+import { parseRecord } from '../../../src/course/progress/format.ts';
+import { withSuccessors } from '../../../src/course/progress/merged-lessons.ts';
+import { migrate } from '../../../src/course/progress/migrate.ts';
+import { EMPTY_RECORD } from '../../../src/course/progress/saved-progress.ts';
+import { withSummary } from '../../../src/course/progress/summary.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { recordSuccessors } from '../../../src/site/course/merged-lessons.ts';
 import { listedHosts, type Sample } from '../../released/samples.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { LEVEL_IDS } from '../../../src/course/models/expand-pool/levels.ts';
-import { diskCatalogue } from '../../../src/course/models/pool-setup/design.ts';
 import { presetDesigns } from '../../../src/course/models/capacity-calculator/presets.ts';
+import { LEVEL_IDS } from '../../../src/course/models/expand-pool/levels.ts';
 import { puzzles } from '../../../src/course/models/expand-pool/plan-request.ts';
+import { diskCatalogue } from '../../../src/course/models/pool-setup/design.ts';
 import { brokenParts, SAFEGUARDS } from '../../../src/course/models/shop-game/game.ts';
 import { presetDiagrams } from '../../../src/widgets/explorables/availability/block-diagram/presets.ts';
 import { builderCodec as blockCodec } from '../../../src/widgets/explorables/availability/block-diagram/settings.ts';
@@ -11,25 +11,25 @@ import {
   calculatorPresets,
 } from '../../../src/widgets/explorables/availability/calculator/settings.ts';
 import { rulerCodec } from '../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
+import {
+  timelineCodec,
+  timelinePresets,
+} from '../../../src/widgets/explorables/availability/outage-timeline/settings.ts';
 import { yearsCodec } from '../../../src/widgets/explorables/availability/thousand-years/settings.ts';
 import {
   comparisonCodec,
   presetSettings,
 } from '../../../src/widgets/explorables/availability/three-architectures/settings.ts';
-import {
-  timelineCodec,
-  timelinePresets,
-} from '../../../src/widgets/explorables/availability/outage-timeline/settings.ts';
 import { codecFor as cephCodec } from '../../../src/widgets/explorables/cluster/ceph/settings.ts';
 import { codec as migrationCodec } from '../../../src/widgets/explorables/cluster/migration/settings.ts';
 import { codecFor as votesCodec } from '../../../src/widgets/explorables/cluster/quorum/settings.ts';
 import { codec as replicationCodec } from '../../../src/widgets/explorables/cluster/replication/settings.ts';
-import { fillCodec } from '../../../src/widgets/explorables/zfs/fill-level/settings.ts';
-import { decodePool, encodePool } from '../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
+import { builderCodec } from '../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import { planCodec } from '../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
 import { REMOVALS, removalCodec } from '../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
+import { fillCodec } from '../../../src/widgets/explorables/zfs/fill-level/settings.ts';
+import { decodePool, encodePool } from '../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import { codec as rebuildCodec } from '../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
-import { builderCodec } from '../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import { GAME_ANCHOR, GAME_CODEC } from '../../../src/widgets/figures/shop-game/link.ts';
 import { gameTexts } from '../../../src/widgets/figures/shop-game/texts.ts';
 import { type Fields, trimPunctuation } from '../../../src/widgets/ui/frame/fragment.ts';

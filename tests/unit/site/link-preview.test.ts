@@ -8,7 +8,7 @@ import { findLesson } from '../../../src/site/course/course-map.ts';
 import { previewOf, previewPath } from '../../../src/site/page/link-preview.ts';
 import { searchTitleOf } from '../../../src/site/page/search-title.ts';
 import { lessonSlugs, readPage } from '../../../tools/content/lesson-page.ts';
-import { FIGURE_PREVIEWS } from '../../../tools/diagrams/previews/figure-scenes.tsx';
+import { FIGURE_PREVIEWS } from '../../../tools/diagrams/previews/figure-drawings.tsx';
 import drawn from '../../../tools/diagrams/previews/fingerprints.json' with { type: 'json' };
 import { previewPages } from '../../../tools/diagrams/previews/pages.tsx';
 

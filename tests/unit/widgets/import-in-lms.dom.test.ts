@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import { formatRecord } from '../../../src/course/record/format.ts';
-import { EMPTY_RECORD, readSection, withEntry } from '../../../src/course/record/record.ts';
+import { formatRecord } from '../../../src/course/progress/format.ts';
+import { EMPTY_RECORD, readSection, withEntry } from '../../../src/course/progress/saved-progress.ts';
 import { readImport } from '../../../src/widgets/study/progress/backup-actions.ts';
 
 const fileOf = (record) => [new File([formatRecord(record)], 'progress.json')];

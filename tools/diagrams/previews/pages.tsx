@@ -8,9 +8,9 @@ import { navigationTexts } from '../../../src/site/navigation/texts.ts';
 import { type Preview, previewPath, previewTexts } from '../../../src/site/page/link-preview.ts';
 import { Picture } from '../../../src/widgets/ui/drawings/cast/Picture.tsx';
 import { readPage } from '../../content/lesson-page.ts';
-import { Audience, CutCable, DualNode, Failover, Puzzle, Report } from './cluster-scenes.tsx';
-import { FIGURE_PREVIEWS, type FigurePreview, figureScene } from './figure-scenes.tsx';
-import { Architectures, Downtimes, Expansion, Layouts } from './tool-scenes.tsx';
+import { Audience, CutCable, DualNode, Failover, Puzzle, Report } from './cluster-drawings.tsx';
+import { FIGURE_PREVIEWS, type FigurePreview, figureScene } from './figure-drawings.tsx';
+import { Architectures, Downtimes, Expansion, Layouts } from './tool-drawings.tsx';
 
 export interface PreviewPage {
   /** The picture's path below `public/`. */

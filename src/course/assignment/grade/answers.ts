@@ -1,8 +1,8 @@
 /** Grades the tasks that have no cluster: quizzes, exam draws and paper labs. */
 import { scoreWritten } from '../../exam/blueprint.ts';
+import { isQuizPassed } from '../../progress/progress.ts';
 import { type Answer, isRightAnswer } from '../../quiz/grade.ts';
 import type { LocalQuestion } from '../../quiz/local-question.ts';
-import { isQuizPassed } from '../../record/progress.ts';
 import type { TaskWork } from '../hand-in.ts';
 import type { GradedItem } from '../result.ts';
 import type { MaterialOf, PaperStep, TaskVerdict } from './material.ts';

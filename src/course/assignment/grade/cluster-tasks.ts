@@ -7,7 +7,7 @@ import { bindGoals, fillStrings, scopeOf } from '../../exercise/bind.ts';
 import type { Exercise, Goal } from '../../exercise/exercise.ts';
 import { type Baseline, copyOf, type RunState, runFrom } from '../../judge/baseline.ts';
 import { type Judgement, judge, type Work } from '../../judge/judge.ts';
-import { actionsOf } from '../../maker/marks.ts';
+import { actionsOf } from '../../make-exercise/marks.ts';
 import { outcomeOf } from '../../run/outcome.ts';
 import type { Start } from '../../start/start.ts';
 import type { Journal, TaskWork } from '../hand-in.ts';

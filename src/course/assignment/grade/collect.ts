@@ -6,7 +6,7 @@ import type { TicketEntry } from '../../drill/tickets.ts';
 import type { CompiledExercise } from '../../exercise/compile.ts';
 import type { ExerciseCode } from '../../exercise/exercise.ts';
 import type { Wording } from '../../exercise/sentence.ts';
-import { bindStandalone, readStandaloneExercise } from '../../maker/standalone-exercise.ts';
+import { bindStandalone, readStandaloneExercise } from '../../make-exercise/standalone-exercise.ts';
 import type { Questions } from '../../quiz/round.ts';
 import { type AssignedTask, type Assignment, assignedRevision, type TaskOf } from '../assignment.ts';
 import type { GradingMaterial, PaperLab, TaskMaterial } from './material.ts';

@@ -9,7 +9,7 @@ import { referencedId, referencedSetup } from '../../exercise/play.ts';
 import type { Wording } from '../../exercise/sentence.ts';
 import type { Baseline } from '../../judge/baseline.ts';
 import { stepBaseline } from '../../judge/step-baseline.ts';
-import { bindStandalone, standaloneIncident } from '../../maker/standalone-exercise.ts';
+import { bindStandalone, standaloneIncident } from '../../make-exercise/standalone-exercise.ts';
 import type { SetupLoader } from '../../start/setup.ts';
 import { loadSimulation } from '../../start/simulation.ts';
 import type { Start } from '../../start/start.ts';

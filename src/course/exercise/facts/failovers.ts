@@ -4,7 +4,7 @@ import { answeredSpans } from '../../../simulator/guests/client-reach.ts';
 import type { SimEvent } from '../../../simulator/kernel/types.ts';
 import { HEARTBEAT_INTERVAL_MS } from '../../../simulator/os/guest-workload.ts';
 import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
-import type { Measurement } from '../../record/sections.ts';
+import type { Measurement } from '../../progress/sections.ts';
 
 type World = Readonly<ShellWorld>;
 

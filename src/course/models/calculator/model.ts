@@ -1,6 +1,11 @@
 /** The model of the availability calculator. */
 import { CLUSTER_CLASS, type SlideClass, slideClassOf } from '../../../availability/classes.ts';
-import { type Period, periodHours, type ServiceHours, type YearLength } from '../../../availability/downtime.ts';
+import {
+  type Period,
+  periodHours,
+  type ServiceHours,
+  type YearLength,
+} from '../../../availability/downtime.ts';
 import type { FieldIssue, Range } from '../../../availability/issue.ts';
 import { type Duration, hoursOf } from '../../../availability/notation/time-unit.ts';
 import { availabilityFromRepair, type MtbfConvention, validateRepair } from '../../../availability/repair.ts';

@@ -3,8 +3,8 @@
 import { roundAvailability } from '../../../availability/notation/percent.ts';
 import { type Duration, hoursOf } from '../../../availability/notation/time-unit.ts';
 import { availabilityFromRepair } from '../../../availability/repair.ts';
-import type { CalculatorSettings } from './model.ts';
 import { neededTime } from './advice.ts';
+import type { CalculatorSettings } from './model.ts';
 
 /** An availability with more decimals was not typed as a percentage, but converted from a downtime. */
 const MOST_TYPED_DECIMALS = 12;

@@ -2,8 +2,8 @@
 import { type Design, maxRackSlots, unassignedSlots } from '../pool-setup/design.ts';
 import { normalizeVdevs } from '../pool-setup/edit.ts';
 import type { PoolAdapter, SharedPool } from '../pool-setup/handover.ts';
-import { presetDesigns } from './presets.ts';
 import { problemsOf } from '../pool-setup/problems.ts';
+import { presetDesigns } from './presets.ts';
 
 /** The fill level in percent that is passed to other tools by default, because the builder has no such setting. */
 const SAMPLE_USED = 40;

@@ -4,13 +4,13 @@ import type { Checked } from '../../../availability/issue.ts';
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { poolNameProblem } from '../../../simulator/zfs/names.ts';
 import { parseVdevSpecs } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
+import { type Design, type DesignVdev, diskCatalogue, vdevKeyword } from '../pool-setup/design.ts';
+import { normalizeVdevs } from '../pool-setup/edit.ts';
+import { purposeOf } from '../pool-setup/purpose.ts';
 import { splitCommand, typographyNotes } from './command-arguments.ts';
 import { assignDisks, expandWildcard, isForeignDisk } from './command-disks.ts';
 import { readOptions } from './command-options.ts';
-import { type Design, type DesignVdev, diskCatalogue, vdevKeyword } from '../pool-setup/design.ts';
-import { normalizeVdevs } from '../pool-setup/edit.ts';
 import { type LineIssue, type LineNote, refused } from './line-issue.ts';
-import { purposeOf } from '../pool-setup/purpose.ts';
 
 /** The default `recordsize`. */
 const defaultRecordBytes = 128 * 1024;

@@ -7,10 +7,10 @@ import {
   survivalOf,
   toleratedFailures,
 } from '../../../simulator/zfs/vdev/survival.ts';
-import { type Capacity, capacityOf } from './capacity.ts';
 import { type Design, topLevelsOf } from '../pool-setup/design.ts';
 import { type Problems, problemsOf } from '../pool-setup/problems.ts';
 import { isData, isEssential } from '../pool-setup/purpose.ts';
+import { type Capacity, capacityOf } from './capacity.ts';
 import { poolSpeed, type Speed } from './speed.ts';
 
 /** A possible next change to a vdev, listed once for all vdevs of the same shape. */

@@ -1,9 +1,9 @@
 /** Recommends one of the listed layouts for the data that a design is to hold. */
 import { toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
-import { capacityOf, effectiveBytes } from './capacity.ts';
 import type { Design } from '../pool-setup/design.ts';
-import { layoutKey, layoutsOf } from './layouts.ts';
 import { isData } from '../pool-setup/purpose.ts';
+import { capacityOf, effectiveBytes } from './capacity.ts';
+import { layoutKey, layoutsOf } from './layouts.ts';
 import { poolSpeed } from './speed.ts';
 
 export interface Recommendation {

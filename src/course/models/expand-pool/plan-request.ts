@@ -1,9 +1,9 @@
 /** A pool with a target layout, as `<FromAToB>` and its links describe it. */
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
-import type { Game } from './game.ts';
 import { type CatalogueDisk, diskCatalogue } from '../pool-setup/design.ts';
 import type { VdevKind } from '../pool-setup/edit.ts';
 import { type DiskRow, fromRows, type PoolRows, type VdevRow } from '../pool-setup/rows.ts';
+import type { Game } from './game.ts';
 
 export interface PlanRequest extends Pick<PoolRows, 'places'> {
   readonly ashift: number;

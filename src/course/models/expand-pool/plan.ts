@@ -7,14 +7,14 @@ import { poolKey } from '../../../simulator/zfs/planner/state.ts';
 import type { WantedVdev } from '../../../simulator/zfs/planner/task.ts';
 import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import type { Task } from '../../base/task.ts';
-import { type Change, plannedChange, taskOf, withDisks } from './change.ts';
-import { type Game, replayGame } from './game.ts';
-import { vdevsOf } from './own-pool.ts';
-import { hasUncheckedUsage, type UsageLimit, usageLimitOf } from './requirements.ts';
 import { maxRackSlots, topLevelsOf } from '../pool-setup/design.ts';
 import { isData, purposeProperty } from '../pool-setup/purpose.ts';
 import { fromRows, layoutOfRow, type VdevRow } from '../pool-setup/rows.ts';
+import { type Change, plannedChange, taskOf, withDisks } from './change.ts';
+import { type Game, replayGame } from './game.ts';
+import { vdevsOf } from './own-pool.ts';
 import { disksToBuy } from './plan-outcome.ts';
+import { hasUncheckedUsage, type UsageLimit, usageLimitOf } from './requirements.ts';
 
 /** Why a target cannot be planned. */
 export type TargetProblem =

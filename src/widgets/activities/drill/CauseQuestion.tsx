@@ -8,7 +8,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
 import { useRequiredChoice } from '../../study/quiz/useRequiredChoice.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
+import { GuideFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
 import { drillTexts } from './texts.ts';
 
 interface Props {

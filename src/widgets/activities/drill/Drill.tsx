@@ -13,7 +13,7 @@ import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
-import { recordStore } from '../../ui/record/store.ts';
+import { recordStore } from '../../ui/progress/store.ts';
 import { casePath, DRILL_PART, endangeredCase } from './cases.ts';
 import type { LessonLinks } from './FurtherReading.tsx';
 import { drillTexts } from './texts.ts';

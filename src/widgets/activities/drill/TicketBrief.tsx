@@ -5,8 +5,8 @@ import type { Lang } from '../../../i18n/language.ts';
 import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
-import { Goals } from '../../workbench/guide/Goals.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { Goals } from '../../workbench/task-pane/Goals.tsx';
 import { drillTexts } from './texts.ts';
 
 interface Props {

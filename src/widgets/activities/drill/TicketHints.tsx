@@ -5,9 +5,9 @@
 import type { ComponentChildren } from 'preact';
 import { type Command, commandsOf } from '../../../course/script/script.ts';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
-import { TextWithCommands } from '../../workbench/guide/CommandLine.tsx';
-import { reveal } from '../../workbench/guide/reveal.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
+import { TextWithCommands } from '../../workbench/task-pane/CommandLine.tsx';
+import { reveal } from '../../workbench/task-pane/reveal.ts';
 import { commandsIn } from './directions.ts';
 import { type CaseProps, FurtherReading } from './FurtherReading.tsx';
 import { drillTexts } from './texts.ts';

@@ -2,7 +2,7 @@
  * The result of a closed troubleshooting ticket: the help used, the cost (time, downtime and lost data), any harm
  * done, and the remaining problems. The debrief's title is the only verdict, so everything here is worded as a fact.
  */
-import { HELP_KINDS, helpVerdict } from '../../../course/record/help.ts';
+import { HELP_KINDS, helpVerdict } from '../../../course/progress/help.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Figures } from '../../ui/readouts/Figures.tsx';

@@ -2,11 +2,11 @@
 import { useState } from 'preact/hooks';
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
-import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
-import { reveal } from '../../workbench/guide/reveal.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { HelpButton } from '../../workbench/task-pane/HelpButton.tsx';
+import { reveal } from '../../workbench/task-pane/reveal.ts';
+import { GuideFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
 import { EarlierAttempt } from './EarlierAttempt.tsx';
 import type { CaseProps } from './FurtherReading.tsx';
 import { LookUp } from './LookUp.tsx';

@@ -4,7 +4,7 @@
  */
 import { caseNumberOf, type DrillCase, parseCase } from '../../../course/drill/case-number.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
+import { type LearnerRecord, readEntry } from '../../../course/progress/saved-progress.ts';
 
 export { casePath, DRILL_PART } from '../../ui/frame/case-path.ts';
 

@@ -1,10 +1,10 @@
 /** Says that the exam asks about all lessons and how many of them the learner has done, with a link to the first open one. */
-import { lessonsIn } from '../../../course/record/learning-path.ts';
-import { isUnread } from '../../../course/record/next-step.ts';
-import { countIn } from '../../../course/record/progress.ts';
+import { lessonsIn } from '../../../course/progress/learning-path.ts';
+import { isUnread } from '../../../course/progress/next-step.ts';
+import { countIn } from '../../../course/progress/progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import type { ExamCourseData } from './course.ts';
 import { examTexts } from './texts.ts';
 

@@ -5,7 +5,7 @@ import { currentIncident, incidentsOf, withoutRemovedIncident } from '../../../c
 import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import { changeAttempt, enterPart, finishWritten } from './actions.ts';
 import type { ExamCourseData } from './course.ts';
 import './exam.css';

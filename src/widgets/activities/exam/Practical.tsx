@@ -11,7 +11,7 @@ import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { examPartStore } from './actions.ts';
-import { changePractical, type OpenPractical, PracticalGuide } from './PracticalGuide.tsx';
+import { changePractical, type OpenPractical, PracticalGuide } from './PracticalTaskPane.tsx';
 import { examTexts } from './texts.ts';
 
 const HOSTS = ['PMX1', 'PMX2', 'zeuge'];

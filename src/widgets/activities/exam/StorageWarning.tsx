@@ -2,8 +2,8 @@
 import { TriangleAlert } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
-import { hasStorageSpaceFor } from '../../ui/record/storage-space.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { hasStorageSpaceFor } from '../../ui/progress/storage-space.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import { examTexts } from './texts.ts';
 
 /** Storage needed for the answers and the longest practical run that is stored uncompressed. */

@@ -20,12 +20,12 @@ import {
   startIncident,
 } from '../../../course/exam/incidents.ts';
 import { seenQuestions } from '../../../course/exam/seen.ts';
+import { withDrillHelp } from '../../../course/progress/drills.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
-import { withDrillHelp } from '../../../course/record/drills.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { loadBank } from '../../study/quiz/load-bank.ts';
 import { addMissedCard } from '../../study/quiz/missed.ts';
-import { recordStore } from '../../ui/record/store.ts';
+import { recordStore } from '../../ui/progress/store.ts';
 
 export const newSeed = () => Math.floor(Math.random() * 2 ** 31);
 

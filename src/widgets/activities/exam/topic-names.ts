@@ -1,6 +1,6 @@
 /** Names the topics (blocks) by which the written exam groups its questions, and its pass rule. */
 import { BLOCKS, type Block, CORE_PERCENT } from '../../../course/exam/blueprint.ts';
-import { PASS_PERCENT } from '../../../course/record/progress.ts';
+import { PASS_PERCENT } from '../../../course/progress/progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { examTexts } from './texts.ts';
 

@@ -4,8 +4,8 @@
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { CompiledExercise } from '../../../course/exercise/compile.ts';
-import { readEntry } from '../../../course/record/record.ts';
-import type { PastedResult } from '../../../course/record/sections.ts';
+import { readEntry } from '../../../course/progress/saved-progress.ts';
+import type { PastedResult } from '../../../course/progress/sections.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import type { LabPart, LabRequest } from '../../../my-cluster/lab-check/judge.ts';
 import { storedResult, type Task, withStoredVerdicts } from '../../../my-cluster/lab-check/result.ts';
@@ -13,8 +13,8 @@ import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { useJob } from '../../ui/job/useJob.ts';
-import { recordStore } from '../../ui/record/store.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { recordStore } from '../../ui/progress/store.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import '../../ui/drawings/tones.css';
 import '../my-cluster/my-cluster.css';
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';

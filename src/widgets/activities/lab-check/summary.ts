@@ -1,5 +1,5 @@
 /** Summarises the result of the lab check, which grades output pasted from the learner's own machines. */
-import type { PastedResult } from '../../../course/record/sections.ts';
+import type { PastedResult } from '../../../course/progress/sections.ts';
 import type { LabCheckTexts } from './texts.ts';
 
 /**

@@ -4,11 +4,11 @@ import { Hourglass } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { browserOf } from '../../workbench/browser.ts';
-import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
+import { HelpButton } from '../../workbench/task-pane/HelpButton.tsx';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
-import type { GuideProps } from './guide-props.ts';
 import { CheckButton } from './LabQuestion.tsx';
 import { type HelpLevel, type Move, nextHelp, stepButtons } from './next-move.ts';
+import type { GuideProps } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 import type { ClickHelp } from './useClickMode.ts';
 

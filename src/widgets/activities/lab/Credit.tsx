@@ -1,12 +1,12 @@
 /** Shows at the end of a lab whether it counts towards course progress, and the button to continue. */
 
 import { labStatus } from '../../../course/exercise/credit.ts';
-import { HELP_KINDS, type Help } from '../../../course/record/help.ts';
-import { readEntry } from '../../../course/record/record.ts';
+import { HELP_KINDS, type Help } from '../../../course/progress/help.ts';
+import { readEntry } from '../../../course/progress/saved-progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
-import type { LessonLink } from './guide-props.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
+import type { LessonLink } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {

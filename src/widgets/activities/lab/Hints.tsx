@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { announced } from '../../ui/announce/announced.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
-import { reveal } from '../../workbench/guide/reveal.ts';
+import { reveal } from '../../workbench/task-pane/reveal.ts';
 
 interface Props {
   readonly hints: readonly (string | VNode)[];

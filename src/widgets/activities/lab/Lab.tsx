@@ -12,10 +12,10 @@ import { applyChosenRelease } from '../../workbench/scene/release.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import type { AskBeforeReset } from '../../workbench/useResetConfirmation.tsx';
 import { Workbench } from '../../workbench/Workbench.tsx';
-import type { Guide } from './guide.ts';
-import type { LessonLink, StepLessons } from './guide-props.ts';
 import { moveLessonWork } from './saved-work.ts';
 import { type LabOptions, LabSession } from './session.ts';
+import type { Guide } from './task-pane.ts';
+import type { LessonLink, StepLessons } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 
 /** Lets another page run its own exercise in this component. */

@@ -11,7 +11,7 @@ import '../../study/quiz/quiz.css';
 import { quizTexts } from '../../study/quiz/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
-import { reveal } from '../../workbench/guide/reveal.ts';
+import { reveal } from '../../workbench/task-pane/reveal.ts';
 import { wrongAnswerFeedback } from './answer-feedback.ts';
 
 interface Props {

@@ -7,15 +7,15 @@ import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { ContinueHere } from '../../ui/frame/ContinueHere.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
-import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
+import { HelpButton } from '../../workbench/task-pane/HelpButton.tsx';
 import { workbenchTexts } from '../../workbench/texts.ts';
 import { Answered } from './Answered.tsx';
 import { ContinueButton, Credit } from './Credit.tsx';
-import type { GuideScreen, LessonLink } from './guide-props.ts';
 import { Hints } from './Hints.tsx';
 import { CheckButton } from './LabQuestion.tsx';
 import { Questions } from './Questions.tsx';
 import { Steps } from './Steps.tsx';
+import type { GuideScreen, LessonLink } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 import { type PaperSteps, type PaperStore, usePaperProgress } from './usePaperProgress.ts';
 

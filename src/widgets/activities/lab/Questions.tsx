@@ -3,7 +3,7 @@ import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { announced } from '../../ui/announce/announced.ts';
-import { reveal } from '../../workbench/guide/reveal.ts';
+import { reveal } from '../../workbench/task-pane/reveal.ts';
 import { Answered } from './Answered.tsx';
 import { LabQuestion } from './LabQuestion.tsx';
 

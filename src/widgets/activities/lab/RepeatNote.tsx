@@ -2,10 +2,10 @@
 import { isRepeat } from '../../../course/exercise/credit.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { ContinueButton } from './Credit.tsx';
-import type { LessonLink } from './guide-props.ts';
+import type { LessonLink } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {

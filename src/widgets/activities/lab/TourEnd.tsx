@@ -5,7 +5,7 @@ import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import { textsFor } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { GuideProps } from './guide-props.ts';
+import type { GuideProps } from './task-pane-props.ts';
 import './tour-end.css';
 
 const FIGURES = ['downtimeMs', 'lostMs'] as const;

@@ -3,8 +3,8 @@ import type { Warning } from '../../../course/exercise/attempt.ts';
 import type { Slip } from '../../../course/exercise/step-commands.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
-import { CommandLine } from '../../workbench/guide/CommandLine.tsx';
-import { reveal } from '../../workbench/guide/reveal.ts';
+import { CommandLine } from '../../workbench/task-pane/CommandLine.tsx';
+import { reveal } from '../../workbench/task-pane/reveal.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {

@@ -9,7 +9,7 @@ import { useModule } from '../../ui/frame/useModule.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import { ContinueButton, Credit } from './Credit.tsx';
-import type { GuideProps, GuideScreen, LessonLink } from './guide-props.ts';
+import type { GuideProps, GuideScreen, LessonLink } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 
 function mistakeScreen({ lang, guide }: GuideProps, { step, wayBack }: Mistake): GuideScreen {

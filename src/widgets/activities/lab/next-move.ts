@@ -4,9 +4,9 @@ import { formatFault } from '../../../course/script/directives.ts';
 import type { ScriptLine } from '../../../course/script/script.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import type { ClickGuide } from './click/click-guide.ts';
+import type { ClickGuide } from './click/click-tracker.ts';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
-import type { Guide } from './guide.ts';
+import type { Guide } from './task-pane.ts';
 import { canWaitingHelp } from './worth-waiting.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { type LabEvent, withLabEvent } from '../../../course/exercise/credit.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
-import { recordStore } from '../../ui/record/store.ts';
+import { recordStore } from '../../ui/progress/store.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 
 /** Maps a lab to the record key from which lesson 11.1 reads the learner's failover measurement. */

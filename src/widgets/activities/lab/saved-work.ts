@@ -3,7 +3,7 @@
 import { readSessionStorage, writeSessionStorage } from '../../ui/browser/web-storage.ts';
 import { inRootLanguage } from '../../ui/frame/page-path.ts';
 import { workId } from '../../ui/frame/saved-part.ts';
-import { recordStore } from '../../ui/record/store.ts';
+import { recordStore } from '../../ui/progress/store.ts';
 
 const keyOf = (path: string, name: string) => `quorate-kept ${path} ${name}`;
 

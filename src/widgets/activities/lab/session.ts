@@ -18,10 +18,10 @@ import { prerenderedScenes } from '../../workbench/scene/prerendered.ts';
 import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';
 import { loadBrowserView } from '../../workbench/Workbench.tsx';
-import type { Guide } from './guide.ts';
+import type { Guide } from './task-pane.ts';
 import { loadClickMode, startClickGuide } from './useClickMode.ts';
 
-export type LoadedLab = typeof import('./guide-parts.ts') & { readonly lab: Exercise };
+export type LoadedLab = typeof import('./task-pane-parts.ts') & { readonly lab: Exercise };
 
 export interface LabOptions extends Pick<SceneOptions, 'loadWorld'> {
   readonly lang: Lang;
@@ -35,7 +35,7 @@ export interface LabOptions extends Pick<SceneOptions, 'loadWorld'> {
 }
 
 async function loadLab(id: string, lang: Lang): Promise<LoadedLab> {
-  const parts = await importWithRetry(() => import('./guide-parts.ts'));
+  const parts = await importWithRetry(() => import('./task-pane-parts.ts'));
   return { ...parts, lab: await parts.loadExercise(id, lang) };
 }
 

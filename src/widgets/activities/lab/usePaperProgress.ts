@@ -13,13 +13,13 @@ import {
   type StepOrder,
   writeProgress,
 } from '../../../course/exercise/progress.ts';
+import type { HelpKind } from '../../../course/progress/help.ts';
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { HelpKind } from '../../../course/record/help.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { initialPart, pageWork, savedFields, savePart } from '../../ui/frame/saved-part.ts';
-import { Ownership } from '../../ui/record/ownership.ts';
-import { recordStore } from '../../ui/record/store.ts';
+import { Ownership } from '../../ui/progress/ownership.ts';
+import { recordStore } from '../../ui/progress/store.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';
 
 /** A step whose questions and answers were computed at build time. */

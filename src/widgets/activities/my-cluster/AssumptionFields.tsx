@@ -6,7 +6,7 @@
 import type { Assumptions, Cluster } from '../../../my-cluster/assumptions.ts';
 import { ASSUMPTION_RANGES, STORAGE_GUESSES } from '../../../my-cluster/assumptions.ts';
 import { storageSystems } from '../../../my-cluster/report/failures.ts';
-import { withAssumedStorage } from '../../../my-cluster/twin/guests.ts';
+import { withAssumedStorage } from '../../../my-cluster/simulated-copy/guests.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import '../../ui/controls/fields.css';
 import type { Lang } from '../../../i18n/language.ts';

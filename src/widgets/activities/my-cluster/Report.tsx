@@ -9,7 +9,7 @@ import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
 import { assumedSentences } from '../../../my-cluster/sentences/assumed-text.ts';
 import { assess, dateText, isoDay, titleText } from '../../../my-cluster/sentences/report-text.ts';
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
-import { withAssumedStorage } from '../../../my-cluster/twin/guests.ts';
+import { withAssumedStorage } from '../../../my-cluster/simulated-copy/guests.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';

@@ -3,7 +3,7 @@ import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { GradedItem, TaskResult } from '../../../course/assignment/result.ts';
 import { isAttempt } from '../../../course/assignment/table.ts';
-import { PASS_PERCENT } from '../../../course/record/progress.ts';
+import { PASS_PERCENT } from '../../../course/progress/progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

@@ -5,7 +5,7 @@ import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
 import { type Grades, type Row, scoreOf, totalOf } from '../../../course/assignment/table.ts';
-import { helpVerdict } from '../../../course/record/help.ts';
+import { helpVerdict } from '../../../course/progress/help.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';

@@ -10,7 +10,7 @@ import {
   type Help,
   type HelpKind,
   helpVerdict,
-} from '../../../course/record/help.ts';
+} from '../../../course/progress/help.ts';
 import { type Lang, LOCALES } from '../../../i18n/language.ts';
 import { type Texts, textsFor } from '../../../i18n/texts.ts';
 

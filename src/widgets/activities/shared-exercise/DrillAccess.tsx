@@ -12,7 +12,7 @@ import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
-import type { GuideProps } from '../lab/guide-props.ts';
+import type { GuideProps } from '../lab/task-pane-props.ts';
 import { sharedTexts } from './texts.ts';
 
 interface Props extends GuideProps {

@@ -5,7 +5,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
-import { bindStandalone, standaloneIncident } from '../../../course/maker/standalone-exercise.ts';
+import { bindStandalone, standaloneIncident } from '../../../course/make-exercise/standalone-exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';

@@ -9,15 +9,15 @@ import { specOf } from '../../../shell/on-demand.ts';
 import type { WorkbenchProps } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { ServerRoom } from '../drill/ServerRoom.tsx';
-import type { Guide } from '../lab/guide.ts';
-import * as parts from '../lab/guide-parts.ts';
 import Lab, { type LabHost } from '../lab/Lab.tsx';
 import type { LoadedLab } from '../lab/session.ts';
+import type { Guide } from '../lab/task-pane.ts';
+import * as parts from '../lab/task-pane-parts.ts';
 import { DrillAccess } from './DrillAccess.tsx';
-import { NextLink, Note } from './GuideExtras.tsx';
 import type { ExercisePageContext } from './page-context.ts';
 import { StepsVerdict, useOwnVerdict } from './StepsVerdict.tsx';
 import { StepsStore } from './saved-attempt.ts';
+import { NextLink, Note } from './TaskPaneExtras.tsx';
 import { sharedTexts } from './texts.ts';
 
 interface Props {

@@ -1,10 +1,10 @@
 /** Runs a shared or assigned exercise that needs no cluster, using the guide of the pen-and-paper labs. */
 import { useMemo } from 'preact/hooks';
 import PaperLab from '../lab/PaperLab.tsx';
-import { NextLink, Note } from './GuideExtras.tsx';
 import type { ExercisePageContext } from './page-context.ts';
 import type { PaperExercise } from './paper.ts';
 import { StepsStore } from './saved-attempt.ts';
+import { NextLink, Note } from './TaskPaneExtras.tsx';
 
 export function PlayedPaper({
   setting,

@@ -1,9 +1,9 @@
 /** Runs a shared or assigned troubleshooting ticket in the drill workbench. */
 import type { Incident } from '../../../course/drill/incident.ts';
 import { TicketWorkbench } from '../drill/DrillView.tsx';
-import { Note } from './GuideExtras.tsx';
 import type { ExercisePageContext } from './page-context.ts';
 import { ticketStore } from './saved-attempt.ts';
+import { Note } from './TaskPaneExtras.tsx';
 
 interface Props {
   readonly setting: ExercisePageContext;

@@ -2,7 +2,7 @@
 
 import type { YamlWarning } from '../../../course/exercise/yaml-warnings.ts';
 import { packFile } from '../../../course/files/packed.ts';
-import type { StandaloneProblem } from '../../../course/maker/standalone-exercise.ts';
+import type { StandaloneProblem } from '../../../course/make-exercise/standalone-exercise.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { fileProblemText } from '../../ui/files/texts.ts';
 import { fragmentTo } from '../../ui/frame/fragment.ts';

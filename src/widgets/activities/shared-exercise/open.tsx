@@ -5,12 +5,15 @@ import { fingerprintOf } from '../../../course/base/fingerprint.ts';
 import { BYTES_MAX } from '../../../course/exercise/read.ts';
 import { packFile, unpackFile } from '../../../course/files/packed.ts';
 import type { FileProblem } from '../../../course/files/problem.ts';
-import { readStandaloneExercise, type StandaloneProblem } from '../../../course/maker/standalone-exercise.ts';
+import {
+  readStandaloneExercise,
+  type StandaloneProblem,
+} from '../../../course/make-exercise/standalone-exercise.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { readText } from '../../ui/files/read-text.ts';
 import { linkWith } from '../../ui/frame/address.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { recordStore } from '../../ui/record/store.ts';
+import { recordStore } from '../../ui/progress/store.ts';
 import type { LessonLinks } from '../drill/FurtherReading.tsx';
 import { exerciseProblemText } from './link-and-messages.ts';
 import { PlayedFile } from './PlayedFile.tsx';

@@ -9,10 +9,10 @@ import { answersOf, helpOf, runStatusOf } from '../../../course/assignment/run-w
 import type { LabEvent } from '../../../course/exercise/credit.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { readProgress, type StepOrder } from '../../../course/exercise/progress.ts';
+import { type Help, type HelpKind, withHelp } from '../../../course/progress/help.ts';
 import type { Answer } from '../../../course/quiz/grade.ts';
-import { type Help, type HelpKind, withHelp } from '../../../course/record/help.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
-import type { RecordStore } from '../../ui/record/store.ts';
+import type { RecordStore } from '../../ui/progress/store.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { earlierAttemptStore, type TicketStore } from '../drill/ticket-work.ts';
 import type { PaperStore } from '../lab/usePaperProgress.ts';

@@ -11,7 +11,7 @@ import { LinkButton } from '../../ui/controls/Button.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { recordStore } from '../../ui/record/store.ts';
+import { recordStore } from '../../ui/progress/store.ts';
 import { loadExercise } from '../../workbench/exercises.ts';
 import type { LessonLinks } from '../drill/FurtherReading.tsx';
 import { loadIncident } from '../drill/load-incident.ts';

@@ -17,7 +17,7 @@ import {
   secondsText,
   textsOfFigure,
 } from '../authoring.ts';
-import { FailoverScene } from './FailoverScene.tsx';
+import { FailoverScene } from './FailoverDrawing.tsx';
 import { layoutOf } from './layout.ts';
 import { afterCut, MOVE_S, SPEED, type Story, storyOf } from './story.ts';
 import { Timeline } from './Timeline.tsx';

@@ -11,7 +11,7 @@ import {
   textsOfFigure,
   textWidth,
 } from '../authoring.ts';
-import { FailoverScene } from './FailoverScene.tsx';
+import { FailoverScene } from './FailoverDrawing.tsx';
 import { layoutOf } from './layout.ts';
 import { afterCut, MOVE_S, type Story, storyOf } from './story.ts';
 import { failoverTexts } from './texts.ts';

@@ -14,7 +14,7 @@ import {
   shopFrontOf,
 } from '../authoring.ts';
 import { MIGRATION, migration, RUNNING } from './cluster.ts';
-import { HaScene, haFigure, haLayout } from './HaScene.tsx';
+import { HaScene, haFigure, haLayout } from './HaDrawing.tsx';
 import { haTexts } from './texts.ts';
 
 const LAYOUTS = { wide: haLayout('wide', GUEST_SIZE.height), narrow: haLayout('narrow', 88) };

@@ -14,7 +14,7 @@ import {
 } from '../authoring.ts';
 import { LAPSE } from '../pulled-plug.tsx';
 import { type Cluster, failover, powerCut, RUNNING } from './cluster.ts';
-import { HaScene, haFigure, haLayout, powerHandle } from './HaScene.tsx';
+import { HaScene, haFigure, haLayout, powerHandle } from './HaDrawing.tsx';
 import { rowStartOf } from './ResourceList.tsx';
 import { haTexts } from './texts.ts';
 

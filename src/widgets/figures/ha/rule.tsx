@@ -16,7 +16,7 @@ import {
 import { LAPSE } from '../pulled-plug.tsx';
 import { LAST_CONFIRMED, LAST_COPIED, LastOrders, STRANDED } from '../replication/LastOrders.tsx';
 import { failover, MIGRATION, migration, RUNNING } from './cluster.ts';
-import { HaScene, haFigure, haLayout, powerHandle } from './HaScene.tsx';
+import { HaScene, haFigure, haLayout, powerHandle } from './HaDrawing.tsx';
 import { haTexts } from './texts.ts';
 
 /** The rule's sign stands above the disk. */

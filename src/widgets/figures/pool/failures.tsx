@@ -14,7 +14,6 @@ import {
   nextOf,
   textsOfFigure,
 } from '../authoring.ts';
-import { MIRROR, poolOf, TANK } from './example-pool.ts';
 import {
   BELOW_SHOP,
   LABEL_ROOM,
@@ -27,7 +26,8 @@ import {
   ShopOnPool,
   sectorPlace,
   shopBlockPlace,
-} from './PoolScene.tsx';
+} from './ExamplePoolDrawing.tsx';
+import { MIRROR, poolOf, TANK } from './example-pool.ts';
 import { poolTexts } from './texts.ts';
 
 const ZVOL = 'vm-100-disk-0';

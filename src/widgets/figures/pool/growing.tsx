@@ -21,8 +21,6 @@ import {
   timeOf,
   WIDTHS,
 } from '../authoring.ts';
-import { disksOf, TANK, TB, tryMove } from './example-pool.ts';
-import { breakHandle, listText } from './failures.tsx';
 import {
   BELOW_SHOP,
   blockNamesIn,
@@ -35,7 +33,9 @@ import {
   ShopOnPool,
   sectorPlace,
   shopBlockPlace,
-} from './PoolScene.tsx';
+} from './ExamplePoolDrawing.tsx';
+import { disksOf, TANK, TB, tryMove } from './example-pool.ts';
+import { breakHandle, listText } from './failures.tsx';
 import { poolTexts } from './texts.ts';
 
 const SPARE = 'sde';

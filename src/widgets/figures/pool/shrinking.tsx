@@ -2,8 +2,8 @@
 import { LAYOUTS } from '../../../course/models/expand-pool/move.ts';
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
 import { Badge, type Figure, type Frame, type FrameInput, momentAt, ToneSign, WIDTHS } from '../authoring.ts';
+import { POOL_HEIGHT, PoolFrames, planPool } from './ExamplePoolDrawing.tsx';
 import { MIRROR, poolOf, TANK, tryMove } from './example-pool.ts';
-import { POOL_HEIGHT, PoolFrames, planPool } from './PoolScene.tsx';
 import { poolTexts } from './texts.ts';
 
 const TARGET = 'mirror-1';

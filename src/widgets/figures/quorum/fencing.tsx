@@ -31,7 +31,7 @@ import {
   WIDTHS,
 } from '../authoring.ts';
 import { countOf } from './count.ts';
-import { trayOf, voterHeight } from './PairScene.tsx';
+import { trayOf, voterHeight } from './PairDrawing.tsx';
 import { type Change, nodeLook, Recount, recountDuration, settled } from './Recount.tsx';
 import { quorumTexts } from './texts.ts';
 

@@ -1,7 +1,7 @@
 /** Two stills on what forums suggest instead of a QDevice, each in the failure that defeats it. HA is on. */
 import { type Figure, type Frame, type FrameInput, Label, liveFigureTexts, momentAt } from '../authoring.ts';
 import { countOf, type Situation } from './count.ts';
-import { PairScene, pairLayout, type ShopLook } from './PairScene.tsx';
+import { PairScene, pairLayout, type ShopLook } from './PairDrawing.tsx';
 import { settled } from './Recount.tsx';
 import { quorumTexts } from './texts.ts';
 

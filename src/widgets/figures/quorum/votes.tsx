@@ -17,7 +17,7 @@ import {
   textsOfFigure,
 } from '../authoring.ts';
 import { type Count, countOf, nodeName, type Situation } from './count.ts';
-import { PairScene, pairLayout } from './PairScene.tsx';
+import { PairScene, pairLayout } from './PairDrawing.tsx';
 import { type Change, currentCount, recountDuration } from './Recount.tsx';
 import { quorumTexts } from './texts.ts';
 

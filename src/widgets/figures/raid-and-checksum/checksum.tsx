@@ -21,7 +21,7 @@ import {
   stateOf,
   TRIP_S,
   Trip,
-} from './MirrorScene.tsx';
+} from './MirrorDrawing.tsx';
 import { EXAMPLE_FLIP, flipsIn, NO_FLIP, priceText, WRITTEN } from './price.ts';
 import { mirrorTexts } from './texts.ts';
 

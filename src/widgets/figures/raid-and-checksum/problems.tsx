@@ -17,7 +17,7 @@ import {
   textsFor,
   WIDTHS,
 } from '../authoring.ts';
-import { Layer } from './MirrorScene.tsx';
+import { Layer } from './MirrorDrawing.tsx';
 
 type Text = Texts<keyof typeof de>;
 

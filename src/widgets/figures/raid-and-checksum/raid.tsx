@@ -13,7 +13,7 @@ import {
   timeOf,
 } from '../authoring.ts';
 import { failHandle } from './fail-handle.ts';
-import { bitHandles, MIRROR_HEIGHTS, MirrorScene, PLACES, stateOf, TRIP_S, Trip } from './MirrorScene.tsx';
+import { bitHandles, MIRROR_HEIGHTS, MirrorScene, PLACES, stateOf, TRIP_S, Trip } from './MirrorDrawing.tsx';
 import { EXAMPLE_FLIP, flipsIn, NO_FLIP, priceText, WRITTEN } from './price.ts';
 import { mirrorTexts } from './texts.ts';
 

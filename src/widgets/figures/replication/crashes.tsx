@@ -17,7 +17,7 @@ import {
 import { LAPSE } from '../pulled-plug.tsx';
 import { INTERVAL_S, type Job, jobAt, MINUTE_S, OPENING_S, type Situation, timeOfDay } from './job.ts';
 import { PLACES } from './layout.ts';
-import { ReplicationScene } from './ReplicationScene.tsx';
+import { ReplicationScene } from './ReplicationDrawing.tsx';
 import { TIMELINE_HEIGHT } from './Timeline.tsx';
 import { replicationTexts } from './texts.ts';
 

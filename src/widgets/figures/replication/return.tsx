@@ -16,7 +16,7 @@ import {
 } from '../authoring.ts';
 import { LAST_CONFIRMED, LAST_COPIED } from './LastOrders.tsx';
 import { PLACES } from './layout.ts';
-import { ReturnScene } from './ReturnScene.tsx';
+import { ReturnScene } from './ReturnDrawing.tsx';
 import { replicationTexts } from './texts.ts';
 
 /** Seconds of playback after each choice. `seen` lets a reader who steps see the first sentence. */

@@ -18,7 +18,7 @@ import {
   type Snapshot,
 } from '../../../course/models/shop-game/rounds.ts';
 import { durationText, type Frame, type Handle, type Lang, type Layout, linear } from '../authoring.ts';
-import { GameScene } from './GameScene.tsx';
+import { GameScene } from './GameDrawing.tsx';
 import { handlePlaceOf } from './layout.ts';
 import { gameTexts } from './texts.ts';
 

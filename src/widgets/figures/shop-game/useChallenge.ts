@@ -1,9 +1,9 @@
 /** Chooses the challenge that is shown, and keeps the solved ones in the learner record. */
 import { useEffect, useState } from 'preact/hooks';
 import { CHALLENGES, type Challenge } from '../../../course/models/shop-game/game.ts';
-import { readEntry } from '../../../course/record/record.ts';
-import { recordStore } from '../../ui/record/store.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { readEntry } from '../../../course/progress/saved-progress.ts';
+import { recordStore } from '../../ui/progress/store.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 
 export interface ShownChallenge {
   readonly challenge: Challenge;

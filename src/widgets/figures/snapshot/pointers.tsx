@@ -11,7 +11,7 @@ import {
   phaseAt,
   textsOfFigure,
 } from '../authoring.ts';
-import { entryX, PointerScene } from './PointerScene.tsx';
+import { entryX, PointerScene } from './PointerDrawing.tsx';
 import { NEW_ORDER, SWITCHING_S, storyAt, WRITING_S } from './story.ts';
 import { snapshotTexts } from './texts.ts';
 

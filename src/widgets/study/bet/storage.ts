@@ -1,5 +1,5 @@
 /** Stores the bet, the learner's guess of the downtime and data loss after a power cut, in the learner record. */
-import { recordStore } from '../../ui/record/store.ts';
+import { recordStore } from '../../ui/progress/store.ts';
 import { type Bet, readBet, type StoredBet, writeBet } from './model.ts';
 
 const storedText = (): string | null => recordStore.get('bet', 'bet') ?? null;

@@ -1,5 +1,5 @@
-import de from '#content/i18n/wager.de.json' with { type: 'json' };
-import en from '#content/i18n/wager.en.json' with { type: 'json' };
+import de from '#content/i18n/bet.de.json' with { type: 'json' };
+import en from '#content/i18n/bet.en.json' with { type: 'json' };
 import type { Lang } from '../../../i18n/language.ts';
 import { type Texts, textsFor } from '../../../i18n/texts.ts';
 

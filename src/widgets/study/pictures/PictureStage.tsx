@@ -9,9 +9,9 @@ import { Picture } from '../../ui/drawings/cast/Picture.tsx';
 import type { Frame, Moment } from '../../ui/live-figure/figure.ts';
 import { nextOf } from '../../ui/live-figure/time.ts';
 import { usePlayback } from '../../ui/live-figure/usePlayback.ts';
-import { loadedScene } from './load-scene.ts';
+import { loadedScene } from './load-drawing.ts';
 import './picture.css';
-import { EVENT_S, SCENE_WIDTH } from './scene.ts';
+import { EVENT_S, SCENE_WIDTH } from './drawing.ts';
 
 /** `over` shows the last frame at once, as for an answer that was given earlier. */
 export type EventState = 'waiting' | 'playing' | 'over';

@@ -1,13 +1,13 @@
 /** The placement test: its start, the questions without feedback, and the result. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type PlacementModule, questionCount } from '../../../course/advice/placement.ts';
-import { lessonsIn } from '../../../course/record/learning-path.ts';
-import { nextStep } from '../../../course/record/next-step.ts';
+import { lessonsIn } from '../../../course/progress/learning-path.ts';
+import { nextStep } from '../../../course/progress/next-step.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import type { TitledCourse } from '../progress/outline.ts';
 import { QuestionScreen } from '../quiz/QuestionScreen.tsx';
 import { quizTexts } from '../quiz/texts.ts';

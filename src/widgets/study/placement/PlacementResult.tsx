@@ -2,11 +2,11 @@
 import { BookOpen, SkipForward } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
 import { isGuessed, placementScore } from '../../../course/advice/placement.ts';
+import { lessonsIn } from '../../../course/progress/learning-path.ts';
+import type { PlacementResult as Result } from '../../../course/progress/sections.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
 import { parseRound } from '../../../course/quiz/saved-round.ts';
 import { weakestTopic } from '../../../course/quiz/weakest-topic.ts';
-import { lessonsIn } from '../../../course/record/learning-path.ts';
-import type { PlacementResult as Result } from '../../../course/record/sections.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { NextStepButton } from '../progress/NextStepButton.tsx';

@@ -7,15 +7,15 @@ import {
   type PlacementModule,
   withPlacementAnswer,
 } from '../../../course/advice/placement.ts';
+import { readEntry, withEntry } from '../../../course/progress/saved-progress.ts';
 import type { Answer } from '../../../course/quiz/grade.ts';
 import { moduleOfKey } from '../../../course/quiz/key.ts';
 import { byKey } from '../../../course/quiz/local-bank.ts';
 import { currentQuestionId, type Questions, startRound } from '../../../course/quiz/round.ts';
 import { parseRound, toSavedRound } from '../../../course/quiz/saved-round.ts';
-import { readEntry, withEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { recordStore } from '../../ui/record/store.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { recordStore } from '../../ui/progress/store.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import { loadBank, loadQuestions } from '../quiz/load-bank.ts';
 
 export function usePlacement(lang: Lang, modules: readonly PlacementModule[], lessonCount: number) {

@@ -5,7 +5,7 @@ import { BLOCKS, type Block, CORE_PERCENT, isInBlock } from '../../../course/exa
 import type { PracticeRound } from '../../../course/practice/practice-round.ts';
 import { RATINGS, readinessOf } from '../../../course/practice/readiness.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import { practiceTexts } from './texts.ts';
 
 interface Props {

@@ -7,7 +7,7 @@ import { matchesQuestionType } from '../../../course/quiz/grade.ts';
 import { currentQuestionId } from '../../../course/quiz/round.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { recordStore } from '../../ui/record/store.ts';
+import { recordStore } from '../../ui/progress/store.ts';
 import { Card } from '../cards/Card.tsx';
 import { QuestionForm } from '../quiz/QuestionForm.tsx';
 import { QuestionScreen } from '../quiz/QuestionScreen.tsx';

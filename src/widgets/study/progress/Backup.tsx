@@ -1,12 +1,12 @@
 /** Export, import and deletion of the learner record. */
 import { Download, Trash2 } from 'lucide-preact';
 import { useState } from 'preact/hooks';
-import { FILE_MEGABYTES_MAX } from '../../../course/record/file.ts';
+import { FILE_MEGABYTES_MAX } from '../../../course/progress/file.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import './backup.css';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';

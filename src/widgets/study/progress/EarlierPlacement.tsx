@@ -3,8 +3,8 @@
  * its skipped lessons still follow those groups.
  */
 import { placementScore } from '../../../course/advice/placement.ts';
+import { type LearnerRecord, readEntry } from '../../../course/progress/saved-progress.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
-import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { progressTexts } from './texts.ts';
 

@@ -1,11 +1,11 @@
 /** The primary button at the end of an activity. It names the learner's next step. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { LearningPath } from '../../../course/record/learning-path.ts';
+import type { LearningPath } from '../../../course/progress/learning-path.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import { type LabOrigin, linkAfterActivity, pathInPackage } from './next-link.ts';
 import { pathTexts } from './path-texts.ts';
 

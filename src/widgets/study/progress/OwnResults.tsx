@@ -5,14 +5,14 @@
 import { Check, Circle } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { hoursOf } from '../../../availability/notation/time-unit.ts';
-import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
-import type { Measurement } from '../../../course/record/sections.ts';
+import { type LearnerRecord, readEntry } from '../../../course/progress/saved-progress.ts';
+import type { Measurement } from '../../../course/progress/sections.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import { readBet } from '../bet/model.ts';
 import './own-results.css';
 import { announced } from '../../ui/announce/announced.ts';

@@ -2,13 +2,13 @@
 import { evidenceOf } from '../../../course/advice/evidence.ts';
 import { lessonsToRepeat, moduleLevel } from '../../../course/advice/levels.ts';
 import { savedAssignmentIds } from '../../../course/assignment/saved-ids.ts';
-import { isQuizPassed } from '../../../course/record/progress.ts';
-import { readEntry } from '../../../course/record/record.ts';
+import { isQuizPassed } from '../../../course/progress/progress.ts';
+import { readEntry } from '../../../course/progress/saved-progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import { EarlierPlacement } from './EarlierPlacement.tsx';
 import type { TitledCourse } from './outline.ts';
 import './progress.css';

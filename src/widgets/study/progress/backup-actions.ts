@@ -1,12 +1,12 @@
 /** The actions that export, import and delete the learner record. */
-import { FILE_BYTES_MAX, type OtherKind, readRecordFile } from '../../../course/record/file.ts';
-import { withImported } from '../../../course/record/import.ts';
-import { importChanges } from '../../../course/record/import-changes.ts';
-import { withSuccessors } from '../../../course/record/merged-lessons.ts';
-import { type LearnerRecord, listEntries, recordOf } from '../../../course/record/record.ts';
-import { downloadRecord } from '../../ui/record/export.ts';
-import { recordStore } from '../../ui/record/store.ts';
-import { successorsOfPage } from '../../ui/record/successors.ts';
+import { FILE_BYTES_MAX, type OtherKind, readRecordFile } from '../../../course/progress/file.ts';
+import { withImported } from '../../../course/progress/import.ts';
+import { importChanges } from '../../../course/progress/import-changes.ts';
+import { withSuccessors } from '../../../course/progress/merged-lessons.ts';
+import { type LearnerRecord, listEntries, recordOf } from '../../../course/progress/saved-progress.ts';
+import { downloadRecord } from '../../ui/progress/export.ts';
+import { recordStore } from '../../ui/progress/store.ts';
+import { successorsOfPage } from '../../ui/progress/successors.ts';
 
 type Failure =
   | 'damaged'

@@ -1,7 +1,7 @@
 /** Computes the URL and label of the button that leads to the learner's next step in the course. */
-import type { LearningPath, LearningStep } from '../../../course/record/learning-path.ts';
-import { hasBegun, nextStep, routeStep, stepAfter } from '../../../course/record/next-step.ts';
-import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
+import type { LearningPath, LearningStep } from '../../../course/progress/learning-path.ts';
+import { hasBegun, nextStep, routeStep, stepAfter } from '../../../course/progress/next-step.ts';
+import { type LearnerRecord, readEntry } from '../../../course/progress/saved-progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { pathTexts } from './path-texts.ts';

@@ -8,10 +8,10 @@ import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
-import { recordStore } from '../../ui/record/store.ts';
-import { loadedScene, loadScene } from '../pictures/load-scene.ts';
+import { recordStore } from '../../ui/progress/store.ts';
+import { loadedScene, loadScene } from '../pictures/load-drawing.ts';
 import { pictureTexts } from '../pictures/texts.ts';
-import { saveCheckAnswer } from './check-answer.ts';
+import { saveCheckAnswer } from './lesson-answer.ts';
 import { QuestionForm } from './QuestionForm.tsx';
 
 type Entry = Omit<PictureEntry, 'levels' | 'only'>;

@@ -2,15 +2,15 @@
 import { ChevronRight } from 'lucide-preact';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { readEntry } from '../../../course/progress/saved-progress.ts';
 import { parseRound } from '../../../course/quiz/saved-round.ts';
-import { readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { linkCodec, whole } from '../../ui/controls/link-fields.ts';
 import { anchorInAddress } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLinkedSettings } from '../../ui/frame/useLinkedSettings.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import './part-quizzes.css';
 import { quizTexts } from './texts.ts';
 import type { QuizSpec } from './useRound.ts';

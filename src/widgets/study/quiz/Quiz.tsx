@@ -1,13 +1,13 @@
 /** A complete quiz: the start screen, the questions one by one, and the result. Wrong answers can be retried. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { passMark } from '../../../course/progress/progress.ts';
+import { readEntry } from '../../../course/progress/saved-progress.ts';
+import { CORE_QUIZ } from '../../../course/progress/short-course.ts';
 import { currentQuestionId } from '../../../course/quiz/round.ts';
-import { CORE_QUIZ } from '../../../course/record/core-progress.ts';
-import { passMark } from '../../../course/record/progress.ts';
-import { readEntry } from '../../../course/record/record.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import { QuestionForm } from './QuestionForm.tsx';
 import { QuestionScreen } from './QuestionScreen.tsx';
 import { Result } from './Result.tsx';

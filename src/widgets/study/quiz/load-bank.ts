@@ -15,7 +15,7 @@ import type { FamilyId } from '../../../course/quiz/pictures/family.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { loadScene } from '../pictures/load-scene.ts';
+import { loadScene } from '../pictures/load-drawing.ts';
 
 const cache = new Map<string, Promise<unknown>>();
 

@@ -3,7 +3,7 @@
  * repetition scheduler.
  */
 import { isPictureKey, missedCardId } from '../../../course/quiz/key.ts';
-import { recordStore } from '../../ui/record/store.ts';
+import { recordStore } from '../../ui/progress/store.ts';
 
 /**
  * Adds a card for the question with this key. It is due at once and shows the variant that was missed. An existing

@@ -3,6 +3,7 @@
  * another browser tab show up at once.
  */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { readEntry } from '../../../course/progress/saved-progress.ts';
 import { drawAcrossLessons, drawQuiz } from '../../../course/quiz/draw.ts';
 import { drawPartQuiz } from '../../../course/quiz/draw-part.ts';
 import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
@@ -18,10 +19,9 @@ import {
   withRetry,
 } from '../../../course/quiz/round.ts';
 import { parseRound, toSavedRound, withKnownQuestions } from '../../../course/quiz/saved-round.ts';
-import { readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { recordStore } from '../../ui/record/store.ts';
-import { useRecord } from '../../ui/record/useRecord.ts';
+import { recordStore } from '../../ui/progress/store.ts';
+import { useRecord } from '../../ui/progress/useProgress.ts';
 import { loadBank, loadCases, loadPictureEntries, loadQuestions } from './load-bank.ts';
 import { addMissedCard } from './missed.ts';
 

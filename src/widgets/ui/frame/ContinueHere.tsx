@@ -8,7 +8,7 @@ import en from '#content/i18n/ownership.en.json' with { type: 'json' };
 import type { Lang } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';
 import './continue-here.css';
-import type { Ownership } from '../record/ownership.ts';
+import type { Ownership } from '../progress/ownership.ts';
 
 interface Props {
   readonly lang: Lang;

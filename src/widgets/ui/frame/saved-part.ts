@@ -6,8 +6,8 @@
 
 import { ROOT_LANGUAGE } from '../../../i18n/language.ts';
 import { readSessionStorage, writeSessionStorage } from '../browser/web-storage.ts';
-import type { SavedWork } from '../record/ownership.ts';
-import { recordStore } from '../record/store.ts';
+import type { SavedWork } from '../progress/ownership.ts';
+import { recordStore } from '../progress/store.ts';
 import { partInAddress, writePart } from './address.ts';
 import { type Fields, fragmentTo, type PartReading, parseFragment, readPart } from './fragment.ts';
 import { inRootLanguage, pagePath } from './page-path.ts';

@@ -1,6 +1,6 @@
 /** Renders a click path: the steps that perform a task in the web interface. */
 import type { Lang } from '../../../i18n/language.ts';
-import { CommandLine } from '../guide/CommandLine.tsx';
+import { CommandLine } from '../task-pane/CommandLine.tsx';
 import './click-path.css';
 import { ARROW, type PathStep } from './step.ts';
 

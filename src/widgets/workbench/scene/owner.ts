@@ -2,7 +2,7 @@
  * Tracks, for each scene, which browser tab may write its saved run. `useExercise` creates the entry, and all widgets
  * of the scene share it.
  */
-import type { Ownership } from '../../ui/record/ownership.ts';
+import type { Ownership } from '../../ui/progress/ownership.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
 export const ownerships = new WeakMap<ClusterScene, Ownership>();

@@ -15,7 +15,7 @@ import { Steps } from './Steps.tsx';
 import type { StoryView } from './story-view.ts';
 import { timelineTexts } from './texts.ts';
 import './timeline.css';
-import { useTwin } from './useTwin.ts';
+import { useTwin } from './useWhatIfRun.ts';
 import { WhatIf } from './WhatIf.tsx';
 
 interface Props {

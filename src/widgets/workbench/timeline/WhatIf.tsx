@@ -9,7 +9,7 @@ import { Outages } from './Outages.tsx';
 import { Steps } from './Steps.tsx';
 import type { StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';
-import type { Comparison, TwinView } from './useTwin.ts';
+import type { Comparison, TwinView } from './useWhatIfRun.ts';
 
 interface Props {
   readonly lang: Lang;

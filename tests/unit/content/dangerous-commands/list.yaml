@@ -72,7 +72,7 @@ tested:
     by: [course/models/pasted/sweep, course/models/pasted/move]
     commands: [zpool add, zpool attach, zpool create, zpool detach, zpool remove, zpool replace]
   src/course/models/expand-pool: { by: course/models/pasted/sweep, commands: [zpool add] }
-  src/widgets/explorables/zfs/expand-pool: { by: course/models/expansion/removal, commands: [zpool checkpoint] }
+  src/widgets/explorables/zfs/expand-pool: { by: course/models/expand-pool/removal, commands: [zpool checkpoint] }
   src/widgets/explorables/zfs/capacity-calculator: { by: course/models/pasted/sweep, commands: [zpool create] }
 
 # The page leaves the procedure to a guide that plays it, and links to that guide. Or another step of the guide plays it.
@@ -118,7 +118,7 @@ harmless:
   how-to/update-node#stop-if-alone: [shut something down, restart something]
   how-to/update-node#turn-off-maintenance-mode: [shut something down]
   content/i18n/assignment#removeWarning: [delete data]
-  content/i18n/composer#deleteWarning: [delete data]
+  content/i18n/assignment-create#deleteWarning: [delete data]
   content/i18n/deck#file.unsaved: [delete data]
   content/i18n/hosting#lms.*: [restart something]
   content/i18n/progress#said.notDeleted: [delete data]
@@ -205,7 +205,7 @@ simulatorOnly:
   src/course/web-interface/actions/storage: [pvesm remove]
   src/course/models/shop-game: [echo, zpool attach, zpool create, zpool detach]
   src/course/three-architectures: [echo, pvecm expected, qm rollback, qm stop]
-  src/my-cluster/twin: [sed, systemctl stop]
+  src/my-cluster/simulated-copy: [sed, systemctl stop]
   src/widgets/explorables/cluster/quorum: [pvecm expected]
   src/widgets/explorables/zfs/fill-level: [zpool create]
 

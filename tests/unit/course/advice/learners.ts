@@ -8,12 +8,12 @@ import {
   gradePlacement,
   withPlacementAnswer,
 } from '../../../../src/course/advice/placement.ts';
+import { NO_HELP } from '../../../../src/course/progress/help.ts';
+import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { byKey } from '../../../../src/course/quiz/local-bank.ts';
 import type { LocalQuestion } from '../../../../src/course/quiz/local-question.ts';
 import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
-import { NO_HELP } from '../../../../src/course/record/help.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
 import { COURSE, PLACEMENT_QUESTIONS } from '../../../../src/site/course/course-map.ts';
 import { courseOutline } from '../../../../src/site/course/progress-outline.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';

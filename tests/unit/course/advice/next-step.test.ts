@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { finishedStops, stopOf } from '../../../../src/course/record/learning-path.ts';
-import { nextStep } from '../../../../src/course/record/next-step.ts';
-import { EMPTY_RECORD } from '../../../../src/course/record/record.ts';
-import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
+import { finishedStops, stopOf } from '../../../../src/course/progress/learning-path.ts';
+import { nextStep } from '../../../../src/course/progress/next-step.ts';
+import { EMPTY_RECORD } from '../../../../src/course/progress/saved-progress.ts';
+import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
 import { CORE_LESSONS } from '../../../../src/site/course/course-map.ts';
 import {
   linkAfterActivity,

@@ -6,11 +6,11 @@ import {
   isGuessed,
   RIGHT_NEEDED,
 } from '../../../../src/course/advice/placement.ts';
+import { hasReadAll } from '../../../../src/course/progress/standing.ts';
+import { summarize } from '../../../../src/course/progress/summary.ts';
 import { idOfKey } from '../../../../src/course/quiz/key.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
 import { parseRound } from '../../../../src/course/quiz/saved-round.ts';
-import { hasReadAll } from '../../../../src/course/record/standing.ts';
-import { summarize } from '../../../../src/course/record/summary.ts';
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
 import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '../../../../src/site/course/course-map.ts';
 import { placementModules } from '../../../../src/site/quizzes/placement.ts';

@@ -13,17 +13,17 @@ import { progressOf } from '../../../../src/course/assignment/task-progress.ts';
 import { runAsync } from '../../../../src/course/base/task.ts';
 import { seenQuestions } from '../../../../src/course/exam/seen.ts';
 import { labStatus } from '../../../../src/course/exercise/credit.ts';
+import { readRecordFile } from '../../../../src/course/progress/file.ts';
+import { formatRecord } from '../../../../src/course/progress/format.ts';
+import { withImported } from '../../../../src/course/progress/import.ts';
+import { importChanges } from '../../../../src/course/progress/import-changes.ts';
+import { EMPTY_RECORD, readSection, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { summarize } from '../../../../src/course/progress/summary.ts';
 import {
   readQuestionWork,
   withFirstAnswer,
   writeQuestionWork,
 } from '../../../../src/course/quiz/question-work.ts';
-import { readRecordFile } from '../../../../src/course/record/file.ts';
-import { formatRecord } from '../../../../src/course/record/format.ts';
-import { withImported } from '../../../../src/course/record/import.ts';
-import { importChanges } from '../../../../src/course/record/import-changes.ts';
-import { EMPTY_RECORD, readSection, withEntry } from '../../../../src/course/record/record.ts';
-import { summarize } from '../../../../src/course/record/summary.ts';
 import { encodeRun } from '../../../../src/course/run/saved-run.ts';
 
 const KEYS = ['M2-Q1', 'M2-Q2'];

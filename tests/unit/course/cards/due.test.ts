@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { midnight } from '../../../../src/course/cards/days.ts';
 import { dueCards } from '../../../../src/course/cards/due.ts';
 import { withGrade } from '../../../../src/course/cards/schedule.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
+import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 
 const NOON = new Date(2026, 11, 24, 12).getTime();
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { runSync } from '../../../../src/course/base/task.ts';
-import { checkRecording, replayRecording } from '../../../../src/course/demo/check-recording.ts';
 import { highlightPattern, markableLines } from '../../../../src/course/demo/highlight.ts';
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { recordSteps } from '../../../../src/course/demo/record-steps.ts';
 import { commandOf, playableSteps } from '../../../../src/course/demo/recording.ts';
+import { checkRecording, replayRecording } from '../../../../src/course/demo/verify-recording.ts';
 import { simulationTarget } from '../../../../src/course/script/target.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';

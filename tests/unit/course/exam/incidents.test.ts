@@ -24,11 +24,11 @@ import {
   withoutRemovedIncident,
 } from '../../../../src/course/exam/incidents.ts';
 import { type PracticalResult, TASKS } from '../../../../src/course/exam/tasks.ts';
-import { withDrillHelp } from '../../../../src/course/record/drills.ts';
-import { parseRecord } from '../../../../src/course/record/format.ts';
-import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/record/record.ts';
-import { bestExam } from '../../../../src/course/record/standing.ts';
-import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
+import { withDrillHelp } from '../../../../src/course/progress/drills.ts';
+import { parseRecord } from '../../../../src/course/progress/format.ts';
+import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { bestExam } from '../../../../src/course/progress/standing.ts';
+import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
 import { SECOND_RELEASE } from '../../../released/samples.ts';
 import { TICKETS } from '../../labs/drills/play.ts';
 

@@ -10,7 +10,7 @@ import {
 } from '../../../../src/course/exam/attempt.ts';
 import { isPracticalPassed, practicalStart, TASKS } from '../../../../src/course/exam/tasks.ts';
 import { playStep } from '../../../../src/course/exercise/play.ts';
-import { EMPTY_RECORD } from '../../../../src/course/record/record.ts';
+import { EMPTY_RECORD } from '../../../../src/course/progress/saved-progress.ts';
 import { clusterView } from '../../../../src/widgets/workbench/picture/model/index.ts';
 import { candidate } from './candidate.ts';
 import { compiledExam } from './solution.ts';

@@ -20,12 +20,12 @@ import {
 import { drawExam } from '../../../../src/course/exam/draw.ts';
 import { seenQuestions } from '../../../../src/course/exam/seen.ts';
 import { TASKS } from '../../../../src/course/exam/tasks.ts';
+import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { bestExam } from '../../../../src/course/progress/standing.ts';
 import { idOfKey } from '../../../../src/course/quiz/key.ts';
 import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
 import { toSavedRound } from '../../../../src/course/quiz/saved-round.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
-import { bestExam } from '../../../../src/course/record/standing.ts';
 import { BANKS, EXAM_SEEDS, EXAMS, QUESTIONS, takeExam } from './drawn-exams.ts';
 
 const entryOf = (key: string) => BANKS.en.find(({ id }) => id === idOfKey(key));

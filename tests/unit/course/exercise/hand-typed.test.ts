@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { readYaml } from '../../../../src/course/exercise/read.ts';
-import { readStandaloneExercise } from '../../../../src/course/maker/standalone-exercise.ts';
+import { readStandaloneExercise } from '../../../../src/course/make-exercise/standalone-exercise.ts';
 import {
   formTextsOf,
   rewriteId,
   rewriteTexts,
   type StepFormTexts,
-} from '../../../../src/course/maker/write-file.ts';
+} from '../../../../src/course/make-exercise/write-file.ts';
 import { CATALOG } from '../../../../src/site/exercises/index.ts';
 import { docExample } from '../../support/doc-examples.ts';
 

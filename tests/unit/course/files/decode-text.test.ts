@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { decodeText } from '../../../../src/course/files/decode-text.ts';
-import { readRecordFile } from '../../../../src/course/record/file.ts';
+import { readRecordFile } from '../../../../src/course/progress/file.ts';
 import { parseDeck } from '../../../../src/presenter/custom/deck.ts';
 import { readText } from '../../../../src/widgets/ui/files/read-text.ts';
 

@@ -4,7 +4,10 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readHandIn, writeHandIn } from '../../../../src/course/assignment/hand-in.ts';
 import { runAsync } from '../../../../src/course/base/task.ts';
-import { bindStandalone, readStandaloneExercise } from '../../../../src/course/maker/standalone-exercise.ts';
+import {
+  bindStandalone,
+  readStandaloneExercise,
+} from '../../../../src/course/make-exercise/standalone-exercise.ts';
 import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { fillShellText } from '../../../../src/i18n/placeholders.ts';
 import { TicketWork } from '../../../../src/widgets/activities/drill/ticket-work.ts';

@@ -1,4 +1,4 @@
-/** Removals that other harms usually cover, and tickets. `maker/repairs.slow.test.ts` plays whole exercises. */
+/** Removals that other harms usually cover, and tickets. `make-exercise/repairs.slow.test.ts` plays whole exercises. */
 import { expect, it } from 'vitest';
 import { STEP_REMOVALS } from '../../../../src/course/judge/removals.ts';
 import { grade, openDrill, play } from '../assignment/grading.ts';

@@ -1,10 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { withGrade } from '../../../../src/course/cards/schedule.ts';
 import { readinessOf } from '../../../../src/course/practice/readiness.ts';
-import { latestAnswers, parseLog } from '../../../../src/course/record/answer-log.ts';
-import { withImported } from '../../../../src/course/record/import.ts';
-import { importChanges } from '../../../../src/course/record/import-changes.ts';
-import { EMPTY_RECORD, mergeRecords, readEntry, withEntry } from '../../../../src/course/record/record.ts';
+import { latestAnswers, parseLog } from '../../../../src/course/progress/answer-log.ts';
+import { withImported } from '../../../../src/course/progress/import.ts';
+import { importChanges } from '../../../../src/course/progress/import-changes.ts';
+import {
+  EMPTY_RECORD,
+  mergeRecords,
+  readEntry,
+  withEntry,
+} from '../../../../src/course/progress/saved-progress.ts';
 
 const noon = (day) => new Date(2027, 0, 11 + day, 12).getTime();
 

@@ -9,10 +9,10 @@ import { keyOfDraw, puzzleOf, puzzleState } from '../../../../src/course/practic
 import { isSkillDue, levelOf, withSkillResult } from '../../../../src/course/practice/skills.ts';
 import { withoutItem, withPracticeAnswer } from '../../../../src/course/practice/steps.ts';
 import { hasPractisedToday } from '../../../../src/course/practice/today.ts';
+import { parseLog } from '../../../../src/course/progress/answer-log.ts';
+import { EMPTY_RECORD, readEntry, readSection } from '../../../../src/course/progress/saved-progress.ts';
+import { summarize } from '../../../../src/course/progress/summary.ts';
 import { idOfKey, isPictureKey, missedCardId } from '../../../../src/course/quiz/key.ts';
-import { parseLog } from '../../../../src/course/record/answer-log.ts';
-import { EMPTY_RECORD, readEntry, readSection } from '../../../../src/course/record/record.ts';
-import { summarize } from '../../../../src/course/record/summary.ts';
 import { familyCases, pictureEntries } from '../../../../src/site/quizzes/pictures.ts';
 import {
   afterReading,

@@ -7,7 +7,11 @@ import { describe, expect, it } from 'vitest';
 import { architectures } from '../../../../src/course/three-architectures/architectures.ts';
 import { runTimeline } from '../../../../src/course/three-architectures/run.ts';
 import { REPAIR_S } from '../../../../src/course/three-architectures/timed-inputs.ts';
-import { type FaultPreset, faultPresets, presetNames } from '../../../../src/course/three-architectures/timeline.ts';
+import {
+  type FaultPreset,
+  faultPresets,
+  presetNames,
+} from '../../../../src/course/three-architectures/timeline.ts';
 import { downtimeMs, missingRecords } from '../../../../src/simulator/experiments/client-view.ts';
 
 const DOWNTIME_TOLERANCE_S = 15;

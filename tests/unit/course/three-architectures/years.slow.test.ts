@@ -1,6 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { drawFailures, episodesOf, type HostOutage } from '../../../../src/course/three-architectures/random-faults.ts';
+import {
+  drawFailures,
+  episodesOf,
+  type HostOutage,
+} from '../../../../src/course/three-architectures/random-faults.ts';
 import { startWorld } from '../../../../src/course/three-architectures/start.ts';
 import { playEpisode, simulateYears } from '../../../../src/course/three-architectures/years.ts';
 

@@ -6,16 +6,16 @@ import {
   drillTally,
   withDrillHelp,
   withDrillResult,
-} from '../../../../src/course/record/drills.ts';
-import { formatRecord, parseRecord } from '../../../../src/course/record/format.ts';
-import { withImported } from '../../../../src/course/record/import.ts';
+} from '../../../../src/course/progress/drills.ts';
+import { formatRecord, parseRecord } from '../../../../src/course/progress/format.ts';
+import { withImported } from '../../../../src/course/progress/import.ts';
 import {
   EMPTY_RECORD,
   type LearnerRecord,
   mergeRecords,
   withEntry,
-} from '../../../../src/course/record/record.ts';
-import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
+} from '../../../../src/course/progress/saved-progress.ts';
+import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
 
 const ID = 'space-2';
 const CLEAN = { isSolved: true, isHarmless: true, isCauseRight: true };

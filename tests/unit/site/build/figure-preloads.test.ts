@@ -39,8 +39,8 @@ it('preloads the practice page’s scripts, and the drawing of a linked puzzle o
   const files = emptyClientFiles();
   files.scripts.set('_astro/Practice.js', { imports: ['_astro/cast.js'], bytes: 1 });
   files.scripts.set('_astro/loss.js', { imports: ['_astro/cast.js', '_astro/orders.js'], bytes: 1 });
-  files.scriptOf.set('/src/widgets/study/pictures/scenes/data-loss.tsx', '_astro/loss.js');
-  files.scriptOf.set('/src/widgets/study/pictures/scenes/failover.tsx', '_astro/failover.js');
+  files.scriptOf.set('/src/widgets/study/pictures/drawings/data-loss.tsx', '_astro/loss.js');
+  files.scriptOf.set('/src/widgets/study/pictures/drawings/failover.tsx', '_astro/failover.js');
   const html = '<head></head><astro-island client="load" component-url="/kurs/_astro/Practice.js"></body>';
   const page = preloadedPage(html, 'en/practice/index.html', '/kurs/', files);
   const template = (id) => ({ content: new RegExp(`<template id="${id}">(.*?)</template>`).exec(page)?.[1] });

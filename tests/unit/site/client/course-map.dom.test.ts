@@ -5,9 +5,9 @@ import { initPaths } from '../../../../src/site/client/path.ts';
 import { initCompletionDisplay } from '../../../../src/site/client/progress-map.ts';
 import { CORE_LESSONS, LESSONS } from '../../../../src/site/course/course-map.ts';
 import { coursePath } from '../../../../src/site/course/course-path.ts';
-import { recordStore } from '../../../../src/widgets/ui/record/store.ts';
+import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
 import { setInView } from '../../support/dom.ts';
-import { asAttribute, find, openPage, storeRecord } from './record-page.ts';
+import { asAttribute, find, openPage, storeRecord } from './progress-page.ts';
 
 const path = coursePath('en', () => true);
 const [FIRST, SECOND] = CORE_LESSONS.map(({ id }) => id);

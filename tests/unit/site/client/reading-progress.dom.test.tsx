@@ -2,16 +2,16 @@
 import { fireEvent, getByText } from '@testing-library/preact/pure';
 import { renderToString } from 'preact-render-to-string';
 import { describe, expect, it, vi } from 'vitest';
+import { readSection } from '../../../../src/course/progress/saved-progress.ts';
 import { idOfKey } from '../../../../src/course/quiz/key.ts';
-import { readSection } from '../../../../src/course/record/record.ts';
-import '../../../../src/site/client/check-question.ts';
+import '../../../../src/site/client/lesson-question.ts';
 import { trackReadingProgress } from '../../../../src/site/client/reading-progress.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
-import { CheckCards } from '../../../../src/site/quizzes/CheckCards.tsx';
+import { CheckCards } from '../../../../src/site/quizzes/LessonAnswerCards.tsx';
 import { ungradableAnswerMessages } from '../../../../src/widgets/study/quiz/model.ts';
-import { recordStore } from '../../../../src/widgets/ui/record/store.ts';
+import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
 import { setInView } from '../../support/dom.ts';
-import { asAttribute, find, openPage, RECORD_KEY } from './record-page.ts';
+import { asAttribute, find, openPage, RECORD_KEY } from './progress-page.ts';
 
 const LESSON = `<a data-lesson="L2.1"><span class="read-mark" hidden></span></a>
   <div><div data-mark-read="L2.1" data-added="${asAttribute(['L5.5'])}" hidden>

@@ -1,8 +1,8 @@
 /** The landing page's practice button, on markup as `WaysIn.astro` gives it. */
 import { expect, it, vi } from 'vitest';
 import { drawRecap } from '../../../../src/site/client/recap.ts';
-import { recordStore } from '../../../../src/widgets/ui/record/store.ts';
-import { asAttribute, find, openPage } from './record-page.ts';
+import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { asAttribute, find, openPage } from './progress-page.ts';
 
 const DAY_MS = 86_400_000;
 

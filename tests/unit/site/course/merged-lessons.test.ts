@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Assignment } from '../../../../src/course/assignment/assignment.ts';
 import { collectHandIn } from '../../../../src/course/assignment/collect.ts';
 import { runAsync } from '../../../../src/course/base/task.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
+import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { deckWithSlide } from '../../../../src/presenter/slides.ts';
 import { BASE_PLACEHOLDER } from '../../../../src/site/build/placeholder.ts';
 import { filesOfLanguage } from '../../../../src/site/build/site-files.ts';

@@ -4,7 +4,7 @@ import {
   type LearnerRecord,
   recordOf,
   withEntry,
-} from '../../../../src/course/record/record.ts';
+} from '../../../../src/course/progress/saved-progress.ts';
 import { recapText } from '../../../../src/site/landing/recap.ts';
 
 const LESSONS = [

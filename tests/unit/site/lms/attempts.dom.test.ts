@@ -1,8 +1,8 @@
 /** Resets and new attempts, over several launches. After either, the LMS is empty. */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { formatRecord } from '../../../../src/course/record/format.ts';
-import { clearRecord, EMPTY_RECORD } from '../../../../src/course/record/record.ts';
-import { summarize } from '../../../../src/course/record/summary.ts';
+import { formatRecord } from '../../../../src/course/progress/format.ts';
+import { clearRecord, EMPTY_RECORD } from '../../../../src/course/progress/saved-progress.ts';
+import { summarize } from '../../../../src/course/progress/summary.ts';
 import { CORE_LESSONS, COURSE } from '../../../../src/site/course/course-map.ts';
 import { RESEND_LIMIT_MS } from '../../../../src/site/lms/attempts.ts';
 import { stubProperty } from '../../support/dom.ts';

@@ -1,7 +1,7 @@
 /** One learner in two courses whose packages have the same id. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { formatRecord } from '../../../../src/course/record/format.ts';
-import { clearRecord, EMPTY_RECORD } from '../../../../src/course/record/record.ts';
+import { formatRecord } from '../../../../src/course/progress/format.ts';
+import { clearRecord, EMPTY_RECORD } from '../../../../src/course/progress/saved-progress.ts';
 import { prepareWindow, save } from './launch-page.ts';
 import {
   AFRESH,

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { formatRecord, parseRecord } from '../../../../src/course/record/format.ts';
-import { clearRecord, readSection } from '../../../../src/course/record/record.ts';
+import { formatRecord, parseRecord } from '../../../../src/course/progress/format.ts';
+import { clearRecord, readSection } from '../../../../src/course/progress/saved-progress.ts';
 import type { Items } from '../../../../src/site/lms/database.ts';
 import { DurableStorage } from '../../../../src/site/lms/durable-storage.ts';
 import { learnerScope, scopedStorage } from '../../../../src/site/lms/learner-storage.ts';

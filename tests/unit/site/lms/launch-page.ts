@@ -2,7 +2,7 @@
 import { setImmediate as nextTask } from 'node:timers/promises';
 import { IDBFactory } from 'fake-indexeddb';
 import { vi } from 'vitest';
-import { formatRecord } from '../../../../src/course/record/format.ts';
+import { formatRecord } from '../../../../src/course/progress/format.ts';
 import { namedModules, scormOptions, scormPackage } from '../../../../tools/package/scorm.ts';
 import { lms } from './test-lms.ts';
 

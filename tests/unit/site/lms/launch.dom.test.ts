@@ -1,8 +1,8 @@
 /** The launch page of a package, with a run-time that saves as Moodle's does. The course's frame stays empty. */
 import { IDBObjectStore } from 'fake-indexeddb';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { withEntry } from '../../../../src/course/record/record.ts';
-import { summarize } from '../../../../src/course/record/summary.ts';
+import { withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { summarize } from '../../../../src/course/progress/summary.ts';
 import { CORE_LESSONS } from '../../../../src/site/course/course-map.ts';
 import { stubProperty } from '../../support/dom.ts';
 import {

@@ -1,8 +1,8 @@
 /** Launches packages one after another in the same browser, and does a learner's work in them. */
 import { IDBFactory } from 'fake-indexeddb';
 import { vi } from 'vitest';
-import { parseRecord } from '../../../../src/course/record/format.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
+import { parseRecord } from '../../../../src/course/progress/format.ts';
+import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { COURSE } from '../../../../src/site/course/course-map.ts';
 import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
 import { openDatabase } from '../../../../src/site/lms/database.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
-import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
+import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
 import { COURSE } from '../../../../src/site/course/course-map.ts';
 import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
 import { improvedResultValues } from '../../../../src/site/lms/result.ts';

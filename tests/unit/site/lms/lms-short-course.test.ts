@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { CORE_QUIZ } from '../../../../src/course/record/core-progress.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
-import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
+import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { CORE_QUIZ } from '../../../../src/course/progress/short-course.ts';
+import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
 import { LESSONS as ALL_LESSONS, CORE_LESSONS, COURSE } from '../../../../src/site/course/course-map.ts';
 import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
 import { improvedResultValues } from '../../../../src/site/lms/result.ts';

@@ -8,7 +8,7 @@ import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import type { Start } from '../../../../src/course/start/start.ts';
 import { reportRecordProblems } from '../../../../src/site/client/progress-notice.ts';
 import { refusedEntries } from '../../../../src/widgets/ui/frame/unsaved.ts';
-import { recordStore } from '../../../../src/widgets/ui/record/store.ts';
+import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
 import { FakeChannel } from '../../support/channels.ts';
 import { enter, fill, find, PROMPT, press, until, untilText } from '../workbench/page.tsx';
 

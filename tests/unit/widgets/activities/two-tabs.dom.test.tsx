@@ -4,13 +4,13 @@ import { type Assignment, assignmentId } from '../../../../src/course/assignment
 import { withAssignment, workKey } from '../../../../src/course/assignment/saved.ts';
 import { caseNumberOf } from '../../../../src/course/drill/case-number.ts';
 import { packFile } from '../../../../src/course/files/packed.ts';
-import { readSection } from '../../../../src/course/record/record.ts';
+import { readSection } from '../../../../src/course/progress/saved-progress.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { ticketSummaries } from '../../../../src/site/exercises/tickets.ts';
 import SharedExercise from '../../../../src/widgets/activities/shared-exercise/SharedExercise.tsx';
 import Task from '../../../../src/widgets/activities/task/Task.tsx';
-import { localBackend } from '../../../../src/widgets/ui/record/backend.ts';
-import { RecordStore, recordStore } from '../../../../src/widgets/ui/record/store.ts';
+import { localBackend } from '../../../../src/widgets/ui/progress/backend.ts';
+import { RecordStore, recordStore } from '../../../../src/widgets/ui/progress/store.ts';
 import { SHARED_DRILL } from '../../course/exercise/shared-files.ts';
 import { stubChannels } from '../../support/channels.ts';
 import { closePage, newName, openPage } from '../workbench/page.tsx';

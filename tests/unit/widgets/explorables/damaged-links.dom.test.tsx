@@ -4,11 +4,11 @@ import BlockBuilder from '../../../../src/widgets/explorables/availability/block
 import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
 import NinesRuler from '../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
 import TimelineScale from '../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
-import FillLevel from '../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
+import VdevBuilder from '../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import ExpansionGame from '../../../../src/widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
 import FromAToB from '../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
 import RemoveCheck from '../../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
-import VdevBuilder from '../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import FillLevel from '../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
 import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
 
 const UNREADABLE = ['nonsense', '%E0%A4%A'];

@@ -5,8 +5,8 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import BlockBuilder from '../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
 import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
 import TimelineScale from '../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
-import { decodePool } from '../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import VdevBuilder from '../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import { decodePool } from '../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
 import { parseFragment, readPart } from '../../../../src/widgets/ui/frame/fragment.ts';
 

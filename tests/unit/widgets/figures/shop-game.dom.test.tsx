@@ -5,7 +5,7 @@ import { CHALLENGES, NEW_GAME } from '../../../../src/course/models/shop-game/ga
 import { playGame } from '../../../../src/course/models/shop-game/play.ts';
 import ShopGame from '../../../../src/widgets/figures/shop-game/ShopGame.tsx';
 import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
-import { recordStore } from '../../../../src/widgets/ui/record/store.ts';
+import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
 import { playFrames, setInView } from '../../support/dom.ts';
 
 vi.mock('../../../../src/widgets/figures/shop-game/useRounds.ts', async () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { formatRecord } from '../../../../src/course/record/format.ts';
-import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/record/record.ts';
+import { formatRecord } from '../../../../src/course/progress/format.ts';
+import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { deleteAll, readImport } from '../../../../src/widgets/study/progress/backup-actions.ts';
 
 it('imports the export of a full storage', async () => {

@@ -6,7 +6,7 @@ import { START_FRAGMENT } from '../../../../src/course/practice/today.ts';
 import { isPictureKey } from '../../../../src/course/quiz/key.ts';
 import Practice from '../../../../src/widgets/study/practice/Practice.tsx';
 import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
-import { recordStore } from '../../../../src/widgets/ui/record/store.ts';
+import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
 import {
   begin,
   CATALOG,
@@ -20,7 +20,7 @@ import {
 import { LOADING, serveQuestions } from '../../released/questions.ts';
 import { stubProperty } from '../../support/dom.ts';
 import { button, open, press, reload, shown } from '../explorables/widget-page.ts';
-import { prepareRecord } from './record.ts';
+import { prepareRecord } from './saved-progress.ts';
 
 prepareRecord();
 beforeEach(() => {

@@ -7,7 +7,7 @@ import {
   exerciseDraftFile,
   storeDraft,
   storeDraftRun,
-} from '../../../../src/widgets/activities/maker/draft.ts';
+} from '../../../../src/widgets/activities/make-exercise/draft.ts';
 import {
   exportRefusedWork,
   refusedEntries,

@@ -1,7 +1,7 @@
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
-import { CommandLine, TextWithCommands } from '../../../../src/widgets/workbench/guide/CommandLine.tsx';
+import { CommandLine, TextWithCommands } from '../../../../src/widgets/workbench/task-pane/CommandLine.tsx';
 
 it('makes a button of each quoted command, and of no other code', () => {
   const commands = ['PMX1', 'PMX2'].map((host) => ({ kind: 'command' as const, host, text: 'poweroff' }));

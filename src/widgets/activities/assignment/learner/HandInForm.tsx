@@ -6,12 +6,12 @@ import { Download } from 'lucide-preact';
 import { useRef, useState } from 'preact/hooks';
 import { NAME_MAX } from '#course/assignment/hand-in.ts';
 import { workKey } from '#course/assignment/saved.ts';
-import { readEntry } from '#course/record/record.ts';
+import { readEntry } from '#course/progress/saved-progress.ts';
 import { LOCALES } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import '../../../ui/controls/fields.css';
 import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
-import { recordStore } from '../../../ui/record/store.ts';
+import { recordStore } from '../../../ui/progress/store.ts';
 import { type Notice, Notices } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
 import {

@@ -6,13 +6,13 @@ import { Circle, CircleCheck, CircleDot, CircleSlash, CircleX } from 'lucide-pre
 import { useState } from 'preact/hooks';
 import { workKey } from '#course/assignment/saved.ts';
 import type { TicketEntry } from '#course/drill/tickets.ts';
-import { withLessonRead } from '#course/record/added-lessons.ts';
-import { writtenAt } from '#course/record/record.ts';
+import { withLessonRead } from '#course/progress/added-lessons.ts';
+import { writtenAt } from '#course/progress/saved-progress.ts';
 import type { Lang } from '#i18n/language.ts';
 import { LinkButton } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { useModule } from '../../../ui/frame/useModule.ts';
-import { recordStore } from '../../../ui/record/store.ts';
+import { recordStore } from '../../../ui/progress/store.ts';
 import { assignmentTexts, taskSummaryText, totalText } from '../texts.ts';
 import { HandInForm } from './HandInForm.tsx';
 import { RemoveButton } from './RemoveButton.tsx';

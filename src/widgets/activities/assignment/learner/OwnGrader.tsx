@@ -9,7 +9,7 @@ import { plainText } from '#course/assignment/plain-text.ts';
 import type { TaskResult } from '#course/assignment/result.ts';
 import { runAsync } from '#course/base/task.ts';
 import type { TicketEntry } from '#course/drill/tickets.ts';
-import { PASS_PERCENT } from '#course/record/progress.ts';
+import { PASS_PERCENT } from '#course/progress/progress.ts';
 import type { Lang } from '#i18n/language.ts';
 import { useJob } from '../../../ui/job/useJob.ts';
 import { type GradePart, type GradeRequest, loadMaterial } from '../../results/grading.ts';

@@ -6,7 +6,7 @@ import type { FileProblem } from '#course/files/problem.ts';
 import type { Lang } from '#i18n/language.ts';
 import { readText } from '../../../ui/files/read-text.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
-import { recordStore } from '../../../ui/record/store.ts';
+import { recordStore } from '../../../ui/progress/store.ts';
 import type { Notice } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
 

@@ -9,7 +9,7 @@ import { fileNameOf } from '#course/files/file-name.ts';
 import type { FileProblem } from '#course/files/problem.ts';
 import { saveJsonFile } from '../../../ui/browser/save-file.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
-import { recordStore } from '../../../ui/record/store.ts';
+import { recordStore } from '../../../ui/progress/store.ts';
 import type { Notice } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
 import type { AssignmentContext } from './task-rows.ts';

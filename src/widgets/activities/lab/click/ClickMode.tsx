@@ -8,11 +8,11 @@ import { commandsOf } from '#course/script/script.ts';
 import type { ClickPathMove } from '#course/web-interface/path.ts';
 import { ClickPath } from '../../../workbench/click-path/ClickPath.tsx';
 import { describePath } from '../../../workbench/click-path/describe.ts';
-import type { GuideProps } from '../guide-props.ts';
-import type { ClickGuide } from './click-guide.ts';
+import type { GuideProps } from '../task-pane-props.ts';
+import type { ClickGuide } from './click-tracker.ts';
 import { clickTexts } from './texts.ts';
 
-export { ClickGuide } from './click-guide.ts';
+export { ClickGuide } from './click-tracker.ts';
 export { shortcutOf } from './shortcut.ts';
 
 interface Props extends GuideProps {

@@ -4,7 +4,7 @@
  */
 import type { Lang } from '#i18n/language.ts';
 import { focusControl, focusTerminal } from '../../../workbench/focus.ts';
-import type { ClickGuide, HostView } from './click-guide.ts';
+import type { ClickGuide, HostView } from './click-tracker.ts';
 import { clickTexts } from './texts.ts';
 
 export interface Shortcut {

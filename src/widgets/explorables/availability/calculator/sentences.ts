@@ -5,6 +5,7 @@ import { significant } from '#availability/notation/format-number.ts';
 import { formatPercentExactly } from '#availability/notation/percent.ts';
 import { hoursOf } from '#availability/notation/time-unit.ts';
 import { COMMON_SHARE } from '#course/models/architecture/mean-times.ts';
+import { advise } from '#course/models/calculator/advice.ts';
 import {
   type CalculatorResult,
   type CalculatorSettings,
@@ -12,7 +13,6 @@ import {
   calculate,
   countedHours,
 } from '#course/models/calculator/model.ts';
-import { advise } from '#course/models/calculator/advice.ts';
 import { shownAvailability, shownTime } from '#course/models/calculator/values.ts';
 import type { Lang } from '#i18n/language.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';

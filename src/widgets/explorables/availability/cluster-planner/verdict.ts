@@ -1,7 +1,12 @@
 /** The planner's answer, and its verdict on each architecture. */
 import { significant } from '#availability/notation/format-number.ts';
 import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
-import { LARGEST_WORKLOAD, type Needs, needsSpare, type Workload } from '#course/models/cluster-planner/needs.ts';
+import {
+  LARGEST_WORKLOAD,
+  type Needs,
+  needsSpare,
+  type Workload,
+} from '#course/models/cluster-planner/needs.ts';
 import { type Option, type Plan, planCluster } from '#course/models/cluster-planner/plan.ts';
 import type { Lang } from '#i18n/language.ts';
 import { optionFigures } from './figures.ts';

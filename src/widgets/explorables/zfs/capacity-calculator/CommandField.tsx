@@ -1,7 +1,7 @@
 /** The vdev builder's editable field with the pool's `zpool create` command, and a button to copy it. */
 import { commandNotes, readCommand, writeCommand } from '#course/models/capacity-calculator/command-line.ts';
-import type { Design } from '#course/models/pool-setup/design.ts';
 import type { LineIssue } from '#course/models/capacity-calculator/line-issue.ts';
+import type { Design } from '#course/models/pool-setup/design.ts';
 import { announced } from '../../../ui/announce/announced.ts';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';

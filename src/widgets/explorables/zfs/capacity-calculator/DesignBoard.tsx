@@ -1,8 +1,8 @@
 /** The capacity tool's drawing of the pool. Picking a disk or a vdev makes it fail, and picking it again repairs it. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Design } from '#course/models/pool-setup/design.ts';
 import { poolState } from '#course/models/capacity-calculator/failure.ts';
+import type { Design } from '#course/models/pool-setup/design.ts';
 import type { Lang } from '#i18n/language.ts';
 import { diskName } from '#simulator/hardware/disk-name.ts';
 import { announced } from '../../../ui/announce/announced.ts';

@@ -1,9 +1,9 @@
 /** The sentence with which the capacity tool begins: the number and size of the disks, and the data on them. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { blockSizeKinds, type Design, maxRackSlots } from '#course/models/pool-setup/design.ts';
 import { arrangedSlots, withDisks } from '#course/models/capacity-calculator/layouts.ts';
 import { followRecommendation } from '#course/models/capacity-calculator/recommendation.ts';
+import { blockSizeKinds, type Design, maxRackSlots } from '#course/models/pool-setup/design.ts';
 import { type DiskRow, diskRow, sizesOf } from '#course/models/pool-setup/rows.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { SizeField } from '../pool-setup/RowFields.tsx';

@@ -2,11 +2,11 @@
 
 import type { JSX } from 'preact';
 import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
-import type { Design } from '#course/models/pool-setup/design.ts';
-import type { SharedPool } from '#course/models/pool-setup/handover.ts';
 import { efficiencyOf } from '#course/models/capacity-calculator/layouts.ts';
 import type { BuilderResult } from '#course/models/capacity-calculator/model.ts';
 import { ASSUMPTIONS } from '#course/models/cluster-planner/needs.ts';
+import type { Design } from '#course/models/pool-setup/design.ts';
+import type { SharedPool } from '#course/models/pool-setup/handover.ts';
 import type { Lang } from '#i18n/language.ts';
 import { LinkButton } from '../../../ui/controls/Button.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';

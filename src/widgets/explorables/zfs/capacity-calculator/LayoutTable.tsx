@@ -2,16 +2,16 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
-import type { Design } from '#course/models/pool-setup/design.ts';
 import { efficiencyOf, layoutKey, layoutsOf } from '#course/models/capacity-calculator/layouts.ts';
 import { builderViewOf } from '#course/models/capacity-calculator/model.ts';
-import { problemsOf } from '#course/models/pool-setup/problems.ts';
-import { isData } from '#course/models/pool-setup/purpose.ts';
 import {
   MAX_SAFETY_COST,
   type Recommendation,
   recommend,
 } from '#course/models/capacity-calculator/recommendation.ts';
+import type { Design } from '#course/models/pool-setup/design.ts';
+import { problemsOf } from '#course/models/pool-setup/problems.ts';
+import { isData } from '#course/models/pool-setup/purpose.ts';
 import type { Lang } from '#i18n/language.ts';
 import { announced } from '../../../ui/announce/announced.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';

@@ -2,9 +2,9 @@
  * Lists the `zpool` commands that could change this pool later, each with its effect or the reason why it is refused.
  */
 
-import type { Design } from '#course/models/pool-setup/design.ts';
 import type { ShownMove } from '#course/models/capacity-calculator/model.ts';
 import { moveCommand } from '#course/models/capacity-calculator/move-command.ts';
+import type { Design } from '#course/models/pool-setup/design.ts';
 import type { Lang } from '#i18n/language.ts';
 import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';

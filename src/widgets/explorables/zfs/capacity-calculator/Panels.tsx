@@ -1,7 +1,7 @@
 /** The capacity tool's collapsible panels: a block's layout, the calculation, failures and later changes. */
 import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
-import type { Design } from '#course/models/pool-setup/design.ts';
 import type { BuilderResult } from '#course/models/capacity-calculator/model.ts';
+import type { Design } from '#course/models/pool-setup/design.ts';
 import { isEssential } from '#course/models/pool-setup/purpose.ts';
 import type { Lang } from '#i18n/language.ts';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';

@@ -1,11 +1,6 @@
 /** Form fields for the pool's ashift, block size, compression ratio, OpenZFS version and `-f`. */
 
-import {
-  blockBytes,
-  blockSizes,
-  compressionRatioRange,
-  versions,
-} from '#course/models/pool-setup/design.ts';
+import { blockBytes, blockSizes, compressionRatioRange, versions } from '#course/models/pool-setup/design.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { NumberField } from '../../../ui/controls/NumberField.tsx';

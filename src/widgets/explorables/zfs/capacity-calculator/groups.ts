@@ -1,7 +1,8 @@
 /** Converts a pool design into the disk groups of the pool drawing. Each group is named after its vdev's index. */
+
+import { poolState, vdevState } from '#course/models/capacity-calculator/failure.ts';
 import type { Scale } from '#course/models/pool-setup/blocks.ts';
 import { blockBytes, type Design } from '#course/models/pool-setup/design.ts';
-import { poolState, vdevState } from '#course/models/capacity-calculator/failure.ts';
 import { problemsOf } from '#course/models/pool-setup/problems.ts';
 import { isAuxiliary, isEssential, purposeProperty } from '#course/models/pool-setup/purpose.ts';
 import type { Lang } from '#i18n/language.ts';

@@ -1,7 +1,7 @@
 /** The pool for the vdev builder's prediction question: how much of its capacity is left with 8 KiB blocks? */
 import { capacityOf, effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
-import { blockBytes, type Design } from '#course/models/pool-setup/design.ts';
 import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { blockBytes, type Design } from '#course/models/pool-setup/design.ts';
 
 export const QUESTION_DESIGN = presetDesigns['six-raidz2'];
 const SMALL_BLOCK_BYTES = 8192;

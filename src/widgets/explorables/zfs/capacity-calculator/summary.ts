@@ -1,9 +1,9 @@
 /** The vdev builder's live summary: the pool's layout, usable capacity and fault tolerance. */
 
 import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
+import type { BuilderView } from '#course/models/capacity-calculator/model.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';
 import { kindOf } from '#course/models/pool-setup/edit.ts';
-import type { BuilderView } from '#course/models/capacity-calculator/model.ts';
 import type { Lang } from '#i18n/language.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 import { purposeName } from '../pool-setup/purpose-text.ts';

@@ -3,8 +3,8 @@ import type { JSX } from 'preact';
 import { type PuzzleName, puzzles } from '#course/models/expand-pool/plan-request.ts';
 import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { EXTRAS } from './extras.ts';
 import { PoolTool } from './ExpandPool.tsx';
+import { EXTRAS } from './extras.ts';
 import { planCodec } from './plan-link.ts';
 
 interface Props {

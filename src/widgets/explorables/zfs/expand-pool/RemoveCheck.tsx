@@ -4,8 +4,8 @@ import { isRefused, removalOf } from '#course/models/expand-pool/refused-changes
 import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';
-import { EXTRAS } from './extras.ts';
 import { PoolTool } from './ExpandPool.tsx';
+import { EXTRAS } from './extras.ts';
 import { REMOVALS, removalCodec } from './removal-link.ts';
 import type { Settings } from './settings.ts';
 import { toolTexts } from './texts.ts';

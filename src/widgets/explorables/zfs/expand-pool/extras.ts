@@ -1,9 +1,9 @@
 /** The parts of the pool tool that load when they are first needed: the forms, the planner and the folded details. */
 import { replayGame } from '#course/models/expand-pool/game.ts';
-import { setupOf } from '#course/models/expand-pool/own-pool.ts';
 import { wayOf } from '#course/models/expand-pool/options.ts';
-import { toRows, type VdevRow } from '#course/models/pool-setup/rows.ts';
+import { setupOf } from '#course/models/expand-pool/own-pool.ts';
 import { planLayout } from '#course/models/expand-pool/plan.ts';
+import { toRows, type VdevRow } from '#course/models/pool-setup/rows.ts';
 import { Details, RealPool } from './Details.tsx';
 import { PlanAnswer } from './PlanAnswer.tsx';
 import { PoolForm, TargetForm } from './PoolForm.tsx';

@@ -1,7 +1,8 @@
 /** Opens the pool tool on a pool with a target: `start:mirror.2.hdd4,wanted:mirror.3.hdd4,free:1.hdd4,zfs:2.4,used:60`. */
+
+import { gameOfRequest, type PlanRequest } from '#course/models/expand-pool/plan-request.ts';
 import { maxRackSlots, versions } from '#course/models/pool-setup/design.ts';
 import { MAX_USED } from '#course/models/pool-setup/rows.ts';
-import { gameOfRequest, type PlanRequest } from '#course/models/expand-pool/plan-request.ts';
 import { linkCodec, list, oneOf, optional, row, whole } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { diskColumns, placesFormat, vdevsFormat } from './row-formats.ts';

@@ -3,8 +3,10 @@ import { usageLimit } from '#course/models/expand-pool/capacity.ts';
 import { claimedBy, gainOf } from '#course/models/expand-pool/change.ts';
 import { poolSurvival, worstDisks } from '#course/models/expand-pool/failure.ts';
 import type { Attempt } from '#course/models/expand-pool/game.ts';
+import type { Way } from '#course/models/expand-pool/options.ts';
 import type { OwnPool } from '#course/models/expand-pool/own-pool.ts';
 import type { Pool } from '#course/models/expand-pool/pool.ts';
+import type { Wish } from '#course/models/expand-pool/refused-changes.ts';
 import {
   assumptionOfRefusal,
   certainRefusal,
@@ -13,8 +15,6 @@ import {
   usageAfter,
   usageLimitOf,
 } from '#course/models/expand-pool/requirements.ts';
-import type { Way } from '#course/models/expand-pool/options.ts';
-import type { Wish } from '#course/models/expand-pool/refused-changes.ts';
 import type { PoolFacts } from '#course/models/pool-setup/pool-facts.ts';
 import { isData, isEssential } from '#course/models/pool-setup/purpose.ts';
 import type { Lang } from '#i18n/language.ts';

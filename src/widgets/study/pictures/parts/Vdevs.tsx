@@ -4,7 +4,7 @@ import { Disk } from '../../../ui/drawings/cast/Disk.tsx';
 import type { Box } from '../../../ui/drawings/cast/geometry.ts';
 import { Label, ToneSign } from '../../../ui/drawings/cast/Label.tsx';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
-import { SCENE_WIDTH } from '../scene.ts';
+import { SCENE_WIDTH } from '../drawing.ts';
 
 interface DiskLook {
   /** Up to four letters, such as `sda`. */

@@ -22,7 +22,7 @@ import { Badge, Label } from '../../../ui/drawings/cast/Label.tsx';
 import { QDevice } from '../../../ui/drawings/cast/QDevice.tsx';
 import { FACEPLATE_HEIGHT, Server } from '../../../ui/drawings/cast/Server.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
-import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../scene.ts';
+import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../drawing.ts';
 
 const UNITS_PER_GIB = 2.7;
 /** The room below the guests, which the player's tag covers. */

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { BlockSizeKind, Design } from '../../../../../src/course/models/pool-setup/design.ts';
 import { layoutsOf, withDisks } from '../../../../../src/course/models/capacity-calculator/layouts.ts';
 import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
 import {
@@ -7,6 +6,7 @@ import {
   recommend,
 } from '../../../../../src/course/models/capacity-calculator/recommendation.ts';
 import { poolSpeed } from '../../../../../src/course/models/capacity-calculator/speed.ts';
+import type { BlockSizeKind, Design } from '../../../../../src/course/models/pool-setup/design.ts';
 import { describeVdevs } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/summary.ts';
 
 const equal = (count: number): number[] => Array(count).fill(4);

@@ -1,6 +1,10 @@
 /** Random workloads, limits and assumptions, over everything that the planner's fields accept. */
 import * as fc from 'fast-check';
-import { ASSUMPTIONS, LARGEST_WORKLOAD, type Needs } from '../../../../../src/course/models/cluster-planner/needs.ts';
+import {
+  ASSUMPTIONS,
+  LARGEST_WORKLOAD,
+  type Needs,
+} from '../../../../../src/course/models/cluster-planner/needs.ts';
 import {
   ASSUMED,
   LIMITS,

@@ -1,7 +1,11 @@
 /** Builds what the planner lists in the simulator, fills it, and destroys a server. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Needs, plannedDataTb, plusPercent } from '../../../../../src/course/models/cluster-planner/needs.ts';
+import {
+  type Needs,
+  plannedDataTb,
+  plusPercent,
+} from '../../../../../src/course/models/cluster-planner/needs.ts';
 import { type Option, planCluster } from '../../../../../src/course/models/cluster-planner/plan.ts';
 import { begin } from '../../../../../src/course/quiz/templates/play.ts';
 import { CLUSTERS } from '../../../../../src/course/three-architectures/clusters.ts';

@@ -6,11 +6,11 @@ import { stepsOf } from '../../../../../src/course/models/expand-pool/commands.t
 import { poolSurvival, worstDisks } from '../../../../../src/course/models/expand-pool/failure.ts';
 import { type Game, replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
 import { formatMove } from '../../../../../src/course/models/expand-pool/move.ts';
+import { WAY_KINDS, waysOf } from '../../../../../src/course/models/expand-pool/options.ts';
 import { planScript } from '../../../../../src/course/models/expand-pool/plan-script.ts';
 import { isWidened } from '../../../../../src/course/models/expand-pool/pool.ts';
-import { wayBack } from '../../../../../src/course/models/expand-pool/reversal.ts';
-import { WAY_KINDS, waysOf } from '../../../../../src/course/models/expand-pool/options.ts';
 import { wishesOf } from '../../../../../src/course/models/expand-pool/refused-changes.ts';
+import { wayBack } from '../../../../../src/course/models/expand-pool/reversal.ts';
 import { diskCatalogue } from '../../../../../src/course/models/pool-setup/design.ts';
 import { fromRows, type VdevRow } from '../../../../../src/course/models/pool-setup/rows.ts';
 import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';

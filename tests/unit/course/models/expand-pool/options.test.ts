@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { largerSize } from '../../../../../src/course/models/expand-pool/disk-sizes.ts';
 import { formatMove } from '../../../../../src/course/models/expand-pool/move.ts';
+import { wayOf, waysOf } from '../../../../../src/course/models/expand-pool/options.ts';
+import { wishesOf } from '../../../../../src/course/models/expand-pool/refused-changes.ts';
 import {
   countsOf,
   disksOfSimple,
   SIMPLE_KINDS,
   simplePoolOf,
 } from '../../../../../src/course/models/expand-pool/simple-pool.ts';
-import { wayOf, waysOf } from '../../../../../src/course/models/expand-pool/options.ts';
-import { wishesOf } from '../../../../../src/course/models/expand-pool/refused-changes.ts';
 import { sizeProblem } from '../../../../../src/course/models/pool-setup/handover.ts';
 import { readRack, readVdevs } from '../../../../../src/course/models/pool-setup/notation.ts';
 

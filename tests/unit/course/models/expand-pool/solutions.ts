@@ -2,10 +2,10 @@
 import { stepsOf } from '../../../../../src/course/models/expand-pool/commands.ts';
 import { type Game, replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
 import { initialPool, LEVEL_IDS, LEVELS, POOL } from '../../../../../src/course/models/expand-pool/levels.ts';
+import { wayOf } from '../../../../../src/course/models/expand-pool/options.ts';
 import { EXAMPLE } from '../../../../../src/course/models/expand-pool/own-pool.ts';
 import { planScript } from '../../../../../src/course/models/expand-pool/plan-script.ts';
 import { solve } from '../../../../../src/course/models/expand-pool/solver.ts';
-import { wayOf } from '../../../../../src/course/models/expand-pool/options.ts';
 
 export const AT_START: Game = { level: 'free', setup: EXAMPLE, version: '2.4', moves: [] };
 

@@ -3,11 +3,11 @@ import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { positionOf } from '../../../../../src/course/models/expand-pool/game.ts';
-import { diskCatalogue } from '../../../../../src/course/models/pool-setup/design.ts';
 import {
   gameOfRequest,
   type PlanRequest,
 } from '../../../../../src/course/models/expand-pool/plan-request.ts';
+import { diskCatalogue } from '../../../../../src/course/models/pool-setup/design.ts';
 import { LANGUAGES } from '../../../../../src/i18n/language.ts';
 import { PlanAnswer } from '../../../../../src/widgets/explorables/zfs/expand-pool/PlanAnswer.tsx';
 import { viewOf } from '../expand-pool/planned.ts';

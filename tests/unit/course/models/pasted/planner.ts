@@ -1,11 +1,11 @@
 /** The pool planner's answers, as a user copies them. */
 import { expect } from 'vitest';
-import { planScript, rebuildScript } from '../../../../../src/course/models/expand-pool/plan-script.ts';
 import {
   gameOfRequest,
   type PlanRequest,
   puzzles,
 } from '../../../../../src/course/models/expand-pool/plan-request.ts';
+import { planScript, rebuildScript } from '../../../../../src/course/models/expand-pool/plan-script.ts';
 import { isEssential } from '../../../../../src/simulator/zfs/planner/state.ts';
 import type { PlanVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
 import { toleratedFailures } from '../../../../../src/simulator/zfs/vdev/survival.ts';

@@ -17,8 +17,8 @@ import { courseOutline } from '../../../../../src/site/course/progress-outline.t
 import { localBank } from '../../../../../src/site/quizzes/bank.ts';
 import Exam from '../../../../../src/widgets/activities/exam/Exam.tsx';
 import { importRecord, readImport } from '../../../../../src/widgets/study/progress/backup-actions.ts';
-import { localBackend } from '../../../../../src/widgets/ui/record/backend.ts';
-import { RecordStore, recordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { localBackend } from '../../../../../src/widgets/ui/progress/backend.ts';
+import { RecordStore, recordStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { stubChannels } from '../../../support/channels.ts';
 import {
   closePage,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { labStatus, withLabEvent } from '../../../../../src/course/exercise/credit.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../../src/course/record/record.ts';
+import { EMPTY_RECORD, withEntry } from '../../../../../src/course/progress/saved-progress.ts';
 import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { type Learner, openLab } from '../../../labs/learner.ts';
 

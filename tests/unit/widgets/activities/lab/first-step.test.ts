@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { specOf } from '../../../../../src/shell/on-demand.ts';
 import { labIds, loadExercise } from '../../../../../src/site/exercises/index.ts';
-import { firstStepLines, linesOf, openingTexts } from './guide-lines.ts';
+import { firstStepLines, linesOf, openingTexts } from './task-pane-lines.ts';
 
 const lengthOf = (texts: readonly string[]) => Math.max(0, ...texts.map(({ length }) => length));
 

@@ -1,8 +1,8 @@
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
+import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
 import { gameAdapter } from '../../../../../src/course/models/expand-pool/adapter.ts';
 import { waysOf } from '../../../../../src/course/models/expand-pool/options.ts';
-import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
 import { toRows } from '../../../../../src/course/models/pool-setup/rows.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../../src/course/start/simulation.ts';
@@ -19,8 +19,8 @@ import {
   poolToolFields,
 } from '../../../../../src/widgets/activities/my-cluster/pool-links.ts';
 import { decodeCluster, encodeCluster } from '../../../../../src/widgets/activities/my-cluster/share-link.ts';
-import { decodePool } from '../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import { builderCodec } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { decodePool } from '../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import { clusterView } from '../../../../../src/widgets/workbench/picture/model/index.ts';
 import { clusterOf, rowsOf } from '../../../my-cluster/support.ts';
 

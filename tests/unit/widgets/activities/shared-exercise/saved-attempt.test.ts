@@ -5,8 +5,8 @@ import { runSync } from '../../../../../src/course/base/task.ts';
 import {
   bindStandalone,
   readStandaloneExercise,
-} from '../../../../../src/course/maker/standalone-exercise.ts';
-import { NO_HELP } from '../../../../../src/course/record/help.ts';
+} from '../../../../../src/course/make-exercise/standalone-exercise.ts';
+import { NO_HELP } from '../../../../../src/course/progress/help.ts';
 import { runAtOnce } from '../../../../../src/course/script/run.ts';
 import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { TicketWork } from '../../../../../src/widgets/activities/drill/ticket-work.ts';

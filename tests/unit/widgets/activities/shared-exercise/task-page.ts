@@ -6,7 +6,7 @@ import {
   SavedAttempt,
   StepsStore,
 } from '../../../../../src/widgets/activities/shared-exercise/saved-attempt.ts';
-import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { RecordStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
 import { openLab } from '../../../labs/learner.ts';
 

@@ -17,6 +17,8 @@ import {
 } from '../../../../../src/widgets/explorables/availability/failure-points/settings.ts';
 import { allowedDowntimeAnswer } from '../../../../../src/widgets/explorables/availability/nines-ruler/guess.ts';
 import { rulerCodec } from '../../../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
+import { trendAfterSplit } from '../../../../../src/widgets/explorables/availability/outage-timeline/guess.ts';
+import { timelinePresets } from '../../../../../src/widgets/explorables/availability/outage-timeline/settings.ts';
 import { outageFreeYearsAnswer } from '../../../../../src/widgets/explorables/availability/thousand-years/guess.ts';
 import { summarise } from '../../../../../src/widgets/explorables/availability/thousand-years/model.ts';
 import {
@@ -28,8 +30,6 @@ import {
   NO_FAULT,
   presetOf,
 } from '../../../../../src/widgets/explorables/availability/three-architectures/settings.ts';
-import { trendAfterSplit } from '../../../../../src/widgets/explorables/availability/outage-timeline/guess.ts';
-import { timelinePresets } from '../../../../../src/widgets/explorables/availability/outage-timeline/settings.ts';
 
 const text = builderTexts('en');
 const diagrams = presetDiagrams(text);

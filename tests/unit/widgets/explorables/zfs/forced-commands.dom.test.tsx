@@ -1,7 +1,7 @@
 import { fireEvent, render, within } from '@testing-library/preact/pure';
 import { beforeEach, expect, it, vi } from 'vitest';
-import FromAToB from '../../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
 import VdevBuilder from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import FromAToB from '../../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
 import { adoptParts } from '../../../../../src/widgets/ui/frame/address.ts';
 import { preparePage } from './expand-pool/tool-page.ts';
 

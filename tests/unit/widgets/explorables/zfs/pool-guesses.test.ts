@@ -1,13 +1,16 @@
 import { expect, it } from 'vitest';
 import { runOf } from '../../../../../src/course/models/fill-level/model.ts';
-import { bestFitOutcome } from '../../../../../src/widgets/explorables/zfs/fill-level/guess.ts';
-import { fillCodec } from '../../../../../src/widgets/explorables/zfs/fill-level/settings.ts';
-import { removalGuess } from '../../../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
-import { REMOVALS, removalCodec } from '../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
 import {
   capacityOutcome,
   QUESTION_DESIGN,
 } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/guess.ts';
+import { removalGuess } from '../../../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
+import {
+  REMOVALS,
+  removalCodec,
+} from '../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
+import { bestFitOutcome } from '../../../../../src/widgets/explorables/zfs/fill-level/guess.ts';
+import { fillCodec } from '../../../../../src/widgets/explorables/zfs/fill-level/settings.ts';
 
 it('finds half of the capacity left once the blocks are 8 KiB', () => {
   expect(capacityOutcome(QUESTION_DESIGN)).toBeUndefined();

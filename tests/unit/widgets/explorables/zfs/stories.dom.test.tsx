@@ -3,6 +3,7 @@ import { act, fireEvent } from '@testing-library/preact/pure';
 import { describe, expect, it } from 'vitest';
 import MirrorFlip from '../../../../../src/widgets/explorables/zfs/bit-flip/MirrorFlip.tsx';
 import TreeFlip from '../../../../../src/widgets/explorables/zfs/bit-flip/TreeFlip.tsx';
+import VdevBuilder from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import FillLevel from '../../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
 import StripeCut from '../../../../../src/widgets/explorables/zfs/power-cut/StripeCut.tsx';
 import TxgCut from '../../../../../src/widgets/explorables/zfs/power-cut/TxgCut.tsx';
@@ -10,7 +11,6 @@ import RebuildRisk from '../../../../../src/widgets/explorables/zfs/rebuild-risk
 import PoolSpace from '../../../../../src/widgets/explorables/zfs/shared-blocks/PoolSpace.tsx';
 import SnapshotBlocks from '../../../../../src/widgets/explorables/zfs/shared-blocks/SnapshotBlocks.tsx';
 import StorageLayers from '../../../../../src/widgets/explorables/zfs/storage-layers/StorageLayers.tsx';
-import VdevBuilder from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import {
   button,
   choose,

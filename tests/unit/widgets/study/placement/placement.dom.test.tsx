@@ -1,11 +1,11 @@
 import { expect, it, vi } from 'vitest';
-import { lessonsIn } from '../../../../../src/course/record/learning-path.ts';
+import { lessonsIn } from '../../../../../src/course/progress/learning-path.ts';
 import Placement from '../../../../../src/widgets/study/placement/Placement.tsx';
 import { PlacementResult } from '../../../../../src/widgets/study/placement/PlacementResult.tsx';
 import { course, MODULES } from '../../../course/advice/learners.ts';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
 import { open, press, shown } from '../../explorables/widget-page.ts';
-import { prepareRecord } from '../record.ts';
+import { prepareRecord } from '../saved-progress.ts';
 
 prepareRecord();
 

@@ -4,7 +4,7 @@ import type { Answer } from '../../../../../src/course/quiz/grade.ts';
 import { byKey } from '../../../../../src/course/quiz/local-bank.ts';
 import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
 import { retiredBank } from '../../../../../src/site/quizzes/bank.ts';
-import { CheckCards } from '../../../../../src/site/quizzes/CheckCards.tsx';
+import { CheckCards } from '../../../../../src/site/quizzes/LessonAnswerCards.tsx';
 import { Entry } from '../../../../../src/widgets/study/quiz/Entry.tsx';
 import { QuestionFields } from '../../../../../src/widgets/study/quiz/QuestionFields.tsx';
 import { QuestionReview } from '../../../../../src/widgets/study/quiz/QuestionReview.tsx';

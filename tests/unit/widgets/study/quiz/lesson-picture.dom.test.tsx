@@ -1,12 +1,12 @@
 import { fireEvent, render } from '@testing-library/preact/pure';
 import { expect, it, vi } from 'vitest';
-import { readSection } from '../../../../../src/course/record/record.ts';
+import { readSection } from '../../../../../src/course/progress/saved-progress.ts';
 import { trackReadingProgress } from '../../../../../src/site/client/reading-progress.ts';
 import { builtPictureQuestion, pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
 import LessonPicture from '../../../../../src/widgets/study/quiz/LessonPicture.tsx';
-import { recordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { recordStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
-import { find, openPage, storeRecord } from '../../../site/client/record-page.ts';
+import { find, openPage, storeRecord } from '../../../site/client/progress-page.ts';
 
 const ID = 'M5-P1';
 const entry = pictureEntries('en').find(({ id }) => id === ID);

@@ -1,19 +1,19 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { evidenceOf } from '../../../../../src/course/advice/evidence.ts';
+import { readSection } from '../../../../../src/course/progress/saved-progress.ts';
 import { idOfKey, isPictureKey } from '../../../../../src/course/quiz/key.ts';
 import { startRound } from '../../../../../src/course/quiz/round.ts';
 import { toSavedRound } from '../../../../../src/course/quiz/saved-round.ts';
-import { readSection } from '../../../../../src/course/record/record.ts';
 import { courseOutline } from '../../../../../src/site/course/progress-outline.ts';
 import { partQuizzes } from '../../../../../src/site/quizzes/part-quizzes.ts';
 import { builtPictureQuestion, pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
 import { pictureTexts } from '../../../../../src/widgets/study/pictures/texts.ts';
 import PartQuizzes from '../../../../../src/widgets/study/quiz/PartQuizzes.tsx';
 import { writeAnchor } from '../../../../../src/widgets/ui/frame/address.ts';
-import { recordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { recordStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
 import { button, open, press, shown, tick } from '../../explorables/widget-page.ts';
-import { prepareRecord } from '../record.ts';
+import { prepareRecord } from '../saved-progress.ts';
 
 prepareRecord();
 

@@ -1,11 +1,11 @@
 import { act, fireEvent } from '@testing-library/preact/pure';
 import { expect, it, vi } from 'vitest';
-import { CORE_QUIZ } from '../../../../../src/course/record/core-progress.ts';
+import { CORE_QUIZ } from '../../../../../src/course/progress/short-course.ts';
 import { localBank } from '../../../../../src/site/quizzes/bank.ts';
 import Quiz from '../../../../../src/widgets/study/quiz/Quiz.tsx';
-import { recordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { recordStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { open, press, shown } from '../../explorables/widget-page.ts';
-import { prepareRecord } from '../record.ts';
+import { prepareRecord } from '../saved-progress.ts';
 
 prepareRecord();
 

@@ -1,7 +1,7 @@
 /** Tests when a run is saved, and which of several tabs saves it. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Ownership } from '../../../../../src/widgets/ui/record/ownership.ts';
-import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { Ownership } from '../../../../../src/widgets/ui/progress/ownership.ts';
+import { RecordStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { Autosave } from '../../../../../src/widgets/workbench/scene/autosave.ts';
 import { asOwner, ownerships } from '../../../../../src/widgets/workbench/scene/owner.ts';
 import { toyScene } from './toy-scene.ts';

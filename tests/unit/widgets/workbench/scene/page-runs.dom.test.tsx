@@ -1,10 +1,10 @@
 /** The run that a workbench page opens: its own saved one, or the pool of a ZFS widget's link. */
 import { afterEach, expect, it } from 'vitest';
-import FillLevel from '../../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
 import FromAToB from '../../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
 import RemoveCheck from '../../../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
+import FillLevel from '../../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
 import { savedFields, workId } from '../../../../../src/widgets/ui/frame/saved-part.ts';
-import { recordStore } from '../../../../../src/widgets/ui/record/store.ts';
+import { recordStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import FreeWorkbench from '../../../../../src/widgets/workbench/FreeWorkbench.tsx';
 import { stubProperty } from '../../../support/dom.ts';
 import { unfold } from '../../explorables/widget-page.ts';

@@ -4,7 +4,7 @@ import { outcomeOf } from '../../../../../src/course/run/outcome.ts';
 import { decodeRun, encodeRun } from '../../../../../src/course/run/saved-run.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import type { Start } from '../../../../../src/course/start/start.ts';
-import { createTwin } from '../../../../../src/widgets/workbench/timeline/twin.ts';
+import { createTwin } from '../../../../../src/widgets/workbench/timeline/what-if-run.ts';
 import { openRun } from '../../../course/run/open-run.ts';
 import { SEVEN_NODES } from '../../../course/start/custom-cluster.ts';
 import { type ClusterScene, openScene } from './open-scene.ts';

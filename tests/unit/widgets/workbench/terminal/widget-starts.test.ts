@@ -1,24 +1,27 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
 import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
-import { problemsOf } from '../../../../../src/course/models/pool-setup/problems.ts';
-import { isAuxiliary, purposeOf } from '../../../../../src/course/models/pool-setup/purpose.ts';
+import { replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
 import {
   gameOfRequest,
   puzzleNames,
   puzzles,
 } from '../../../../../src/course/models/expand-pool/plan-request.ts';
+import { problemsOf } from '../../../../../src/course/models/pool-setup/problems.ts';
+import { isAuxiliary, purposeOf } from '../../../../../src/course/models/pool-setup/purpose.ts';
 import { startSimulation } from '../../../../../src/shell/simulation.ts';
 import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { vdevName as shownName } from '../../../../../src/simulator/zfs/planner/format.ts';
 import { wholeDiskBytes } from '../../../../../src/simulator/zfs/vdev/device.ts';
 import { vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { fillStart } from '../../../../../src/widgets/explorables/zfs/fill-level/terminal-start.ts';
-import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
-import { REMOVALS, removalCodec } from '../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
 import { builderStart } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/terminal-start.ts';
+import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
+import {
+  REMOVALS,
+  removalCodec,
+} from '../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
+import { fillStart } from '../../../../../src/widgets/explorables/zfs/fill-level/terminal-start.ts';
 import { openSessions } from '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import {
   decodeZfsSandboxStart,

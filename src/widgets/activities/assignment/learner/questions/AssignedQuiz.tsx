@@ -1,8 +1,8 @@
 /** The quiz of an assignment: one attempt per question, with immediate feedback. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { PASS_PERCENT } from '#course/progress/progress.ts';
 import { matchesQuestionType } from '#course/quiz/grade.ts';
 import { withFirstAnswer } from '#course/quiz/question-work.ts';
-import { PASS_PERCENT } from '#course/record/progress.ts';
 import { QuestionForm } from '#widgets/study/quiz/QuestionForm.tsx';
 import { QuestionScreen } from '#widgets/study/quiz/QuestionScreen.tsx';
 import { quizTexts } from '#widgets/study/quiz/texts.ts';

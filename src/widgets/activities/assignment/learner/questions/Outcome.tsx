@@ -1,8 +1,8 @@
 /** The score of a finished quiz or exam, and its questions with their explanations. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { scoreWritten } from '#course/exam/blueprint.ts';
+import { isQuizPassed, PASS_PERCENT } from '#course/progress/progress.ts';
 import { isRightAnswer } from '#course/quiz/grade.ts';
-import { isQuizPassed, PASS_PERCENT } from '#course/record/progress.ts';
 import { LinkButton } from '#widgets/ui/controls/Button.tsx';
 import '../../../exam/exam.css';
 import { AnswerReview } from '#widgets/study/quiz/AnswerReview.tsx';

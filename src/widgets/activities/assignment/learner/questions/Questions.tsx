@@ -1,10 +1,10 @@
 /** Connects an assigned quiz or exam to its questions and to the learner record. */
 import type { TaskOf } from '#course/assignment/assignment.ts';
 import { workKey } from '#course/assignment/saved.ts';
+import { readEntry, withEntry } from '#course/progress/saved-progress.ts';
 import { readQuestionWork, writeQuestionWork } from '#course/quiz/question-work.ts';
-import { readEntry, withEntry } from '#course/record/record.ts';
 import { WithQuestions } from '#widgets/study/quiz/WithQuestions.tsx';
-import { recordStore } from '#widgets/ui/record/store.ts';
+import { recordStore } from '#widgets/ui/progress/store.ts';
 import { savedAssignmentFragment } from '../../links.ts';
 import { assignmentTexts } from '../../texts.ts';
 import type { AssignmentContext } from '../task-rows.ts';

@@ -1,9 +1,9 @@
 /** The comparison's controls, and the results that they lead to. */
 import { expect, it, vi } from 'vitest';
 import { faultResults } from '../../../../../../src/site/worlds/fault-runs.ts';
-import ArchitectureComparison from '../../../../../../src/widgets/explorables/availability/three-architectures/ThreeArchitectures.tsx';
 import { runComparisonJob } from '../../../../../../src/widgets/explorables/availability/three-architectures/job.ts';
-import { prepareRecord, rereadRecord } from '../../../study/record.ts';
+import ArchitectureComparison from '../../../../../../src/widgets/explorables/availability/three-architectures/ThreeArchitectures.tsx';
+import { prepareRecord, rereadRecord } from '../../../study/saved-progress.ts';
 import {
   button,
   choose,

@@ -1,15 +1,18 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { capacityOf, effectiveBytes } from '../../../../../../src/course/models/capacity-calculator/capacity.ts';
+import {
+  capacityOf,
+  effectiveBytes,
+} from '../../../../../../src/course/models/capacity-calculator/capacity.ts';
+import { withDisks } from '../../../../../../src/course/models/capacity-calculator/layouts.ts';
+import { builderViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
+import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import {
   blockSizeKinds,
   blockSizes,
   type Design,
   diskCatalogue,
 } from '../../../../../../src/course/models/pool-setup/design.ts';
-import { withDisks } from '../../../../../../src/course/models/capacity-calculator/layouts.ts';
-import { builderViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import { capacityStepsOf } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/capacity-steps.ts';
 import { decimalText } from '../../../../../../src/widgets/ui/text/byte-text.ts';
 import { anyDesign } from './designs.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
+import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import { type Design, diskCatalogue } from '../../../../../../src/course/models/pool-setup/design.ts';
 import { vdevKinds } from '../../../../../../src/course/models/pool-setup/edit.ts';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import { type VdevRow, withRows } from '../../../../../../src/course/models/pool-setup/rows.ts';
 
 const anyBytes = fc.oneof(

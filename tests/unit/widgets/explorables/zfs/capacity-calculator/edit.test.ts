@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { builderAdapter } from '../../../../../../src/course/models/capacity-calculator/adapter.ts';
 import { writeCommand } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { diskCatalogue, unassignedSlots } from '../../../../../../src/course/models/pool-setup/design.ts';
 import { poolState } from '../../../../../../src/course/models/capacity-calculator/failure.ts';
 import { layoutsOf } from '../../../../../../src/course/models/capacity-calculator/layouts.ts';
 import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
+import { diskCatalogue, unassignedSlots } from '../../../../../../src/course/models/pool-setup/design.ts';
 import { problemsOf } from '../../../../../../src/course/models/pool-setup/problems.ts';
 import {
   editGroup,

@@ -2,11 +2,14 @@
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
-import { capacityOf, effectiveBytes } from '../../../../../../src/course/models/capacity-calculator/capacity.ts';
+import {
+  capacityOf,
+  effectiveBytes,
+} from '../../../../../../src/course/models/capacity-calculator/capacity.ts';
 import { writeCommand } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { type Design, diskCatalogue } from '../../../../../../src/course/models/pool-setup/design.ts';
 import { layoutsOf, withDisks } from '../../../../../../src/course/models/capacity-calculator/layouts.ts';
 import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
+import { type Design, diskCatalogue } from '../../../../../../src/course/models/pool-setup/design.ts';
 import { toRows, withRows } from '../../../../../../src/course/models/pool-setup/rows.ts';
 import { zfsSandboxName } from '../../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { LayoutTable } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/LayoutTable.tsx';

@@ -1,17 +1,17 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  type Design,
-  diskCatalogue,
-  maxRackSlots,
-} from '../../../../../../src/course/models/pool-setup/design.ts';
-import {
   arrangedSlots,
   layoutKey,
   layoutsOf,
   withDisks,
 } from '../../../../../../src/course/models/capacity-calculator/layouts.ts';
 import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
+import {
+  type Design,
+  diskCatalogue,
+  maxRackSlots,
+} from '../../../../../../src/course/models/pool-setup/design.ts';
 import { problemsOf } from '../../../../../../src/course/models/pool-setup/problems.ts';
 import { toRows, withRows } from '../../../../../../src/course/models/pool-setup/rows.ts';
 import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';

@@ -2,8 +2,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { writeCommand } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { versions } from '../../../../../../src/course/models/pool-setup/design.ts';
 import { builderViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
+import { versions } from '../../../../../../src/course/models/pool-setup/design.ts';
 import { isData } from '../../../../../../src/course/models/pool-setup/purpose.ts';
 import { overridableText } from '../../../../../../src/shell/programs/zpool/spec-text.ts';
 import { zfsSandboxName } from '../../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';

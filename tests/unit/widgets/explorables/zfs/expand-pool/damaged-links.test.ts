@@ -1,6 +1,12 @@
 import { expect, it } from 'vitest';
 import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import { puzzles } from '../../../../../../src/course/models/expand-pool/plan-request.ts';
+import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { planCodec } from '../../../../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
+import {
+  REMOVALS,
+  removalCodec,
+} from '../../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
 import {
   hasWrongChecksum,
   withChecksum,
@@ -9,12 +15,6 @@ import {
   decodePool,
   encodePool,
 } from '../../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
-import { planCodec } from '../../../../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
-import {
-  REMOVALS,
-  removalCodec,
-} from '../../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
-import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import {
   encodeFields,
   parseFragment,

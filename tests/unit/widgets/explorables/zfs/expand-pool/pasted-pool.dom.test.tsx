@@ -1,9 +1,9 @@
 import { cleanup, fireEvent, render } from '@testing-library/preact/pure';
 import { expect, it } from 'vitest';
 import { poolToolFields } from '../../../../../../src/widgets/activities/my-cluster/pool-links.ts';
+import { PoolTool } from '../../../../../../src/widgets/explorables/zfs/expand-pool/ExpandPool.tsx';
 import ExpansionGame from '../../../../../../src/widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
 import { EXTRAS } from '../../../../../../src/widgets/explorables/zfs/expand-pool/extras.ts';
-import { PoolTool } from '../../../../../../src/widgets/explorables/zfs/expand-pool/ExpandPool.tsx';
 import { adoptParts } from '../../../../../../src/widgets/ui/frame/address.ts';
 import { encodeFields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
 import {

@@ -2,9 +2,6 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runSync } from '../../../../../../src/course/base/task.ts';
 import { taskOf } from '../../../../../../src/course/models/expand-pool/change.ts';
-import { diskCatalogue, versions } from '../../../../../../src/course/models/pool-setup/design.ts';
-import { vdevKinds } from '../../../../../../src/course/models/pool-setup/edit.ts';
-import { diskCount, MAX_USED } from '../../../../../../src/course/models/pool-setup/rows.ts';
 import { planLayout } from '../../../../../../src/course/models/expand-pool/plan.ts';
 import {
   gameOfRequest,
@@ -13,6 +10,9 @@ import {
   puzzleNames,
   puzzles,
 } from '../../../../../../src/course/models/expand-pool/plan-request.ts';
+import { diskCatalogue, versions } from '../../../../../../src/course/models/pool-setup/design.ts';
+import { vdevKinds } from '../../../../../../src/course/models/pool-setup/edit.ts';
+import { diskCount, MAX_USED } from '../../../../../../src/course/models/pool-setup/rows.ts';
 import type { Lang } from '../../../../../../src/i18n/language.ts';
 import { factsOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/facts.ts';
 import { feedbackOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/feedback.ts';

@@ -12,7 +12,10 @@ import {
   REMOVALS,
   removalCodec,
 } from '../../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
-import { ifValid, type Settings } from '../../../../../../src/widgets/explorables/zfs/expand-pool/settings.ts';
+import {
+  ifValid,
+  type Settings,
+} from '../../../../../../src/widgets/explorables/zfs/expand-pool/settings.ts';
 import { toolOf } from './opened-tool.ts';
 
 type Preset = keyof typeof REMOVALS;

@@ -1,8 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { builderAdapter } from '../../../../../../src/course/models/capacity-calculator/adapter.ts';
+import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import { gameAdapter } from '../../../../../../src/course/models/expand-pool/adapter.ts';
 import { LEVEL_IDS } from '../../../../../../src/course/models/expand-pool/levels.ts';
-import { builderAdapter } from '../../../../../../src/course/models/capacity-calculator/adapter.ts';
+import { puzzles } from '../../../../../../src/course/models/expand-pool/plan-request.ts';
 import {
   diskCatalogue,
   diskSizeRange,
@@ -11,7 +13,6 @@ import {
 } from '../../../../../../src/course/models/pool-setup/design.ts';
 import type { PoolAdapter, SharedPool } from '../../../../../../src/course/models/pool-setup/handover.ts';
 import { writeVdevs } from '../../../../../../src/course/models/pool-setup/notation.ts';
-import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import {
   diskRow,
   fromRows,
@@ -19,20 +20,19 @@ import {
   MAX_USED,
   requiredDisks,
 } from '../../../../../../src/course/models/pool-setup/rows.ts';
-import { puzzles } from '../../../../../../src/course/models/expand-pool/plan-request.ts';
-import { drawnDisks } from '../../../../../../src/widgets/explorables/zfs/pool-setup/drawn-disks.ts';
-import {
-  currentPool,
-  decodePool,
-  encodePool,
-} from '../../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
+import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import { feedbackOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/feedback.ts';
 import { planCodec } from '../../../../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
 import {
   REMOVALS,
   removalCodec,
 } from '../../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
-import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { drawnDisks } from '../../../../../../src/widgets/explorables/zfs/pool-setup/drawn-disks.ts';
+import {
+  currentPool,
+  decodePool,
+  encodePool,
+} from '../../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import type { SettingsCodec } from '../../../../../../src/widgets/ui/frame/useLinkedSettings.ts';
 import { gameCodec, toolOf } from '../expand-pool/opened-tool.ts';
 

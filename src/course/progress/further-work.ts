@@ -1,0 +1,97 @@
+/** Measures how far the work in an entry has come, so that an import can keep the further of two. */
+import { isObject, parseJson } from '../base/json.ts';
+import { decodeRun } from '../run/saved-run.ts';
+import { isQuizPassed } from './progress.ts';
+import type { Entry } from './saved-progress.ts';
+import { isFinishedWork, isSectionValue, type Values } from './sections.ts';
+
+/** Numbers that grow with the work. The first one that differs decides. */
+export type Extent = readonly number[];
+
+type Data = Readonly<Record<string, unknown>>;
+
+/** `TASKS_TO_PASS` of the exam, which this layer cannot import. The merge's property test compares the two. */
+const BUILD_TASKS_TO_PASS = 8;
+
+const dataOf = (value: unknown): Data => (isObject(value) ? value : {});
+const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+const sizeOf = (value: unknown): number => Object.keys(dataOf(value)).length;
+const itemsIn = (field = ''): number => field.split('~').filter(Boolean).length;
+
+/** A number as it is; otherwise 1 for anything that is set. */
+const amountOf = (value: unknown): number => (typeof value === 'number' ? value : Number(Boolean(value)));
+
+function inputsIn(run: unknown): number {
+  const read = typeof run === 'string' ? decodeRun(run) : undefined;
+  return read?.ok ? read.run.entries.length : 0;
+}
+
+const rightAnswersIn = ({ questions, written }: Data): number =>
+  written ? listOf(questions).length - listOf(dataOf(written).missed).length : 0;
+
+/** Whether a stored exam attempt has passed its written part. Attempts up to 1.1.0 do not say, and go by their score. */
+export function isWrittenPassed(stored: unknown): boolean {
+  const attempt = dataOf(stored);
+  const score = { right: rightAnswersIn(attempt), total: listOf(attempt.questions).length };
+  return Boolean(dataOf(attempt.written).isPassed ?? (score.right > 0 && isQuizPassed(score)));
+}
+
+/** Passed parts count most, then submitted ones, and then the work in the open part. The timer does not count. */
+function examExtent(attempt: Data): Extent {
+  const practical = dataOf(attempt.practical);
+  const build = dataOf(practical.result ?? practical.earlier);
+  const met = listOf(build.met).length;
+  const incidents = listOf(practical.incidents).map(dataOf);
+  const results = incidents.map(({ result }) => dataOf(result));
+  const last = incidents.at(-1) ?? {};
+  return [
+    isWrittenPassed(attempt),
+    results.filter((result) => result.isSolved && result.isHarmless && result.isCauseRight).length,
+    met >= BUILD_TASKS_TO_PASS && Object.values(dataOf(build.isRight)).every(Boolean),
+    rightAnswersIn(attempt),
+    attempt.practical,
+    practical.repeats,
+    practical.result,
+    met,
+    incidents.length,
+    last.result,
+    last.result && !attempt.clock,
+    last.verdict,
+    inputsIn(last.run),
+    inputsIn(practical.run),
+    Object.values(dataOf(practical.reports)).filter(Boolean).length,
+    sizeOf(attempt.answers),
+    attempt.name,
+  ].map(amountOf);
+}
+
+function runExtent(id: string, fields: Values['runs'], rounds: number): Extent {
+  const isFinished = isFinishedWork('runs', fields);
+  // Only a finished task can be handed in. A finished lab or drill of the course has its result in another section.
+  const stage = id.startsWith('assignment:')
+    ? [isFinished, fields.passed, rounds]
+    : [rounds, isFinished, fields.passed];
+  if (isFinished) return stage.map(amountOf);
+  return [
+    ...stage,
+    fields.result === 'asking',
+    itemsIn(fields.done),
+    itemsIn(fields.marks),
+    Number(fields.solved) || 0,
+    sizeOf(parseJson(fields.answers ?? '')),
+    fields.run && itemsIn(fields.answered),
+    inputsIn(fields.run),
+  ].map(amountOf);
+}
+
+/** Empty for a section in which the latest value is the one that counts, such as the answer to a question. */
+export function extentOf(section: string, id: string, { value, rounds = 0 }: Entry): Extent {
+  const data = dataOf(value);
+  if (section === 'exams') return examExtent(data);
+  if (section === 'runs' && isSectionValue(section, value)) return runExtent(id, value, rounds);
+  if (section === 'cards') return [data.reps, data.last_review].map(amountOf);
+  if (section === 'help') return [data.solutions, data.hints].map(amountOf);
+  if (section !== 'quizzes') return [];
+  const { pass, given, at } = dataOf(data.round);
+  return [rounds, pass, sizeOf(given), at].map(amountOf);
+}

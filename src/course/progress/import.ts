@@ -1,0 +1,114 @@
+/** Imports into a learner record. This is apart from `record.ts`, which every page loads. */
+import { isObject } from '../base/json.ts';
+import { LOG_PREFIX, latestAnswers, parseLog } from './answer-log.ts';
+import { extentOf, isWrittenPassed } from './further-work.ts';
+import { PASS_PERCENT } from './progress.ts';
+import {
+  type Entry,
+  entryIn,
+  type LearnerRecord,
+  listEntries,
+  readEntry,
+  readSection,
+  recordOf,
+  wins,
+  withEntry,
+  writtenAt,
+} from './saved-progress.ts';
+import { isFinishedWork, rankOf, type Section } from './sections.ts';
+
+/** The name of the placement test among the quizzes. */
+const PLACEMENT = 'placement';
+
+const madeAtOf = ({ at, madeAt = at }: Entry): number => madeAt;
+
+const caseOf = ({ value }: Entry): unknown => isObject(value) && value.case;
+
+/**
+ * Whether `open` is an unfinished case of a drill that must outlast another, finished one, whose result is stored apart.
+ * It need not if the finished case belongs to a later round.
+ */
+const outlastsOtherCase = (open: Entry, closed: Entry): boolean =>
+  !isFinishedWork('runs', open.value) &&
+  isFinishedWork('runs', closed.value) &&
+  caseOf(open) !== caseOf(closed) &&
+  ((open.rounds ?? 0) >= (closed.rounds ?? 0) || madeAtOf(open) > madeAtOf(closed));
+
+/** Whether `entry` holds the better result, or else the further work, or else the later one. */
+function isFurther(section: string, id: string, entry: Entry, other: Entry): boolean {
+  if (section === 'runs' && id.startsWith('drill:')) {
+    if (outlastsOtherCase(entry, other)) return true;
+    if (outlastsOtherCase(other, entry)) return false;
+  }
+  const [text, otherText] = [JSON.stringify(entry.value), JSON.stringify(other.value)];
+  // Equal values need not be measured, which can mean unpacking a long run.
+  const measure = (one: Entry) => [
+    rankOf(section, one.value),
+    ...(text === otherText ? [one.rounds ?? 0] : extentOf(section, id, one)),
+  ];
+  const otherMeasure = measure(other);
+  const leads = measure(entry).map((amount, index) => amount - (otherMeasure[index] ?? 0));
+  const lead = [...leads, madeAtOf(entry) - madeAtOf(other)].find((one) => one !== 0);
+  return lead === undefined ? (text === otherText ? entry.at > other.at : text > otherText) : lead > 0;
+}
+
+const notBefore = (entry: Entry, at: number): Entry =>
+  entry.at >= at ? entry : { ...entry, at, madeAt: madeAtOf(entry) };
+
+/** The answers of both logs, so that practice on two devices adds up. */
+function unitedLog(own: Entry, imported: Entry): Entry {
+  const value = { answers: latestAnswers([...parseLog(own.value), ...parseLog(imported.value)]) };
+  const isKnown = JSON.stringify(value) === JSON.stringify(own.value);
+  return isKnown ? own : { at: Math.max(own.at, imported.at) + 1, value };
+}
+
+/** The entry to keep, dated so that a tab that still holds the other one gives way. */
+function furtherOf(section: string, id: string, own: Entry, imported: Entry): Entry {
+  if (section === 'practice' && id.startsWith(LOG_PREFIX)) return unitedLog(own, imported);
+  const isReplaced = own.value === null || isFurther(section, id, imported, own);
+  const [kept, dropped] = isReplaced ? [imported, own] : [own, imported];
+  return wins(section, dropped, kept) ? notBefore(kept, dropped.at + 1) : kept;
+}
+
+const seedOf = (saved: unknown): unknown =>
+  isObject(saved) && isObject(saved.round) ? saved.round.seed : Number.NaN;
+
+/**
+ * The entries that the other record has overtaken: the work in progress on a finished lab or placement test, and the
+ * failure in a written exam that the same attempt has passed there.
+ */
+function overtakenIn(record: LearnerRecord): readonly (readonly [Section, string])[] {
+  const result = readEntry(record, 'placement', 'result');
+  const round = readEntry(record, 'quizzes', PLACEMENT);
+  const isPlaced =
+    result &&
+    (seedOf(round) === seedOf(result.round) ||
+      writtenAt(record, 'quizzes', PLACEMENT) < writtenAt(record, 'placement', 'result'));
+  const failures = [...readSection(record, 'grades')].filter(
+    ([id, { percent }]) => percent < PASS_PERCENT && isWrittenPassed(readEntry(record, 'exams', id)),
+  );
+  return [
+    ...[...readSection(record, 'labs').keys()].map((lab) => ['runs', `lab:${lab}`] as const),
+    ...failures.map(([id]) => ['grades', id] as const),
+    ...(isPlaced ? [['quizzes', PLACEMENT] as const] : []),
+  ];
+}
+
+/**
+ * Merges the record of another browser, and keeps the further work of each entry, whichever record holds it. The import
+ * restores what was deleted here, and does not delete what was deleted there.
+ */
+export function withImported(record: LearnerRecord, imported: LearnerRecord): LearnerRecord {
+  const entries = listEntries(imported).flatMap(([section, id, entry]) => {
+    if (entry.value === null) return [];
+    const own = entryIn(record, section, id);
+    const kept = own ? furtherOf(section, id, own, entry) : entry;
+    return [[section, id, notBefore(kept, record.clearedAt)] as const];
+  });
+  const merge = (added: typeof entries) => recordOf([...listEntries(record), ...added], record.clearedAt);
+  const overtaken = overtakenIn(merge(entries));
+  return overtaken.reduce(
+    (rest, [section, id]) => withEntry(rest, section, id, undefined, 0),
+    merge(entries.filter(([section, id]) => !overtaken.some((one) => one[0] === section && one[1] === id))),
+  );
+}

@@ -1,0 +1,48 @@
+/** The pre-flight check of a custom deck: replays each recorded demo. */
+import { useMemo, useState } from 'preact/hooks';
+import type { Lang } from '../../i18n/language.ts';
+import { Check } from '../ChecklistItem.tsx';
+import { presenterTexts } from '../texts.ts';
+import { describeChangedSteps } from './changed-text.ts';
+import { deckProblemText } from './problem-text.ts';
+import { loadDeck } from './saved-deck.ts';
+import { TaskStatus } from './TaskStatus.tsx';
+import { deckTexts } from './texts.ts';
+import { useDemoTask } from './useDemoTask.ts';
+
+export function DeckCheck({ lang, id }: { readonly lang: Lang; readonly id: string }) {
+  const text = deckTexts(lang);
+  const task = useDemoTask();
+  const [problems, setProblems] = useState<string>();
+  const deck = useMemo(() => loadDeck(id), [id]);
+  const shared = { text: presenterTexts(lang) };
+  if ('problem' in deck || deck.slides.length === 0)
+    return (
+      <Check {...shared} mark="no">
+        {'problem' in deck ? deckProblemText(lang, deck) : text('none.body')}
+      </Check>
+    );
+  const demos = deck.slides.filter((slide) => slide.kind === 'demo');
+  if (demos.length === 0) return null;
+  const check = () =>
+    task.run(function* ({ checkDemo }) {
+      const found: string[] = [];
+      for (const demo of demos) {
+        const changed = yield* checkDemo(demo, lang);
+        if (changed.length > 0)
+          found.push(`${demo.title}: ${describeChangedSteps(lang, demo.steps, changed)}`);
+      }
+      return found.join(' ');
+    }, setProblems);
+  const hasFailed = Boolean(problems) || task.error !== undefined;
+  return (
+    <Check {...shared} mark={hasFailed ? 'no' : problems === undefined ? 'open' : 'yes'}>
+      <TaskStatus text={text} task={task}>
+        {problems === undefined ? text('demo.unchecked') : problems || text('demo.unchanged')}
+      </TaskStatus>
+      <button type="button" class="button" onClick={check}>
+        {text('demo.checkAll')}
+      </button>
+    </Check>
+  );
+}

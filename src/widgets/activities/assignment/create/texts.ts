@@ -1,0 +1,9 @@
+import de from '#content/i18n/assignment-create.de.json' with { type: 'json' };
+import en from '#content/i18n/assignment-create.en.json' with { type: 'json' };
+import type { Lang } from '#i18n/language.ts';
+import { type Texts, textsFor } from '#i18n/texts.ts';
+
+/** Returns the texts of the composer, the editor in which a trainer creates an assignment. */
+export function composerTexts(lang: Lang): Texts<keyof typeof en> {
+  return textsFor(lang, { de, en });
+}

@@ -1,0 +1,7 @@
+/** The lab guide's code as one lazily loaded chunk. The workbench renders without waiting for it. */
+export { loadExercise } from '../../workbench/exercises.ts';
+export { loadWhenIdle } from '../../workbench/load-when-idle.ts';
+export { LabGuide } from './LabTaskPane.tsx';
+export { recordEvents } from './record-events.ts';
+export { loadOtherRevision } from './revision.ts';
+export { Guide } from './task-pane.ts';

@@ -1,0 +1,32 @@
+import type { ComponentChildren } from 'preact';
+import type { Lang } from '../../../i18n/language.ts';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import type { Guide } from './task-pane.ts';
+
+/** Props and types shared by the lab guide's components. */
+export interface GuideProps {
+  readonly lang: Lang;
+  readonly guide: Guide;
+  readonly scene: ClusterScene;
+}
+
+/** One screen of the guide pane. */
+export interface GuideScreen {
+  /** The screen's heading. Defaults to the step's title. */
+  readonly title?: string | undefined;
+  readonly content: ComponentChildren;
+  readonly actions: ComponentChildren;
+}
+
+/** The lessons that steps refer to, keyed by id. */
+export type StepLessons = Readonly<Record<string, Omit<LessonLink, 'path'>>>;
+
+/** The lesson that a lab belongs to. */
+export interface LessonLink {
+  readonly path: string;
+  /** The URL of the lab's card in the lesson. */
+  readonly href: string;
+  readonly label: string;
+  /** True if the link leads to a how-to guide instead of a lesson. */
+  readonly isHowTo?: boolean;
+}

@@ -1,0 +1,39 @@
+/** The workbench on which a trainer records an exercise. */
+import type { Start } from '../../../course/start/start.ts';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import type { WorkbenchProps } from '../../workbench/props.ts';
+import { openScene } from '../../workbench/scene/page-scenes.ts';
+import { Workbench } from '../../workbench/Workbench.tsx';
+import { Guide } from './StagePane.tsx';
+import './make-exercise.css';
+import { makerTexts } from './texts.ts';
+import { MAKER, useDraft } from './useDraft.ts';
+
+interface Props extends Pick<WorkbenchProps, 'lang' | 'hosts' | 'title' | 'back' | 'firstPicture'> {
+  readonly start: Start;
+}
+
+function Maker({ start, ...shared }: Props) {
+  const { lang } = shared;
+  const scene = openScene(MAKER, { scenario: start, lang, pace: '10' });
+  const session = useDraft(scene);
+  const text = makerTexts(lang);
+  return (
+    <Workbench
+      {...shared}
+      name={MAKER}
+      scene={scene}
+      layout="page"
+      guide={<Guide lang={lang} scene={scene} session={session} />}
+      pane="cluster"
+      offersInputMode
+      confirmReset={{
+        title: text('reset.title'),
+        warning: text('reset.warning'),
+        action: text('reset.accept'),
+      }}
+    />
+  );
+}
+
+export default withErrorBoundary(Maker);

@@ -1,0 +1,207 @@
+/**
+ * The exercise maker's recording stages: the trainer prepares the cluster and marks the start, then solves the task.
+ */
+import { Flag } from 'lucide-preact';
+import { useMemo, useState } from 'preact/hooks';
+import { type Action, actionsOf, busyHost, type Mark } from '../../../course/make-exercise/marks.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { Confirm } from '../../ui/controls/Confirm.tsx';
+import { Select } from '../../ui/controls/Select.tsx';
+import Begin from '../../workbench/cluster-form/Begin.tsx';
+import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
+import { withMarks } from './draft.ts';
+import { makerTexts } from './texts.ts';
+import { type DraftSession, MAKER } from './useDraft.ts';
+import type { Recorder } from './useRecording.ts';
+
+const START_NOW_OPTION = -1;
+const LABEL_LENGTH_MAX = 60;
+
+interface Props extends DraftSession {
+  readonly lang: Lang;
+  readonly scene: ClusterScene;
+  readonly recorder: Recorder | undefined;
+}
+
+function presentMark(scene: ClusterScene): Mark {
+  const { position, atMs } = scene.mark();
+  return { position, afterMs: atMs - scene.startMs.peek() };
+}
+
+/**
+ * Returns the trainer's actions up to the displayed time, the host that is still running a command (`busy`), and
+ * whether the scene is ready.
+ */
+function useRun(scene: ClusterScene) {
+  scene.version.value;
+  const { position } = scene.mark();
+  const busy = scene.world && busyHost(scene.world);
+  const actions = useMemo(() => {
+    const { run, world } = scene;
+    if (!run || !world) return [];
+    return actionsOf(
+      { ...run, entries: run.entries.slice(0, position), startMs: scene.startMs.peek() },
+      world,
+    );
+  }, [position, busy, scene.generation.value]);
+  return { actions, busy, isReady: scene.status.value === 'ready' };
+}
+
+function Notes({ lang, scene, busy }: Pick<Props, 'lang' | 'scene'> & { readonly busy: string | undefined }) {
+  const text = makerTexts(lang);
+  return (
+    <>
+      {busy === undefined ? null : <p class="field-hint">{text('busy', { host: busy })}</p>}
+      {scene.isInPast.value ? <p class="field-hint">{text('inPast')}</p> : null}
+    </>
+  );
+}
+
+/** Warns about actions made after the last step ended, since the workbench stays usable. */
+export function LateActions({ lang, scene, draft }: Pick<Props, 'lang' | 'scene' | 'draft'>) {
+  const end = draft.marks.at(-1)?.position ?? 0;
+  const hasLate = useRun(scene).actions.some(({ mark }) => mark.position >= end);
+  return hasLate ? <p class="maker-warning">{makerTexts(lang)('lateActions')}</p> : null;
+}
+
+export function BuildStage({ lang, scene, recorder, update }: Props) {
+  const text = makerTexts(lang);
+  const { actions, busy, isReady } = useRun(scene);
+  const [chosen, setChosen] = useState(START_NOW_OPTION);
+  const earlier = actions.find(({ mark }) => mark.position === chosen)?.mark;
+  const options = actions.map((action, index) => ({
+    value: action.mark.position,
+    label: text('build.before', {
+      number: index + 1,
+      action: recorder?.actionText(action.input, lang).slice(0, LABEL_LENGTH_MAX) ?? '',
+    }),
+  }));
+  return (
+    <>
+      <p>{text('build.how')}</p>
+      <p>{text('build.then')}</p>
+      {actions.length === 0 ? null : (
+        <Select
+          id="maker-start"
+          label={text('build.start')}
+          options={[{ value: START_NOW_OPTION, label: text('build.now') }, ...options]}
+          value={earlier?.position ?? START_NOW_OPTION}
+          onChange={setChosen}
+        />
+      )}
+      <div class="button-row">
+        <Button
+          isPrimary
+          disabled={!isReady || (!earlier && busy !== undefined)}
+          onClick={() => update({ stage: 'solve', marks: [earlier ?? presentMark(scene)] })}
+        >
+          <Flag /> {text('build.mark')}
+        </Button>
+      </div>
+      <Notes lang={lang} scene={scene} busy={busy} />
+      <Begin lang={lang} scene={MAKER} scenario="pair-qdevice" />
+    </>
+  );
+}
+
+function StepList({
+  lang,
+  recorder,
+  steps,
+}: Pick<Props, 'lang' | 'recorder'> & { readonly steps: readonly (readonly Action[])[] }) {
+  const text = makerTexts(lang);
+  return (
+    <div class="maker-actions">
+      {steps.map((actions, index) => (
+        <div key={index}>
+          <p class="field-label">
+            {steps.length > 1 ? text('step', { number: index + 1 }) : text('solve.recorded')}
+          </p>
+          {actions.length === 0 ? (
+            <p class="field-hint">{text('solve.nothing')}</p>
+          ) : (
+            <ol>
+              {actions.map((action) => (
+                <li key={action.mark.position} data-kind={action.input.kind}>
+                  {recorder?.actionText(action.input, lang)}
+                </li>
+              ))}
+            </ol>
+          )}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
+  const text = makerTexts(lang);
+  const { actions, busy, isReady } = useRun(scene);
+  const { marks } = draft;
+  const steps = marks.map(({ position }, index) =>
+    actions.filter(
+      ({ mark }) => mark.position >= position && mark.position < (marks[index + 1]?.position ?? Infinity),
+    ),
+  );
+  const hasOpenStep = Boolean(steps.at(-1)?.length);
+  const canMark = isReady && busy === undefined;
+  const marksWithStepEnded = () => (hasOpenStep ? [...marks, presentMark(scene)] : marks);
+  const finish = () => {
+    update({ stage: 'goals', marks: marksWithStepEnded() });
+    scene.setPace('paused');
+  };
+  const [isConfirmingRestart, setConfirmingRestart] = useState(false);
+  const onRestartAnswer = (isSure: boolean) => {
+    setConfirmingRestart(false);
+    if (!isSure) return;
+    const [start] = marks;
+    if (start) scene.returnTo({ position: start.position, atMs: scene.startMs.peek() + start.afterMs });
+    update(withMarks(draft, 1));
+  };
+  return (
+    <>
+      <p>{text('solve.how')}</p>
+      <StepList lang={lang} recorder={recorder} steps={steps} />
+      {marks.length === 1 && !hasOpenStep ? (
+        <p class="field-hint">{text(actions.length > 1 ? 'solve.markedLate' : 'solve.needsAction')}</p>
+      ) : null}
+      <div class="button-row">
+        <Button isPrimary disabled={!canMark || (!hasOpenStep && marks.length < 2)} onClick={finish}>
+          {text('solve.done')}
+        </Button>
+        <Button
+          disabled={!canMark}
+          aria-disabled={!hasOpenStep}
+          onClick={() => update({ marks: marksWithStepEnded() })}
+        >
+          {text('solve.endStep')}
+        </Button>
+      </div>
+      <Notes lang={lang} scene={scene} busy={busy} />
+      <p class="field-hint">{text('solve.steps')}</p>
+      <div class="button-row">
+        <button type="button" class="button-link" onClick={() => update(withMarks(draft, marks.length - 1))}>
+          {text(marks.length > 1 ? 'solve.reopen' : 'solve.moveStart')}
+        </button>
+        <button
+          type="button"
+          class="button-link"
+          disabled={!isReady}
+          onClick={() => setConfirmingRestart(true)}
+        >
+          {text('solve.again')}
+        </button>
+      </div>
+      {isConfirmingRestart ? (
+        <Confirm
+          text={text}
+          title={text('solve.againTitle')}
+          warning={text('solve.againWarning')}
+          action={text('solve.again')}
+          onAnswer={onRestartAnswer}
+        />
+      ) : null}
+    </>
+  );
+}

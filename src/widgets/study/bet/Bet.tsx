@@ -1,0 +1,113 @@
+/**
+ * Asks the learner to bet on the downtime and data loss after a power cut. The bet is saved in the learner record, so
+ * that later simulations can show it too. A learner who measured both in the first hour sees those figures instead.
+ */
+import { useState } from 'preact/hooks';
+import { readEntry } from '../../../course/progress/saved-progress.ts';
+import { type Architecture, architectures } from '../../../course/three-architectures/architectures.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useModule } from '../../ui/frame/useModule.ts';
+import { WidgetFrame } from '../../ui/frame/WidgetFrame.tsx';
+import { useRecord } from '../../ui/progress/useProgress.ts';
+import { BetForm } from './BetForm.tsx';
+import { FirstHourFigures } from './BuildAClusterFigures.tsx';
+import { type Answers, type BetDraft, guessKinds } from './model.ts';
+import { PlacedBet } from './PlacedBet.tsx';
+import { betTexts } from './texts.ts';
+import { type BetStatus, useBet } from './useBet.ts';
+import './bet.css';
+
+interface WagerProps {
+  readonly lang: Lang;
+  readonly id?: string;
+  /** The simulated results, shown once the bet is placed. If they are given, the bet covers only the dual node. */
+  readonly answers?: Answers | undefined;
+}
+
+function Wager({ lang, id = 'wager', answers }: WagerProps) {
+  const text = betTexts(lang);
+  const {
+    draft,
+    places: betArchitectures,
+    placed,
+    isOpen,
+    status,
+    fill,
+    submit,
+    reopen,
+    forget,
+  } = useBet(answers ? ['dual-node'] : architectures);
+  const [isConfirming, setConfirming] = useState(false);
+  const Confirm = useModule(() => import('../../ui/controls/Confirm.tsx'), isConfirming)?.Confirm;
+  const measured = readEntry(useRecord().record, 'measurements', 'first-hour');
+  if (answers && measured && !placed)
+    return (
+      <WidgetFrame
+        lang={lang}
+        id={id}
+        title={text('firstHour.title')}
+        question={text('question')}
+        stage={<FirstHourFigures lang={lang} measured={measured} answers={answers} />}
+        summary={text('firstHour.summary')}
+      />
+    );
+  return (
+    <WidgetFrame
+      lang={lang}
+      id={id}
+      title={text('title')}
+      question={text('question')}
+      stage={
+        <>
+          {placed && !isOpen ? (
+            <PlacedBet lang={lang} bet={placed} answers={answers} change={reopen} />
+          ) : (
+            <BetForm
+              lang={lang}
+              id={id}
+              architectures={betArchitectures}
+              draft={draft}
+              marksMissing={status === 'incomplete'}
+              change={fill}
+              submit={submit}
+            />
+          )}
+          {Confirm && isConfirming ? (
+            <Confirm
+              text={text}
+              title={text('deleteTitle')}
+              warning={text('deleteWarning')}
+              action={text('delete')}
+              onAnswer={(isSure) => {
+                setConfirming(false);
+                if (isSure) forget();
+              }}
+            />
+          ) : null}
+          <noscript>
+            <p>{text('noScript')}</p>
+          </noscript>
+        </>
+      }
+      summary={summaryText(lang, status, draft, betArchitectures)}
+      onReset={placed ? () => setConfirming(true) : forget}
+    />
+  );
+}
+
+function summaryText(
+  lang: Lang,
+  status: BetStatus,
+  draft: BetDraft,
+  betArchitectures: readonly Architecture[],
+): string {
+  const text = betTexts(lang);
+  if (status !== 'incomplete') return text(`happened.${status}`);
+  const missing = betArchitectures.flatMap((place) =>
+    guessKinds.filter((kind) => !draft[place][kind]),
+  ).length;
+  return text.plural('incomplete', missing);
+}
+
+export default withErrorBoundary(Wager);

@@ -1,0 +1,201 @@
+/**
+ * The store for the learner record, and the only code that writes it. It re-reads storage before each write, so that
+ * changes from several tabs are merged.
+ */
+import { formatRecord, parseRecord } from '../../../course/progress/format.ts';
+import { migrate } from '../../../course/progress/migrate.ts';
+import {
+  clearRecord,
+  EMPTY_RECORD,
+  isAhead,
+  type LearnerRecord,
+  mergeRecords,
+  readEntry,
+  sectionsWithNewWork,
+  withEntry,
+} from '../../../course/progress/saved-progress.ts';
+import type { Section, Values } from '../../../course/progress/sections.ts';
+import { requestPersistence } from '../browser/persist.ts';
+import { localBackend, type RecordBackend } from './backend.ts';
+
+/**
+ * A problem with the stored record. `unsaved`: storage is full or denied. `newer`: a later version wrote the record,
+ * so it is not overwritten. In both cases changes last only as long as the page. `damaged`: unreadable entries were
+ * dropped.
+ */
+export type RecordProblem = 'unsaved' | 'newer' | 'damaged';
+
+const RESULTS: readonly Section[] = ['lessons', 'labs', 'scores', 'cards', 'drills', 'exams', 'placement'];
+
+/** Whether the record holds real progress, beyond visiting pages and trying widgets. */
+function hasProgress({ sections }: LearnerRecord): boolean {
+  const idsIn = (section: Section) => Object.keys(sections[section] ?? {});
+  return (
+    RESULTS.some((section) => idsIn(section).length > 0) ||
+    idsIn('runs').some((id) => !id.startsWith('page:'))
+  );
+}
+
+export class RecordStore {
+  #createBackend: () => RecordBackend;
+  #backend: RecordBackend | undefined;
+  #stop: (() => void) | undefined;
+  #record = EMPTY_RECORD;
+  /** The part of the record that has been saved to storage or exported to a file. */
+  #saved = EMPTY_RECORD;
+  /** The stored text when it was last read or written. */
+  #text: string | null = null;
+  #isNewer = false;
+  #isUnsaved = false;
+  #isDamaged = false;
+  readonly #listeners = new Set<() => void>();
+
+  constructor(createBackend: () => RecordBackend) {
+    this.#createBackend = createBackend;
+  }
+
+  get record(): LearnerRecord {
+    this.#open();
+    return this.#record;
+  }
+
+  get problem(): RecordProblem | undefined {
+    this.#open();
+    if (this.#isNewer) return 'newer';
+    if (this.#isUnsaved) return 'unsaved';
+    return this.#isDamaged ? 'damaged' : undefined;
+  }
+
+  /** Whether closing the page would lose any of the learner's work. */
+  get hasUnsavedWork(): boolean {
+    return (this.#isNewer || this.#isUnsaved) && sectionsWithNewWork(this.#record, this.#saved).length > 0;
+  }
+
+  /** Returns the record for export to a file, after which it no longer counts as unsaved work. */
+  export(): LearnerRecord {
+    this.#saved = this.record;
+    return this.#saved;
+  }
+
+  get<S extends Section>(section: S, id: string): Values[S] | undefined {
+    return readEntry(this.record, section, id);
+  }
+
+  /**
+   * Sets an entry, or removes it if `value` is undefined. Returns false if the change could not be saved and lasts
+   * only as long as the page.
+   */
+  set<S extends Section, Value extends Values[S]>(section: S, id: string, value: Value | undefined): boolean {
+    return this.update((record) => withEntry(record, section, id, value, Date.now()));
+  }
+
+  /**
+   * Applies `change` to the latest record, including what other tabs have written, and saves the result. Returns
+   * false if it could not be saved.
+   */
+  update(change: (record: LearnerRecord) => LearnerRecord): boolean {
+    const backend = this.#open();
+    const before = this.#record;
+    const isStorageStale = this.#read(backend);
+    const latest = this.#record;
+    this.#record = change(latest);
+    const mustSave = this.#record !== latest || isStorageStale || this.#isUnsaved;
+    if (mustSave) this.#save(backend);
+    if (this.#record !== latest && hasProgress(this.#record)) requestPersistence();
+    if (mustSave || this.#record !== before) this.#notify();
+    return !this.#isNewer && !this.#isUnsaved;
+  }
+
+  /** Deletes all learner data, even a record written by a newer version. */
+  clear(): boolean {
+    const backend = this.#open();
+    this.#read(backend);
+    backend.clearOld?.();
+    this.#isNewer = false;
+    this.#isDamaged = false;
+    return this.update((record) => clearRecord(record, Date.now()));
+  }
+
+  /** Calls back after each change, in this tab or another. Returns a function that stops it. */
+  subscribe(listener: () => void): () => void {
+    this.#open();
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** Switches to another backend. Nothing is carried over. */
+  setBackend(backend: RecordBackend): void {
+    this.#stop?.();
+    this.#createBackend = () => backend;
+    this.#backend = undefined;
+    this.#record = EMPTY_RECORD;
+    this.#saved = EMPTY_RECORD;
+    this.#text = null;
+    this.#isNewer = false;
+    this.#isUnsaved = false;
+    this.#isDamaged = false;
+    this.#notify();
+  }
+
+  #open(): RecordBackend {
+    if (this.#backend) return this.#backend;
+    const backend = this.#createBackend();
+    this.#backend = backend;
+    const isStorageStale = this.#read(backend);
+    // The old keys stay, because an offline copy of the first release may still use them.
+    const legacyData = migrate(backend.loadReleased?.() ?? {});
+    const isOldDamage = this.#text === null && legacyData.damagedEntries > 0;
+    const hasMore = isAhead(legacyData.record, this.#record);
+    this.#isDamaged ||= isOldDamage;
+    if (hasMore) this.#record = mergeRecords(this.#record, legacyData.record);
+    this.#saved = this.#record;
+    if (isStorageStale || hasMore || isOldDamage) this.#save(backend);
+    this.#stop = backend.subscribe(() => {
+      if (this.#read(backend)) this.#save(backend);
+      this.#notify();
+    });
+    return backend;
+  }
+
+  /** Merges the stored record into the one in memory. Returns true if storage needs to be rewritten. */
+  #read(backend: RecordBackend): boolean {
+    const text = backend.load();
+    if (text === undefined || text === this.#text) return false;
+    const hasUnsavedWork = this.hasUnsavedWork;
+    this.#text = text;
+    const parsed = text === null ? undefined : parseRecord(text);
+    this.#isNewer = parsed?.kind === 'newer';
+    if (text === null) {
+      // The browser's data was deleted, perhaps to free space for the work on this page.
+      this.#saved = EMPTY_RECORD;
+      if (!hasUnsavedWork) this.#record = EMPTY_RECORD;
+      return hasUnsavedWork;
+    }
+    if (this.#isNewer) return false;
+    const stored = parsed?.kind === 'found' ? parsed : { record: EMPTY_RECORD, damagedEntries: 1 };
+    if (stored.damagedEntries > 0) {
+      this.#isDamaged = true;
+      backend.backUp?.(text);
+    }
+    const isStorageStale = stored.damagedEntries > 0 || isAhead(this.#record, stored.record);
+    this.#record = mergeRecords(this.#record, stored.record);
+    this.#saved = mergeRecords(this.#saved, stored.record);
+    return isStorageStale;
+  }
+
+  #save(backend: RecordBackend): void {
+    if (this.#isNewer) return;
+    const text = formatRecord(this.#record);
+    this.#isUnsaved = !backend.save(text);
+    if (this.#isUnsaved) return;
+    this.#text = text;
+    this.#saved = this.#record;
+  }
+
+  #notify(): void {
+    for (const listener of [...this.#listeners]) listener();
+  }
+}
+
+/** The page's store. It reads storage on first use, so use it only in the browser. */
+export const recordStore = new RecordStore(localBackend);

@@ -1,0 +1,73 @@
+/** Making an exercise in the browser. */
+
+import { readFileSync } from 'node:fs';
+import { expect } from '@playwright/test';
+import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
+import { LONG_TIMEOUT } from '../support/admin.ts';
+import { DRILL, guideOf, typeCommand } from '../support/make-exercise.ts';
+import { collectPageErrors } from '../support/page-errors.ts';
+import { test } from '../support/test.ts';
+import { waitForWidget } from '../support/widgets.ts';
+import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test('a run from the sandbox becomes a draft that survives a language switch, and then an exercise', async ({
+  page,
+}) => {
+  test.slow();
+  const complaints = collectPageErrors(page);
+  const guide = guideOf(page);
+  const press = async (name: string) => {
+    const button = guide.getByRole('button', { name, exact: true });
+    await expect(button).toBeEnabled(LONG_TIMEOUT);
+    await button.press('Enter');
+  };
+  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+  await page.goto('/en/sandbox/');
+  await waitForWidget(page, 'sandbox');
+  await expectPictureReady(page);
+  await typeCommand(page, DRILL.fault);
+  await typeCommand(page, DRILL.solution);
+  await chooseInMenu(page, 'Make an exercise from this');
+
+  await guide
+    .getByLabel('The exercise starts')
+    .selectOption({ label: `before action 2: PMX1# ${DRILL.solution}` }, LONG_TIMEOUT);
+  await expectNoViolations(page, { within: '.maker-guide', state: 'start', bothThemes: false });
+  await press('Mark the start');
+  await expect(guide.getByRole('heading')).toBeFocused();
+  await press('Choose the goals');
+  await expect(guide.getByRole('checkbox', { name: DRILL.goal })).toBeChecked(LONG_TIMEOUT);
+  await expectNoViolations(page, { within: '.maker-guide', state: 'goals', bothThemes: false });
+  await press('Write the task');
+  await guide.getByLabel('Title', { exact: true }).fill('<b>{x}</b>: "a"');
+  await guide.getByLabel('Goal 1 in your own words').fill('<i>Web</i> answers');
+  await expectNoViolations(page, { within: '.maker-guide', state: 'texts' });
+
+  await page.getByRole('link', { name: 'Deutsch' }).first().click();
+  await expect(guide.getByLabel('Ziel 1 in eigenen Worten')).toHaveValue('<i>Web</i> answers', LONG_TIMEOUT);
+  await guide.getByLabel('Aufgabe', { exact: true }).fill('Reparieren Sie es.');
+  await press('Übung prüfen');
+  await expect(page.locator('.maker-name')).toHaveText('<b>{x}</b>: "a"', LONG_TIMEOUT);
+  await expectNoViolations(page, { state: 'shared' });
+  const download = page.waitForEvent('download');
+  await press('Datei speichern');
+  expect(readFileSync(await (await download).path(), 'utf8')).toContain('<i>Web</i> answers');
+  await page.setViewportSize({ width: 320, height: 700 });
+  await expectNoSidewaysScroll(page);
+
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const link = await guide.getByLabel('Link für Teilnehmer').inputValue();
+  await press('Diese Übung ändern');
+  await chooseInMenu(page, 'Zurücksetzen');
+  await page.getByRole('dialog').getByRole('button', { name: 'Abbrechen' }).click();
+  await expect(guide.getByLabel('Titel', { exact: true })).toHaveValue('<b>{x}</b>: "a"');
+  await chooseInMenu(page, 'Zurücksetzen');
+  await page.getByRole('dialog').getByRole('button', { name: 'Löschen und zurücksetzen' }).click();
+  await expect(guide.getByRole('button', { name: 'Start markieren' })).toBeVisible();
+
+  await page.goto(link);
+  await expect(page.locator('.guide-goals')).toContainText('<i>Web</i> answers', LONG_TIMEOUT);
+  expect(complaints).toEqual([]);
+});
