@@ -1,12 +1,12 @@
 /** The layout of the first hour, and of one lab of each kind. `first-step.test.ts` limits the texts of all labs. */
 import { expect, type Page } from '@playwright/test';
-import { FIRST_HOUR_ID, labSlug } from '../../src/site/exercises/catalog.ts';
+import { BUILD_A_CLUSTER_ID, labSlug } from '../../src/site/exercises/catalog.ts';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { linesOf, openingTexts } from '../unit/widgets/activities/lab/task-pane-lines.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { textAt } from './support/built-site.ts';
 import { hardestOfEachKind, largest, loadLabs } from './support/lab-kinds.ts';
-import { expectWorkbenchInView, firstHourCheck, LAPTOP, layoutCheck } from './support/lab-layout.ts';
+import { buildAClusterCheck, expectWorkbenchInView, LAPTOP, layoutCheck } from './support/lab-layout.ts';
 import { findLayoutFlaws } from './support/layout.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { goToNextStep } from './support/task-pane.ts';
@@ -46,13 +46,13 @@ test('help leads to the result of the first hour; each step fits a laptop, and t
 }) => {
   test.setTimeout(300_000);
   const complaints = collectPageErrors(page);
-  const { steps } = await loadExercise(FIRST_HOUR_ID, 'de');
+  const { steps } = await loadExercise(BUILD_A_CLUSTER_ID, 'de');
   const fullestTask = largest(steps, (step) => linesOf(openingTexts({ ...step, prediction: undefined })));
   const fullestPrediction = largest(steps, (step) => (step.prediction ? linesOf(openingTexts(step)) : 0));
   const fullestResult = largest(steps, ({ done, goals }) =>
     linesOf([done, ...goals.map(({ text }) => text)]),
   );
-  const expectModeFits = firstHourCheck(page);
+  const expectModeFits = buildAClusterCheck(page);
   const expectFits = async (state: string, isFullest: boolean) => {
     if (!isFullest) return expectModeFits(state, [LAPTOP]);
     for (const mode of ['Tippen', 'Klicken']) {

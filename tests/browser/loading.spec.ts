@@ -22,7 +22,7 @@ const BUDGET_KB = budgets({
   lesson: 37,
   tour: 135,
   lab: 469,
-  firstHour: 577,
+  buildACluster: 577,
   demo: 497,
   'plan-a-cluster': 98,
   'availability-calculator': 67,
@@ -40,7 +40,7 @@ const WEB_INTERFACE_KB = [
   },
 ];
 /** The maximum number of requests (pages, style sheets and scripts) before the first command. */
-const REQUESTS = budgets({ terminal: 33, lab: 46, firstHour: 58 });
+const REQUESTS = budgets({ terminal: 33, lab: 46, buildACluster: 58 });
 
 const field = (page: Page) => page.locator('.term-entry input');
 const log = (page: Page) => page.locator('.term-panel');
@@ -163,8 +163,8 @@ test('the first hour preloads all that its first step needs, within its budget',
   await control('page:cluster').click();
   await control('button:cluster.create').click();
   await control('field:clustername').fill('demo');
-  expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.firstHour);
-  expect(await requestCount(page)).toBeLessThanOrEqual(REQUESTS.firstHour);
+  expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.buildACluster);
+  expect(await requestCount(page)).toBeLessThanOrEqual(REQUESTS.buildACluster);
   const requested = await page.evaluate(() =>
     performance.getEntriesByType('resource').map(({ name }) => name),
   );

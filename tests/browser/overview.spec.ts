@@ -1,14 +1,14 @@
 /** Tests the course overview, the course's sidebar, and what a returning learner sees. */
 import { expect, type Page } from '@playwright/test';
-import { formatRecord } from '../../src/course/progress/format.ts';
-import { EMPTY_RECORD, type LearnerRecord, withEntry } from '../../src/course/progress/saved-progress.ts';
-import { CORE_LESSONS, LESSONS } from '../../src/site/course/course-map.ts';
+import { formatProgress } from '../../src/course/progress/format.ts';
+import { EMPTY_PROGRESS, type SavedProgress, withEntry } from '../../src/course/progress/saved-progress.ts';
+import { LESSONS, SHORT_COURSE_LESSONS } from '../../src/site/course/course-map.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/test.ts';
 
-const FIRST_MODULE = CORE_LESSONS.filter(({ id }) => id.startsWith('L1.'));
-const AFTER_FIRST_HOUR = withEntry(
-  EMPTY_RECORD,
+const FIRST_MODULE = SHORT_COURSE_LESSONS.filter(({ id }) => id.startsWith('L1.'));
+const AFTER_BUILD_A_CLUSTER = withEntry(
+  EMPTY_PROGRESS,
   'labs',
   'first-hour',
   { finishedAt: 1, hints: 2, solutions: 3 },
@@ -16,11 +16,11 @@ const AFTER_FIRST_HOUR = withEntry(
 );
 const AFTER_FIRST_MODULE = FIRST_MODULE.reduce(
   (record, { id }, index) => withEntry(withEntry(record, 'visits', id, 1, 1), 'lessons', id, true, 2 + index),
-  AFTER_FIRST_HOUR,
+  AFTER_BUILD_A_CLUSTER,
 );
 
-async function store(page: Page, record: LearnerRecord): Promise<void> {
-  await page.addInitScript((text) => localStorage.setItem('quorate.record /', text), formatRecord(record));
+async function store(page: Page, record: SavedProgress): Promise<void> {
+  await page.addInitScript((text) => localStorage.setItem('quorate.record /', text), formatProgress(record));
 }
 
 const sum = (texts: readonly string[]): number =>
@@ -31,10 +31,10 @@ test('the overview shows the core, folds the rest and adds up the minutes', asyn
   await page.goto('/course/');
   const main = page.getByRole('main');
   await expect(main.locator('.map-row > a:visible')).toContainText([
-    ...CORE_LESSONS.map(({ title }) => title.de),
+    ...SHORT_COURSE_LESSONS.map(({ title }) => title.de),
     /quiz/i,
   ]);
-  await expect(main.locator('.map-row:visible')).toHaveCount(CORE_LESSONS.length + 1);
+  await expect(main.locator('.map-row:visible')).toHaveCount(SHORT_COURSE_LESSONS.length + 1);
   await expect(main.locator('.map-row > a:not([data-section])')).toHaveCount(LESSONS.length);
   await expect(main.locator('.map-part:has(svg) h2')).toHaveText([/^1/, /^2/, /^3/, /^4/]);
   const minutes = sum(await main.locator('.map-row > .num:visible').allInnerTexts());
@@ -64,11 +64,11 @@ test('all pages that show a learner’s progress agree on their counts', async (
   await expect(page.locator('.map-row > a:not([data-section]) > .read-mark:not([hidden])')).toHaveCount(done);
   const open = page.locator('.map-row:visible:has(> a > .read-mark[hidden]) > .num');
   await expect(page.locator('.core-heading p')).toContainText(
-    `${FIRST_MODULE.length} of ${CORE_LESSONS.length} lessons · ${sum(await open.allInnerTexts())} min left`,
+    `${FIRST_MODULE.length} of ${SHORT_COURSE_LESSONS.length} lessons · ${sum(await open.allInnerTexts())} min left`,
   );
   await expect(page.locator('.agenda summary:has(.module-mark:visible)')).toHaveText([/1. Cluster/]);
   await expect(page.locator('.map-row[aria-current]')).toContainText(
-    CORE_LESSONS[FIRST_MODULE.length].title.en,
+    SHORT_COURSE_LESSONS[FIRST_MODULE.length].title.en,
   );
   const labs = await page.locator('.map-labs a').count();
   await page.goto('/en/labs/');

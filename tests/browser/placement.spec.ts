@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { parseRecord } from '../../src/course/progress/format.ts';
+import { parseProgress } from '../../src/course/progress/format.ts';
 import { readEntry } from '../../src/course/progress/saved-progress.ts';
 import { byKey } from '../../src/course/quiz/local-bank.ts';
 import { shownOrder } from '../../src/course/quiz/shuffle.ts';
@@ -17,7 +17,7 @@ const SKIPPED = KNOWN.flatMap(({ lessons }) => lessons);
 
 /** The keys to press for someone who knows the `KNOWN` modules, and nothing else. */
 async function keysOf(page: Page): Promise<string[]> {
-  const { record } = parseRecord(await page.evaluate(() => localStorage.getItem('quorate.record /')));
+  const { record } = parseProgress(await page.evaluate(() => localStorage.getItem('quorate.record /')));
   const { queue, seed } = readEntry(record, 'quizzes', 'placement').round;
   const files = KNOWN.map(async ({ id }) => (await page.request.get(`/en/questions/${id}.json`)).json());
   const questions = byKey((await Promise.all(files)).flat());

@@ -1,14 +1,14 @@
 /** Doing more never shows less: reads every count, percentage and tick from the real pages while a random learner works. */
 import { expect, type Page } from '@playwright/test';
 import * as fc from 'fast-check';
-import { formatRecord } from '../../src/course/progress/format.ts';
+import { formatProgress } from '../../src/course/progress/format.ts';
 import {
-  EMPTY_RECORD,
-  type LearnerRecord,
+  EMPTY_PROGRESS,
   readEntry,
+  type SavedProgress,
   withEntry,
 } from '../../src/course/progress/saved-progress.ts';
-import { CORE_LESSONS, LESSONS } from '../../src/site/course/course-map.ts';
+import { LESSONS, SHORT_COURSE_LESSONS } from '../../src/site/course/course-map.ts';
 import { TEST_SEED } from '../seed.ts';
 import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
@@ -23,7 +23,7 @@ const IGNORED =
   'script, style, noscript, [hidden], .exam-parts, .exam-page:has(.exam-headline) > :not(.exam-coverage), .recap, .button';
 
 /** Stores the record as another tab would, and returns the text of each place and the ticked links. */
-function show(page: Page, record: LearnerRecord) {
+function show(page: Page, record: SavedProgress) {
   return page.evaluate(
     async ([text, places, ignored]) => {
       const key = 'quorate.record /';
@@ -50,13 +50,13 @@ function show(page: Page, record: LearnerRecord) {
         recap: document.querySelector('.recap')?.textContent ?? '',
       };
     },
-    [formatRecord(record), PLACES, IGNORED],
+    [formatProgress(record), PLACES, IGNORED],
   );
 }
 
 /** The numbers in a text, each named by its place, the word before it and its total. A changed total is thus a loss. */
 function numbersIn(place: string, text: string): [string, number][] {
-  const total = CORE_LESSONS.length;
+  const total = SHORT_COURSE_LESSONS.length;
   const plain = text.replace(/\s+/g, ' ').replace(/^ Short course ✓/, ` ${total} of ${total} ✓`);
   const found = plain.matchAll(
     /([A-Za-z]+:? )?(\d+) ?(of \d+|\/\d+|%|without help|named correctly|solved)|\+(\d+)/g,
@@ -70,7 +70,7 @@ function numbersIn(place: string, text: string): [string, number][] {
   ];
 }
 
-async function progressOn(page: Page, record: LearnerRecord): Promise<Map<string, number>> {
+async function progressOn(page: Page, record: SavedProgress): Promise<Map<string, number>> {
   const { texts, ticks, recap } = await show(page, record);
   const unopened = LESSONS.filter(
     ({ id }) => readEntry(record, 'lessons', id) && !readEntry(record, 'visits', id),
@@ -101,7 +101,7 @@ test('no count, percentage or tick on any page falls, in whatever order the lear
   let nowMs = Date.now();
   const property = fc.property(randomWork, async (works) => {
     // Clearing drops the previous run's work. The bet is no progress, but makes this a returning learner.
-    let record = withEntry({ ...EMPTY_RECORD, clearedAt: ++nowMs }, 'bet', 'bet', 'v1', nowMs);
+    let record = withEntry({ ...EMPTY_PROGRESS, clearedAt: ++nowMs }, 'bet', 'bet', 'v1', nowMs);
     let before = await Promise.all(pages.map((page) => progressOn(page, record)));
     for (const work of works) {
       nowMs += HOUR_MS;

@@ -1,10 +1,10 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { formatRecord } from '../../src/course/progress/format.ts';
-import { EMPTY_RECORD, withEntry } from '../../src/course/progress/saved-progress.ts';
+import { formatProgress } from '../../src/course/progress/format.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../src/course/progress/saved-progress.ts';
 import { drawQuiz, MODULE_QUIZ_SIZE as SIZE } from '../../src/course/quiz/draw.ts';
 import { byKey } from '../../src/course/quiz/local-bank.ts';
 import { startRound } from '../../src/course/quiz/round.ts';
-import { CORE_LESSONS } from '../../src/site/course/course-map.ts';
+import { SHORT_COURSE_LESSONS } from '../../src/site/course/course-map.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { samplesOf } from '../released/samples.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
@@ -232,11 +232,14 @@ test.describe('without JavaScript', () => {
 });
 
 test('after the last lesson, the closing quiz finishes the short course', async ({ page }) => {
-  const record = CORE_LESSONS.reduce((read, { id }) => withEntry(read, 'lessons', id, true, 1), EMPTY_RECORD);
+  const record = SHORT_COURSE_LESSONS.reduce(
+    (read, { id }) => withEntry(read, 'lessons', id, true, 1),
+    EMPTY_PROGRESS,
+  );
   const round = JSON.stringify({ version: 1, round: startRound(drawQuiz(localBank('en', 'M2'), 1, 1), 1) });
   await page.goto('/en/about/');
   await page.evaluate((stored) => Object.assign(localStorage, stored), {
-    'quorate.record /': formatRecord(record),
+    'quorate.record /': formatProgress(record),
     'quorate.quiz.course': round,
   });
   await page.goto('/en/course/quiz/');

@@ -16,7 +16,7 @@ async function expectUsable(pane: Locator): Promise<void> {
   expect((await pane.boundingBox())?.height).toBeGreaterThanOrEqual(MIN_PANE_HEIGHT);
 }
 
-async function openFirstHour(page: Page): Promise<void> {
+async function openBuildACluster(page: Page): Promise<void> {
   await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
   await page.goto('/en/first-hour/');
   await expect(page.locator('.pve-tree')).toBeVisible(PATIENT);
@@ -25,7 +25,7 @@ async function openFirstHour(page: Page): Promise<void> {
 test('a task stays in view beside its controls', async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await page.setViewportSize(ZOOMED);
-  await openFirstHour(page);
+  await openBuildACluster(page);
   await expectUsable(page.locator('.pve-tree'));
   await page.getByRole('treeitem', { name: /^Datacenter/ }).click();
   await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
@@ -61,7 +61,7 @@ test('a low web interface wraps the system log, and folds the task list until it
   page,
 }) => {
   await page.setViewportSize({ width: 960, height: 470 });
-  await openFirstHour(page);
+  await openBuildACluster(page);
   await page.getByRole('treeitem', { name: /^PMX1/ }).click();
   await page.getByRole('tab', { name: 'System Log' }).click();
   const log = page.getByRole('log', { name: 'System Log' });

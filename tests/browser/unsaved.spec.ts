@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { exerciseDraftFile } from '../../src/widgets/activities/make-exercise/draft.ts';
 import { nearlyPassedExam } from './support/exam.ts';
-import { DRILL, openMaker, typeCommand } from './support/make-exercise.ts';
+import { DRILL, openMakeExercise, typeCommand } from './support/make-exercise.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom, fillStorage } from './support/storage.ts';
 import { test } from './support/test.ts';
@@ -34,7 +34,7 @@ test('a practical exam is rescued from a full storage, up to its last command', 
 
 test('drafts are rescued from a full storage', async ({ page }) => {
   page.on('dialog', (dialog) => page.listenerCount('dialog') === 1 && dialog.accept());
-  await openMaker(page);
+  await openMakeExercise(page);
   await fillStorage(page);
   await typeCommand(page, DRILL.fault);
   expect(await asksBeforeLeaving(page)).toBe(true);

@@ -1,7 +1,7 @@
 /** The SCORM packages in a runtime that saves as Moodle's does, on a server without directory indexes. */
 import { type BrowserContext, expect, type Frame } from '@playwright/test';
-import { formatRecord } from '../../src/course/progress/format.ts';
-import { EMPTY_RECORD, withEntry } from '../../src/course/progress/saved-progress.ts';
+import { formatProgress } from '../../src/course/progress/format.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../src/course/progress/saved-progress.ts';
 import { LESSONS } from '../../src/site/course/course-map.ts';
 import { nearlyPassedExam } from '../browser/support/exam.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom } from '../browser/support/storage.ts';
@@ -108,7 +108,7 @@ test('the browser keeps its data from an earlier package and across uploads, and
   const lms = await startLms(serve, 'en');
   const oldEntry = [
     `quorate.lms "learner-1" quorate.record ${encodeURI(folderOf(1))}`,
-    formatRecord(withEntry(EMPTY_RECORD, 'lessons', LESSON_ID, true, 1)),
+    formatProgress(withEntry(EMPTY_PROGRESS, 'lessons', LESSON_ID, true, 1)),
   ];
   await lms.inOtherTab(context, `localStorage.setItem(...${JSON.stringify(oldEntry)})`);
   const begun = { ...newLearner('learner-1'), 'cmi.suspend_data': '{}' };

@@ -4,8 +4,8 @@
  */
 import type { Browser, Page, Response } from '@playwright/test';
 import { START_FRAGMENT } from '../../src/course/practice/today.ts';
-import { formatRecord } from '../../src/course/progress/format.ts';
-import { EMPTY_RECORD, type LearnerRecord, withEntry } from '../../src/course/progress/saved-progress.ts';
+import { formatProgress } from '../../src/course/progress/format.ts';
+import { EMPTY_PROGRESS, type SavedProgress, withEntry } from '../../src/course/progress/saved-progress.ts';
 import { LESSONS } from '../../src/site/course/course-map.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
 import { type Load, loadOnce, pressEarly, RUNS, summary } from './first-figure.ts';
@@ -67,11 +67,11 @@ async function playRound(page: Page): Promise<void> {
   }
 }
 
-async function weighRound(browser: Browser, base: string, record: LearnerRecord): Promise<number> {
+async function weighRound(browser: Browser, base: string, record: SavedProgress): Promise<number> {
   const page = await browser.newPage({ ...LAPTOP, reducedMotion: 'reduce' });
   const responses: Response[] = [];
   page.on('response', (response) => responses.push(response));
-  await page.addInitScript((text) => localStorage.setItem('quorate.record /', text), formatRecord(record));
+  await page.addInitScript((text) => localStorage.setItem('quorate.record /', text), formatProgress(record));
   await page.goto(base + PRACTICE + START_FRAGMENT);
   await playRound(page);
   const { jsBytes } = await weightOf(PRACTICE, [...responses]);
@@ -83,9 +83,9 @@ async function weighRound(browser: Browser, base: string, record: LearnerRecord)
 async function weighRounds(browser: Browser, base: string) {
   const hasReadAll = LESSONS.reduce(
     (record, { id }) => withEntry(record, 'lessons', id, true, 1),
-    EMPTY_RECORD,
+    EMPTY_PROGRESS,
   );
-  const newcomer = await weighRound(browser, base, EMPTY_RECORD);
+  const newcomer = await weighRound(browser, base, EMPTY_PROGRESS);
   const reader: number[] = [];
   for (let run = 0; run < RUNS; run++) reader.push(await weighRound(browser, base, hasReadAll));
   return { largest: Math.max(newcomer, ...reader), newcomer, reader };

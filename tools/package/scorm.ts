@@ -12,7 +12,12 @@ import { BASE_PLACEHOLDER } from '../../src/site/build/placeholder.ts';
 import { escapeMarkup, rewriteSite, withOperatorLinks } from '../../src/site/build/portable.ts';
 import type { HostingSettings } from '../../src/site/build/settings.ts';
 import { filesOfLanguage, type SiteFiles } from '../../src/site/build/site-files.ts';
-import { CORE_LESSONS, COURSE, type CourseModule, lessonSlug } from '../../src/site/course/course-map.ts';
+import {
+  COURSE,
+  type CourseModule,
+  lessonSlug,
+  SHORT_COURSE_LESSONS,
+} from '../../src/site/course/course-map.ts';
 import { moduleOutline } from '../../src/site/course/progress-outline.ts';
 import { hostingTexts } from '../../src/site/hosting-texts.ts';
 import { COMPLETION_RULES, type Course } from '../../src/site/lms/result.ts';
@@ -90,7 +95,8 @@ function titleOf({ lang, module, completion }: Package): string {
 }
 
 function courseOf({ completion, module }: Package): Course {
-  if (completion === 'short-course') return { completion, lessons: [CORE_LESSONS.map(({ id }) => ({ id }))] };
+  if (completion === 'short-course')
+    return { completion, lessons: [SHORT_COURSE_LESSONS.map(({ id }) => ({ id }))] };
   const lessons = (module ? [module] : COURSE).map((one) =>
     one.lessons.map(({ id, added }) => ({ id, added })),
   );
@@ -103,7 +109,7 @@ function courseOf({ completion, module }: Package): Course {
  */
 function shortCourseBanner(lang: Lang): string {
   const text = hostingTexts(lang);
-  const total = CORE_LESSONS.length;
+  const total = SHORT_COURSE_LESSONS.length;
   const links = COURSE.flatMap((module) =>
     module.lessons
       .filter(({ core }) => core)

@@ -3,7 +3,7 @@ import { readAttempts } from '../exam/attempt.ts';
 import type { TASKS } from '../exam/tasks.ts';
 import { drillResult } from '../progress/drills.ts';
 import { helpVerdict } from '../progress/help.ts';
-import { type LearnerRecord, readEntry, readSection, writtenAt } from '../progress/saved-progress.ts';
+import { readEntry, readSection, type SavedProgress, writtenAt } from '../progress/saved-progress.ts';
 import type { DrillResult } from '../progress/sections.ts';
 import { idOfKey, isPictureKey } from '../quiz/key.ts';
 import { parseRound } from '../quiz/saved-round.ts';
@@ -79,7 +79,7 @@ function withLessons(findings: readonly Finding[], lessons: Readonly<Record<stri
  * Collects the answers to questions within lessons. These can be retried until they are right, so a corrected answer
  * counts half.
  */
-function checkAnswers(record: LearnerRecord): readonly Finding[] {
+function checkAnswers(record: SavedProgress): readonly Finding[] {
   return [...readSection(record, 'answers')].map(([id, { isRight, wasMissed }]) => {
     const found = answer('check', id, isRight, writtenAt(record, 'answers', id));
     return isRight && wasMissed ? { ...found, score: 0.5, isDone: false } : found;
@@ -90,7 +90,7 @@ function checkAnswers(record: LearnerRecord): readonly Finding[] {
  * Collects quiz answers from the answer log and from each quiz's current round. Records written by earlier releases
  * have only the rounds.
  */
-function quizAnswers(record: LearnerRecord): readonly Finding[] {
+function quizAnswers(record: SavedProgress): readonly Finding[] {
   const logged = readSection(record, 'quizAnswers');
   const inRounds = [...readSection(record, 'quizzes')].flatMap(([quiz, stored]) => {
     const saved = parseRound(stored);
@@ -104,7 +104,7 @@ function quizAnswers(record: LearnerRecord): readonly Finding[] {
 }
 
 /** The part of a module's score that no known answer accounts for, spread over the module's lessons. */
-function quizScores(record: LearnerRecord, course: CourseOutline, answers: readonly Evidence[]): Evidence[] {
+function quizScores(record: SavedProgress, course: CourseOutline, answers: readonly Evidence[]): Evidence[] {
   // A module's quiz asks no picture questions.
   const textAnswers = answers.filter(({ id }) => !isPictureKey(id));
   return course.modules.flatMap(({ slug, lessons }) => {
@@ -119,7 +119,7 @@ function quizScores(record: LearnerRecord, course: CourseOutline, answers: reado
   });
 }
 
-function placementAnswers(record: LearnerRecord): readonly Finding[] {
+function placementAnswers(record: SavedProgress): readonly Finding[] {
   const result = readEntry(record, 'placement', 'result');
   if (!result || isGuessed(result)) return [];
   const { right, wrong, unknown, finishedAt } = result;
@@ -129,7 +129,7 @@ function placementAnswers(record: LearnerRecord): readonly Finding[] {
 }
 
 /** Collects the results of finished labs. A lab in which a solution was shown has weight 0. */
-function labResults(record: LearnerRecord): readonly Finding[] {
+function labResults(record: SavedProgress): readonly Finding[] {
   return [...readSection(record, 'labs')].map(([id, result]) => {
     const found = { ...outcome('lab', id, true, result.finishedAt), weight: LAB_WEIGHT };
     if (result.solutions > 0) return { ...found, weight: 0, flaws: ['copied'] };
@@ -147,7 +147,7 @@ function incident(source: Source, id: string, result: DrillResult, atMs: number)
   return { source, id, atMs, weight: DRILL_WEIGHT, score, isDone: isSolved, flaws };
 }
 
-function drillResults(record: LearnerRecord): readonly Finding[] {
+function drillResults(record: SavedProgress): readonly Finding[] {
   return [...readSection(record, 'drills').keys()].flatMap((id) => {
     const result = drillResult(record, id);
     return result ? [incident('drill', id, result, writtenAt(record, 'drills', id))] : [];
@@ -158,7 +158,7 @@ function drillResults(record: LearnerRecord): readonly Finding[] {
  * Collects the written answers, practical tasks and incidents of all exam attempts. Unanswered questions are ignored,
  * because time may have run out.
  */
-function examResults(record: LearnerRecord) {
+function examResults(record: SavedProgress) {
   const attempts = readAttempts(record);
   const answers = attempts.flatMap(({ questions, answers, written }) =>
     written
@@ -181,7 +181,7 @@ function examResults(record: LearnerRecord) {
   return { answers, tasks, incidents };
 }
 
-export function evidenceOf(record: LearnerRecord, course: CourseOutline): readonly Evidence[] {
+export function evidenceOf(record: SavedProgress, course: CourseOutline): readonly Evidence[] {
   const { lessonOf } = course;
   const exams = examResults(record);
   const quizzes = latest(quizAnswers(record));

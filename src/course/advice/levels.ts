@@ -1,6 +1,6 @@
 /** Rates a learner's level in each module from their results (the evidence) in its lessons. */
 import type { ModuleOutline } from '../progress/progress.ts';
-import { type LearnerRecord, readEntry } from '../progress/saved-progress.ts';
+import { readEntry, type SavedProgress } from '../progress/saved-progress.ts';
 import type { Evidence } from './evidence.ts';
 
 export type Level = 'unassessed' | 'weak' | 'fair' | 'good';
@@ -69,6 +69,6 @@ export function moduleLevel({ lessons }: ModuleOutline, all: readonly Evidence[]
 }
 
 /** The lessons to read again. Only one that is done can be repeated. The level itself is not shown, because it can fall. */
-export function lessonsToRepeat(record: LearnerRecord, { gaps }: ModuleLevel): readonly string[] {
+export function lessonsToRepeat(record: SavedProgress, { gaps }: ModuleLevel): readonly string[] {
   return gaps.filter((id) => readEntry(record, 'lessons', id));
 }

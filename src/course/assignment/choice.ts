@@ -5,7 +5,7 @@
 import { caseNumberOf, parseCase } from '../drill/case-number.ts';
 import { EXAM_MODULES, INCIDENT_MINUTES, WRITTEN_MINUTES } from '../exam/blueprint.ts';
 import { drawExam } from '../exam/draw.ts';
-import { CORE_QUIZ_SIZE, drawQuiz, MIXED_QUIZ_SIZE, MODULE_QUIZ_SIZE } from '../quiz/draw.ts';
+import { drawQuiz, MIXED_QUIZ_SIZE, MODULE_QUIZ_SIZE, SHORT_COURSE_QUIZ_SIZE } from '../quiz/draw.ts';
 import { drawPartQuiz } from '../quiz/draw-part.ts';
 import type { BankQuestion } from '../quiz/local-bank.ts';
 import type { FamilyCases, PictureEntry } from '../quiz/pictures/entry.ts';
@@ -74,7 +74,9 @@ async function drawPartTask(
   const part = syllabus.parts.find((one) => one.id === id);
   if (!part) return undefined;
   const [bank, entries] = await Promise.all([loadBank(part.modules), loadPictures()]);
-  const questions = [...(await drawPartQuiz({ bank, entries, casesOf }, part.lessons, seed, CORE_QUIZ_SIZE))];
+  const questions = [
+    ...(await drawPartQuiz({ bank, entries, casesOf }, part.lessons, seed, SHORT_COURSE_QUIZ_SIZE)),
+  ];
   return { kind: 'quiz', part: id, questions, seed, minutes: questions.length * MINUTES_PER_QUESTION };
 }
 

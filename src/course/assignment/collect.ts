@@ -1,7 +1,7 @@
-/** Builds a hand-in from the work on one assignment. It includes nothing else from the learner record. */
+/** Builds a hand-in from the work on one assignment. It includes nothing else from the saved progress. */
 
 import type { Task } from '../base/task.ts';
-import { type LearnerRecord, readEntry } from '../progress/saved-progress.ts';
+import { readEntry, type SavedProgress } from '../progress/saved-progress.ts';
 import { readAnswers } from '../quiz/question-work.ts';
 import { type AssignedTask, type Assignment, assignmentId } from './assignment.ts';
 import type { HandIn, TaskWork } from './hand-in.ts';
@@ -16,7 +16,7 @@ export interface CollectedHandIn {
 }
 
 export function* collectHandIn(
-  record: LearnerRecord,
+  record: SavedProgress,
   assignment: Assignment,
   name: string,
   nowMs: number,

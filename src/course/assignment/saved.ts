@@ -1,5 +1,5 @@
 /** The assignments that a learner has opened, and the work on them, in the record's `runs` section. */
-import { type LearnerRecord, readEntry, readSection, withEntry } from '../progress/saved-progress.ts';
+import { readEntry, readSection, type SavedProgress, withEntry } from '../progress/saved-progress.ts';
 import { type Assignment, assignmentId, readAssignment, writeAssignment } from './assignment.ts';
 import { ASSIGNMENT_KEY_PREFIX } from './saved-ids.ts';
 
@@ -9,19 +9,19 @@ import { ASSIGNMENT_KEY_PREFIX } from './saved-ids.ts';
  */
 export const workKey = (id: string, taskId: string) => `${ASSIGNMENT_KEY_PREFIX}${id}/${taskId}`;
 
-export function savedAssignment(record: LearnerRecord, id: string): Assignment | undefined {
+export function savedAssignment(record: SavedProgress, id: string): Assignment | undefined {
   const file = readEntry(record, 'runs', `${ASSIGNMENT_KEY_PREFIX}${id}`)?.file;
   const read = file === undefined ? undefined : readAssignment(file);
   return read && 'problem' in read ? undefined : read;
 }
 
-export function withAssignment(record: LearnerRecord, assignment: Assignment, nowMs: number): LearnerRecord {
+export function withAssignment(record: SavedProgress, assignment: Assignment, nowMs: number): SavedProgress {
   const key = `${ASSIGNMENT_KEY_PREFIX}${assignmentId(assignment)}`;
   return withEntry(record, 'runs', key, { file: writeAssignment(assignment) }, nowMs);
 }
 
 /** Removes an assignment and the work on its tasks from the record. */
-export function withoutAssignment(record: LearnerRecord, id: string, nowMs: number): LearnerRecord {
+export function withoutAssignment(record: SavedProgress, id: string, nowMs: number): SavedProgress {
   return [...readSection(record, 'runs').keys()]
     .filter((key) => key === `${ASSIGNMENT_KEY_PREFIX}${id}` || key.startsWith(workKey(id, '')))
     .reduce((rest, key) => withEntry(rest, 'runs', key, undefined, nowMs), record);

@@ -1,6 +1,6 @@
-/** Reads a learner's progress on an assigned task from the learner record. */
+/** Reads a learner's progress on an assigned task from the saved progress. */
 
-import { type LearnerRecord, readEntry } from '../progress/saved-progress.ts';
+import { readEntry, type SavedProgress } from '../progress/saved-progress.ts';
 import { readQuestionWork } from '../quiz/question-work.ts';
 import type { AssignedTask } from './assignment.ts';
 import { runStatusOf } from './run-work.ts';
@@ -8,7 +8,7 @@ import { workKey } from './saved.ts';
 
 export type TaskProgress = 'new' | 'started' | 'done';
 
-export function progressOf(record: LearnerRecord, id: string, task: AssignedTask): TaskProgress {
+export function progressOf(record: SavedProgress, id: string, task: AssignedTask): TaskProgress {
   if (task.kind === 'lesson') return readEntry(record, 'lessons', task.lesson) ? 'done' : 'new';
   const fields = readEntry(record, 'runs', workKey(id, task.id));
   if (!fields) return 'new';

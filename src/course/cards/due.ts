@@ -1,5 +1,5 @@
 /** Decides which flash cards are due. */
-import { type LearnerRecord, readSection } from '../progress/saved-progress.ts';
+import { readSection, type SavedProgress } from '../progress/saved-progress.ts';
 import { midnight } from './days.ts';
 
 /** A failed card that returns in a few minutes is still due today. */
@@ -24,7 +24,7 @@ export function withPossibleDue<Card extends CardTimes>(card: Card, nowMs: numbe
 }
 
 /** The cards that are due today, by id. Of cards that are due together, the one learned first comes first. */
-export function dueCards(record: LearnerRecord, nowMs: number): readonly (readonly [string, CardTimes])[] {
+export function dueCards(record: SavedProgress, nowMs: number): readonly (readonly [string, CardTimes])[] {
   return [...readSection(record, 'cards')]
     .map(([id, card]) => [id, withPossibleDue<CardTimes>(card, nowMs)] as const)
     .filter(([, { due }]) => isDueToday(due, nowMs))

@@ -1,4 +1,4 @@
-/** Parses the flash cards stored in the learner record. */
+/** Parses the flash cards stored in the saved progress. */
 import * as z from 'zod/mini';
 import type { CardHistory } from './schedule.ts';
 

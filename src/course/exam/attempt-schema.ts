@@ -1,4 +1,4 @@
-/** An exam attempt as the learner record holds it. */
+/** An exam attempt as the saved progress holds it. */
 import * as z from 'zod/mini';
 import type { Answer } from '../quiz/grade.ts';
 import { answerSchema } from '../quiz/saved-round.ts';

@@ -3,7 +3,7 @@
  * cluster.
  */
 
-import { type LearnerRecord, readEntry, readSection, withEntry } from '../progress/saved-progress.ts';
+import { readEntry, readSection, type SavedProgress, withEntry } from '../progress/saved-progress.ts';
 import type { ExamResult } from '../progress/sections.ts';
 import { isRightAnswer } from '../quiz/grade.ts';
 import type { Questions } from '../quiz/round.ts';
@@ -32,7 +32,7 @@ export type { Attempt };
 export const attemptId = ({ startedAt }: Attempt) => String(startedAt);
 
 /** Returns the attempts, oldest first. Skips any that are damaged or from a later version. */
-export function readAttempts(record: LearnerRecord): readonly Attempt[] {
+export function readAttempts(record: SavedProgress): readonly Attempt[] {
   return [...readSection(record, 'exams')]
     .flatMap(([id, value]) => {
       const { data } = attemptSchema.safeParse(value);
@@ -143,7 +143,7 @@ export function gradeOf(attempt: Attempt): ExamResult | undefined {
 }
 
 /** Saves an attempt, with its grade once it has one. */
-export function withAttempt(record: LearnerRecord, attempt: Attempt, nowMs: number): LearnerRecord {
+export function withAttempt(record: SavedProgress, attempt: Attempt, nowMs: number): SavedProgress {
   const id = attemptId(attempt);
   const saved = withEntry(record, 'exams', id, attempt, nowMs);
   const grade = gradeOf(attempt);
@@ -152,11 +152,11 @@ export function withAttempt(record: LearnerRecord, attempt: Attempt, nowMs: numb
 
 /** Changes the latest stored state of an attempt, which another tab may have changed or submitted. */
 export function withAttemptChange(
-  record: LearnerRecord,
+  record: SavedProgress,
   id: string,
   change: (attempt: Attempt) => Attempt,
   nowMs: number,
-): LearnerRecord {
+): SavedProgress {
   const { data } = attemptSchema.safeParse(readEntry(record, 'exams', id));
   return data ? withAttempt(record, change(data), nowMs) : record;
 }

@@ -13,7 +13,7 @@ export const INCIDENTS_TO_PASS = 2;
 /** The time that all parts allow together, without extensions. */
 export const EXAM_MINUTES = WRITTEN_MINUTES + PRACTICAL_MINUTES + INCIDENTS_TO_PASS * INCIDENT_MINUTES;
 /** The minimum score in each core block. */
-export const CORE_PERCENT = 50;
+export const SHORT_COURSE_PERCENT = 50;
 
 export interface Block {
   readonly id: 'A' | 'B' | 'C' | 'D' | 'E' | 'F';
@@ -98,7 +98,11 @@ export function scoreWritten(questions: readonly string[], missed: readonly stri
   });
   const blocks = BLOCKS.map((block) => {
     const score = scoreOf(questions.filter((key) => isInBlock(block, key)));
-    return { ...score, block, isTooLow: block.isCore && score.right * 100 < score.total * CORE_PERCENT };
+    return {
+      ...score,
+      block,
+      isTooLow: block.isCore && score.right * 100 < score.total * SHORT_COURSE_PERCENT,
+    };
   });
   const { right, total } = scoreOf(questions);
   const percent = (right * 100) / Math.max(1, total);

@@ -2,7 +2,7 @@
 import { textSeed } from '../../simulator/kernel/random.ts';
 import type { TicketEntry } from '../drill/tickets.ts';
 import { drillHelp } from '../progress/drills.ts';
-import { type LearnerRecord, readEntry } from '../progress/saved-progress.ts';
+import { readEntry, type SavedProgress } from '../progress/saved-progress.ts';
 import type { Attempt } from './attempt-schema.ts';
 import { INCIDENT_MINUTES, INCIDENTS_TO_PASS } from './blueprint.ts';
 import { startClock } from './clock.ts';
@@ -39,7 +39,7 @@ export const currentIncident = (attempt: Attempt) =>
   attempt.clock && attempt.practical?.result ? incidentsOf(attempt).at(-1) : undefined;
 
 /** Rates how well the learner knows a drill: 0 if never seen, 1 if begun, 2 if solved or its solution was shown. */
-function familiarity(record: LearnerRecord, drill: string): number {
+function familiarity(record: SavedProgress, drill: string): number {
   if (drillHelp(record, drill).solutions) return 2;
   return readEntry(record, 'help', drill) || readEntry(record, 'runs', `drill:${drill}`) ? 1 : 0;
 }
@@ -51,7 +51,7 @@ function familiarity(record: LearnerRecord, drill: string): number {
 export function drawIncident(
   attempt: Attempt,
   tickets: readonly TicketEntry[],
-  record: LearnerRecord,
+  record: SavedProgress,
 ): ExamIncident | undefined {
   const drawn = incidentsOf(attempt).map(({ drill }) => drill);
   const passed = passedIncidents(attempt).map(({ drill }) => drill);

@@ -1,7 +1,7 @@
 /** The questions that a learner has already been asked, anywhere in the course. */
 
 import { isObject } from '../base/json.ts';
-import { type LearnerRecord, listEntries, readEntry } from '../progress/saved-progress.ts';
+import { listEntries, readEntry, type SavedProgress } from '../progress/saved-progress.ts';
 import { isSectionValue } from '../progress/sections.ts';
 import { missedCardId } from '../quiz/key.ts';
 import { readAnswers } from '../quiz/question-work.ts';
@@ -26,7 +26,7 @@ function keysIn(section: string, id: string, value: unknown): readonly string[] 
   return pass > 1 ? queue : queue.slice(0, at + 1);
 }
 
-export function seenQuestions(record: LearnerRecord): SeenQuestions {
+export function seenQuestions(record: SavedProgress): SeenQuestions {
   const seen = new Map<string, number>();
   const add = (keys: readonly string[], atMs: number) => {
     for (const key of keys) seen.set(key, Math.max(atMs, seen.get(key) ?? 0));

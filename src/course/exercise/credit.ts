@@ -1,11 +1,11 @@
 /**
- * Credits a learner's own work in a lab. It is stored in the learner record, never in a link, so opening a link earns
+ * Credits a learner's own work in a lab. It is stored in the saved progress, never in a link, so opening a link earns
  * no credit.
  */
 
 import { type HelpKind, helpVerdict, NO_HELP, readHelp, withHelp, writeHelp } from '../progress/help.ts';
-import { FIRST_HOUR_ID } from '../progress/progress.ts';
-import { type LearnerRecord, readEntry, withEntry } from '../progress/saved-progress.ts';
+import { BUILD_A_CLUSTER_ID } from '../progress/progress.ts';
+import { readEntry, type SavedProgress, withEntry } from '../progress/saved-progress.ts';
 import type { Answer } from '../quiz/grade.ts';
 
 export type LabEvent =
@@ -38,7 +38,7 @@ const tallyKey = (id: string) => `lab:${id}`;
  * Counts one use of help in a lab. Once the lab has been finished, its result is final and further help is not
  * counted.
  */
-export function withLabHelp(record: LearnerRecord, id: string, kind: HelpKind, nowMs: number): LearnerRecord {
+export function withLabHelp(record: SavedProgress, id: string, kind: HelpKind, nowMs: number): SavedProgress {
   if (readEntry(record, 'labs', id)) return record;
   const tally = readEntry(record, 'runs', tallyKey(id)) ?? writeHelp(NO_HELP);
   return withEntry(
@@ -50,13 +50,13 @@ export function withLabHelp(record: LearnerRecord, id: string, kind: HelpKind, n
   );
 }
 
-/** Records a lab event in the learner record. The lab counts as finished once every step and question is done. */
+/** Records a lab event in the saved progress. The lab counts as finished once every step and question is done. */
 export function withLabEvent(
-  record: LearnerRecord,
+  record: SavedProgress,
   lab: LabOutline,
   event: LabEvent,
   nowMs: number,
-): LearnerRecord {
+): SavedProgress {
   if (event.kind === 'predicted' || event.kind === 'continued' || readEntry(record, 'labs', lab.id))
     return record;
   if (event.kind !== 'done') return withLabHelp(record, lab.id, event.kind, nowMs);
@@ -69,16 +69,16 @@ export function withLabEvent(
   return withEntry(withEntry(record, 'runs', key, undefined, nowMs), 'labs', lab.id, result, nowMs);
 }
 
-export function labStatus(record: LearnerRecord, id: string): 'new' | 'started' | 'helped' | 'unaided' {
+export function labStatus(record: SavedProgress, id: string): 'new' | 'started' | 'helped' | 'unaided' {
   const result = readEntry(record, 'labs', id);
   if (!result) return readEntry(record, 'runs', tallyKey(id)) ? 'started' : 'new';
   return helpVerdict(result) === 'helped' ? 'helped' : 'unaided';
 }
 
 /** Whether the learner has done these steps of the first hour, and nothing yet in the lab that repeats them. */
-export function isRepeat(record: LearnerRecord, id: string, firstHourSteps: readonly string[]): boolean {
+export function isRepeat(record: SavedProgress, id: string, firstHourSteps: readonly string[]): boolean {
   if (readEntry(record, 'labs', id) || readEntry(record, 'runs', tallyKey(id))?.done) return false;
-  if (readEntry(record, 'labs', FIRST_HOUR_ID)) return true;
-  const done = readEntry(record, 'runs', tallyKey(FIRST_HOUR_ID))?.done?.split('~') ?? [];
+  if (readEntry(record, 'labs', BUILD_A_CLUSTER_ID)) return true;
+  const done = readEntry(record, 'runs', tallyKey(BUILD_A_CLUSTER_ID))?.done?.split('~') ?? [];
   return firstHourSteps.every((step) => done.includes(step));
 }

@@ -65,7 +65,7 @@ export interface RecordedExercise {
  * The reason why a recording cannot become an exercise. `step` is 0 for the setup, and `unplayable` means that every
  * script style failed.
  */
-export type RecordProblem =
+export type ProgressProblem =
   | { readonly problem: RecordingProblem }
   | ((Unwritable | { readonly problem: 'unplayable' }) & { readonly step: number });
 
@@ -228,7 +228,7 @@ export function* recordExercise(
   run: RecordedRun,
   marks: readonly Mark[],
   tools: RecordTools,
-): Task<RecordedExercise | RecordProblem> {
+): Task<RecordedExercise | ProgressProblem> {
   const { cluster, release, seed, workload } = start;
   const bare = { cluster, release, seed, workload };
   const drafts = yield* draftRun(() => tools.build(bare), yield* markedRun(bare, start, run, marks, tools));

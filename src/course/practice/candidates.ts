@@ -5,7 +5,7 @@ import { dueCards } from '../cards/due.ts';
 import { BLOCKS, type Block, isInBlock } from '../exam/blueprint.ts';
 import type { LoggedAnswer } from '../progress/answer-log.ts';
 import { skippableLessons } from '../progress/progress.ts';
-import { type LearnerRecord, readEntry } from '../progress/saved-progress.ts';
+import { readEntry, type SavedProgress } from '../progress/saved-progress.ts';
 import { idOfKey } from '../quiz/key.ts';
 import { TOUR_FAMILIES } from '../quiz/pictures/family.ts';
 import { shuffledIndexes } from '../quiz/shuffle.ts';
@@ -15,7 +15,7 @@ import { gradedAnswers, shareRight } from './readiness.ts';
 import { isSkillDue, levelOf } from './skills.ts';
 
 export interface Request {
-  readonly record: LearnerRecord;
+  readonly record: SavedProgress;
   readonly catalog: Catalog;
   readonly nowMs: number;
   readonly seed: number;

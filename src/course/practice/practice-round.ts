@@ -1,7 +1,7 @@
-/** The current round of practice in the learner record. Its second pass holds the twins of the missed pictures. */
+/** The current round of practice in the saved progress. Its second pass holds the twins of the missed pictures. */
 import * as z from 'zod/mini';
 import { daysBetween } from '../cards/days.ts';
-import { type LearnerRecord, readEntry, withEntry, writtenAt } from '../progress/saved-progress.ts';
+import { readEntry, type SavedProgress, withEntry, writtenAt } from '../progress/saved-progress.ts';
 import type { Round } from '../quiz/round.ts';
 import { parseRound, toSavedRound } from '../quiz/saved-round.ts';
 import { RATINGS } from './readiness.ts';
@@ -27,7 +27,7 @@ export interface PracticeRound extends z.infer<typeof detailsSchema> {
 }
 
 /** Undefined if there is none, or if it is unreadable. Its answers are stored apart, so none is lost with it. */
-export function readRound(record: LearnerRecord): PracticeRound | undefined {
+export function readRound(record: SavedProgress): PracticeRound | undefined {
   const stored = readEntry(record, 'practice', 'round');
   const saved = parseRound(stored);
   const details = detailsSchema.safeParse(stored).data;
@@ -40,7 +40,7 @@ export const isFinished = ({ round }: PracticeRound): boolean => round.at === ro
 const PAUSE_MAX_MS = 3 * 3_600_000;
 
 /** The round that the learner can continue. An older one gives way to today's, and its answers still count. */
-export function openRound(record: LearnerRecord, nowMs: number): PracticeRound | undefined {
+export function openRound(record: SavedProgress, nowMs: number): PracticeRound | undefined {
   const practice = readRound(record);
   if (!practice || isFinished(practice)) return undefined;
   const isRecent = nowMs - writtenAt(record, 'practice', 'round') < PAUSE_MAX_MS;
@@ -55,7 +55,7 @@ export function progressOf({ round, twins }: PracticeRound): { readonly at: numb
 }
 
 /** Stores the round. After the first pass, it goes on to the second tries. */
-export function withRound(record: LearnerRecord, practice: PracticeRound, nowMs: number): LearnerRecord {
+export function withRound(record: SavedProgress, practice: PracticeRound, nowMs: number): SavedProgress {
   const { round, twins } = practice;
   if (isFinished(practice) && round.pass === 1 && twins.length > 0) {
     const secondTries = { ...round, pass: 2, queue: twins, at: 0, given: {} };

@@ -1,6 +1,6 @@
 /** Today's puzzle: one picture question that is the same for everyone with the same local date. */
 
-import { type LearnerRecord, readEntry, withEntry } from '../progress/saved-progress.ts';
+import { readEntry, type SavedProgress, withEntry } from '../progress/saved-progress.ts';
 import { drawCase, type FamilyCases, type PictureEntry } from '../quiz/pictures/entry.ts';
 import { type CaseLevel, FAMILY_IDS } from '../quiz/pictures/family.ts';
 
@@ -33,14 +33,14 @@ export function puzzleOf(entries: readonly PictureEntry[], nowMs: number): CaseD
 
 export type PuzzleState = 'open' | 'solved' | 'missed';
 
-export function puzzleState(record: LearnerRecord, nowMs: number): PuzzleState {
+export function puzzleState(record: SavedProgress, nowMs: number): PuzzleState {
   const stored = readEntry(record, 'practice', 'puzzle');
   if (stored?.day !== dayNumber(nowMs)) return 'open';
   return stored.isRight === true ? 'solved' : 'missed';
 }
 
 /** Only the day's first answer counts. */
-export function withPuzzleResult(record: LearnerRecord, isRight: boolean, nowMs: number): LearnerRecord {
+export function withPuzzleResult(record: SavedProgress, isRight: boolean, nowMs: number): SavedProgress {
   if (puzzleState(record, nowMs) !== 'open') return record;
   return withEntry(record, 'practice', 'puzzle', { day: dayNumber(nowMs), isRight }, nowMs);
 }

@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { BLOCKS, isInBlock } from '../exam/blueprint.ts';
 import { dateOf, type LoggedAnswer, latestAnswers, parseLog } from '../progress/answer-log.ts';
 import { PASS_PERCENT } from '../progress/progress.ts';
-import { type LearnerRecord, readSection, writtenAt } from '../progress/saved-progress.ts';
+import { readSection, type SavedProgress, writtenAt } from '../progress/saved-progress.ts';
 import { idOfKey, isPictureKey } from '../quiz/key.ts';
 
 /** A rating's position is the number of filled segments in its bar. */
@@ -33,7 +33,7 @@ function examAnswers(stored: unknown): readonly LoggedAnswer[] {
  * The answers given in practice, quizzes, lessons and written exams, the earliest first. A text question counts once a
  * day, because the first answer reveals the solution.
  */
-export function gradedAnswers(record: LearnerRecord, nowMs: number): readonly LoggedAnswer[] {
+export function gradedAnswers(record: SavedProgress, nowMs: number): readonly LoggedAnswer[] {
   const answers = [
     ...[...readSection(record, 'practice').values()].flatMap(parseLog),
     ...[...readSection(record, 'exams').values()].flatMap(examAnswers),
@@ -95,7 +95,7 @@ function ratingOf(answers: readonly LoggedAnswer[]): Rating {
 }
 
 /** One rating for each of `BLOCKS`. */
-export function readinessOf(record: LearnerRecord, nowMs: number): readonly Rating[] {
+export function readinessOf(record: SavedProgress, nowMs: number): readonly Rating[] {
   const answers = gradedAnswers(record, nowMs);
   return BLOCKS.map((block) => ratingOf(latestAnswers(answers.filter(({ id }) => isInBlock(block, id)))));
 }

@@ -2,7 +2,7 @@
 import { isDueToday, withPossibleDue } from '../cards/due.ts';
 import { parseCardHistory } from '../cards/saved-cards.ts';
 import { withGrade } from '../cards/schedule.ts';
-import { type LearnerRecord, readEntry, withEntry } from '../progress/saved-progress.ts';
+import { readEntry, type SavedProgress, withEntry } from '../progress/saved-progress.ts';
 import { isCount } from '../progress/sections.ts';
 import { CASE_LEVELS, type FamilyId } from '../quiz/pictures/family.ts';
 
@@ -11,27 +11,27 @@ const STEP_MAX = CASE_LEVELS.length * STEPS_PER_LEVEL - 1;
 /** A correct answer is one step up, so the level settles where four answers in five are correct. */
 const STEPS_DOWN = 4;
 
-function readSkill(record: LearnerRecord, family: FamilyId) {
+function readSkill(record: SavedProgress, family: FamilyId) {
   const stored = readEntry(record, 'practice', `skill/${family}`);
   const step = isCount(stored?.step) ? Math.min(stored.step, STEP_MAX) : 0;
   return { history: parseCardHistory(stored), step };
 }
 
-export const levelOf = (record: LearnerRecord, family: FamilyId): number =>
+export const levelOf = (record: SavedProgress, family: FamilyId): number =>
   1 + Math.floor(readSkill(record, family).step / STEPS_PER_LEVEL);
 
 /** A skill that was never practised is due. */
-export function isSkillDue(record: LearnerRecord, family: FamilyId, nowMs: number): boolean {
+export function isSkillDue(record: SavedProgress, family: FamilyId, nowMs: number): boolean {
   const { history } = readSkill(record, family);
   return !history || isDueToday(withPossibleDue(history, nowMs).due, nowMs);
 }
 
 export function withSkillResult(
-  record: LearnerRecord,
+  record: SavedProgress,
   family: FamilyId,
   isRight: boolean,
   nowMs: number,
-): LearnerRecord {
+): SavedProgress {
   const { history, step } = readSkill(record, family);
   const skill = {
     ...withGrade(history, isRight ? 3 : 1, nowMs),

@@ -6,7 +6,7 @@ import { daysBetween } from '../cards/days.ts';
 import { parseCardHistory } from '../cards/saved-cards.ts';
 import { type Grade, withGrade } from '../cards/schedule.ts';
 import { LOG_PREFIX, latestAnswers, parseLog } from '../progress/answer-log.ts';
-import { type LearnerRecord, readEntry, withEntry } from '../progress/saved-progress.ts';
+import { readEntry, type SavedProgress, withEntry } from '../progress/saved-progress.ts';
 import { type Answer, isRightAnswer } from '../quiz/grade.ts';
 import { idOfKey, missedCardId, moduleOfKey } from '../quiz/key.ts';
 import type { LocalQuestion } from '../quiz/local-question.ts';
@@ -19,12 +19,12 @@ import { withSkillResult } from './skills.ts';
 /** More would double the length of a bad round. The other missed families are due again anyway. */
 const SECOND_TRIES_MAX = 3;
 
-function roundAt(record: LearnerRecord, key: string): PracticeRound | undefined {
+function roundAt(record: SavedProgress, key: string): PracticeRound | undefined {
   const practice = readRound(record);
   return practice && currentQuestionId(practice.round) === key ? practice : undefined;
 }
 
-function withCardGrade(record: LearnerRecord, id: string, grade: Grade, nowMs: number): LearnerRecord {
+function withCardGrade(record: SavedProgress, id: string, grade: Grade, nowMs: number): SavedProgress {
   const stored = readEntry(record, 'cards', id);
   return withEntry(
     record,
@@ -35,7 +35,7 @@ function withCardGrade(record: LearnerRecord, id: string, grade: Grade, nowMs: n
   );
 }
 
-function withLogged(record: LearnerRecord, key: string, isRight: boolean, nowMs: number): LearnerRecord {
+function withLogged(record: SavedProgress, key: string, isRight: boolean, nowMs: number): SavedProgress {
   const name = LOG_PREFIX + moduleOfKey(key);
   const earlier = withPossibleTimes(parseLog(readEntry(record, 'practice', name)), nowMs);
   const answers = latestAnswers([...earlier, { id: idOfKey(key), atMs: nowMs, isRight }]);
@@ -43,7 +43,7 @@ function withLogged(record: LearnerRecord, key: string, isRight: boolean, nowMs:
 }
 
 /** Records the answer as a quiz does. A miss becomes a card, and the answer to one that has a card is its review. */
-function withTextResult(record: LearnerRecord, key: string, isRight: boolean, nowMs: number): LearnerRecord {
+function withTextResult(record: SavedProgress, key: string, isRight: boolean, nowMs: number): SavedProgress {
   const answer = { isRight, answeredAt: nowMs, key };
   const next = withEntry(record, 'quizAnswers', idOfKey(key), answer, nowMs);
   const id = missedCardId(key);
@@ -53,11 +53,11 @@ function withTextResult(record: LearnerRecord, key: string, isRight: boolean, no
 }
 
 export function withPracticeAnswer(
-  record: LearnerRecord,
+  record: SavedProgress,
   question: LocalQuestion,
   answer: Answer,
   nowMs: number,
-): LearnerRecord {
+): SavedProgress {
   const practice = roundAt(record, question.id);
   const round = practice && withAnswer(practice.round, question, answer);
   if (!practice || !round || round === practice.round) return record;
@@ -84,13 +84,13 @@ export function withPracticeAnswer(
 }
 
 /** Moves on from the answered question with this key. */
-export function withNextItem(record: LearnerRecord, key: string, nowMs: number): LearnerRecord {
+export function withNextItem(record: SavedProgress, key: string, nowMs: number): SavedProgress {
   const practice = roundAt(record, key);
   return practice ? withRound(record, { ...practice, round: withNext(practice.round) }, nowMs) : record;
 }
 
 /** Reschedules the current card and moves on. The round stores the rating as if it were a chosen option. */
-export function withRating(record: LearnerRecord, id: string, grade: Grade, nowMs: number): LearnerRecord {
+export function withRating(record: SavedProgress, id: string, grade: Grade, nowMs: number): SavedProgress {
   const practice = roundAt(record, id);
   if (!practice) return record;
   const { given, missed } = practice.round;
@@ -103,7 +103,7 @@ export function withRating(record: LearnerRecord, id: string, grade: Grade, nowM
 }
 
 /** Drops the current item, which the course no longer has. */
-export function withoutItem(record: LearnerRecord, key: string, nowMs: number): LearnerRecord {
+export function withoutItem(record: SavedProgress, key: string, nowMs: number): SavedProgress {
   const practice = roundAt(record, key);
   if (!practice) return record;
   const without = (keys: readonly string[]): string[] => keys.filter((one) => one !== key);

@@ -1,13 +1,13 @@
 /** What other pages need to offer today's practice. It loads neither the scheduler nor a schema library. */
 import { daysBetween } from '../cards/days.ts';
-import { type LearnerRecord, readEntry } from '../progress/saved-progress.ts';
+import { readEntry, type SavedProgress } from '../progress/saved-progress.ts';
 import { isCount } from '../progress/sections.ts';
 
 /** The fragment of a link to `/practice/` that begins or continues today's round at once. */
 export const START_FRAGMENT = '#?practice=start:1';
 
 /** Whether the learner has finished a round on this local day. */
-export function hasPractisedToday(record: LearnerRecord, nowMs: number): boolean {
+export function hasPractisedToday(record: SavedProgress, nowMs: number): boolean {
   const atMs = readEntry(record, 'practice', 'finished')?.atMs;
   return isCount(atMs) && daysBetween(atMs, nowMs) === 0;
 }

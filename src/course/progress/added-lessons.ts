@@ -4,7 +4,7 @@
  * Times cannot tell who finished earlier, because an LMS stores none and every site upgrades on another day. Instead,
  * reading an older lesson for the first time records that the module's added lessons are required.
  */
-import { type LearnerRecord, readEntry, withEntry, writtenAt } from './saved-progress.ts';
+import { readEntry, type SavedProgress, withEntry, writtenAt } from './saved-progress.ts';
 
 export interface ModuleLesson {
   readonly id: string;
@@ -23,11 +23,11 @@ export function requiredWith(lessons: readonly ModuleLesson[], id: string): read
 
 /** Marks a lesson as read. `required` is the result of `requiredWith`. */
 export function withLessonRead(
-  record: LearnerRecord,
+  record: SavedProgress,
   id: string,
   required: readonly string[],
   nowMs: number,
-): LearnerRecord {
+): SavedProgress {
   // A removed mark keeps its time, so marking a lesson again does not count as the first reading.
   const isKnown = readEntry(record, 'lessons', id) || writtenAt(record, 'lessons', id) > 0;
   return (isKnown ? [] : required).reduce(
@@ -37,7 +37,7 @@ export function withLessonRead(
 }
 
 /** The unread lessons of a module that the learner does not need, having read the module before they were added. */
-export function waivedLessons(record: LearnerRecord, lessons: readonly ModuleLesson[]): readonly string[] {
+export function waivedLessons(record: SavedProgress, lessons: readonly ModuleLesson[]): readonly string[] {
   const unread = lessons.filter(({ id }) => !readEntry(record, 'lessons', id));
   return unread.every(({ id, added }) => added && !readEntry(record, 'required', id))
     ? unread.map(({ id }) => id)

@@ -3,25 +3,25 @@
  * shown the cause still knows it.
  */
 import { type Help, type HelpKind, helpVerdict, NO_HELP, withHelp } from './help.ts';
-import { type LearnerRecord, readEntry, withEntry, writtenAt } from './saved-progress.ts';
+import { readEntry, type SavedProgress, withEntry, writtenAt } from './saved-progress.ts';
 import type { DrillResult } from './sections.ts';
 
 /**
  * All help taken so far, across every case of the drill. A learner with a result has seen the solution in its
  * debrief.
  */
-export function drillHelp(record: LearnerRecord, drillId: string): Help {
+export function drillHelp(record: SavedProgress, drillId: string): Help {
   const { since: _, ...counted } = readEntry(record, 'help', drillId) ?? { since: 0 };
   const help: Help = { ...NO_HELP, ...counted };
   return readEntry(record, 'drills', drillId) && !help.solutions ? withHelp(help, 'solutions') : help;
 }
 
 export function withDrillHelp(
-  record: LearnerRecord,
+  record: SavedProgress,
   drillId: string,
   kind: HelpKind,
   nowMs: number,
-): LearnerRecord {
+): SavedProgress {
   const before = readEntry(record, 'help', drillId);
   const since = before && helpVerdict(before) === 'helped' ? before.since : nowMs;
   return withEntry(record, 'help', drillId, { ...withHelp(drillHelp(record, drillId), kind), since }, nowMs);
@@ -32,12 +32,12 @@ export function withDrillHelp(
  * counts as a shown solution.
  */
 export function withDrillResult(
-  record: LearnerRecord,
+  record: SavedProgress,
   drillId: string,
   result: DrillResult,
   help: Help,
   nowMs: number,
-): LearnerRecord {
+): SavedProgress {
   const verdict = helpVerdict(help);
   const aid = verdict === 'unknown' ? {} : { isUnaided: verdict === 'unaided' };
   const seen = withDrillHelp(record, drillId, 'solutions', nowMs);
@@ -49,7 +49,7 @@ export function withDrillResult(
  * Releases up to 0.4.0 took an undo or a restart for help; such a result is unaided if the only solution ever shown was
  * its own debrief.
  */
-export function drillResult(record: LearnerRecord, drillId: string): DrillResult | undefined {
+export function drillResult(record: SavedProgress, drillId: string): DrillResult | undefined {
   const result = readEntry(record, 'drills', drillId);
   const help = readEntry(record, 'help', drillId);
   if (result?.isUnaided === undefined || !help || helpVerdict(help) !== 'helped') return result;
@@ -74,7 +74,7 @@ function solvedKind({ isHarmless, isUnaided }: DrillResult): (typeof SOLVED_KIND
  * Counts the solved drills, each of the `SOLVED_KINDS` among them, and those with the cause correctly `named`. `named`
  * leaves out results with harm, which any harmless repeat replaces.
  */
-export function drillTally(record: LearnerRecord, drillIds: readonly string[]) {
+export function drillTally(record: SavedProgress, drillIds: readonly string[]) {
   const solved = drillIds.flatMap((id) => drillResult(record, id) ?? []).filter(({ isSolved }) => isSolved);
   const count = (kind: (typeof SOLVED_KINDS)[number]) =>
     solved.filter((result) => solvedKind(result) === kind).length;

@@ -4,7 +4,7 @@ import { isObject, parseJson } from '../base/json.ts';
 import { decodeText } from '../files/decode-text.ts';
 import type { FileKind } from '../files/problem.ts';
 import { cleanJson, declaredFileKind } from '../files/versioned.ts';
-import { type ParsedRecord, parseRecord } from './format.ts';
+import { type ParsedProgress, parseProgress } from './format.ts';
 import { listEntries } from './saved-progress.ts';
 
 /**
@@ -42,12 +42,12 @@ function hasTimesInSeconds(text: string): boolean {
   return entries.some((entry) => isObject(entry) && isInSeconds(entry.at));
 }
 
-export function readRecordFile(bytes: Uint8Array): ParsedRecord | Refusal {
+export function readProgressFile(bytes: Uint8Array): ParsedProgress | Refusal {
   const decoded = decodeText(bytes);
   if (decoded === undefined) return { kind: 'notText' };
   const text = cleanJson(decoded);
   if (text.trim() === '') return { kind: 'empty' };
-  const parsed = parseRecord(text);
+  const parsed = parseProgress(text);
   const found = parsed.kind === 'foreign' ? declaredFileKind(text) : undefined;
   if (found && found !== 'record') return { kind: 'other-kind', found };
   if (parsed.kind !== 'found') return parsed;

@@ -1,6 +1,6 @@
-/** Serialises and parses the learner record, for browser storage and exported files. */
+/** Serialises and parses the saved progress, for browser storage and exported files. */
 import { isObject, isShallow, parseJson } from '../base/json.ts';
-import { type Entry, type LearnerRecord, recordOf } from './saved-progress.ts';
+import { type Entry, recordOf, type SavedProgress } from './saved-progress.ts';
 import { isCount, isStorable } from './sections.ts';
 
 const FORMAT = 'quorate-record';
@@ -8,20 +8,20 @@ const FORMAT = 'quorate-record';
 const VERSION = 1;
 const DEPTH_MAX = 32;
 
-export type ParsedRecord =
-  | { readonly kind: 'found'; readonly record: LearnerRecord; readonly damagedEntries: number }
+export type ParsedProgress =
+  | { readonly kind: 'found'; readonly record: SavedProgress; readonly damagedEntries: number }
   /**
    * `damaged`: a record that is truncated or garbled. `foreign`: not a record at all. `newer`: written in a later
    * format version.
    */
   | { readonly kind: 'damaged' | 'foreign' | 'newer' };
 
-export function formatRecord({ clearedAt, sections }: LearnerRecord): string {
+export function formatProgress({ clearedAt, sections }: SavedProgress): string {
   return JSON.stringify({ format: FORMAT, version: VERSION, clearedAt, sections });
 }
 
 /** Parses a record without ever throwing. Damaged entries are dropped and counted. */
-export function parseRecord(text: string): ParsedRecord {
+export function parseProgress(text: string): ParsedProgress {
   const data = parseJson(text.trim());
   if (data === null) return { kind: text.slice(0, 200).includes(FORMAT) ? 'damaged' : 'foreign' };
   if (!isObject(data) || data.format !== FORMAT) return { kind: 'foreign' };

@@ -1,6 +1,6 @@
 /** Previews the changes that importing a file would make to a learner record. */
 import { withImported } from './import.ts';
-import { type LearnerRecord, listEntries } from './saved-progress.ts';
+import { listEntries, type SavedProgress } from './saved-progress.ts';
 import type { ExamResult, Section } from './sections.ts';
 import { bestExam } from './standing.ts';
 
@@ -54,14 +54,14 @@ const kindOf = (section: string): Kind =>
   Object.entries(KINDS).find(([name]) => name === section)?.[1] ?? 'other';
 
 /** The entries of one kind as comparable text, by section and id. */
-function valuesOf(record: LearnerRecord, kind: Kind): ReadonlyMap<string, string> {
+function valuesOf(record: SavedProgress, kind: Kind): ReadonlyMap<string, string> {
   const entries = listEntries(record).filter(
     ([section, , { value }]) => value !== null && kindOf(section) === kind,
   );
   return new Map(entries.map(([section, id, { value }]) => [`${section} ${id}`, JSON.stringify(value)]));
 }
 
-function examChange(record: LearnerRecord, merged: LearnerRecord): Pick<ImportChanges, 'exam'> {
+function examChange(record: SavedProgress, merged: SavedProgress): Pick<ImportChanges, 'exam'> {
   const before = bestExam(record);
   const after = bestExam(merged);
   if (!after?.isPassed) return {};
@@ -70,7 +70,7 @@ function examChange(record: LearnerRecord, merged: LearnerRecord): Pick<ImportCh
   return isSame ? {} : { exam: { change: 'other-pass', result: after } };
 }
 
-export function importChanges(record: LearnerRecord, imported: LearnerRecord): ImportChanges {
+export function importChanges(record: SavedProgress, imported: SavedProgress): ImportChanges {
   const merged = withImported(record, imported);
   const kinds = [...new Set<Kind>([...Object.values(KINDS), 'other'])].map((kind) => {
     const before = valuesOf(record, kind);

@@ -6,11 +6,11 @@ import { PASS_PERCENT } from './progress.ts';
 import {
   type Entry,
   entryIn,
-  type LearnerRecord,
   listEntries,
   readEntry,
   readSection,
   recordOf,
+  type SavedProgress,
   wins,
   withEntry,
   writtenAt,
@@ -77,7 +77,7 @@ const seedOf = (saved: unknown): unknown =>
  * The entries that the other record has overtaken: the work in progress on a finished lab or placement test, and the
  * failure in a written exam that the same attempt has passed there.
  */
-function overtakenIn(record: LearnerRecord): readonly (readonly [Section, string])[] {
+function overtakenIn(record: SavedProgress): readonly (readonly [Section, string])[] {
   const result = readEntry(record, 'placement', 'result');
   const round = readEntry(record, 'quizzes', PLACEMENT);
   const isPlaced =
@@ -98,7 +98,7 @@ function overtakenIn(record: LearnerRecord): readonly (readonly [Section, string
  * Merges the record of another browser, and keeps the further work of each entry, whichever record holds it. The import
  * restores what was deleted here, and does not delete what was deleted there.
  */
-export function withImported(record: LearnerRecord, imported: LearnerRecord): LearnerRecord {
+export function withImported(record: SavedProgress, imported: SavedProgress): SavedProgress {
   const entries = listEntries(imported).flatMap(([section, id, entry]) => {
     if (entry.value === null) return [];
     const own = entryIn(record, section, id);

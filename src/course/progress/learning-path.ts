@@ -1,7 +1,7 @@
 /** The steps of the course, and which of the path's five stops a learner has finished. */
 
-import { type LearnerRecord, readEntry, readSection } from './saved-progress.ts';
-import { isCoreFinished } from './short-course.ts';
+import { readEntry, readSection, type SavedProgress } from './saved-progress.ts';
+import { isShortCourseFinished } from './short-course.ts';
 import { bestExam } from './standing.ts';
 
 export interface LearningStep {
@@ -15,14 +15,14 @@ export interface LearningStep {
     | 'drills'
     | 'exam'
     | 'done';
-  /** Its id in the learner record. A module's quiz has the module's slug. */
+  /** Its id in the saved progress. A module's quiz has the module's slug. */
   readonly id: string;
   /** Its page, below the language root. It may end in a fragment. */
   readonly slug: string;
   readonly label: string;
   /** The button's label for a learner who has not begun this stop. */
   readonly invitation?: string;
-  /** Set on the lessons of the core, the short route through the talk. */
+  /** Set on the lessons of the short course, which follows the talk. */
   readonly core?: boolean | undefined;
   /** Set on lessons that were added to a released module. */
   readonly added?: boolean | undefined;
@@ -39,12 +39,12 @@ export interface PathPart {
 
 export interface LearningPath {
   readonly tour: LearningStep;
-  readonly firstHour: LearningStep;
+  readonly buildACluster: LearningStep;
   readonly placement: LearningStep;
   /** Each module's lessons and then its quiz, in the talk's order. */
   readonly steps: readonly LearningStep[];
   readonly parts: readonly PathPart[];
-  readonly coreQuiz: LearningStep;
+  readonly shortCourseQuiz: LearningStep;
   readonly drills: LearningStep;
   readonly exam: LearningStep;
   readonly done: LearningStep;
@@ -61,15 +61,15 @@ export const moduleOf = ({ slug }: LearningStep): string => slug.split('/')[0] ?
 export const lessonsIn = ({ steps }: LearningPath, { modules }: PathPart): readonly LearningStep[] =>
   steps.filter((step) => step.kind === 'lesson' && modules.includes(moduleOf(step)));
 
-export const solvedDrills = (record: LearnerRecord): number =>
+export const solvedDrills = (record: SavedProgress): number =>
   [...readSection(record, 'drills').values()].filter(({ isSolved }) => isSolved).length;
 
-export function finishedStops(record: LearnerRecord, path: LearningPath): Readonly<Record<Stop, boolean>> {
+export function finishedStops(record: SavedProgress, path: LearningPath): Readonly<Record<Stop, boolean>> {
   const core = path.steps.filter((step) => step.core).map(({ id }) => id);
   return {
     tour: readEntry(record, 'tour', 'read') === true,
-    core: isCoreFinished(record, core),
-    'first-hour': readEntry(record, 'labs', path.firstHour.id) !== undefined,
+    core: isShortCourseFinished(record, core),
+    'first-hour': readEntry(record, 'labs', path.buildACluster.id) !== undefined,
     drills: solvedDrills(record) >= DRILLS_BEFORE_EXAM,
     exam: bestExam(record)?.isPassed === true,
   };

@@ -1,6 +1,6 @@
 /** Carries what a learner did in a merged or split lesson over to its successor. `docs/code/formats.md` describes the rules. */
 import type { ModuleLesson } from './added-lessons.ts';
-import { type LearnerRecord, readEntry, readSection, withEntry, writtenAt } from './saved-progress.ts';
+import { readEntry, readSection, type SavedProgress, withEntry, writtenAt } from './saved-progress.ts';
 
 /** The name of the `<meta>` element in which each page lists the `Successors` as JSON. */
 export const SUCCESSORS_META = 'quorate-successors';
@@ -14,7 +14,7 @@ export type Successors = Readonly<Record<string, string>>;
 export const SPLIT_PREFIX = 'split:';
 
 /** Reading `origin` since the split makes `part` required. So whoever has read it without that has read both. */
-function withSplitLesson(record: LearnerRecord, part: string, origin: string): LearnerRecord {
+function withSplitLesson(record: SavedProgress, part: string, origin: string): SavedProgress {
   const isKnown = (id: string) => readEntry(record, 'lessons', id) || writtenAt(record, 'lessons', id) > 0;
   if (!isKnown(origin) || isKnown(part) || readEntry(record, 'required', part)) return record;
   // If the mark was removed before the split, setting it again must not count for both.
@@ -25,7 +25,7 @@ function withSplitLesson(record: LearnerRecord, part: string, origin: string): L
  * Returns the same record if there is nothing to carry over. The old entries stay, and the new ones get the earliest
  * possible time, so that they never count as the learner's latest work.
  */
-export function withSuccessors(record: LearnerRecord, successors: Successors): LearnerRecord {
+export function withSuccessors(record: SavedProgress, successors: Successors): SavedProgress {
   let next = record;
   for (const [merged, successor] of Object.entries(successors)) {
     if (merged.startsWith(SPLIT_PREFIX)) {
@@ -49,7 +49,7 @@ export function withSuccessors(record: LearnerRecord, successors: Successors): L
 
 /** Counts the merged lessons that the learner read in addition to their successors, less those that a split gave them. */
 export function mergedLessonsRead(
-  record: LearnerRecord,
+  record: SavedProgress,
   lessons: readonly (ModuleLesson & { readonly replaces?: readonly string[] | undefined })[],
 ): number {
   const isInherited = (successor: string, merged: string): boolean =>

@@ -1,6 +1,6 @@
 /** Migrates the browser storage keys of the first release to a learner record. */
 import { isObject, parseJson } from '../base/json.ts';
-import { type LearnerRecord, recordOf } from './saved-progress.ts';
+import { recordOf, type SavedProgress } from './saved-progress.ts';
 import { isCount, isStorable, type Section } from './sections.ts';
 
 const QUIZ_PREFIX = 'quorate.quiz.';
@@ -14,7 +14,7 @@ type Data = Readonly<Record<string, unknown>>;
 
 /** Builds a record from the old storage keys. Its entries get the time 0, so every later change wins over them. */
 export function migrate(stored: Readonly<Record<string, string>>): {
-  readonly record: LearnerRecord;
+  readonly record: SavedProgress;
   readonly damagedEntries: number;
 } {
   const found = Object.entries(stored).flatMap(([key, text]) =>

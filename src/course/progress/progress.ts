@@ -1,6 +1,6 @@
 /** How much of the course a learner has worked through. What they can do is assessed in `advice/`. */
 import type { ModuleLesson } from './added-lessons.ts';
-import { type LearnerRecord, readEntry } from './saved-progress.ts';
+import { readEntry, type SavedProgress } from './saved-progress.ts';
 import type { Score } from './sections.ts';
 
 export interface ModuleLab {
@@ -37,7 +37,7 @@ export const isQuizPassed = (score: Score | undefined) =>
   score !== undefined && score.right * 100 >= score.total * PASS_PERCENT;
 
 /** Whether a part's quiz is passed. The quizzes of all its modules together count as well. */
-export function isPartQuizPassed(record: LearnerRecord, quiz: string, modules: readonly string[]): boolean {
+export function isPartQuizPassed(record: SavedProgress, quiz: string, modules: readonly string[]): boolean {
   const isPassed = (id: string): boolean => isQuizPassed(readEntry(record, 'scores', id));
   return isPassed(quiz) || (modules.length > 0 && modules.every(isPassed));
 }
@@ -45,12 +45,12 @@ export function isPartQuizPassed(record: LearnerRecord, quiz: string, modules: r
 /** How many of a quiz's `total` questions must be right to pass. */
 export const passMark = (total: number) => Math.ceil((total * PASS_PERCENT) / 100);
 
-export function countIn(record: LearnerRecord, section: 'lessons' | 'labs', ids: readonly string[]): Count {
+export function countIn(record: SavedProgress, section: 'lessons' | 'labs', ids: readonly string[]): Count {
   return { done: ids.filter((id) => readEntry(record, section, id)).length, total: ids.length };
 }
 
 /** The results that a module's LMS package is scored on. */
-export function completionOf(record: LearnerRecord, module: ModuleOutline): Completion {
+export function completionOf(record: SavedProgress, module: ModuleOutline): Completion {
   const labs = countIn(
     record,
     'labs',
@@ -61,9 +61,9 @@ export function completionOf(record: LearnerRecord, module: ModuleOutline): Comp
   return { labs, quiz: readEntry(record, 'scores', module.slug) };
 }
 
-export const FIRST_HOUR_ID = 'first-hour';
+export const BUILD_A_CLUSTER_ID = 'first-hour';
 
 /** The lessons that the learner may skip according to the placement test. */
-export function skippableLessons(record: LearnerRecord): readonly string[] {
+export function skippableLessons(record: SavedProgress): readonly string[] {
   return readEntry(record, 'placement', 'result')?.skipped ?? [];
 }

@@ -14,22 +14,22 @@ export interface Entry {
 
 export type Entries = Readonly<Record<string, Entry>>;
 
-export interface LearnerRecord {
+export interface SavedProgress {
   /** When the record was last cleared. Merging drops older entries, so that another tab cannot restore them. */
   readonly clearedAt: number;
   readonly sections: Readonly<Record<string, Entries>>;
 }
 
-export const EMPTY_RECORD: LearnerRecord = { clearedAt: 0, sections: {} };
+export const EMPTY_PROGRESS: SavedProgress = { clearedAt: 0, sections: {} };
 
 const ownProperty = <T>(table: Readonly<Record<string, T>> | undefined, key: string) =>
   table && Object.hasOwn(table, key) ? table[key] : undefined;
 
-export const entryIn = (record: LearnerRecord, section: string, id: string) =>
+export const entryIn = (record: SavedProgress, section: string, id: string) =>
   ownProperty(ownProperty(record.sections, section), id);
 
 export function readEntry<S extends Section>(
-  record: LearnerRecord,
+  record: SavedProgress,
   section: S,
   id: string,
 ): Values[S] | undefined {
@@ -38,14 +38,14 @@ export function readEntry<S extends Section>(
 }
 
 /** When an entry was last written; 0 if there is none, or if that is not known. */
-export function writtenAt(record: LearnerRecord, section: Section, id: string): number {
+export function writtenAt(record: SavedProgress, section: Section, id: string): number {
   const entry = entryIn(record, section, id);
   return entry?.madeAt ?? entry?.at ?? 0;
 }
 
 /** All values of a section by id. */
 export function readSection<S extends Section>(
-  record: LearnerRecord,
+  record: SavedProgress,
   section: S,
 ): ReadonlyMap<string, Values[S]> {
   const values = new Map<string, Values[S]>();
@@ -56,12 +56,12 @@ export function readSection<S extends Section>(
 
 /** Sets or, with undefined, removes an entry. Returns the same record if nothing changes. */
 export function withEntry<S extends Section>(
-  record: LearnerRecord,
+  record: SavedProgress,
   section: S,
   id: string,
   value: Values[S] | undefined,
   nowMs: number,
-): LearnerRecord {
+): SavedProgress {
   const before = entryIn(record, section, id);
   if (JSON.stringify(before?.value ?? null) === JSON.stringify(value ?? null)) return record;
   if (value !== undefined && rankOf(section, value) < rankOf(section, before?.value)) return record;
@@ -74,13 +74,13 @@ export function withEntry<S extends Section>(
   return { ...record, sections: { ...record.sections, [section]: entries } };
 }
 
-export function listEntries({ sections }: LearnerRecord): readonly (readonly [string, string, Entry])[] {
+export function listEntries({ sections }: SavedProgress): readonly (readonly [string, string, Entry])[] {
   return Object.entries(sections).flatMap(([section, entries]) =>
     Object.entries(entries).map(([id, entry]) => [section, id, entry] as const),
   );
 }
 
-export function recordOf(entries: Iterable<readonly [string, string, Entry]>, clearedAt = 0): LearnerRecord {
+export function recordOf(entries: Iterable<readonly [string, string, Entry]>, clearedAt = 0): SavedProgress {
   const sections = new Map<string, Map<string, Entry>>();
   for (const [section, id, entry] of entries) {
     const table = sections.get(section) ?? new Map<string, Entry>();
@@ -105,19 +105,19 @@ export function wins(section: string, entry: Entry, other: Entry | undefined): b
  * Merges two states of one browser's record, in either order. Each tab reads storage before it writes, so a later
  * write builds on the earlier one, also if it takes work back. `withImported` merges the records of two browsers.
  */
-export function mergeRecords(a: LearnerRecord, b: LearnerRecord): LearnerRecord {
+export function mergeProgress(a: SavedProgress, b: SavedProgress): SavedProgress {
   return recordOf([...listEntries(a), ...listEntries(b)], Math.max(a.clearedAt, b.clearedAt));
 }
 
 /** Whether merging `a` into `b` would change `b`. */
-export function isAhead(a: LearnerRecord, b: LearnerRecord): boolean {
+export function isAhead(a: SavedProgress, b: SavedProgress): boolean {
   const isNew = ([section, id, entry]: readonly [string, string, Entry]) =>
     entry.at >= b.clearedAt && wins(section, entry, entryIn(b, section, id));
   return a.clearedAt > b.clearedAt || listEntries(a).some(isNew);
 }
 
 /** The sections in which `record` holds work that `saved` lacks. Opening a lesson does not count as work. */
-export function sectionsWithNewWork(record: LearnerRecord, saved: LearnerRecord): readonly string[] {
+export function sectionsWithNewWork(record: SavedProgress, saved: SavedProgress): readonly string[] {
   const isNew = ([section, id, entry]: readonly [string, string, Entry]) => {
     const before = entryIn(saved, section, id)?.value ?? null;
     return before !== entry.value && JSON.stringify(before) !== JSON.stringify(entry.value);
@@ -126,7 +126,7 @@ export function sectionsWithNewWork(record: LearnerRecord, saved: LearnerRecord)
   return [...sections].filter((section) => section !== 'place' && section !== 'visits');
 }
 
-export function clearRecord(record: LearnerRecord, nowMs: number): LearnerRecord {
+export function clearProgress(record: SavedProgress, nowMs: number): SavedProgress {
   const latest = listEntries(record).reduce((most, [, , { at }]) => Math.max(most, at), record.clearedAt);
   return { clearedAt: Math.max(nowMs, latest + 1), sections: {} };
 }

@@ -1,5 +1,5 @@
 /**
- * The sections of the learner record and their value types. Validated without a schema library, because every page
+ * The sections of the saved progress and their value types. Validated without a schema library, because every page
  * loads this file.
  */
 

@@ -3,7 +3,7 @@
 import { isObject, parseJson } from '../base/json.ts';
 import { packFile, unpackFile } from '../files/packed.ts';
 import { drillResult } from './drills.ts';
-import { type LearnerRecord, mergeRecords, readEntry, readSection, recordOf } from './saved-progress.ts';
+import { mergeProgress, readEntry, readSection, recordOf, type SavedProgress } from './saved-progress.ts';
 import { isStorable, type Section } from './sections.ts';
 import { bestExam } from './standing.ts';
 
@@ -29,7 +29,7 @@ export const isInSummary = (section: string) => FIELDS.some(([name]) => name ===
 
 type Result = readonly [section: Section, id: string, value: unknown];
 
-function resultsOf(record: LearnerRecord): readonly Result[] {
+function resultsOf(record: SavedProgress): readonly Result[] {
   const best = bestExam(record)?.id;
   return FIELDS.flatMap(([section, fields]) =>
     [...readSection(record, section)]
@@ -69,7 +69,7 @@ const fitsLimit = (text: string) => text.length < SUMMARY_LENGTH;
  * Returns the record's summary, without work in progress, answers or cards. If it does not fit even when compressed,
  * the least important results are dropped.
  */
-export function summarize(record: LearnerRecord): string {
+export function summarize(record: SavedProgress): string {
   const results = resultsOf(record).filter((result) => fitsLimit(JSON.stringify(result)));
   for (let count = results.length; ; count = Math.floor(count * 0.95)) {
     const text = writeSummary(results.slice(0, count));
@@ -97,7 +97,7 @@ function readSummary(text: string): unknown {
 }
 
 /** Merges in the summary's results that the record lacks. An invalid summary changes nothing. */
-export function withSummary(record: LearnerRecord, text: string): LearnerRecord {
+export function withSummary(record: SavedProgress, text: string): SavedProgress {
   const summary = readSummary(text);
   if (!isObject(summary)) return record;
   const entries = FIELDS.flatMap(([section, fields]) => {
@@ -111,7 +111,7 @@ export function withSummary(record: LearnerRecord, text: string): LearnerRecord 
           isStorable(section, value) && shouldImport(known.get(id), value, fields, isRanked),
       );
   });
-  return mergeRecords(record, recordOf(entries));
+  return mergeProgress(record, recordOf(entries));
 }
 
 /**

@@ -4,7 +4,7 @@ import { shuffledIndexes } from './shuffle.ts';
 
 export const MODULE_QUIZ_SIZE = 10;
 export const MIXED_QUIZ_SIZE = 12;
-export const CORE_QUIZ_SIZE = 8;
+export const SHORT_COURSE_QUIZ_SIZE = 8;
 
 /** Draws up to `size` questions and returns their keys. At most a third of them are also asked within the lessons. */
 export function drawQuiz(bank: readonly BankQuestion[], seed: number, size: number): readonly string[] {

@@ -1,5 +1,5 @@
 /**
- * Stores a learner's answers to an assigned quiz or written exam as an entry in the learner record's `runs` section.
+ * Stores a learner's answers to an assigned quiz or written exam as an entry in the saved progress's `runs` section.
  */
 import * as z from 'zod/mini';
 import { parseJson } from '../base/json.ts';

@@ -1,5 +1,5 @@
 /**
- * Stores a quiz round in the learner record and parses it. Damaged data and newer versions are reported, never
+ * Stores a quiz round in the saved progress and parses it. Damaged data and newer versions are reported, never
  * thrown.
  */
 import * as z from 'zod/mini';

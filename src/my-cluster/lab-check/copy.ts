@@ -6,7 +6,7 @@
 import type { Start } from '../../course/start/start.ts';
 import { defaultAssumptions } from '../assumptions.ts';
 import type { Guest, Inventory, Storage } from '../inventory.ts';
-import { twinStart } from '../simulated-copy/start.ts';
+import { simulatedCopyStart } from '../simulated-copy/start.ts';
 
 /**
  * Whether a node is offline or quorum is lost. The copy then gets no guests, because HA and replication would change
@@ -36,7 +36,7 @@ function healthyGuest(inventory: Inventory, guest: Guest): Guest {
  * Returns the Start that builds the simulated copy. It includes only the guests in `guestIds`, which are those that
  * the checks refer to.
  */
-export function simulatedCopyStart(inventory: Inventory, guestIds: readonly string[]): Start {
+export function labCopyStart(inventory: Inventory, guestIds: readonly string[]): Start {
   const { name, links, hasQdevice, qdeviceAddress, isLms, isQdeviceSilent, twoNode, autoTieBreaker } =
     inventory;
   const guests = isDegraded(inventory)
@@ -68,5 +68,5 @@ export function simulatedCopyStart(inventory: Inventory, guestIds: readonly stri
     ),
     guests: guests.map((guest) => healthyGuest(inventory, guest)),
   };
-  return twinStart({ inventory: healthy, assumptions: defaultAssumptions(healthy) });
+  return simulatedCopyStart({ inventory: healthy, assumptions: defaultAssumptions(healthy) });
 }

@@ -15,7 +15,7 @@ import type { StepFile } from '../../course/exercise/schema.ts';
 import { buildStart } from '../../course/start/build.ts';
 import { shellDefinition } from '../../shell/simulation.ts';
 import type { Inventory } from '../inventory.ts';
-import { simulatedCopyStart } from './copy.ts';
+import { labCopyStart } from './copy.ts';
 import { namesIn, valuesOf } from './names.ts';
 import { type Arguments, SHOWN_CHECKS } from './observable-checks.ts';
 import { type Blind, NEVER_OBSERVABLE } from './observation.ts';
@@ -93,7 +93,7 @@ function guestsNamedIn(steps: readonly StepFile[]): string[] {
 }
 
 function buildCopy(inventory: Inventory, guestIds: readonly string[]): World {
-  const task = buildStart(simulatedCopyStart(inventory, guestIds), {
+  const task = buildStart(labCopyStart(inventory, guestIds), {
     define: shellDefinition,
     keepsCheckpoints: false,
   });

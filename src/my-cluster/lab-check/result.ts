@@ -1,4 +1,4 @@
-/** The outcome of judging an exercise from pasted output, and the part of it that the learner record keeps. */
+/** The outcome of judging an exercise from pasted output, and the part of it that the saved progress keeps. */
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import type { PastedResult } from '../../course/progress/sections.ts';
 import type { Blind } from './observation.ts';
@@ -36,7 +36,7 @@ export interface Task {
 }
 
 /**
- * Returns the result to save in the learner record. It holds only goal ids, so no name or address from the pasted
+ * Returns the result to save in the saved progress. It holds only goal ids, so no name or address from the pasted
  * output is stored.
  */
 export function storedResult(tasks: readonly Task[], checkedAt: number): PastedResult {

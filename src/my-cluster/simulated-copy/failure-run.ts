@@ -3,7 +3,7 @@ import { DEFAULT_SEED } from '../../course/start/start.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Failure } from '../report/types.ts';
 import { faultsOf } from './faults.ts';
-import { twinStart } from './start.ts';
+import { simulatedCopyStart } from './start.ts';
 
 /**
  * Builds a saved run of the user's cluster in which the failure has just happened. All its times are 0; replaying
@@ -14,5 +14,5 @@ export function failureRun(cluster: Cluster, failure: Failure): SavedRun {
     atMs: 0,
     input: { kind: 'hardware.fault', fault } as const,
   }));
-  return { scenario: twinStart(cluster), seed: DEFAULT_SEED, startMs: 0, entries, endMs: 0 };
+  return { scenario: simulatedCopyStart(cluster), seed: DEFAULT_SEED, startMs: 0, entries, endMs: 0 };
 }

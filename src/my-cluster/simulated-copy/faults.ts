@@ -6,14 +6,14 @@ import type { Failure } from '../report/types.ts';
 import { type Cable, cablesOf } from './cabling.ts';
 import { osdFaults } from './ceph.ts';
 import { disksOf } from './hardware.ts';
-import { networksOf, type TwinNetwork } from './networks.ts';
+import { type CopiedNetwork, networksOf } from './networks.ts';
 import { serverOf, serversOf } from './servers.ts';
 
 /**
  * Returns the faults that take down the given cables: a switch failure if a network loses all of its cables,
  * otherwise unplugged NICs.
  */
-export function networkFaults(networks: readonly TwinNetwork[], down: readonly Cable[]): Fault[] {
+export function networkFaults(networks: readonly CopiedNetwork[], down: readonly Cable[]): Fault[] {
   return networks.flatMap(({ name, nic, cables }): Fault[] => {
     const hit = cables.filter((cable) =>
       down.some((each) => each.node === cable.node && each.name === cable.name),

@@ -18,7 +18,7 @@ const SPARE_MEMORY_BYTES = 16 * GIB;
 const GUEST_BYTES = 4 * GIB;
 
 /** A ZFS pool member and the simulated disk that represents it. */
-export interface TwinDisk {
+export interface CopiedDisk {
   readonly pool: Pool;
   readonly vdev: Vdev;
   readonly isFailed: boolean;
@@ -27,7 +27,7 @@ export interface TwinDisk {
   readonly disk: Disk;
 }
 
-export function disksOf({ inventory, assumptions }: Cluster, node: string): TwinDisk[] {
+export function disksOf({ inventory, assumptions }: Cluster, node: string): CopiedDisk[] {
   const members = inventory.pools
     .filter((pool) => pool.node === node)
     .flatMap((pool) =>

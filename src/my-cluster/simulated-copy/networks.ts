@@ -6,7 +6,7 @@ import type { NetworkSpec } from '../../simulator/scenario.ts';
 import type { Cluster } from '../assumptions.ts';
 import { type Cable, cablesOf } from './cabling.ts';
 
-export interface TwinNetwork extends NetworkSpec {
+export interface CopiedNetwork extends NetworkSpec {
   readonly link?: number;
   readonly hasQdevice: boolean;
   /** The Ceph and external storages that are reached through this network. */
@@ -18,7 +18,7 @@ export interface TwinNetwork extends NetworkSpec {
   readonly cables: readonly Cable[];
 }
 
-type Draft = Pick<TwinNetwork, 'name' | 'label' | 'link' | 'cables'>;
+type Draft = Pick<CopiedNetwork, 'name' | 'label' | 'link' | 'cables'>;
 
 /** The maximum number of simulated networks. Further storage networks are merged into the LAN. */
 const NETWORKS_MAX = 12;
@@ -46,7 +46,7 @@ export function disconnectedNics(cluster: Cluster): { host: string; nic: string 
   );
 }
 
-export function networksOf(cluster: Cluster): TwinNetwork[] {
+export function networksOf(cluster: Cluster): CopiedNetwork[] {
   const cables = cablesOf(cluster);
   const networks = lanAndLinks(cables);
   // A link can be down while other traffic on its cable still flows.

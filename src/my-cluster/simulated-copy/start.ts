@@ -12,7 +12,7 @@ import { hasData, runningGuests } from '../report/running.ts';
 import { cephLines, cephPoolOf, withCeph } from './ceph.ts';
 import { simulatedGuests, simulatedStorage } from './guests.ts';
 import { type CopiedGuest, haLines, isStartedByHa, toolOf } from './ha-lines.ts';
-import { disksOf, hardwareOf, type TwinDisk } from './hardware.ts';
+import { type CopiedDisk, disksOf, hardwareOf } from './hardware.ts';
 import { disconnectedNics } from './networks.ts';
 import { nfsExportPath, withServers } from './servers.ts';
 
@@ -29,7 +29,11 @@ function vdevKeyword({ type, draid }: Vdev): string[] {
 }
 
 /** The arguments of `zpool create`. A lone disk must come before the groups of its class, or it would join one. */
-function vdevArguments(pool: Pool, disks: readonly TwinDisk[], nameOf: (disk: TwinDisk) => string): string {
+function vdevArguments(
+  pool: Pool,
+  disks: readonly CopiedDisk[],
+  nameOf: (disk: CopiedDisk) => string,
+): string {
   const classes = [...new Set<Vdev['class']>(['data', ...pool.vdevs.map((vdev) => vdev.class)])];
   const words = classes.flatMap((each) => {
     const vdevs = pool.vdevs.filter((vdev) => vdev.class === each);
@@ -43,7 +47,7 @@ function vdevArguments(pool: Pool, disks: readonly TwinDisk[], nameOf: (disk: Tw
   return ['-f', ...words].join(' ');
 }
 
-function poolSpec(pool: Pool, disks: readonly TwinDisk[]) {
+function poolSpec(pool: Pool, disks: readonly CopiedDisk[]) {
   const byId = vdevArguments(pool, disks, ({ disk, physical }) =>
     physical === disk.device ? disk.device : disk.byId,
   );
@@ -166,7 +170,7 @@ function offlineLines({ inventory }: Cluster): string[] {
     : [...offline.map(({ name }) => `@ fault power-off ${name}`), '@ advance 5m'];
 }
 
-export function twinStart(cluster: Cluster): Start {
+export function simulatedCopyStart(cluster: Cluster): Start {
   const { inventory, assumptions } = cluster;
   const guests = copiedGuests(cluster);
   const disks = new Map(inventory.nodes.map(({ name }) => [name, disksOf(cluster, name)]));

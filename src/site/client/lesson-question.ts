@@ -11,7 +11,7 @@ import { saveCheckAnswer } from '../../widgets/study/quiz/lesson-answer.ts';
 import { addMissedCard } from '../../widgets/study/quiz/missed.ts';
 import { announceChanges } from '../../widgets/ui/announce/announced.ts';
 import { answerNote } from '../../widgets/ui/controls/reading-note.ts';
-import { recordStore } from '../../widgets/ui/progress/store.ts';
+import { progressStore } from '../../widgets/ui/progress/store.ts';
 import { mapCode, plain } from '../../widgets/ui/text/backticks.ts';
 
 type Reason = Extract<Grade, { verdict: 'unclear' }>['reason'];
@@ -52,7 +52,7 @@ class CheckQuestion extends HTMLElement {
       }
       return { answer, verdict };
     };
-    if (restore(form, question.id, recordStore.get('answers', id))) show();
+    if (restore(form, question.id, progressStore.get('answers', id))) show();
     announceChanges(place);
     form.addEventListener('submit', (event) => {
       event.preventDefault();

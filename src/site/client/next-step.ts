@@ -2,7 +2,7 @@
 import type { LearningPath } from '../../course/progress/learning-path.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { nextLink, pathInPackage } from '../../widgets/study/progress/next-link.ts';
-import { recordStore } from '../../widgets/ui/progress/store.ts';
+import { progressStore } from '../../widgets/ui/progress/store.ts';
 
 interface LinkData {
   readonly lang: Lang;
@@ -15,7 +15,7 @@ export function initNextStepLinks(): void {
     const { lang, path, page }: LinkData = JSON.parse(link.dataset.nextStep ?? '');
     let shown: string | undefined;
     const draw = (): void => {
-      const { href, label, kind } = nextLink(lang, recordStore.record, pathInPackage(path), page);
+      const { href, label, kind } = nextLink(lang, progressStore.record, pathInPackage(path), page);
       link.dataset.kind = kind;
       if (link.textContent !== label) link.textContent = label;
       // Set `href` only if the target changed. A SCORM package rewrites the URL during a click, and the same click
@@ -24,6 +24,6 @@ export function initNextStepLinks(): void {
       shown = href;
     };
     draw();
-    recordStore.subscribe(draw);
+    progressStore.subscribe(draw);
   }
 }

@@ -8,7 +8,7 @@ import {
 } from '../../course/progress/learning-path.ts';
 import { nextStep } from '../../course/progress/next-step.ts';
 import { fillPlaceholders } from '../../i18n/placeholders.ts';
-import { recordStore } from '../../widgets/ui/progress/store.ts';
+import { progressStore } from '../../widgets/ui/progress/store.ts';
 import { drawProgress } from './progress-marks.ts';
 
 interface PathData {
@@ -19,21 +19,21 @@ interface PathData {
 
 /** Counts the ticks in each fold, and lists the modules' quizzes that concern this learner. */
 function drawFolds(): void {
-  drawProgress(recordStore.record);
+  drawProgress(progressStore.record);
   for (const count of document.querySelectorAll<HTMLElement>('[data-fold-done]')) {
     const done = count.closest('details')?.querySelectorAll('.map-row > a > .read-mark:not([hidden])').length;
     count.textContent = done ? fillPlaceholders(count.dataset.foldDone ?? '', { done }) : '';
   }
   for (const row of document.querySelectorAll<HTMLElement>('[data-module-quiz]')) {
     const id = row.dataset.moduleQuiz ?? '';
-    const isBegun = recordStore.get('scores', id) ?? recordStore.get('quizzes', id);
+    const isBegun = progressStore.get('scores', id) ?? progressStore.get('quizzes', id);
     row.hidden = !isBegun && !window.quorateIsModulePackage;
   }
 }
 
 /** The tour ends with the path, so it is read once the path comes into view or the reader goes on. */
 function trackTour(path: Element): void {
-  const mark = (): unknown => recordStore.get('tour', 'read') ?? recordStore.set('tour', 'read', true);
+  const mark = (): unknown => progressStore.get('tour', 'read') ?? progressStore.set('tour', 'read', true);
   new IntersectionObserver((entries) => entries.some((one) => one.isIntersecting) && mark()).observe(path);
   document.querySelector('[data-next-step]')?.addEventListener('click', mark);
 }
@@ -46,7 +46,7 @@ export function initPaths(): void {
     const placement = document.querySelector<HTMLElement>('[data-when-placed]');
     const offer = placement?.textContent ?? '';
     const draw = (): void => {
-      const { record } = recordStore;
+      const { record } = progressStore;
       const finished = finishedStops(record, path);
       const next = nextStep(record, path);
       for (const [stop, isDone] of Object.entries(finished))
@@ -57,7 +57,7 @@ export function initPaths(): void {
         else item.removeAttribute('aria-current');
       }
       drawFolds();
-      const isPlaced = recordStore.get('placement', 'result') !== undefined;
+      const isPlaced = progressStore.get('placement', 'result') !== undefined;
       if (placement) placement.textContent = isPlaced ? (placement.dataset.whenPlaced ?? '') : offer;
       const done = solvedDrills(record);
       const count = fillPlaceholders(counts[finished.drills ? 'finished' : 'open'], {
@@ -68,6 +68,6 @@ export function initPaths(): void {
     };
     if (document.querySelector('[data-tour]')) trackTour(nav);
     draw();
-    recordStore.subscribe(draw);
+    progressStore.subscribe(draw);
   }
 }

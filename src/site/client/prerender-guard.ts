@@ -1,6 +1,6 @@
 /**
  * Holds a prerendered page's writes to storage back until it is opened. If an entry that it has used has changed by
- * then, the page drops its writes and reloads. Merely reading the learner record does not count, because the record
+ * then, the page drops its writes and reloads. Merely reading the saved progress does not count, because the record
  * changes all the time, and its store and `ownership.ts` follow the changes.
  * It is inlined into the head as source text and must not refer to anything outside itself.
  */

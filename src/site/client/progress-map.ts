@@ -1,17 +1,17 @@
-/** Fills in each `ShortCourseStatus.astro`: the learner's result in the core, and on top of it the deeper lessons. */
+/** Fills in each `ShortCourseStatus.astro`: the learner's result in the short course, and on top of it the deeper lessons. */
 
 import { countIn } from '../../course/progress/progress.ts';
-import { type CoreOutline, coreProgress } from '../../course/progress/short-course.ts';
+import { type ShortCourseOutline, shortCourseProgress } from '../../course/progress/short-course.ts';
 import { fillPlaceholders } from '../../i18n/placeholders.ts';
-import { recordStore } from '../../widgets/ui/progress/store.ts';
+import { progressStore } from '../../widgets/ui/progress/store.ts';
 
 export function initCompletionDisplay(): void {
   const data = document.querySelector<HTMLElement>('[data-outline]')?.dataset.outline;
   if (!data) return;
-  const outline: CoreOutline & { readonly deeper: readonly string[] } = JSON.parse(data);
+  const outline: ShortCourseOutline & { readonly deeper: readonly string[] } = JSON.parse(data);
   const draw = (): void => {
-    const { record } = recordStore;
-    const { lessons, skipped, isQuizPassed, minutesLeft } = coreProgress(record, outline);
+    const { record } = progressStore;
+    const { lessons, skipped, isQuizPassed, minutesLeft } = shortCourseProgress(record, outline);
     const more = countIn(record, 'lessons', outline.deeper);
     const passed = lessons.done === lessons.total ? 'finished' : 'passed';
     const open = lessons.done + skipped < lessons.total ? 'open' : 'retry';
@@ -30,5 +30,5 @@ export function initCompletionDisplay(): void {
     }
   };
   draw();
-  recordStore.subscribe(draw);
+  progressStore.subscribe(draw);
 }

@@ -1,9 +1,9 @@
 /** Shows the marks of `ItemLink.astro`: on finished lessons, labs and passed quizzes, and on lessons that can be skipped. */
 import { isPartQuizPassed, skippableLessons } from '../../course/progress/progress.ts';
-import { type LearnerRecord, readEntry } from '../../course/progress/saved-progress.ts';
+import { readEntry, type SavedProgress } from '../../course/progress/saved-progress.ts';
 import type { Section } from '../../course/progress/sections.ts';
 
-export function drawProgress(record: LearnerRecord): void {
+export function drawProgress(record: SavedProgress): void {
   const skipped = skippableLessons(record);
   for (const link of document.querySelectorAll<HTMLElement>('a[data-lesson]')) {
     const { lesson: id = '', section = 'lessons', modules } = link.dataset;

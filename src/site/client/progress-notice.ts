@@ -13,26 +13,26 @@ import {
   SAVE_EVENT,
   storeOrReport,
 } from '../../widgets/ui/frame/unsaved.ts';
-import { downloadRecord } from '../../widgets/ui/progress/export.ts';
-import { recordStore } from '../../widgets/ui/progress/store.ts';
+import { downloadProgress } from '../../widgets/ui/progress/export.ts';
+import { progressStore } from '../../widgets/ui/progress/store.ts';
 
 const DISMISSED_KEY = 'quorate-dismissed';
 
 const hasUnsavedWork = () =>
-  recordStore.hasUnsavedWork || refusedWork().some(({ isExported }) => !isExported);
+  progressStore.hasUnsavedWork || refusedWork().some(({ isExported }) => !isExported);
 
 function currentProblem() {
-  if (recordStore.problem !== 'newer' && refusedWork().length > 0) return 'unsaved';
-  return recordStore.problem ?? (refusedEntries.size > 0 ? 'setting' : undefined);
+  if (progressStore.problem !== 'newer' && refusedWork().length > 0) return 'unsaved';
+  return progressStore.problem ?? (refusedEntries.size > 0 ? 'setting' : undefined);
 }
 
 function saveNow(): void {
   dispatchEvent(new Event(SAVE_EVENT));
-  recordStore.update((record) => record);
+  progressStore.update((record) => record);
 }
 
 /**
- * Whether exports include the learner record. Stays true once set, so that a repeated export contains everything that
+ * Whether exports include the saved progress. Stays true once set, so that a repeated export contains everything that
  * the first one did.
  */
 let includesRecord = false;
@@ -40,8 +40,8 @@ let includesRecord = false;
 function exportWork(): void {
   saveNow();
   const files = exportRefusedWork();
-  includesRecord ||= recordStore.hasUnsavedWork;
-  if (includesRecord || files.length === 0) downloadRecord(recordStore.export());
+  includesRecord ||= progressStore.hasUnsavedWork;
+  if (includesRecord || files.length === 0) downloadProgress(progressStore.export());
   for (const { name, text } of files) saveJsonFile(name, text);
 }
 
@@ -51,7 +51,7 @@ function checkTheme({ target }: Event): void {
     storeOrReport('starlight-theme', target.value === 'auto' ? '' : target.value);
 }
 
-export function reportRecordProblems(): void {
+export function reportProgressProblems(): void {
   const notice = document.querySelector<HTMLElement>('.progress-notice');
   const message = notice?.querySelector('p');
   const [exportButton, dismissButton] = notice?.querySelectorAll('button') ?? [];
@@ -95,5 +95,5 @@ export function reportRecordProblems(): void {
   addEventListener('change', checkTheme);
   addEventListener(REFUSED_EVENT, draw);
   draw();
-  recordStore.subscribe(draw);
+  progressStore.subscribe(draw);
 }

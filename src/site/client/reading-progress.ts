@@ -3,12 +3,12 @@
  * questions, or reaches its end after some reading time.
  */
 import { withLessonRead } from '../../course/progress/added-lessons.ts';
-import { FIRST_HOUR_ID } from '../../course/progress/progress.ts';
+import { BUILD_A_CLUSTER_ID } from '../../course/progress/progress.ts';
 import { withEntry } from '../../course/progress/saved-progress.ts';
 import { requestPersistence } from '../../widgets/ui/browser/persist.ts';
-import { recordStore } from '../../widgets/ui/progress/store.ts';
+import { progressStore } from '../../widgets/ui/progress/store.ts';
 import { drawProgress } from './progress-marks.ts';
-import { reportRecordProblems } from './progress-notice.ts';
+import { reportProgressProblems } from './progress-notice.ts';
 
 /** The minimum time on the page before reaching the end counts as reading it. */
 const MIN_READING_MS = 20_000;
@@ -20,20 +20,20 @@ export function trackReadingProgress(): void {
   const lessonEnd = document.querySelector<HTMLElement>('[data-mark-read]');
   if (lessonEnd) trackLesson(lessonEnd);
   const draw = () => {
-    drawProgress(recordStore.record);
+    drawProgress(progressStore.record);
     if (lessonEnd) renderReadButton(lessonEnd);
   };
   draw();
-  recordStore.subscribe(draw);
-  reportRecordProblems();
+  progressStore.subscribe(draw);
+  reportProgressProblems();
 }
 
 function renderReadButton(lessonEnd: HTMLElement): void {
   const button = lessonEnd.querySelector('button');
   const note = lessonEnd.querySelector<HTMLElement>('[data-done]');
   if (!button || !note) return;
-  const isRead = recordStore.get('lessons', lessonEnd.dataset.markRead ?? '');
-  const status = isRead ? (note.dataset[recordStore.problem ?? 'done'] ?? note.dataset.done ?? '') : '';
+  const isRead = progressStore.get('lessons', lessonEnd.dataset.markRead ?? '');
+  const status = isRead ? (note.dataset[progressStore.problem ?? 'done'] ?? note.dataset.done ?? '') : '';
   button.textContent = (isRead ? button.dataset.unmark : button.dataset.mark) ?? '';
   // Setting the same text again would announce it again.
   if (note.textContent !== status) note.textContent = status;
@@ -44,13 +44,13 @@ function trackLesson(lessonEnd: HTMLElement): void {
   const lesson = lessonEnd.dataset.markRead ?? '';
   let isUnmarkedByUser = false;
   const nowMs = Date.now();
-  recordStore.update((record) =>
+  progressStore.update((record) =>
     withEntry(withEntry(record, 'place', 'lesson', lesson, nowMs), 'visits', lesson, nowMs, nowMs),
   );
   const required: readonly string[] = JSON.parse(lessonEnd.dataset.added ?? '[]');
   const mark = (): void => {
     if (!isUnmarkedByUser)
-      recordStore.update((record) => withLessonRead(record, lesson, required, Date.now()));
+      progressStore.update((record) => withLessonRead(record, lesson, required, Date.now()));
   };
   // The note is live only at the button, so that an automatic mark does not interrupt the reading or a question.
   for (const [type, live] of [
@@ -61,8 +61,8 @@ function trackLesson(lessonEnd: HTMLElement): void {
       lessonEnd.querySelector('[data-done]')?.setAttribute('aria-live', live),
     );
   lessonEnd.querySelector('button')?.addEventListener('click', () => {
-    isUnmarkedByUser = recordStore.get('lessons', lesson) === true;
-    if (isUnmarkedByUser) return void recordStore.set('lessons', lesson, undefined);
+    isUnmarkedByUser = progressStore.get('lessons', lesson) === true;
+    if (isUnmarkedByUser) return void progressStore.set('lessons', lesson, undefined);
     mark();
     requestPersistence({ isDeliberate: true });
   });
@@ -71,7 +71,7 @@ function trackLesson(lessonEnd: HTMLElement): void {
   const next = lessonEnd.parentElement?.querySelector<HTMLElement>('[data-next-step]');
   next?.addEventListener('click', () => {
     // A learner who returns to a begun quick start has only looked something up.
-    if (next.dataset.kind !== 'first-hour' || !recordStore.get('runs', `lab:${FIRST_HOUR_ID}`)) mark();
+    if (next.dataset.kind !== 'first-hour' || !progressStore.get('runs', `lab:${BUILD_A_CLUSTER_ID}`)) mark();
   });
 }
 
@@ -82,7 +82,7 @@ function markWhenAnswered(mark: () => void): void {
   );
   document.addEventListener('submit', ({ target }) => {
     const isAnswer = target instanceof Element && target.closest('.check') !== null;
-    if (isAnswer && ids.every((id) => recordStore.get('answers', id))) mark();
+    if (isAnswer && ids.every((id) => progressStore.get('answers', id))) mark();
   });
 }
 

@@ -1,7 +1,7 @@
 /** Fills in the recap and the practice button of `WaysIn.astro`. */
 import { hasPractisedToday, START_FRAGMENT } from '../../course/practice/today.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { recordStore } from '../../widgets/ui/progress/store.ts';
+import { progressStore } from '../../widgets/ui/progress/store.ts';
 import { type LessonSummary, practiceLabel, recapText } from '../landing/recap.ts';
 
 interface RecapData {
@@ -14,7 +14,7 @@ export function drawRecap(): void {
   const practice = document.querySelector<HTMLAnchorElement>('a[data-practice]');
   if (!line || !practice) return;
   const { lang, lessons }: RecapData = JSON.parse(line.dataset.recap ?? '');
-  const { record } = recordStore;
+  const { record } = progressStore;
   line.textContent = recapText(lang, record, lessons);
   line.hidden = !line.textContent;
   const isDone = hasPractisedToday(record, Date.now());

@@ -34,7 +34,7 @@ export const LESSON_PAGES = COURSE.flatMap((module) =>
 );
 
 /** The lessons of the short route through the talk, in reading order. */
-export const CORE_LESSONS: readonly CourseLesson[] = LESSONS.filter(({ core }) => core);
+export const SHORT_COURSE_LESSONS: readonly CourseLesson[] = LESSONS.filter(({ core }) => core);
 
 /** The added lessons that become required when a learner reads this lesson. */
 export function requiredWithLesson(id: string): readonly string[] {
@@ -42,8 +42,8 @@ export function requiredWithLesson(id: string): readonly string[] {
   return requiredWith(module?.lessons ?? [], id);
 }
 
-/** The page of the quiz that ends the core, below the language root. */
-export const CORE_QUIZ_SLUG = 'course/quiz';
+/** The page of the quiz that ends the short course, below the language root. */
+export const SHORT_COURSE_QUIZ_SLUG = 'course/quiz';
 
 /** The page of a lesson below the language root, without slashes at the ends: `availability/formula`. */
 export function lessonSlug(module: CourseModule, lesson: CourseLesson): string {

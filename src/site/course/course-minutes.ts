@@ -4,13 +4,13 @@
  */
 
 import { getCollection } from 'astro:content';
-import { EMPTY_RECORD } from '../../course/progress/saved-progress.ts';
-import { type CoreOutline, coreProgress } from '../../course/progress/short-course.ts';
-import { CORE_QUIZ_SIZE } from '../../course/quiz/draw.ts';
+import { EMPTY_PROGRESS } from '../../course/progress/saved-progress.ts';
+import { type ShortCourseOutline, shortCourseProgress } from '../../course/progress/short-course.ts';
+import { SHORT_COURSE_QUIZ_SIZE } from '../../course/quiz/draw.ts';
 import { LANGUAGES, languageFolder } from '../../i18n/language.ts';
 import { LESSON_LABS, minutesOf } from '../labs/catalog.ts';
 import type { siteTexts } from '../lang.ts';
-import { CORE_LESSONS, LESSON_PAGES } from './course-map.ts';
+import { LESSON_PAGES, SHORT_COURSE_LESSONS } from './course-map.ts';
 import { MINUTES_PER_CHECK, readingMinutes } from './reading-minutes.ts';
 
 const sources = new Map((await getCollection('docs')).map(({ id, body }) => [id, body ?? '']));
@@ -29,14 +29,14 @@ for (const { id, lesson } of LESSON_LABS)
 /** Returns a lesson's reading time in minutes, excluding its labs. */
 export const lessonMinutes = (id: string): number => reading.get(id) ?? 0;
 
-/** The durations of the core's lessons and of its closing quiz. Labs are not part of the core. */
-export const CORE_OUTLINE: CoreOutline = {
-  lessons: CORE_LESSONS.map(({ id }) => ({ id, minutes: lessonMinutes(id) })),
-  quizMinutes: Math.ceil(CORE_QUIZ_SIZE * MINUTES_PER_CHECK),
+/** The durations of the core's lessons and of its closing quiz. Labs are not part of the short course. */
+export const SHORT_COURSE_OUTLINE: ShortCourseOutline = {
+  lessons: SHORT_COURSE_LESSONS.map(({ id }) => ({ id, minutes: lessonMinutes(id) })),
+  quizMinutes: Math.ceil(SHORT_COURSE_QUIZ_SIZE * MINUTES_PER_CHECK),
 };
 
-/** The duration of the whole core, including its quiz. */
-export const CORE_MINUTES = coreProgress(EMPTY_RECORD, CORE_OUTLINE).minutesLeft;
+/** The duration of the whole short course, including its quiz. */
+export const SHORT_COURSE_MINUTES = shortCourseProgress(EMPTY_PROGRESS, SHORT_COURSE_OUTLINE).minutesLeft;
 
 export const COURSE_HOURS = Math.round(
   [...reading.values(), ...labs.values()].reduce((a, b) => a + b, 0) / 60,

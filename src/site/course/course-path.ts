@@ -2,18 +2,18 @@
 
 import { PLACEMENT_QUIZ } from '../../course/advice/placement.ts';
 import type { LearningPath, LearningStep } from '../../course/progress/learning-path.ts';
-import { CORE_QUIZ } from '../../course/progress/short-course.ts';
+import { SHORT_COURSE_QUIZ } from '../../course/progress/short-course.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { formatFragment, parseFragment, withPart } from '../../widgets/ui/frame/fragment.ts';
-import { FIRST_HOUR_ID } from '../exercises/catalog.ts';
+import { BUILD_A_CLUSTER_ID } from '../exercises/catalog.ts';
 import { minutesOf } from '../labs/catalog.ts';
 import { TOUR_SLUG } from '../navigation/sections.ts';
 import { navigationTexts } from '../navigation/texts.ts';
-import { CORE_QUIZ_SLUG, COURSE, lessonSlug, PARTS, quizSlug } from './course-map.ts';
+import { COURSE, lessonSlug, PARTS, quizSlug, SHORT_COURSE_QUIZ_SLUG } from './course-map.ts';
 
 export const TOUR_MINUTES = 12;
 /** The quick start's time, rounded up to five minutes. */
-export const FIRST_HOUR_MINUTES = 5 * Math.ceil((await minutesOf(FIRST_HOUR_ID)) / 5);
+export const BUILD_A_CLUSTER_MINUTES = 5 * Math.ceil((await minutesOf(BUILD_A_CLUSTER_ID)) / 5);
 
 /**
  * Builds the learning path in one language.
@@ -47,7 +47,7 @@ export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): Lear
   });
   return {
     tour: stop('tour', TOUR_SLUG, TOUR_SLUG, TOUR_MINUTES),
-    firstHour: stop('first-hour', FIRST_HOUR_ID, 'first-hour', FIRST_HOUR_MINUTES),
+    buildACluster: stop('first-hour', BUILD_A_CLUSTER_ID, 'first-hour', BUILD_A_CLUSTER_MINUTES),
     placement: step('placement', PLACEMENT_QUIZ, 'placement'),
     steps: steps.filter(({ slug }) => hasPage(slug)),
     parts: PARTS.map(({ quiz, number, title, modules }) => ({
@@ -60,7 +60,7 @@ export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): Lear
         { title: title[lang] },
       ),
     })),
-    coreQuiz: step('core-quiz', CORE_QUIZ, CORE_QUIZ_SLUG),
+    shortCourseQuiz: step('core-quiz', SHORT_COURSE_QUIZ, SHORT_COURSE_QUIZ_SLUG),
     drills: stop('drills', 'drills', 'drills'),
     exam: stop('exam', 'exam', 'exam/final'),
     done: step('done', 'done', 'exam/final'),

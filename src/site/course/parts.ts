@@ -5,7 +5,7 @@ export interface Part extends CoursePart {
   readonly number: number;
   readonly modules: readonly CourseModule[];
   readonly lessons: readonly CourseLesson[];
-  /** The id of the part's quiz in the learner record. */
+  /** The id of the part's quiz in the saved progress. */
   readonly quiz: string;
 }
 

@@ -2,7 +2,7 @@
 
 import type { Syllabus, TrainerSyllabus } from '../../course/assignment/syllabus.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { DUAL_NODE_ID, FIRST_HOUR_ID } from '../exercises/catalog.ts';
+import { BUILD_A_CLUSTER_ID, DUAL_NODE_ID } from '../exercises/catalog.ts';
 import { labIds, loadExercise } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';
 import { LESSON_LABS, lessonLink, minutesOf } from '../labs/catalog.ts';
@@ -13,7 +13,7 @@ import { lessonMinutes } from './course-minutes.ts';
 import { lessonLinks } from './lesson-links.ts';
 import { mergedLessons } from './merged-lessons.ts';
 
-const LAB_ORDER = new Set([FIRST_HOUR_ID, ...LESSON_LABS.map(({ id }) => id), DUAL_NODE_ID, ...labIds]);
+const LAB_ORDER = new Set([BUILD_A_CLUSTER_ID, ...LESSON_LABS.map(({ id }) => id), DUAL_NODE_ID, ...labIds]);
 
 const plain = (text: string) => text.replaceAll('`', '');
 

@@ -4,7 +4,7 @@ import { globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { labName } from '../../course/exercise/lab-name.ts';
 import type { ExerciseFile } from '../../course/exercise/schema.ts';
-import { FIRST_HOUR_ID } from '../../course/progress/progress.ts';
+import { BUILD_A_CLUSTER_ID } from '../../course/progress/progress.ts';
 import { type ExerciseSource, LABS_FOLDER, MAIN_FILE, readExercise } from './files.ts';
 import { type Revision, readReleased, revisionsOf } from './revisions.ts';
 
@@ -18,12 +18,12 @@ export interface CatalogEntry extends Pick<ExerciseFile, 'id' | 'kind' | 'lesson
   readonly revisions: readonly Revision[];
 }
 
-export { FIRST_HOUR_ID };
+export { BUILD_A_CLUSTER_ID };
 /** The lab that builds the dual node. The build guide uses the same tasks. */
 export const DUAL_NODE_ID = 'build-dual-node';
 
 /** The path of a lab's page below the language root. */
-export const labSlug = (id: string): string => (id === FIRST_HOUR_ID ? id : `labs/${labName(id)}`);
+export const labSlug = (id: string): string => (id === BUILD_A_CLUSTER_ID ? id : `labs/${labName(id)}`);
 
 /** Returns the slug of the how-to guide that this exercise belongs to, if any. */
 export const guideOf = ({ folder }: CatalogEntry): string | undefined => /^how-to\/(.+)$/.exec(folder)?.[1];
@@ -33,7 +33,9 @@ export const guideOf = ({ folder }: CatalogEntry): string | undefined => /^how-t
  * their topic.
  */
 export const isLessonLab = (entry: CatalogEntry): boolean =>
-  entry.kind === 'lab' && ![FIRST_HOUR_ID, DUAL_NODE_ID].includes(entry.id) && guideOf(entry) === undefined;
+  entry.kind === 'lab' &&
+  ![BUILD_A_CLUSTER_ID, DUAL_NODE_ID].includes(entry.id) &&
+  guideOf(entry) === undefined;
 
 /** An exercise in TypeScript would be left out of the site without notice. */
 function refuseTypeScript(mainFiles: readonly string[]): void {

@@ -8,7 +8,7 @@ import { labTexts } from '../../widgets/activities/lab/texts.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { type CourseLesson, LESSON_PAGES, lessonSlug } from '../course/course-map.ts';
 import { currentLessonId } from '../course/merged-lessons.ts';
-import { DUAL_NODE_ID, FIRST_HOUR_ID, guideOf, isLessonLab, labSlug } from '../exercises/catalog.ts';
+import { BUILD_A_CLUSTER_ID, DUAL_NODE_ID, guideOf, isLessonLab, labSlug } from '../exercises/catalog.ts';
 import { CATALOG, labName, loadExercise } from '../exercises/index.ts';
 import { OVERVIEW_SLUG } from '../navigation/sections.ts';
 
@@ -53,7 +53,7 @@ export function lessonLink(lang: Lang, id: string): LessonLink {
     const guide = pagePath(lang, `how-to/${id}`);
     return { path: guide, href: guide, label: text('howTo'), isHowTo: true };
   }
-  if (id === FIRST_HOUR_ID) {
+  if (id === BUILD_A_CLUSTER_ID) {
     const course = pagePath(lang, OVERVIEW_SLUG);
     return { path: course, href: course, label: text('wholeCourse') };
   }

@@ -1,6 +1,6 @@
 /** Finishing a lab counts its lesson as done, so that the way on from the lab leads to the next lesson. */
 import { withLessonRead } from '../../course/progress/added-lessons.ts';
-import { recordStore } from '../../widgets/ui/progress/store.ts';
+import { progressStore } from '../../widgets/ui/progress/store.ts';
 
 export interface LessonOfLab {
   readonly lab: string;
@@ -11,11 +11,11 @@ export interface LessonOfLab {
 
 /** A lab that was finished before counts nothing now, because the learner may have marked the lesson as unread since. */
 export function countLessonWhenFinished({ lab, lesson, required }: LessonOfLab): void {
-  let isFinished = recordStore.get('labs', lab) !== undefined;
-  recordStore.subscribe(() => {
-    if (isFinished || !recordStore.get('labs', lab)) return;
+  let isFinished = progressStore.get('labs', lab) !== undefined;
+  progressStore.subscribe(() => {
+    if (isFinished || !progressStore.get('labs', lab)) return;
     isFinished = true;
-    if (!recordStore.get('lessons', lesson))
-      recordStore.update((record) => withLessonRead(record, lesson, required, Date.now()));
+    if (!progressStore.get('lessons', lesson))
+      progressStore.update((record) => withLessonRead(record, lesson, required, Date.now()));
   });
 }

@@ -2,7 +2,7 @@
 
 import { moveLessonWork, resumeUrl } from '../../widgets/activities/lab/saved-work.ts';
 import { formatFragment, parseFragment } from '../../widgets/ui/frame/fragment.ts';
-import { recordStore } from '../../widgets/ui/progress/store.ts';
+import { progressStore } from '../../widgets/ui/progress/store.ts';
 
 function redirectToLab(link: HTMLAnchorElement): void {
   const { lab: name = '', exercise = '', continueLabel = '' } = link.dataset;
@@ -12,7 +12,7 @@ function redirectToLab(link: HTMLAnchorElement): void {
   const resume = resumeUrl(name, link.pathname);
   if (resume) {
     link.href = resume;
-    if (!recordStore.get('labs', exercise)) link.textContent = continueLabel;
+    if (!progressStore.get('labs', exercise)) link.textContent = continueLabel;
   }
   if (part !== undefined) {
     location.replace(link.pathname + formatFragment({ anchor: name, parts: new Map([[name, part]]) }));

@@ -1,8 +1,8 @@
 /** The landing page's texts for a returning learner: where they stopped, and today's practice. */
 import de from '../../../content/i18n/recap.de.json' with { type: 'json' };
 import en from '../../../content/i18n/recap.en.json' with { type: 'json' };
-import { FIRST_HOUR_ID } from '../../course/progress/progress.ts';
-import { type LearnerRecord, readEntry, writtenAt } from '../../course/progress/saved-progress.ts';
+import { BUILD_A_CLUSTER_ID } from '../../course/progress/progress.ts';
+import { readEntry, type SavedProgress, writtenAt } from '../../course/progress/saved-progress.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { textsFor } from '../../i18n/texts.ts';
 
@@ -17,7 +17,7 @@ export interface LessonSummary {
  * one, as the `place`.
  */
 function lastFinishedLesson(
-  record: LearnerRecord,
+  record: SavedProgress,
   lessons: readonly LessonSummary[],
 ): LessonSummary | undefined {
   return lessons
@@ -31,13 +31,13 @@ function lastFinishedLesson(
 }
 
 /** Names the lesson or quick start that was finished last. It is empty if nothing is finished. */
-export function recapText(lang: Lang, record: LearnerRecord, lessons: readonly LessonSummary[]): string {
+export function recapText(lang: Lang, record: SavedProgress, lessons: readonly LessonSummary[]): string {
   const text = textsFor(lang, { de, en });
   const lesson = lastFinishedLesson(record, lessons);
-  const isFirstHourLast =
-    readEntry(record, 'labs', FIRST_HOUR_ID) !== undefined &&
-    (!lesson || writtenAt(record, 'labs', FIRST_HOUR_ID) > writtenAt(record, 'lessons', lesson.id));
-  if (isFirstHourLast) return text('firstHour');
+  const isBuildAClusterLast =
+    readEntry(record, 'labs', BUILD_A_CLUSTER_ID) !== undefined &&
+    (!lesson || writtenAt(record, 'labs', BUILD_A_CLUSTER_ID) > writtenAt(record, 'lessons', lesson.id));
+  if (isBuildAClusterLast) return text('buildACluster');
   return lesson ? text('lesson', { title: lesson.title, summary: lesson.summary }) : '';
 }
 

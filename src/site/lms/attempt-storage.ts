@@ -1,17 +1,17 @@
 /** Stores the notes on a learner's attempts, and finds the records of those attempts. */
-import { formatRecord, parseRecord } from '../../course/progress/format.ts';
+import { formatProgress, parseProgress } from '../../course/progress/format.ts';
 import {
-  EMPTY_RECORD,
-  type LearnerRecord,
+  EMPTY_PROGRESS,
   listEntries,
-  mergeRecords,
+  mergeProgress,
   recordOf,
+  type SavedProgress,
 } from '../../course/progress/saved-progress.ts';
 import {
   type Attempt,
   type AttemptState,
   attemptFor,
-  isOtherCoursesRecord,
+  isOtherCoursesProgress,
   type Launch,
   parseAttempts,
 } from './attempts.ts';
@@ -22,9 +22,9 @@ export function openAttempt(storage: DurableStorage, scope: KeyScope, launch: La
   const keyOf = (name: string, start = 0) => scopedKey({ ...scope, start }, `quorate.${name} ${scope.root}`);
   const readNotes = () => parseAttempts(storage.getItem(keyOf('attempts')));
   const readRecords = () => {
-    const records = new Map<number, LearnerRecord>();
+    const records = new Map<number, SavedProgress>();
     for (const start of [0, ...keysOf(storage, `${keyOf('record')} `).map(Number)]) {
-      const parsed = parseRecord(storage.getItem(keyOf('record', start)) ?? '');
+      const parsed = parseProgress(storage.getItem(keyOf('record', start)) ?? '');
       if (parsed.kind === 'found') records.set(start, parsed.record);
     }
     return records;
@@ -42,7 +42,7 @@ export function openAttempt(storage: DurableStorage, scope: KeyScope, launch: La
   const start = mayLackNotes ? launch.id : attempt.start;
   const otherRecords = () =>
     [...readRecords()].filter(
-      ([other]) => other !== start && !isOtherCoursesRecord(other, readNotes(), launch),
+      ([other]) => other !== start && !isOtherCoursesProgress(other, readNotes(), launch),
     );
   const isOther = ({ id, module }: Attempt) => id !== attempt.id || module !== attempt.module;
   let noted: AttemptState | undefined;
@@ -50,7 +50,7 @@ export function openAttempt(storage: DurableStorage, scope: KeyScope, launch: La
     start,
     /** The work that this attempt has left behind. */
     earlierWork: () =>
-      start === 0 ? EMPTY_RECORD : recordOf(otherRecords().flatMap(([, record]) => listEntries(record))),
+      start === 0 ? EMPTY_PROGRESS : recordOf(otherRecords().flatMap(([, record]) => listEntries(record))),
     note(state: AttemptState): void {
       const isNoted = noted?.isUnconfirmed === state.isUnconfirmed && noted.isFailed === state.isFailed;
       if (mayLackNotes || isNoted) return;
@@ -61,7 +61,7 @@ export function openAttempt(storage: DurableStorage, scope: KeyScope, launch: La
     /** Extends "Delete all" to the course's other attempts. */
     clearOthers(clearedAt: number): void {
       for (const [other, record] of otherRecords())
-        write(keyOf('record', other), formatRecord(mergeRecords(record, { clearedAt, sections: {} })));
+        write(keyOf('record', other), formatProgress(mergeProgress(record, { clearedAt, sections: {} })));
     },
   };
 }

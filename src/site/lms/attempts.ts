@@ -5,11 +5,11 @@
  */
 import { isObject, parseJson } from '../../course/base/json.ts';
 import {
-  clearRecord,
-  EMPTY_RECORD,
-  type LearnerRecord,
+  clearProgress,
+  EMPTY_PROGRESS,
   listEntries,
   recordOf,
+  type SavedProgress,
   sectionsWithNewWork,
 } from '../../course/progress/saved-progress.ts';
 import { isCount } from '../../course/progress/sections.ts';
@@ -44,7 +44,7 @@ export interface Launch extends Placement {
   readonly id: number;
   readonly course: Course;
   /** The results that the LMS holds. */
-  readonly held: LearnerRecord;
+  readonly held: SavedProgress;
   readonly nowMs: number;
 }
 
@@ -58,7 +58,7 @@ export const parseAttempts = (text: string | null): Attempt[] =>
  * Whether a record has work for this package that another attempt may have been credited with: work from before the
  * notes, or from another package's summary, which dates its entries `clearedAt`.
  */
-function hasUntracedWork(record: LearnerRecord, notedSince: number, { course, held }: Launch): boolean {
+function hasUntracedWork(record: SavedProgress, notedSince: number, { course, held }: Launch): boolean {
   const { module } = course;
   const ids = module?.lessons.flatMap(({ id, labs }) => [module.slug, id, ...labs.map((lab) => lab.id)]);
   const untraced = listEntries(record).filter(
@@ -71,11 +71,11 @@ const isInOtherCourse = (attempt: Attempt, { courseId }: Placement) =>
   courseId !== undefined && attempt.courseId !== undefined && attempt.courseId !== courseId;
 
 /** Whether the record with this `start` is known to be used in another course. */
-export const isOtherCoursesRecord = (start: number, noted: readonly Attempt[], placement: Placement) =>
+export const isOtherCoursesProgress = (start: number, noted: readonly Attempt[], placement: Placement) =>
   noted.some((attempt) => attempt.start === start && isInOtherCourse(attempt, placement));
 
 /** Whether a new attempt goes on with the record of the previous one in the same activity. */
-function isContinued(previous: Attempt, record: LearnerRecord, { course, nowMs }: Launch): boolean {
+function isContinued(previous: Attempt, record: SavedProgress, { course, nowMs }: Launch): boolean {
   if (previous.isUnconfirmed && nowMs - previous.at < RESEND_LIMIT_MS) return true;
   return previous.isFailed === true && !earnsCredit(record, course);
 }
@@ -84,13 +84,13 @@ function isContinued(previous: Attempt, record: LearnerRecord, { course, nowMs }
 export function attemptFor(
   launch: Launch,
   noted: readonly Attempt[],
-  records: ReadonlyMap<number, LearnerRecord>,
+  records: ReadonlyMap<number, SavedProgress>,
 ): Attempt {
   const { id, nowMs, activity, courseId } = launch;
   const module = launch.course.module?.slug ?? '';
-  const recordAt = (start: number) => records.get(start) ?? EMPTY_RECORD;
+  const recordAt = (start: number) => records.get(start) ?? EMPTY_PROGRESS;
   const notesOn = (start: number) => noted.filter((attempt) => attempt.start === start);
-  const firstNoted = noted[0]?.notedSince ?? clearRecord(recordAt(0), 0).clearedAt;
+  const firstNoted = noted[0]?.notedSince ?? clearProgress(recordAt(0), 0).clearedAt;
   const notedSinceOf = (start: number) =>
     Math.max(0, ...notesOn(start).map(({ notedSince }) => notedSince)) || firstNoted;
   const ofModule = noted.filter((attempt) => attempt.module === module).toSorted((a, b) => b.at - a.at);
@@ -116,7 +116,7 @@ export function attemptFor(
 
   // The packages of one course share the newest record, unless this one has already used or passed it over.
   const isShareable = (start: number) =>
-    (start === 0 || notesOn(start).length > 0) && !isOtherCoursesRecord(start, noted, launch);
+    (start === 0 || notesOn(start).length > 0) && !isOtherCoursesProgress(start, noted, launch);
   const newest = Math.max(-1, ...[0, ...records.keys()].filter(isShareable));
   if (newest < 0 || (last && newest <= last.at)) return using(id);
   const notes = notesOn(newest);

@@ -4,8 +4,8 @@
  * from which the next launch restores what is missing.
  */
 import { parseJson } from '../../course/base/json.ts';
-import { formatRecord, parseRecord } from '../../course/progress/format.ts';
-import { mergeRecords } from '../../course/progress/saved-progress.ts';
+import { formatProgress, parseProgress } from '../../course/progress/format.ts';
+import { mergeProgress } from '../../course/progress/saved-progress.ts';
 import type { Database, Items } from './database.ts';
 import { keysOf, type ListableStorage } from './learner-storage.ts';
 
@@ -21,9 +21,9 @@ function combine(key: string, text: string, copy: string): string {
   if (DOCUMENT_LIST.test(key))
     return JSON.stringify([...new Set([copy, text].flatMap((list) => parseJson(list) ?? []))]);
   if (!key.includes('" quorate.record ')) return text;
-  const [current, copied] = [parseRecord(text), parseRecord(copy)];
+  const [current, copied] = [parseProgress(text), parseProgress(copy)];
   if (current.kind === 'found' && copied.kind === 'found')
-    return formatRecord(mergeRecords(current.record, copied.record));
+    return formatProgress(mergeProgress(current.record, copied.record));
   // The record store never overwrites a later version's record, and backs up a damaged one.
   return copied.kind === 'newer' && current.kind !== 'newer' ? copy : text;
 }

@@ -1,16 +1,16 @@
 /** The page that the LMS launches. It holds the SCORM session while the learner moves through the course in its frame. */
-import { parseRecord } from '../../course/progress/format.ts';
+import { parseProgress } from '../../course/progress/format.ts';
 import {
-  EMPTY_RECORD,
-  type LearnerRecord,
+  EMPTY_PROGRESS,
   readSection,
+  type SavedProgress,
   sectionsWithNewWork,
 } from '../../course/progress/saved-progress.ts';
 import { isInSummary, summarize, withSummary } from '../../course/progress/summary.ts';
 import { SAVE_EVENT } from '../../widgets/ui/frame/unsaved.ts';
 import { localBackend } from '../../widgets/ui/progress/backend.ts';
-import { downloadRecord } from '../../widgets/ui/progress/export.ts';
-import { RecordStore } from '../../widgets/ui/progress/store.ts';
+import { downloadProgress } from '../../widgets/ui/progress/export.ts';
+import { ProgressStore } from '../../widgets/ui/progress/store.ts';
 import { openAttempt } from './attempt-storage.ts';
 import { openDatabase } from './database.ts';
 import { DurableStorage } from './durable-storage.ts';
@@ -56,11 +56,11 @@ const storage = scopedStorage(durable, scope);
 window.quorateLearnerStorage = { localStorage: storage, sessionStorage: scopedStorage(tab, scope) };
 installStorage(window.quorateLearnerStorage);
 
-let record = withSummary(EMPTY_RECORD, suspendData);
+let record = withSummary(EMPTY_PROGRESS, suspendData);
 /** The last record that was saved to browser storage or to an exported file. */
 let savedRecord = record;
 /** The last record whose results the LMS has confirmed. */
-let confirmedRecord = EMPTY_RECORD;
+let confirmedRecord = EMPTY_PROGRESS;
 let attempt: ReturnType<typeof openAttempt> | undefined;
 let hasEarlierWork = false;
 let hasSaveFailed = false;
@@ -111,14 +111,14 @@ async function report(): Promise<void> {
 }
 
 /** The summary holds only the best exam, but a worse one can also make the attempt `failed`. */
-const resultsOf = (one: LearnerRecord) => `${summarize(one)} ${readSection(one, 'grades').size}`;
+const resultsOf = (one: SavedProgress) => `${summarize(one)} ${readSection(one, 'grades').size}`;
 
 let recordText = '';
 
 function readRecord(): void {
   const before = record;
   const text = localBackend().load() ?? '';
-  const stored = text === recordText ? undefined : parseRecord(text);
+  const stored = text === recordText ? undefined : parseProgress(text);
   recordText = text;
   if (stored?.kind === 'found') record = stored.record;
   if (record.clearedAt > before.clearedAt) {
@@ -153,9 +153,9 @@ function openCourse(): void {
   attempt = durable && openAttempt(durable, scope, launch);
   const start = attempt?.start ?? 0;
   scope.start = start;
-  hasEarlierWork = sectionsWithNewWork(attempt?.earlierWork() ?? EMPTY_RECORD, EMPTY_RECORD).length > 0;
+  hasEarlierWork = sectionsWithNewWork(attempt?.earlierWork() ?? EMPTY_PROGRESS, EMPTY_PROGRESS).length > 0;
   window.quorateRestartedAt = hasEarlierWork ? start : 0;
-  const store = new RecordStore(localBackend);
+  const store = new ProgressStore(localBackend);
   store.update((stored) =>
     withSummary(stored.clearedAt < start ? { ...stored, clearedAt: start } : stored, suspendData),
   );
@@ -173,11 +173,11 @@ const saveNow = () => frame.contentDocument?.defaultView?.dispatchEvent(new Even
 for (const notice of document.querySelectorAll('.notice')) {
   notice.querySelector('[name=export]')?.addEventListener('click', () => {
     saveNow();
-    downloadRecord(record);
+    downloadProgress(record);
     savedRecord = record;
   });
   notice.querySelector('[name=exportEarlier]')?.addEventListener('click', () => {
-    if (attempt) downloadRecord(attempt.earlierWork());
+    if (attempt) downloadProgress(attempt.earlierWork());
   });
   notice.querySelector('[name=dismiss]')?.addEventListener('click', () => {
     dismissed.add(notice.id);

@@ -1,7 +1,7 @@
 /** Migrates data that earlier SCORM packages stored under their path, which changes with each upload. */
-import { formatRecord, parseRecord } from '../../course/progress/format.ts';
+import { formatProgress, parseProgress } from '../../course/progress/format.ts';
 import { withImported } from '../../course/progress/import.ts';
-import { EMPTY_RECORD } from '../../course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS } from '../../course/progress/saved-progress.ts';
 import { summarize } from '../../course/progress/summary.ts';
 import { type KeyScope, keysOf, type ListableStorage, scopedKey } from './learner-storage.ts';
 import { moodleActivity } from './placement.ts';
@@ -23,7 +23,7 @@ function oldRecords(local: ListableStorage, scope: KeyScope, suspendData: string
     if (root === scope.root) return { root, text, owner: 'this' };
     if (activity && moodleActivity(root))
       return { root, text, owner: moodleActivity(root) === activity ? 'this' : 'other' };
-    const parsed = parseRecord(text);
+    const parsed = parseProgress(text);
     const isReported = parsed.kind === 'found' && summarize(parsed.record) === suspendData;
     return { root, text, owner: isReported && suspendData !== '{}' ? 'this' : 'unknown' };
   });
@@ -40,12 +40,12 @@ function renameKeys(storage: ListableStorage, scope: KeyScope, root: string): vo
 }
 
 /** Merges an old record into the package's own. Returns undefined if either comes from a newer version. */
-function mergeRecords(own: string | null, old: string): string | undefined {
+function mergeProgress(own: string | null, old: string): string | undefined {
   // Pass the old text on unparsed, so that the record store can back it up and report it if it is damaged.
   if (own === null) return old;
-  const [into, from] = [parseRecord(own), parseRecord(old)];
+  const [into, from] = [parseProgress(own), parseProgress(old)];
   if (into.kind === 'newer' || from.kind !== 'found') return undefined;
-  return formatRecord(withImported(into.kind === 'found' ? into.record : EMPTY_RECORD, from.record));
+  return formatProgress(withImported(into.kind === 'found' ? into.record : EMPTY_PROGRESS, from.record));
 }
 
 /**
@@ -68,7 +68,7 @@ export function migrateOldKeys(
     const oldKey = scope.prefix + RECORD + root;
     const copiedKey = `${scope.prefix}quorate.copied ${JSON.stringify(root)}`;
     const isDue = owner === 'this' || (owner === 'unknown' && takesUnknown && !local.getItem(copiedKey));
-    const next = isDue ? mergeRecords(local.getItem(key), text) : undefined;
+    const next = isDue ? mergeProgress(local.getItem(key), text) : undefined;
     if (next === undefined) continue;
     moveRecord(local, oldKey, key, next);
     if (session) renameKeys(session, scope, root);

@@ -7,12 +7,12 @@ import {
   PASS_PERCENT,
 } from '../../course/progress/progress.ts';
 import {
-  type LearnerRecord,
   readEntry,
   readSection,
+  type SavedProgress,
   writtenAt,
 } from '../../course/progress/saved-progress.ts';
-import { CORE_QUIZ } from '../../course/progress/short-course.ts';
+import { SHORT_COURSE_QUIZ } from '../../course/progress/short-course.ts';
 import { bestExam, hasReadAll } from '../../course/progress/standing.ts';
 import { isInterimScore } from './resend.ts';
 
@@ -52,7 +52,7 @@ interface Result {
  * An exam that was failed before `since` belongs to an earlier attempt. Reporting it would end the current one at
  * once.
  */
-function examResult(record: LearnerRecord, since: number): Result {
+function examResult(record: SavedProgress, since: number): Result {
   const exam = bestExam(record);
   if (exam?.isPassed) return { status: 'passed', score: exam.percent };
   const isFailed = [...readSection(record, 'grades').keys()].some(
@@ -65,7 +65,7 @@ function examResult(record: LearnerRecord, since: number): Result {
  * Computes the result for a single-module package, weighting quiz and labs equally. A module is never `failed`,
  * because both can be repeated at any time.
  */
-function moduleResult(record: LearnerRecord, module: ModuleOutline): Result {
+function moduleResult(record: SavedProgress, module: ModuleOutline): Result {
   const { quiz, labs } = completionOf(record, module);
   const quizShare = quiz ? quiz.right / quiz.total : 0;
   const score = 100 * (labs.total > 0 ? (quizShare + labs.done / labs.total) / 2 : quizShare);
@@ -74,8 +74,8 @@ function moduleResult(record: LearnerRecord, module: ModuleOutline): Result {
 }
 
 /** The short course's lessons that the learner has not read, and the quiz's best percentage once it is passed. */
-export function shortCourseState(record: LearnerRecord, { lessons }: Course) {
-  const quiz = readEntry(record, 'scores', CORE_QUIZ);
+export function shortCourseState(record: SavedProgress, { lessons }: Course) {
+  const quiz = readEntry(record, 'scores', SHORT_COURSE_QUIZ);
   return {
     unread: lessons.flat().filter(({ id }) => !readEntry(record, 'lessons', id)),
     score: quiz && isQuizPassed(quiz) ? (100 * quiz.right) / quiz.total : undefined,
@@ -86,21 +86,21 @@ export function shortCourseState(record: LearnerRecord, { lessons }: Course) {
  * The short course has no score before it is passed, so a grade shows who has done it. It is never `completed`, which
  * Moodle would grade as 0, or `failed`, which Moodle would reopen in review mode.
  */
-function shortCourseResult(record: LearnerRecord, course: Course): Result {
+function shortCourseResult(record: SavedProgress, course: Course): Result {
   const { unread, score } = shortCourseState(record, course);
   return unread.length === 0 && score !== undefined ? { status: 'passed', score } : { status: 'incomplete' };
 }
 
-function resultOf(record: LearnerRecord, course: Course, since: number): Result {
+function resultOf(record: SavedProgress, course: Course, since: number): Result {
   if (course.module) return moduleResult(record, course.module);
   return course.completion === 'short-course' ? shortCourseResult(record, course) : examResult(record, since);
 }
 
-const isCompleted = (record: LearnerRecord, course: Course) =>
+const isCompleted = (record: SavedProgress, course: Course) =>
   course.completion === 'reading' && hasReadAll(record, course.lessons);
 
 /** Whether a record earns `passed` or `completed`. */
-export const earnsCredit = (record: LearnerRecord, course: Course) =>
+export const earnsCredit = (record: SavedProgress, course: Course) =>
   resultOf(record, course, 0).status === 'passed' || isCompleted(record, course);
 
 /**
@@ -108,7 +108,7 @@ export const earnsCredit = (record: LearnerRecord, course: Course) =>
  * `readLmsValue` provides, or that replace an interim score. `since` is when the attempt began.
  */
 export function improvedResultValues(
-  record: LearnerRecord,
+  record: SavedProgress,
   course: Course,
   readLmsValue: (element: string) => string,
   since = 0,

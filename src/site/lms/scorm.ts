@@ -6,7 +6,7 @@
  * then it is unconfirmed, and is sent again.
  */
 import { isObject, parseJson } from '../../course/base/json.ts';
-import { EMPTY_RECORD, type LearnerRecord } from '../../course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, type SavedProgress } from '../../course/progress/saved-progress.ts';
 import { summarize } from '../../course/progress/summary.ts';
 import type { AttemptState } from './attempts.ts';
 import { interimValue, respell } from './resend.ts';
@@ -88,7 +88,7 @@ export class ScormSession {
   readonly #accepted = new Map<string, string>();
   /** Values that were committed, but may not have reached the server. */
   readonly #unconfirmed = new Map<string, string>();
-  #latest = { record: EMPTY_RECORD, page: '' };
+  #latest = { record: EMPTY_PROGRESS, page: '' };
   /** The result of the last report. The next one waits for it. */
   #lastReport = Promise.resolve(true);
   /** Whether the exit and session time were accepted. Their refusal must not hold back the result. */
@@ -143,14 +143,14 @@ export class ScormSession {
   }
 
   /** Sends progress and result to the LMS, and returns whether all of it is saved. */
-  report(record: LearnerRecord, page: string): Promise<boolean> {
+  report(record: SavedProgress, page: string): Promise<boolean> {
     this.#latest = { record, page };
     this.#lastReport = this.#lastReport.then((wasSaved) => this.#save(wasSaved)).catch(() => false);
     return this.#lastReport;
   }
 
   /** Ends the session. A closing page cannot wait for a check, so this also sends what was held back. */
-  finish(record: LearnerRecord, page: string): void {
+  finish(record: SavedProgress, page: string): void {
     if (this.#isFinished) return;
     this.#isFinished = true;
     this.#latest = { record, page };

@@ -1,8 +1,8 @@
 /** The lessons and quizzes of the course, as the map and the sidebar list them. */
-import { CORE_QUIZ } from '../../course/progress/short-course.ts';
+import { SHORT_COURSE_QUIZ } from '../../course/progress/short-course.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { CORE_LESSONS, CORE_QUIZ_SLUG, LESSON_PAGES } from '../course/course-map.ts';
-import { CORE_OUTLINE, lessonMinutes } from '../course/course-minutes.ts';
+import { LESSON_PAGES, SHORT_COURSE_LESSONS, SHORT_COURSE_QUIZ_SLUG } from '../course/course-map.ts';
+import { lessonMinutes, SHORT_COURSE_OUTLINE } from '../course/course-minutes.ts';
 import { hasPage } from '../course/pages.ts';
 import type { Part } from '../course/parts.ts';
 import { navigationTexts } from './texts.ts';
@@ -10,10 +10,10 @@ import { navigationTexts } from './texts.ts';
 export interface CourseItem {
   readonly slug: string;
   readonly title: string;
-  /** A core lesson's position in the core, from 1. */
+  /** A core lesson's position in the short course, from 1. */
   readonly number?: number;
   readonly minutes?: number;
-  /** The entry of the learner record that marks the item as done. */
+  /** The entry of the saved progress that marks the item as done. */
   readonly entry?: {
     readonly section: 'lessons' | 'labs' | 'scores' | 'tour';
     readonly id: string;
@@ -30,7 +30,7 @@ export function lessonItems(lang: Lang, { modules }: Part): Record<'core' | 'dee
     ({ lesson, slug }): CourseItem => ({
       slug,
       title: lesson.title[lang],
-      ...(lesson.core && { number: CORE_LESSONS.indexOf(lesson) + 1 }),
+      ...(lesson.core && { number: SHORT_COURSE_LESSONS.indexOf(lesson) + 1 }),
       minutes: lessonMinutes(lesson.id),
       entry: { section: 'lessons', id: lesson.id },
     }),
@@ -40,9 +40,9 @@ export function lessonItems(lang: Lang, { modules }: Part): Record<'core' | 'dee
 
 export function closingQuizItem(lang: Lang): CourseItem {
   return {
-    slug: CORE_QUIZ_SLUG,
+    slug: SHORT_COURSE_QUIZ_SLUG,
     title: navigationTexts(lang)('step.core-quiz'),
-    minutes: CORE_OUTLINE.quizMinutes,
-    entry: { section: 'scores', id: CORE_QUIZ },
+    minutes: SHORT_COURSE_OUTLINE.quizMinutes,
+    entry: { section: 'scores', id: SHORT_COURSE_QUIZ },
   };
 }

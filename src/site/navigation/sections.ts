@@ -42,7 +42,7 @@ export const SECTIONS: readonly Section[] = [
     id: 'course',
     home: OVERVIEW_SLUG,
     entries: [
-      { slug: 'first-hour', label: 'firstHour' },
+      { slug: 'first-hour', label: 'buildACluster' },
       { slug: 'demo', label: 'demo' },
       { slug: 'placement', label: 'placement' },
     ],

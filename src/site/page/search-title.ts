@@ -10,7 +10,7 @@ interface Titles {
 export function searchTitleOf(slug: string, { title, searchTitle }: Titles, lang: Lang): string {
   const text = siteTexts(lang);
   if (searchTitle) return searchTitle;
-  if (slug === 'first-hour') return text('title.firstHour');
+  if (slug === 'first-hour') return text('title.buildACluster');
   if (title.includes('Proxmox')) return title;
   if (slug.startsWith('how-to/')) return text('title.guide', { title });
   return text(slug.startsWith('labs/') ? 'title.lab' : 'title.course', { title });

@@ -1,5 +1,5 @@
 /** The quizzes that the practice page lists. */
-import { CORE_QUIZ_SIZE, MIXED_QUIZ_SIZE, questionsOn } from '../../course/quiz/draw.ts';
+import { MIXED_QUIZ_SIZE, questionsOn, SHORT_COURSE_QUIZ_SIZE } from '../../course/quiz/draw.ts';
 import type { BankQuestion } from '../../course/quiz/local-bank.ts';
 import type { Lang } from '../../i18n/language.ts';
 import type { ListedQuiz } from '../../widgets/study/quiz/PartQuizzes.tsx';
@@ -19,7 +19,7 @@ export function partQuizzes(lang: Lang): { readonly lang: Lang; readonly quizzes
     const lessons = part.lessons.map(({ id }) => id);
     const modules = modulesOf(questionsOn(bank, lessons));
     const title = navigationTexts(lang)('part', { number: part.number, title: part.title[lang] });
-    return { quiz: part.quiz, title, modules, lessons, size: CORE_QUIZ_SIZE, hasPictures: true };
+    return { quiz: part.quiz, title, modules, lessons, size: SHORT_COURSE_QUIZ_SIZE, hasPictures: true };
   });
   return { lang, quizzes: [mixed, ...parts] };
 }

@@ -22,7 +22,7 @@ import {
 import { ownerships } from './scene/owner.ts';
 import { quickSave } from './scene/quick-save.ts';
 
-/** Custom storage for an attempt that is not saved with its page. A drill, for example, saves to the learner record. */
+/** Custom storage for an attempt that is not saved with its page. A drill, for example, saves to the saved progress. */
 export interface AttemptStore extends SavedWork {
   /** The fields of the attempt to resume, if there is one. */
   read(): Fields | undefined;
@@ -89,7 +89,7 @@ function saveRun(
   const saved = run === undefined ? undefined : { [RUN_FIELD]: run, ...extraFields };
   const isAction = reason === 'action';
   const isOwn = isAction && store === 'own' && stepsIn(saved) >= stepsIn(savedFields(name));
-  // If work opened from a link does not fit in the tab's storage, save it in the learner record instead, which
+  // If work opened from a link does not fit in the tab's storage, save it in the saved progress instead, which
   // reports storage failures and can be exported.
   if (!savePart(name, saved, isOwn) && saved && isAction) savePart(name, saved, true);
 }

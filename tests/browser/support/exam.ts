@@ -11,8 +11,8 @@ import { drawExam } from '../../../src/course/exam/draw.ts';
 import { drawIncident } from '../../../src/course/exam/incidents.ts';
 import { assignmentOf, practicalStart, TASKS } from '../../../src/course/exam/tasks.ts';
 import { failoversOf } from '../../../src/course/exercise/facts/failovers.ts';
-import { formatRecord } from '../../../src/course/progress/format.ts';
-import { EMPTY_RECORD, withEntry } from '../../../src/course/progress/saved-progress.ts';
+import { formatProgress } from '../../../src/course/progress/format.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../src/course/progress/saved-progress.ts';
 import { byKey } from '../../../src/course/quiz/local-bank.ts';
 import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
 import { encodeRun } from '../../../src/course/run/saved-run.ts';
@@ -65,7 +65,7 @@ export function nearlyPassedExam() {
   const { run, ...facts } = playPractical();
   const incidents = ['space-1', 'join-1'].map((drill) => passedIncident(drill, nowMs));
   const practical = { ...attempt.practical, run, incidents };
-  return { file: formatRecord(withAttempt(EMPTY_RECORD, { ...attempt, practical }, nowMs)), ...facts };
+  return { file: formatProgress(withAttempt(EMPTY_PROGRESS, { ...attempt, practical }, nowMs)), ...facts };
 }
 
 /** An exam that lacks only the second incident. The learner has solved all drills but one, so that one is drawn. */
@@ -84,10 +84,10 @@ export function examBeforeLastIncident() {
     .filter((drill) => drill !== 'space-2')
     .reduce(
       (known, drill) => withEntry(known, 'drills', drill, { isSolved: true, isHarmless: true }, nowMs),
-      withAttempt(EMPTY_RECORD, attempt, nowMs),
+      withAttempt(EMPTY_PROGRESS, attempt, nowMs),
     );
   const { drill, variant } = drawIncident(attempt, TICKETS, record);
   const { step, choices, cause } = incidentFor(drill, variant);
   const label = choices.find(({ id }) => id === cause.id).text.replaceAll('`', '');
-  return { file: formatRecord(record), fix: commandsOf(step.solution)[0], cause: label };
+  return { file: formatProgress(record), fix: commandsOf(step.solution)[0], cause: label };
 }

@@ -1,11 +1,11 @@
 /** Sorts the labs into kinds that differ in layout, and finds the hardest case of each. */
 import type { Exercise } from '../../../src/course/exercise/exercise.ts';
 import { commandsOf } from '../../../src/course/script/script.ts';
-import { builtInCatalog, FIRST_HOUR_ID, guideOf } from '../../../src/site/exercises/catalog.ts';
+import { BUILD_A_CLUSTER_ID, builtInCatalog, guideOf } from '../../../src/site/exercises/catalog.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { firstStepLines } from '../../unit/widgets/activities/lab/task-pane-lines.ts';
 
-const ENTRIES = builtInCatalog().filter(({ kind, id }) => kind === 'lab' && id !== FIRST_HOUR_ID);
+const ENTRIES = builtInCatalog().filter(({ kind, id }) => kind === 'lab' && id !== BUILD_A_CLUSTER_ID);
 
 /** Every lab but the first hour, which has tests of its own. */
 export const loadLabs = (lang: 'de' | 'en') => Promise.all(ENTRIES.map(({ id }) => loadExercise(id, lang)));

@@ -56,7 +56,7 @@ export function layoutCheck(page: Page): (state: string, sizes?: typeof BOTH_SIZ
 }
 
 /** Also checks that the guide needs no scrolling on a laptop, and that the picture is shown. */
-export function firstHourCheck(page: Page): ReturnType<typeof layoutCheck> {
+export function buildAClusterCheck(page: Page): ReturnType<typeof layoutCheck> {
   const expectLayout = layoutCheck(page);
   return async (state, sizes) => {
     await expectLayout(state, sizes);

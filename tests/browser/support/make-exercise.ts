@@ -28,7 +28,7 @@ export async function typeCommand(page: Page, line: string): Promise<void> {
   await expect(page.locator('.term-prompt [aria-hidden]:visible')).toHaveText(/# *$/, LONG_TIMEOUT);
 }
 
-export async function openMaker(page: Page): Promise<void> {
+export async function openMakeExercise(page: Page): Promise<void> {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/trainer/exercise/');
   await expect(guideOf(page).getByRole('button', { name: 'Mark the start' })).toBeEnabled(LONG_TIMEOUT);
@@ -38,7 +38,7 @@ export async function openMaker(page: Page): Promise<void> {
 /** Records `DRILL` and stays on the last stage, which has the link "Add to an assignment". Returns the learners' link. */
 export async function recordDrill(page: Page): Promise<string> {
   const guide = guideOf(page);
-  await openMaker(page);
+  await openMakeExercise(page);
   await typeCommand(page, DRILL.fault);
   await pressInGuide(page, 'Mark the start');
   await typeCommand(page, DRILL.solution);

@@ -1,6 +1,6 @@
 /** The site's pages by kind. Slugs are below a language's root: `''`, `about/`, `availability/formula/` … */
 import { existsSync, readdirSync } from 'node:fs';
-import { builtInCatalog, FIRST_HOUR_ID } from '../../../src/site/exercises/catalog.ts';
+import { BUILD_A_CLUSTER_ID, builtInCatalog } from '../../../src/site/exercises/catalog.ts';
 import { forwardings } from '../../../src/site/forwarding/forwardings.ts';
 
 /** The pages of `content/docs/` in one language. */
@@ -51,7 +51,7 @@ export const SCANNED_SLUGS = [
   'zfs/pools/',
 ];
 
-export const LABS = builtInCatalog().filter(({ kind, id }) => kind === 'lab' && id !== FIRST_HOUR_ID);
+export const LABS = builtInCatalog().filter(({ kind, id }) => kind === 'lab' && id !== BUILD_A_CLUSTER_ID);
 
 /** The bare pages of widgets. Only the build knows them, because it extracts them from the other pages. */
 export const EMBEDDED_SLUGS = (existsSync('dist/embed') ? readdirSync('dist/embed') : [])

@@ -6,19 +6,19 @@ import { drawExam } from '../../../src/course/exam/draw.ts';
 import { TASKS } from '../../../src/course/exam/tasks.ts';
 import { withLessonRead } from '../../../src/course/progress/added-lessons.ts';
 import { drillHelp, withDrillHelp, withDrillResult } from '../../../src/course/progress/drills.ts';
-import { type LearnerRecord, readEntry, withEntry } from '../../../src/course/progress/saved-progress.ts';
-import { CORE_QUIZ } from '../../../src/course/progress/short-course.ts';
+import { readEntry, type SavedProgress, withEntry } from '../../../src/course/progress/saved-progress.ts';
+import { SHORT_COURSE_QUIZ } from '../../../src/course/progress/short-course.ts';
 import {
-  CORE_LESSONS,
   COURSE,
   LESSONS,
   PARTS,
   requiredWithLesson,
+  SHORT_COURSE_LESSONS,
 } from '../../../src/site/course/course-map.ts';
 import { GUIDE_LABS, LESSON_LABS } from '../../../src/site/labs/catalog.ts';
 import { bank, course, idsIn, MODULES, placementResultFor } from '../../unit/course/advice/learners.ts';
 
-type Change = (record: LearnerRecord, nowMs: number) => LearnerRecord;
+type Change = (record: SavedProgress, nowMs: number) => SavedProgress;
 
 export interface Work {
   readonly change: Change;
@@ -46,7 +46,7 @@ const lab = (id: string, hints: number) =>
 
 const quiz = (slug: string, right: number) =>
   work(`quiz ${slug} ${right}/8`, (record, nowMs) => {
-    const lessons = COURSE.find((module) => module.slug === slug)?.lessons ?? CORE_LESSONS;
+    const lessons = COURSE.find((module) => module.slug === slug)?.lessons ?? SHORT_COURSE_LESSONS;
     return idsIn(...lessons.map(({ id }) => id))
       .slice(0, 8)
       .reduce(
@@ -106,7 +106,7 @@ export const randomWork: fc.Arbitrary<Work[]> = fc
         fc
           .tuple(oneOf([...COURSE.map(({ slug }) => slug), ...PARTS.map((part) => part.quiz)]), rights)
           .map((values) => quiz(...values)),
-        rights.map((right) => quiz(CORE_QUIZ, right)),
+        rights.map((right) => quiz(SHORT_COURSE_QUIZ, right)),
         fc
           .tuple(oneOf(course.drills.slice(0, 4)), fc.array(fc.boolean(), { minLength: 4, maxLength: 4 }))
           .map((values) => drill(...values)),
@@ -122,7 +122,7 @@ export const randomWork: fc.Arbitrary<Work[]> = fc
     all.toSpliced(
       at,
       0,
-      read('the short course', idsOf(CORE_LESSONS)),
+      read('the short course', idsOf(SHORT_COURSE_LESSONS)),
       lab(LESSON_LABS[0].id, 0),
       drill(course.drills[0], [true, true, true, false]),
     ),

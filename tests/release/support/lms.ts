@@ -1,8 +1,8 @@
 /** An LMS for the SCORM tests: a server without directory indexes, and a player page that saves and clears storage as Moodle's does. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { type BrowserContext, expect, type Frame } from '@playwright/test';
-import { formatRecord } from '../../../src/course/progress/format.ts';
-import { EMPTY_RECORD, withEntry } from '../../../src/course/progress/saved-progress.ts';
+import { formatProgress } from '../../../src/course/progress/format.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../src/course/progress/saved-progress.ts';
 import { collectPageErrors } from '../../browser/support/page-errors.ts';
 import { moodleRuntime } from '../../unit/site/lms/moodle-runtime.ts';
 import { readArchive } from './servers.ts';
@@ -18,7 +18,7 @@ export const newLearner = (id: string) => ({ 'cmi.core.student_id': id });
 export const passQuiz = (course: Frame) =>
   course.evaluate(
     (record) => localStorage.setItem(`quorate.record ${window.quorateRoot}/`, record),
-    formatRecord(withEntry(EMPTY_RECORD, 'scores', 'exam', { right: 8, total: 10 }, Date.now())),
+    formatProgress(withEntry(EMPTY_PROGRESS, 'scores', 'exam', { right: 8, total: 10 }, Date.now())),
   );
 
 /**

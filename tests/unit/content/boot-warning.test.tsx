@@ -7,7 +7,7 @@ import { presetDesigns } from '../../../src/course/models/capacity-calculator/pr
 import { EXAMPLE } from '../../../src/course/models/expand-pool/own-pool.ts';
 import { LANGUAGES } from '../../../src/i18n/language.ts';
 import { NextMoves } from '../../../src/widgets/explorables/zfs/capacity-calculator/NextMoves.tsx';
-import { PoolTool } from '../../../src/widgets/explorables/zfs/expand-pool/ExpandPool.tsx';
+import { ExpandPool } from '../../../src/widgets/explorables/zfs/expand-pool/ExpandPool.tsx';
 import { EXTRAS } from '../../../src/widgets/explorables/zfs/expand-pool/extras.ts';
 import FromAToB from '../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
 import RemoveCheck from '../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
@@ -93,8 +93,8 @@ describe('the boot loader warning', () => {
       <FromAToB key="new-pool" lang={lang} puzzle="parity" />,
       <RemoveCheck key="removal" lang={lang} />,
       // The page loads the extras when the reader opens "Do it on a real pool".
-      <PoolTool key="way" lang={lang} codec={codecWith({ question: 'add' })} extras={EXTRAS} />,
-      <PoolTool key="boot-pool" lang={lang} codec={codecWith({ names: BOOT_POOL, question: 'add' })} />,
+      <ExpandPool key="way" lang={lang} codec={codecWith({ question: 'add' })} extras={EXTRAS} />,
+      <ExpandPool key="boot-pool" lang={lang} codec={codecWith({ names: BOOT_POOL, question: 'add' })} />,
       <NextMoves key="builder" lang={lang} design={presetDesigns['six-raidz2']} moves={[]} />,
     ]) {
       const [, text, link] = /boot-warning">(.*?)<a href="(.*?)"/.exec(render(tool)) ?? [];

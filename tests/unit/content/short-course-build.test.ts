@@ -14,7 +14,7 @@ const BUILDS =
 const ANSWERS = { password: 'proxmox', 'yes/no': 'yes', '[Y/n]': 'y' };
 const GIB = 2 ** 30;
 
-function coreCommands(lang) {
+function shortCourseCommands(lang) {
   const lines = lessonSlugs()
     .filter((slug) => findLesson(slug).lesson.core)
     .flatMap((slug) => elementsOf(readPage(lang, slug).tree))
@@ -56,7 +56,7 @@ function build(commands) {
 }
 
 describe('the cluster of the core lessons', () => {
-  const [commands, ...translated] = LANGUAGES.map(coreCommands);
+  const [commands, ...translated] = LANGUAGES.map(shortCourseCommands);
 
   it('is built with the same commands in each language', () => {
     for (const other of translated) expect(other).toEqual(commands);

@@ -2,26 +2,30 @@ import { describe, expect, it } from 'vitest';
 import { isRepeat, labStatus, withLabEvent, withLabHelp } from '../../../src/course/exercise/credit.ts';
 import type { Exercise } from '../../../src/course/exercise/exercise.ts';
 import { lintExercise } from '../../../src/course/exercise/lint.ts';
-import { EMPTY_RECORD, type LearnerRecord, withEntry } from '../../../src/course/progress/saved-progress.ts';
+import {
+  EMPTY_PROGRESS,
+  type SavedProgress,
+  withEntry,
+} from '../../../src/course/progress/saved-progress.ts';
 import { LANGUAGES } from '../../../src/i18n/language.ts';
 import { CATALOG, loadExercise } from '../../../src/site/exercises/index.ts';
 import { revisionOf, revisionsOf } from '../../../src/site/exercises/revisions.ts';
 
-const FIRST_HOUR = await loadExercise('first-hour');
+const BUILD_A_CLUSTER = await loadExercise('first-hour');
 const LAB = await loadExercise('LAB-01');
 const RESULT = { finishedAt: 1, hints: 0, solutions: 0 };
-const FINISHED = withEntry(EMPTY_RECORD, 'labs', FIRST_HOUR.id, RESULT, 1);
+const FINISHED = withEntry(EMPTY_PROGRESS, 'labs', BUILD_A_CLUSTER.id, RESULT, 1);
 const REPEATS = CATALOG.flatMap(({ source }) => (source.file.firstHourSteps ? [source] : []));
 
-const withSteps = (record: LearnerRecord, lab: Exercise, ...steps: string[]) =>
+const withSteps = (record: SavedProgress, lab: Exercise, ...steps: string[]) =>
   steps.reduce((all, step) => withLabEvent(all, lab, { kind: 'done', step }, 1), record);
-const repeats = (record: LearnerRecord) => isRepeat(record, LAB.id, LAB.firstHour?.steps ?? []);
+const repeats = (record: SavedProgress) => isRepeat(record, LAB.id, LAB.firstHour?.steps ?? []);
 
 describe('a lab is a repeat', () => {
   it('once all the steps that it names are done', () => {
-    expect(repeats(EMPTY_RECORD)).toBe(false);
-    expect(repeats(withSteps(EMPTY_RECORD, FIRST_HOUR, 'create'))).toBe(false);
-    expect(repeats(withSteps(EMPTY_RECORD, FIRST_HOUR, 'create', 'join'))).toBe(true);
+    expect(repeats(EMPTY_PROGRESS)).toBe(false);
+    expect(repeats(withSteps(EMPTY_PROGRESS, BUILD_A_CLUSTER, 'create'))).toBe(false);
+    expect(repeats(withSteps(EMPTY_PROGRESS, BUILD_A_CLUSTER, 'create', 'join'))).toBe(true);
   });
 
   it('after the whole first hour, without counting as finished', () => {
@@ -40,7 +44,7 @@ describe.each(REPEATS)('$file.id, which repeats the first hour,', (source) => {
   const { firstHourSteps, ...plain } = source.file;
 
   it('names steps that exist, and has a text in every language', () => {
-    expect(FIRST_HOUR.steps.map(({ id }) => id)).toEqual(expect.arrayContaining(firstHourSteps ?? []));
+    expect(BUILD_A_CLUSTER.steps.map(({ id }) => id)).toEqual(expect.arrayContaining(firstHourSteps ?? []));
     for (const lang of LANGUAGES) expect(source.file.texts?.[lang]?.afterFirstHour).toBeTruthy();
     const messages = lintExercise({ ...source.file, texts: {} }, true).map(({ message }) => message);
     expect(messages).toContain("The text 'afterFirstHour' does not exist.");

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { labStatus, withLabEvent } from '../../../src/course/exercise/credit.ts';
-import { EMPTY_RECORD } from '../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS } from '../../../src/course/progress/saved-progress.ts';
 import { tabOf } from '../../../src/course/web-interface/browser.ts';
 import { hintsOf } from '../../../src/widgets/activities/lab/click/ClickMode.tsx';
 import { openClickLab } from './click-learner.ts';
@@ -196,7 +196,7 @@ describe('Do it for me', () => {
     const { lab } = learner.guide;
     const record = learner.events.reduce(
       (before, event) => withLabEvent(before, lab, event, 1),
-      EMPTY_RECORD,
+      EMPTY_PROGRESS,
     );
     expect(labStatus(record, lab.id)).toBe('helped');
   });

@@ -15,11 +15,11 @@ import { clusterView } from '../../../src/widgets/workbench/picture/model/index.
 import { clusterLabs } from './all-labs.ts';
 import { openLab } from './learner.ts';
 
-const firstHour = await loadExercise('first-hour');
-const stepOf = (id: string) => firstHour.steps.find((step) => step.id === id);
+const buildACluster = await loadExercise('first-hour');
+const stepOf = (id: string) => buildACluster.steps.find((step) => step.id === id);
 
 async function openAt(id: string) {
-  const learner = await openLab(firstHour, undefined, undefined, undefined, false);
+  const learner = await openLab(buildACluster, undefined, undefined, undefined, false);
   while (learner.guide.step?.id !== id) {
     if (!learner.guide.step) learner.guide.next();
     else if (learner.view().isReached) learner.answer();
@@ -175,7 +175,7 @@ it('remembers which step was already done when it opened, also in a link', async
   expect(learner.view().early).toBeUndefined();
   learner.guide.next();
   expect(learner.view().early).toEqual(['storage']);
-  expect((await openLab(firstHour, learner.link())).view().early).toEqual(['storage']);
+  expect((await openLab(buildACluster, learner.link())).view().early).toEqual(['storage']);
   learner.scene.undo();
   expect(learner.view().early).toEqual([]);
 });

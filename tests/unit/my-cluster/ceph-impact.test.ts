@@ -8,7 +8,7 @@ import { type CephLoss, cephImpact } from '../../../src/my-cluster/report/ceph.t
 import { failuresOf } from '../../../src/my-cluster/report/failures.ts';
 import { failedOsd } from '../../../src/my-cluster/simulated-copy/ceph-layout.ts';
 import { faultsOf } from '../../../src/my-cluster/simulated-copy/faults.ts';
-import { twinStart } from '../../../src/my-cluster/simulated-copy/start.ts';
+import { simulatedCopyStart } from '../../../src/my-cluster/simulated-copy/start.ts';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { isStalled } from '../../../src/simulator/ceph/clients.ts';
@@ -105,7 +105,7 @@ describe('the impact of a failure on Ceph', () => {
 });
 
 function build(cluster: Cluster): ShellWorld {
-  const start = twinStart(cluster);
+  const start = simulatedCopyStart(cluster);
   startSchema().parse(start);
   const task = buildStart(start, { define: shellDefinition });
   for (let step = task.next(); ; step = task.next()) if (step.done) return step.value.world;

@@ -4,7 +4,7 @@ import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
 import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
-import { twinStart } from '../../../src/my-cluster/simulated-copy/start.ts';
+import { simulatedCopyStart } from '../../../src/my-cluster/simulated-copy/start.ts';
 import { withPrompt } from './ceph-outputs.ts';
 import { clusterOf, corosyncConf, importOrThrow, rowsOf } from './support.ts';
 
@@ -126,7 +126,7 @@ describe('a connection that is already down', () => {
     expect(row('cable:b:link1')?.impact.fenced).toEqual([]);
     expect(riskOf('linkDown').rows).toContain('cable:a:link0');
     expect(codesAfterFix('linkDown')).not.toContain('linkDown');
-    expect(JSON.stringify(twinStart(cluster))).toContain('@ fault unplug a eno3');
+    expect(JSON.stringify(simulatedCopyStart(cluster))).toContain('@ fault unplug a eno3');
   });
 
   it('leaves a bond with one cable, and does not count a port that is not used', () => {

@@ -8,7 +8,7 @@ import { failuresOf } from '../../../src/my-cluster/report/failures.ts';
 import { impactsOf } from '../../../src/my-cluster/report/impact.ts';
 import { faultsOf } from '../../../src/my-cluster/simulated-copy/faults.ts';
 import { hardwareOf } from '../../../src/my-cluster/simulated-copy/hardware.ts';
-import { twinStart } from '../../../src/my-cluster/simulated-copy/start.ts';
+import { simulatedCopyStart } from '../../../src/my-cluster/simulated-copy/start.ts';
 
 function nodes(count: number, more: (at: number) => Partial<Node> = () => ({})): Node[] {
   return Array.from({ length: count }, (_, at) => ({
@@ -255,7 +255,7 @@ describe('storage', () => {
     const rows = Object.values(table(own));
     expect(rows).toHaveLength(10);
     for (const { failure, pools: [pool] = [] } of rows) {
-      const run = simulationOf(twinStart(own));
+      const run = simulationOf(simulatedCopyStart(own));
       for (const fault of faultsOf(own, failure)) run.apply({ kind: 'hardware.fault', fault });
       run.apply({ kind: 'advance', ms: 15_000 });
       expect(pool?.state, failure.id).toBe(poolStateOf(run.world, 'n1', pool?.name ?? ''));

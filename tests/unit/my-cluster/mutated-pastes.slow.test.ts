@@ -7,7 +7,7 @@ import { inventorySchema } from '../../../src/my-cluster/inventory.ts';
 import { failuresOf } from '../../../src/my-cluster/report/failures.ts';
 import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
 import { faultsOf } from '../../../src/my-cluster/simulated-copy/faults.ts';
-import { twinStart } from '../../../src/my-cluster/simulated-copy/start.ts';
+import { simulatedCopyStart } from '../../../src/my-cluster/simulated-copy/start.ts';
 import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
 import { testSeed } from '../../seed.ts';
 import { assertNeverBetter, remarked, rewrapped } from './altered-pastes.ts';
@@ -48,7 +48,7 @@ it('turns any mutated or truncated paste into a valid Start or a refusal', async
       const { inventory } = result;
       const cluster = { inventory, assumptions: defaultAssumptions(inventory) };
       expect(inventorySchema.safeParse(inventory).error).toBeUndefined();
-      expect(parseStart(twinStart(cluster))).toMatchObject({ ok: true });
+      expect(parseStart(simulatedCopyStart(cluster))).toMatchObject({ ok: true });
       // The simulated cluster has no disks for non-ZFS storage, and a bond survives the loss of one cable.
       const playable = failuresOf(cluster).filter(({ kind, isBonded }) => kind !== 'storage' && !isBonded);
       expect(playable.filter((failure) => faultsOf(cluster, failure).length === 0)).toEqual([]);

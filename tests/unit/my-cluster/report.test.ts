@@ -5,7 +5,7 @@ import { longestGap } from '../../../src/my-cluster/report/schedule-gap.ts';
 import type { Row } from '../../../src/my-cluster/report/types.ts';
 import { verdictOf } from '../../../src/my-cluster/report/verdict.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { twinStart } from '../../../src/my-cluster/simulated-copy/start.ts';
+import { simulatedCopyStart } from '../../../src/my-cluster/simulated-copy/start.ts';
 import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
 import { clusterOf, corosyncConf, rowsOf } from './support.ts';
 
@@ -185,7 +185,7 @@ it('keeps pasted names out of shell syntax', () => {
   const text = `${corosyncConf(['a;reboot', '__proto__', 'constructor'])}qm config 100\nname: $(poweroff)<b x>\nscsi0: local-zfs:vm-100-disk-0\nlocal: 100-0\n target __proto__\n schedule '; reboot; '\n`;
   const cluster = clusterOf(text);
   expect(cluster.inventory.nodes.map(({ name }) => name)).toEqual(['a-reboot', 'proto', 'x-constructor']);
-  expect(JSON.stringify(twinStart(cluster))).not.toMatch(/[;$<>]/);
+  expect(JSON.stringify(simulatedCopyStart(cluster))).not.toMatch(/[;$<>]/);
   expect(rowOf(rowsOf(cluster), 'node:proto')?.impact.quorum).toBe('holds');
 });
 

@@ -6,13 +6,13 @@ import type { Cluster } from '../../../src/my-cluster/assumptions.ts';
 import { runningGuests } from '../../../src/my-cluster/report/running.ts';
 import type { Failure, Row } from '../../../src/my-cluster/report/types.ts';
 import { failureRun } from '../../../src/my-cluster/simulated-copy/failure-run.ts';
-import { twinStart } from '../../../src/my-cluster/simulated-copy/start.ts';
+import { simulatedCopyStart } from '../../../src/my-cluster/simulated-copy/start.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { lastOutage } from '../../../src/simulator/story/outages.ts';
 
 /** The simulated copy of a pasted cluster, eight minutes after the failure. */
 export function copyAfter(cluster: Cluster, failure: Failure): Readonly<ShellWorld> {
-  const simulation = simulationOf(twinStart(cluster));
+  const simulation = simulationOf(simulatedCopyStart(cluster));
   runSync(replayRun(simulation, failureRun(cluster, failure)));
   simulation.apply({ kind: 'advance', ms: 480_000 });
   return simulation.world;

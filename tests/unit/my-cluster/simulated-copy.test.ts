@@ -6,7 +6,7 @@ import type { Guest, Inventory } from '../../../src/my-cluster/inventory.ts';
 import type { Row } from '../../../src/my-cluster/report/types.ts';
 import { differencesOf } from '../../../src/my-cluster/simulated-copy/differences.ts';
 import { simulatedGuests } from '../../../src/my-cluster/simulated-copy/guests.ts';
-import { twinStart } from '../../../src/my-cluster/simulated-copy/start.ts';
+import { simulatedCopyStart } from '../../../src/my-cluster/simulated-copy/start.ts';
 import { CLUSTER_TOPICS, NODE_TOPICS } from '../../../src/my-cluster/topics.ts';
 import { play } from '../shell/damage/play.ts';
 import { copyAfter, disagreements, servingNodeOf } from './simulated-copy-support.ts';
@@ -108,7 +108,7 @@ describe('the simulated copy of a pasted cluster', () => {
   ])('agrees with the report on a node failure with %s', (_, inventory, target) => {
     const cluster = clusterWith(inventory);
     const row = rowOf(cluster, 'node:a');
-    expect(servingNodeOf(simulationOf(twinStart(cluster)).world, 100)).toBe('a');
+    expect(servingNodeOf(simulationOf(simulatedCopyStart(cluster)).world, 100)).toBe('a');
     expect(servingNodeOf(copyAfter(cluster, row.failure), 100)).toBe(target);
     expect(disagreements(cluster, row)).toEqual([]);
   });
@@ -133,7 +133,7 @@ describe('the simulated copy of a pasted cluster', () => {
       guest(100 + at, 'a', { haState, isStopped: true, type: at === 0 ? 'ct' : 'vm' }),
     );
     const simulation = simulationOf(
-      twinStart(clusterWith({ nodes: withNode('a', { memoryMib: 8192 }), guests })),
+      simulatedCopyStart(clusterWith({ nodes: withNode('a', { memoryMib: 8192 }), guests })),
     );
     play(
       simulation,

@@ -1,10 +1,10 @@
 /** After a login, which leaves only the database, each attempt in an LMS finds its own record again. */
 import { createStore, setMany } from 'idb-keyval';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { parseRecord } from '../../../src/course/progress/format.ts';
+import { parseProgress } from '../../../src/course/progress/format.ts';
 import { readSection } from '../../../src/course/progress/saved-progress.ts';
 import { findLesson } from '../../../src/site/course/course-map.ts';
-import { launch, prepareWindow, RECORD_KEY } from '../site/lms/launch-page.ts';
+import { launch, PROGRESS_KEY, prepareWindow } from '../site/lms/launch-page.ts';
 import { OPENED } from './opened.ts';
 
 beforeEach(prepareWindow);
@@ -21,7 +21,7 @@ describe.each([
       'cmi.core.lesson_location': locations[attempt],
       'cmi.suspend_data': '{}',
     });
-    const { record } = parseRecord(localStorage.getItem(RECORD_KEY));
+    const { record } = parseProgress(localStorage.getItem(PROGRESS_KEY));
     const { lesson } = findLesson(expected.kept.readInAttempt[attempt].slice(1, -1));
     expect([...readSection(record, 'lessons').keys()]).toEqual([lesson.id]);
   });

@@ -12,7 +12,7 @@ const withoutBrowser = (fits: (sample: Sample) => unknown) =>
 const hasRecord = ({ local, file, suspendData, database }: Sample) =>
   local?.['quorate.record /'] || file?.of === 'record' || suspendData || database;
 
-const RECORD_PAGE = /^\/(progress|exam\/final|placement|(course\/|zfs\/)?quiz|drills)\/$/;
+const PROGRESS_PAGE = /^\/(progress|exam\/final|placement|(course\/|zfs\/)?quiz|drills)\/$/;
 const TOOL_PAGE = /^\/(tools\/availability-calculator|embed\/calculator)\/$/;
 const WORKBENCH_PAGE = /^\/(labs\/.+|first-hour|sandbox|terminal)\/$/;
 
@@ -21,7 +21,7 @@ const hasDeck = ({ file, local = {} }: Sample) =>
 /** Whether the sample is about the slides themselves, and not about their notes or their demo. */
 const isAboutSlides = ({ expected }: Sample) =>
   expected.kept.pictures || /\d/.test(expected.kept.matches?.join() ?? '');
-const asksPoolTool = ({ link }: Sample) => link?.includes(',ask:');
+const asksExpandPool = ({ link }: Sample) => link?.includes(',ask:');
 
 export const OPENED = {
   firstProgress: samplesOf('progress'),
@@ -35,8 +35,8 @@ export const OPENED = {
   pages: withoutBrowser(
     (sample) =>
       TOOL_PAGE.test(pathOf(sample)) ||
-      asksPoolTool(sample) ||
-      (RECORD_PAGE.test(pathOf(sample)) && hasRecord(sample) && !sample.asks),
+      asksExpandPool(sample) ||
+      (PROGRESS_PAGE.test(pathOf(sample)) && hasRecord(sample) && !sample.asks),
   ),
   guides: where(({ page }) => page?.includes('/how-to/')),
   explorables: linksOf('explorable', 'embedded', 'figure', 'comparison', 'changed pool'),

@@ -1,10 +1,15 @@
 /** Samples in the widget of their page, with the texts and settings that a browser test would look for. */
 import { fireEvent, render } from '@testing-library/preact/pure';
 import { afterEach, expect, test, vi } from 'vitest';
-import { formatRecord } from '../../../src/course/progress/format.ts';
-import { CORE_QUIZ } from '../../../src/course/progress/short-course.ts';
-import { CORE_QUIZ_SIZE, MODULE_QUIZ_SIZE } from '../../../src/course/quiz/draw.ts';
-import { CORE_LESSONS, COURSE, PARTS, PLACEMENT_QUESTIONS } from '../../../src/site/course/course-map.ts';
+import { formatProgress } from '../../../src/course/progress/format.ts';
+import { SHORT_COURSE_QUIZ } from '../../../src/course/progress/short-course.ts';
+import { MODULE_QUIZ_SIZE, SHORT_COURSE_QUIZ_SIZE } from '../../../src/course/quiz/draw.ts';
+import {
+  COURSE,
+  PARTS,
+  PLACEMENT_QUESTIONS,
+  SHORT_COURSE_LESSONS,
+} from '../../../src/site/course/course-map.ts';
 import { courseOutline } from '../../../src/site/course/progress-outline.ts';
 import { ticketSummaries } from '../../../src/site/exercises/tickets.ts';
 import { localBank } from '../../../src/site/quizzes/bank.ts';
@@ -23,7 +28,7 @@ import Quiz from '../../../src/widgets/study/quiz/Quiz.tsx';
 import { adoptParts, writeAnchor } from '../../../src/widgets/ui/frame/address.ts';
 import { parseFragment } from '../../../src/widgets/ui/frame/fragment.ts';
 import { localBackend } from '../../../src/widgets/ui/progress/backend.ts';
-import { recordStore } from '../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../src/widgets/ui/progress/store.ts';
 import { readSettings, readText, squeeze } from '../../released/read-page.ts';
 import { madeAt, pathOf } from '../../released/samples.ts';
 import { OPENED } from './opened.ts';
@@ -35,11 +40,11 @@ const tickets = await ticketSummaries('en');
 const idsOf = (items) => items.map(({ id }) => id);
 const parts = PARTS.map((part) => ({ title: part.quiz, modules: idsOf(part.modules) }));
 const exam = { parts, path: course.path, tasks: [], tickets, lessons: {}, hours: 1 };
-const coreQuiz = {
-  quiz: CORE_QUIZ,
+const shortCourseQuiz = {
+  quiz: SHORT_COURSE_QUIZ,
   modules: idsOf(COURSE),
-  lessons: idsOf(CORE_LESSONS),
-  size: CORE_QUIZ_SIZE,
+  lessons: idsOf(SHORT_COURSE_LESSONS),
+  size: SHORT_COURSE_QUIZ_SIZE,
 };
 const zfsQuiz = { quiz: 'zfs', modules: ['M5'], size: MODULE_QUIZ_SIZE };
 
@@ -47,7 +52,7 @@ const WIDGETS = {
   '/progress/': (lang) => <Progress lang={lang} course={course} />,
   '/exam/final/': (lang) => <Exam lang={lang} course={exam} />,
   '/drills/': (lang) => <DrillList lang={lang} tickets={tickets} />,
-  '/course/quiz/': (lang) => <Quiz lang={lang} {...coreQuiz} />,
+  '/course/quiz/': (lang) => <Quiz lang={lang} {...shortCourseQuiz} />,
   '/zfs/quiz/': (lang) => <Quiz lang={lang} {...zfsQuiz} />,
   '/quiz/': (lang) => <PartQuizzes {...partQuizzes(lang)} />,
   '/placement/': (lang) => (
@@ -81,7 +86,7 @@ function setAddress(hash: string): void {
 }
 
 afterEach(() => {
-  recordStore.setBackend(localBackend());
+  progressStore.setBackend(localBackend());
   setAddress('');
 });
 
@@ -92,8 +97,8 @@ test.each(OPENED.pages)('$name', async (sample) => {
   vi.stubGlobal('fetch', serveQuestions);
   vi.stubGlobal('matchMedia', matchMedia);
   allowNumbersInLists();
-  localStorage.setItem('quorate.record /', formatRecord(recordOf(sample)));
-  recordStore.setBackend(localBackend());
+  localStorage.setItem('quorate.record /', formatProgress(recordOf(sample)));
+  progressStore.setBackend(localBackend());
   setAddress(hash);
   const { getByRole } = render(WIDGETS[pathOf(sample)](pathname.startsWith('/en/') ? 'en' : 'de'));
   for (const name of sample.presses ?? [])
@@ -109,5 +114,5 @@ test.each(OPENED.pages)('$name', async (sample) => {
     for (const count of counts) expect(readText()).toMatch(new RegExp(count.replace('/', ' (of|von) ')));
     if (verdict) expect(document.querySelector('[data-verdict]').dataset.verdict).toBe(verdict);
   }, LOADING);
-  for (const text of saved) expect(formatRecord(recordStore.export())).toContain(text);
+  for (const text of saved) expect(formatProgress(progressStore.export())).toContain(text);
 });

@@ -6,7 +6,7 @@ import { createStore, setMany } from 'idb-keyval';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { assignmentId, readAssignment } from '../../../src/course/assignment/assignment.ts';
 import { readHandIn } from '../../../src/course/assignment/hand-in.ts';
-import { parseRecord } from '../../../src/course/progress/format.ts';
+import { parseProgress } from '../../../src/course/progress/format.ts';
 import { readEntry } from '../../../src/course/progress/saved-progress.ts';
 import { openDatabase } from '../../../src/site/lms/database.ts';
 import { DurableStorage } from '../../../src/site/lms/durable-storage.ts';
@@ -35,7 +35,7 @@ test.each(OPENED.savedRuns)('$name continues at its step, with the same cluster'
   const text = database ? await restoreRecord(database) : local['quorate.record /'];
   const slug = pathOf(sample).slice(1, -1);
   const name = basename(slug);
-  const fields = readEntry(parseRecord(text).record, 'runs', `page:${slug} ${name}`);
+  const fields = readEntry(parseProgress(text).record, 'runs', `page:${slug} ${name}`);
   const isFree = name === 'sandbox' || name === 'terminal';
   expectCluster(isFree ? (await openRun(fields.run)).scene : await continueLab(name, fields, sample), sample);
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { unpackFile } from '../../../src/course/files/packed.ts';
-import { parseRecord } from '../../../src/course/progress/format.ts';
+import { parseProgress } from '../../../src/course/progress/format.ts';
 import { finishedStops } from '../../../src/course/progress/learning-path.ts';
 import { migrate } from '../../../src/course/progress/migrate.ts';
-import { EMPTY_RECORD, readEntry, readSection } from '../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, readEntry, readSection } from '../../../src/course/progress/saved-progress.ts';
 import { summarize, withSummary } from '../../../src/course/progress/summary.ts';
-import { CORE_LESSONS, findLesson, LESSONS } from '../../../src/site/course/course-map.ts';
+import { findLesson, LESSONS, SHORT_COURSE_LESSONS } from '../../../src/site/course/course-map.ts';
 import { coursePath } from '../../../src/site/course/course-path.ts';
 import { improvedResultValues } from '../../../src/site/lms/result.ts';
 import { readBet, writeBet } from '../../../src/widgets/study/bet/model.ts';
@@ -32,21 +32,21 @@ test.each([
   ['0.5.0', FIFTH_RELEASE],
 ])('the placement result of %s keeps its answers', (_, samples) => {
   const text = samples.find(({ page }) => page === '/en/placement/').local['quorate.record /'];
-  expect(readEntry(parseRecord(text).record, 'placement', 'result')).toEqual(
+  expect(readEntry(parseProgress(text).record, 'placement', 'result')).toEqual(
     JSON.parse(text).sections.placement.result.value,
   );
 });
 
 test('the packed SCORM summary of 0.4.0 is read and sent back whole', () => {
   const { suspendData } = FOURTH_RELEASE.find((sample) => sample.suspendData);
-  const record = withSummary(EMPTY_RECORD, suspendData);
+  const record = withSummary(EMPTY_PROGRESS, suspendData);
   const unpack = (summary: string) => JSON.parse(unpackFile(JSON.parse(summary).packed, 1_000_000).text);
   expect(unpack(summarize(record))).toEqual(unpack(suspendData));
 });
 
 test('the SCORM summary of 0.5.0 keeps its required lesson and the score of the closing quiz', () => {
   const { suspendData } = FIFTH_RELEASE.find((sample) => sample.suspendData);
-  expect(JSON.parse(summarize(withSummary(EMPTY_RECORD, suspendData)))).toEqual(JSON.parse(suspendData));
+  expect(JSON.parse(summarize(withSummary(EMPTY_PROGRESS, suspendData)))).toEqual(JSON.parse(suspendData));
 });
 
 test.each(OPENED.progress)('$name has read the same lessons', (sample) => {
@@ -65,9 +65,11 @@ test.each(OPENED.stops)('$name has finished the same stops', (sample) => {
 
 test('the SCORM summary of 1.0.0 still passes the short course', () => {
   const { suspendData, completion, expected } = SEVENTH_RELEASE.find((sample) => sample.completion);
-  const record = withSummary(EMPTY_RECORD, suspendData);
+  const record = withSummary(EMPTY_PROGRESS, suspendData);
   expect(JSON.parse(summarize(record))).toEqual(JSON.parse(suspendData));
-  expect(improvedResultValues(record, { completion, lessons: [CORE_LESSONS] }, () => '')).toMatchObject({
+  expect(
+    improvedResultValues(record, { completion, lessons: [SHORT_COURSE_LESSONS] }, () => ''),
+  ).toMatchObject({
     'cmi.core.lesson_status': expected.kept.reported.status,
     'cmi.core.score.raw': expected.kept.reported.score,
   });

@@ -6,10 +6,10 @@ import { candidatesOf } from '../../../src/course/practice/candidates.ts';
 import { faceIdOf, isCardId } from '../../../src/course/practice/catalog.ts';
 import { moduleOfKey } from '../../../src/course/quiz/key.ts';
 import { cardFaces, practiceCatalog } from '../../../src/site/quizzes/practice.ts';
-import Wager from '../../../src/widgets/study/bet/Bet.tsx';
+import BetWidget from '../../../src/widgets/study/bet/Bet.tsx';
 import { loadQuestions } from '../../../src/widgets/study/quiz/load-bank.ts';
 import { localBackend } from '../../../src/widgets/ui/progress/backend.ts';
-import { recordStore } from '../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../src/widgets/ui/progress/store.ts';
 import { squeeze } from '../../released/read-page.ts';
 import { madeAt, type Sample } from '../../released/samples.ts';
 import { OPENED } from './opened.ts';
@@ -19,16 +19,16 @@ import { serveQuestions } from './questions.ts';
 function restore(sample: Sample) {
   vi.setSystemTime(madeAt(sample));
   for (const entry of Object.entries(sample.local)) localStorage.setItem(...entry);
-  recordStore.setBackend(localBackend());
+  progressStore.setBackend(localBackend());
   return sample.page.startsWith('/en/') ? 'en' : 'de';
 }
 
-afterEach(() => recordStore.setBackend(localBackend()));
+afterEach(() => progressStore.setBackend(localBackend()));
 
 test.each(OPENED.dueCards)('$name has the same cards due, in the same order', async (sample) => {
   vi.stubGlobal('fetch', serveQuestions);
   const lang = restore(sample);
-  const { record } = recordStore;
+  const { record } = progressStore;
   const { card: offered } = candidatesOf({
     record,
     catalog: practiceCatalog(lang),
@@ -47,7 +47,7 @@ test.each(OPENED.dueCards)('$name has the same cards due, in the same order', as
 });
 
 test.each(OPENED.firstBets)('$name is shown as placed', (sample) => {
-  render(<Wager lang={restore(sample)} />);
+  render(<BetWidget lang={restore(sample)} />);
   for (const duration of sample.expected.kept.durations)
     expect(squeeze(document.body.textContent)).toContain(squeeze(duration));
 });

@@ -1,9 +1,9 @@
 /** What the tests of samples share: a sample's record, and the comparison with what it must keep. */
 import { expect } from 'vitest';
-import { parseRecord } from '../../../src/course/progress/format.ts';
+import { parseProgress } from '../../../src/course/progress/format.ts';
 import { withSuccessors } from '../../../src/course/progress/merged-lessons.ts';
 import { migrate } from '../../../src/course/progress/migrate.ts';
-import { EMPTY_RECORD } from '../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS } from '../../../src/course/progress/saved-progress.ts';
 import { withSummary } from '../../../src/course/progress/summary.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { recordSuccessors } from '../../../src/site/course/merged-lessons.ts';
@@ -12,8 +12,8 @@ import { listedHosts, type Sample } from '../../released/samples.ts';
 /** The record that a page has after it has read the sample's storage, file or SCORM summary. */
 export function recordOf({ local = {}, file, suspendData }: Sample) {
   const text = file?.of === 'record' ? file.text : local['quorate.record /'];
-  const stored = text ? parseRecord(text).record : migrate(local).record;
-  return withSuccessors(suspendData ? withSummary(EMPTY_RECORD, suspendData) : stored, recordSuccessors());
+  const stored = text ? parseProgress(text).record : migrate(local).record;
+  return withSuccessors(suspendData ? withSummary(EMPTY_PROGRESS, suspendData) : stored, recordSuccessors());
 }
 
 /** A text as its page shows it, without the marks for code and emphasis. */

@@ -5,7 +5,7 @@ import { puzzles } from '../../../src/course/models/expand-pool/plan-request.ts'
 import { diskCatalogue } from '../../../src/course/models/pool-setup/design.ts';
 import { brokenParts, SAFEGUARDS } from '../../../src/course/models/shop-game/game.ts';
 import { presetDiagrams } from '../../../src/widgets/explorables/availability/block-diagram/presets.ts';
-import { builderCodec as blockCodec } from '../../../src/widgets/explorables/availability/block-diagram/settings.ts';
+import { capacityCodec as blockCodec } from '../../../src/widgets/explorables/availability/block-diagram/settings.ts';
 import {
   calculatorCodec,
   calculatorPresets,
@@ -24,7 +24,7 @@ import { codecFor as cephCodec } from '../../../src/widgets/explorables/cluster/
 import { codec as migrationCodec } from '../../../src/widgets/explorables/cluster/migration/settings.ts';
 import { codecFor as votesCodec } from '../../../src/widgets/explorables/cluster/quorum/settings.ts';
 import { codec as replicationCodec } from '../../../src/widgets/explorables/cluster/replication/settings.ts';
-import { builderCodec } from '../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { capacityCodec } from '../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import { planCodec } from '../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
 import { REMOVALS, removalCodec } from '../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
 import { fillCodec } from '../../../src/widgets/explorables/zfs/fill-level/settings.ts';
@@ -47,7 +47,7 @@ const CODECS: readonly SettingsCodec<unknown>[] = [
   rulerCodec('nines-ruler', 'year'),
   ...Object.values(REMOVALS).map((preset) => removalCodec('remove-check', preset)),
   timelineCodec('timeline-scale', timelinePresets.tight),
-  builderCodec('vdev-builder', presetDesigns['six-raidz2']),
+  capacityCodec('vdev-builder', presetDesigns['six-raidz2']),
   yearsCodec('years'),
   cephCodec('failure'),
   votesCodec('majority'),

@@ -12,7 +12,7 @@ import { FIGURE_PREVIEWS } from '../../../tools/diagrams/previews/figure-drawing
 import drawn from '../../../tools/diagrams/previews/fingerprints.json' with { type: 'json' };
 import { previewPages } from '../../../tools/diagrams/previews/pages.tsx';
 
-const CORE_SLUGS = lessonSlugs().filter((slug) => findLesson(slug).lesson.core);
+const SHORT_COURSE_SLUGS = lessonSlugs().filter((slug) => findLesson(slug).lesson.core);
 
 describe('the committed pictures', () => {
   const pages = previewPages();
@@ -23,7 +23,7 @@ describe('the committed pictures', () => {
     expect(files.sort()).toEqual(pages.map(({ path }) => path).sort());
   });
 
-  it.each(CORE_SLUGS)('show the title of %s and a figure of that lesson', (slug) => {
+  it.each(SHORT_COURSE_SLUGS)('show the title of %s and a figure of that lesson', (slug) => {
     const { source, frontMatter } = readPage('en', slug);
     expect(previewOf(slug)).toBe(slug);
     expect(source).toContain(`Figure view="${FIGURE_PREVIEWS[slug][1]}"`);

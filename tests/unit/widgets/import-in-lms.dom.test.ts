@@ -1,13 +1,13 @@
 import { expect, it, vi } from 'vitest';
-import { formatRecord } from '../../../src/course/progress/format.ts';
-import { EMPTY_RECORD, readSection, withEntry } from '../../../src/course/progress/saved-progress.ts';
+import { formatProgress } from '../../../src/course/progress/format.ts';
+import { EMPTY_PROGRESS, readSection, withEntry } from '../../../src/course/progress/saved-progress.ts';
 import { readImport } from '../../../src/widgets/study/progress/backup-actions.ts';
 
-const fileOf = (record) => [new File([formatRecord(record)], 'progress.json')];
+const fileOf = (record) => [new File([formatProgress(record)], 'progress.json')];
 const lessonsIn = ({ record }) => [...readSection(record, 'lessons').keys()];
 
 it('an attempt that started afresh in an LMS imports only its own work', async () => {
-  const earlier = withEntry(EMPTY_RECORD, 'lessons', 'L1.1', true, 10);
+  const earlier = withEntry(EMPTY_PROGRESS, 'lessons', 'L1.1', true, 10);
   const both = withEntry(earlier, 'lessons', 'L1.2', true, 30);
   expect(lessonsIn(await readImport(fileOf(both)))).toEqual(['L1.1', 'L1.2']);
   vi.stubGlobal('quorateRestartedAt', 20);

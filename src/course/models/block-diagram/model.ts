@@ -7,7 +7,7 @@ import { requiredMtbf } from '../../../availability/required.ts';
 import type { CalculationStep } from '../../../availability/step.ts';
 import { findNode, type Group, nameOf } from './tree.ts';
 
-export interface BuilderView {
+export interface BlockDiagramView {
   readonly result: DiagramResult;
   readonly downtimeHours: number;
   /** The formulas of the groups, from the innermost outwards. That of the whole service comes last. */
@@ -24,7 +24,7 @@ interface NamedStep {
 }
 
 /** Evaluates a valid diagram. */
-export function buildDiagramView(root: Group): BuilderView {
+export function buildDiagramView(root: Group): BlockDiagramView {
   const name = (id: string) => {
     const node = findNode(root, id);
     return node ? nameOf(node) : id;

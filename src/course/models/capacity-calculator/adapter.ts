@@ -16,7 +16,7 @@ function rackToPass(design: Design, received: SharedPool | undefined): readonly 
   return Array.from(rack.slice(0, rack.findLastIndex(Boolean) + 1), (bytes = 0) => bytes);
 }
 
-export const builderAdapter: PoolAdapter<Design> = {
+export const capacityAdapter: PoolAdapter<Design> = {
   maxDisks: maxRackSlots,
   fromPool({ rack, vdevs, ashift, version }) {
     const design = { ...presetDesigns['six-raidz2'], rack, vdevs: normalizeVdevs(vdevs), ashift, version };

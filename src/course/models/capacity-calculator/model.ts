@@ -19,12 +19,12 @@ export interface ShownMove extends Move {
   readonly group: number;
 }
 
-export type BuilderView =
+export type CapacityView =
   | { readonly kind: 'empty'; readonly problems: Problems }
   | { readonly kind: 'impossible'; readonly problems: Problems }
-  | BuilderResult;
+  | CapacityResult;
 
-export interface BuilderResult {
+export interface CapacityResult {
   readonly kind: 'result';
   readonly problems: Problems;
   readonly capacity: Capacity;
@@ -34,7 +34,7 @@ export interface BuilderResult {
   readonly moves: readonly ShownMove[];
 }
 
-export function builderViewOf(design: Design): BuilderView {
+export function capacityViewOf(design: Design): CapacityView {
   const problems = problemsOf(design);
   if (!design.vdevs.some(isData)) return { kind: 'empty', problems };
   if (problems.impossible.length > 0) return { kind: 'impossible', problems };

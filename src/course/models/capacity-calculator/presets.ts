@@ -44,4 +44,4 @@ export const presetDesigns = {
   empty: design('volume', [...disks(4, 'ssd960'), ...disks(4, 'hdd4'), ...disks(2, 'hdd8')], []),
 };
 
-export type BuilderPreset = keyof typeof presetDesigns;
+export type CapacityPreset = keyof typeof presetDesigns;

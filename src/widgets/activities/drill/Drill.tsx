@@ -13,7 +13,7 @@ import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
-import { recordStore } from '../../ui/progress/store.ts';
+import { progressStore } from '../../ui/progress/store.ts';
 import { casePath, DRILL_PART, endangeredCase } from './cases.ts';
 import type { LessonLinks } from './FurtherReading.tsx';
 import { drillTexts } from './texts.ts';
@@ -56,11 +56,11 @@ function useIncident({ lang, tickets }: Props): State {
     if (!drillCase) return setState(number === null ? 'noCase' : 'unknownCase');
     let isCurrent = true;
     void importWithRetry(loadIncidents)
-      .then(({ loadIncidentForAttempt }) => loadIncidentForAttempt(drillCase, lang, recordStore.record))
+      .then(({ loadIncidentForAttempt }) => loadIncidentForAttempt(drillCase, lang, progressStore.record))
       .then(
         (incident) =>
           isCurrent &&
-          setState({ drillCase, incident, endangered: endangeredCase(recordStore.record, drillCase) }),
+          setState({ drillCase, incident, endangered: endangeredCase(progressStore.record, drillCase) }),
       );
     return () => {
       isCurrent = false;

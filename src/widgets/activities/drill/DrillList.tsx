@@ -7,11 +7,11 @@ import { useState } from 'preact/hooks';
 import { parseCase } from '../../../course/drill/case-number.ts';
 import type { TicketSummary } from '../../../course/drill/tickets.ts';
 import { drillTally, SOLVED_KINDS } from '../../../course/progress/drills.ts';
-import type { LearnerRecord } from '../../../course/progress/saved-progress.ts';
+import type { SavedProgress } from '../../../course/progress/saved-progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { casePath, drawCase, unfinishedCase } from './cases.ts';
 import './drill-list.css';
 import { drillTexts } from './texts.ts';
@@ -24,7 +24,7 @@ interface Props {
 interface CardProps {
   readonly lang: Lang;
   readonly ticket: TicketSummary;
-  readonly record: LearnerRecord;
+  readonly record: SavedProgress;
   readonly isLoaded: boolean;
 }
 
@@ -88,7 +88,7 @@ function CaseForm({ lang, tickets }: Props) {
 
 function DrillList({ lang, tickets }: Props) {
   const text = drillTexts(lang);
-  const { record, isLoaded } = useRecord();
+  const { record, isLoaded } = useProgress();
   const openRandom = () => {
     const availableTickets = tickets.filter((ticket) => !unfinishedCase(record, ticket));
     location.assign(

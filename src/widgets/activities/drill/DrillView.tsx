@@ -11,7 +11,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { NextStepButton } from '../../study/progress/NextStepButton.tsx';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { recordStore } from '../../ui/progress/store.ts';
+import { progressStore } from '../../ui/progress/store.ts';
 import { showTab } from '../../workbench/browser.ts';
 import type { WorkbenchProps } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
@@ -156,16 +156,16 @@ export function DrillView({ drillCase, ...props }: CaseProps & { readonly drillC
   const back = { href: pagePath(lang, 'drills'), label: text('queue') };
   const link = () => `${location.origin}${casePath(lang, number)}`;
   const next: Props['next'] = () => {
-    const { record } = recordStore;
+    const { record } = progressStore;
     const endsStop =
-      solvedDrills(record) === DRILLS_BEFORE_EXAM && recordStore.get('drills', drillId)?.isSolved;
+      solvedDrills(record) === DRILLS_BEFORE_EXAM && progressStore.get('drills', drillId)?.isSolved;
     return endsStop ? 'path' : { href: casePath(lang, drawCase(record, [ticket])), label: text('again') };
   };
   return (
     <TicketWorkbench
       {...props}
       number={number}
-      store={courseTicketStore(recordStore, drillId)}
+      store={courseTicketStore(progressStore, drillId)}
       heading={{ title: text('case', { number }), back, link }}
       next={next}
     />

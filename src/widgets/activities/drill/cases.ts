@@ -4,7 +4,7 @@
  */
 import { caseNumberOf, type DrillCase, parseCase } from '../../../course/drill/case-number.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import { type LearnerRecord, readEntry } from '../../../course/progress/saved-progress.ts';
+import { readEntry, type SavedProgress } from '../../../course/progress/saved-progress.ts';
 
 export { casePath, DRILL_PART } from '../../ui/frame/case-path.ts';
 
@@ -16,7 +16,7 @@ export function attemptKey(drillId: string): string {
 }
 
 /** Returns the case that the learner has started for this ticket but not finished, if any. */
-export function unfinishedCase(record: LearnerRecord, ticket: TicketEntry): DrillCase | undefined {
+export function unfinishedCase(record: SavedProgress, ticket: TicketEntry): DrillCase | undefined {
   const attempt = ticket.drills
     .map((id) => readEntry(record, 'runs', attemptKey(id)))
     .find((fields) => fields !== undefined && fields.result !== CLOSED_RESULT);
@@ -28,7 +28,7 @@ export function unfinishedCase(record: LearnerRecord, ticket: TicketEntry): Dril
  * whole ticket, so that the answer does not reveal whether two cases have the same cause.
  */
 export function endangeredCase(
-  record: LearnerRecord,
+  record: SavedProgress,
   { ticket, drillId, number }: DrillCase,
 ): DrillCase | undefined {
   const isStored = readEntry(record, 'runs', attemptKey(drillId))?.case === String(number);
@@ -36,7 +36,7 @@ export function endangeredCase(
 }
 
 /** Picks a random case number. Prefers drills that the learner has never finished, then those not yet solved. */
-export function drawCase(record: LearnerRecord, tickets: readonly TicketEntry[]): number {
+export function drawCase(record: SavedProgress, tickets: readonly TicketEntry[]): number {
   const drillIds = tickets.flatMap(({ drills }) => drills);
   const pools = [
     drillIds.filter((id) => readEntry(record, 'drills', id) === undefined),

@@ -5,7 +5,7 @@
 import type { DrillCase } from '../../../course/drill/case-number.ts';
 import { type Incident, incidentOf } from '../../../course/drill/incident.ts';
 import { revisionIn } from '../../../course/exercise/revision.ts';
-import { type LearnerRecord, readEntry } from '../../../course/progress/saved-progress.ts';
+import { readEntry, type SavedProgress } from '../../../course/progress/saved-progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { loadExerciseModule, playableRevision } from '../../workbench/exercises.ts';
 import { attemptKey } from './cases.ts';
@@ -25,7 +25,7 @@ export async function loadIncident(
 export function loadIncidentForAttempt(
   drillCase: DrillCase,
   lang: Lang,
-  record: LearnerRecord,
+  record: SavedProgress,
 ): Promise<Incident> {
   const saved = readEntry(record, 'runs', attemptKey(drillCase.drillId));
   const wanted = saved?.case === String(drillCase.number) ? revisionIn(saved) : undefined;

@@ -1,6 +1,6 @@
 /**
  * Tracks the learner's work on a troubleshooting ticket: hints, closing the ticket, naming the cause, and saving to
- * the learner record. A drill is a ticket with one of its possible causes; a case is a numbered random variant of a
+ * the saved progress. A drill is a ticket with one of its possible causes; a case is a numbered random variant of a
  * drill.
  */
 import { batch, signal } from '@preact/signals';
@@ -12,7 +12,7 @@ import type { DrillResult } from '../../../course/progress/sections.ts';
 import { decodeRun } from '../../../course/run/saved-run.ts';
 import { isSameStart, toStart } from '../../../course/start/start.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
-import type { RecordStore } from '../../ui/progress/store.ts';
+import type { ProgressStore } from '../../ui/progress/store.ts';
 import { asOwner } from '../../workbench/scene/owner.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';
@@ -62,7 +62,7 @@ export interface TicketStore {
  * attempt does not overwrite it.
  */
 export function earlierAttemptStore(
-  store: RecordStore,
+  store: ProgressStore,
   key: string,
 ): Pick<TicketStore, 'earlier' | 'saveEarlier'> {
   return {
@@ -72,7 +72,7 @@ export function earlierAttemptStore(
 }
 
 /** Returns a store that saves a drill as part of the learner's course progress. */
-export function courseTicketStore(store: RecordStore, drillId: string): TicketStore {
+export function courseTicketStore(store: ProgressStore, drillId: string): TicketStore {
   return {
     key: attemptKey(drillId),
     saved: () => store.get('runs', attemptKey(drillId)),

@@ -4,13 +4,13 @@ import { isUnread } from '../../../course/progress/next-step.ts';
 import { countIn } from '../../../course/progress/progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import type { ExamCourseData } from './course.ts';
 import { examTexts } from './texts.ts';
 
 export function Coverage({ lang, course }: { readonly lang: Lang; readonly course: ExamCourseData }) {
   const text = examTexts(lang);
-  const { record } = useRecord();
+  const { record } = useProgress();
   const lessons = course.path.parts.flatMap((part) => lessonsIn(course.path, part));
   const open = lessons.filter((lesson) => isUnread(record, course.path, lesson));
   const { done, total } = countIn(

@@ -1,11 +1,11 @@
-/** The final exam. The part to show is derived from the learner record alone, so the exam can resume at any point. */
+/** The final exam. The part to show is derived from the saved progress alone, so the exam can resume at any point. */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { readAttempts } from '../../../course/exam/attempt.ts';
 import { currentIncident, incidentsOf, withoutRemovedIncident } from '../../../course/exam/incidents.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { changeAttempt, enterPart, finishWritten } from './actions.ts';
 import type { ExamCourseData } from './course.ts';
 import './exam.css';
@@ -24,7 +24,7 @@ interface Props {
 }
 
 function CurrentPart({ lang, course }: Props) {
-  const { record, isLoaded } = useRecord();
+  const { record, isLoaded } = useProgress();
   const attempts = useMemo(() => readAttempts(record), [record]);
   const open = attempts.findLast(({ clock }) => clock);
   const lastOpen = useRef<number>();

@@ -11,7 +11,7 @@ import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { type Failover, failoversOf } from '../../../course/exercise/facts/failovers.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { recordStore } from '../../ui/progress/store.ts';
+import { progressStore } from '../../ui/progress/store.ts';
 import { asOwner } from '../../workbench/scene/owner.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { quickSave } from '../../workbench/scene/quick-save.ts';
@@ -94,7 +94,7 @@ export function PracticalGuide(props: Props) {
     const run = scene.status.peek() === 'ready' && !scene.isIncomplete ? quickSave(scene) : undefined;
     if (run !== undefined)
       changePractical(attempt, practical, (now) => ({ ...now, run, revision: exercise.revision }));
-    if (result.measured) recordStore.set('measurements', 'exam', result.measured);
+    if (result.measured) progressStore.set('measurements', 'exam', result.measured);
     changeAttempt(attempt, (now) => submitPractical(now, result));
   };
   const finish = () => asOwner(scene, submit);

@@ -12,7 +12,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { NextStepButton } from '../../study/progress/NextStepButton.tsx';
 import { AnswerReview } from '../../study/quiz/AnswerReview.tsx';
 import { SelectInput } from '../../ui/controls/Select.tsx';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { Certificate } from './Certificate.tsx';
 import { Coverage } from './Coverage.tsx';
 import type { ExamCourseData } from './course.ts';
@@ -40,7 +40,7 @@ function statusOf(attempt: Attempt) {
 
 export function Results({ lang, course, attempts, justEnded }: Props) {
   const text = examTexts(lang);
-  const { record } = useRecord();
+  const { record } = useProgress();
   const [chosen, setChosen] = useState(justEnded);
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {

@@ -3,14 +3,14 @@ import { TriangleAlert } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import { hasStorageSpaceFor } from '../../ui/progress/storage-space.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { examTexts } from './texts.ts';
 
 /** Storage needed for the answers and the longest practical run that is stored uncompressed. */
 const ATTEMPT_CHARACTERS = 130_000;
 
 export function StorageWarning({ lang }: { readonly lang: Lang }) {
-  const { isLoaded, problem } = useRecord();
+  const { isLoaded, problem } = useProgress();
   const lacksSpace = useMemo(() => isLoaded && !hasStorageSpaceFor(ATTEMPT_CHARACTERS), [isLoaded, problem]);
   if (problem !== 'newer' && problem !== 'unsaved' && !lacksSpace) return null;
   return (

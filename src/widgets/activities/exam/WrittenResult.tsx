@@ -1,5 +1,5 @@
 /** The score of the written part, topic by topic. */
-import { CORE_PERCENT, type WrittenScore } from '../../../course/exam/blueprint.ts';
+import { SHORT_COURSE_PERCENT, type WrittenScore } from '../../../course/exam/blueprint.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { examTexts } from './texts.ts';
 import { blockName, writtenRule } from './topic-names.ts';
@@ -40,7 +40,7 @@ export function WrittenResult({ lang, score }: Props) {
       </ul>
       {low.map(({ block, right, total }) => (
         <p key={block.id} class="exam-low">
-          {text('coreLow', { topic: blockName(lang, block), right, total, core: CORE_PERCENT })}
+          {text('coreLow', { topic: blockName(lang, block), right, total, core: SHORT_COURSE_PERCENT })}
         </p>
       ))}
       <p class="exam-note">{writtenRule(lang)}</p>

@@ -1,4 +1,4 @@
-/** Actions that start and update exam attempts. Each change is saved to the learner record at once. */
+/** Actions that start and update exam attempts. Each change is saved to the saved progress at once. */
 
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import {
@@ -25,7 +25,7 @@ import type { Questions } from '../../../course/quiz/round.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { loadBank } from '../../study/quiz/load-bank.ts';
 import { addMissedCard } from '../../study/quiz/missed.ts';
-import { recordStore } from '../../ui/progress/store.ts';
+import { progressStore } from '../../ui/progress/store.ts';
 
 export const newSeed = () => Math.floor(Math.random() * 2 ** 31);
 
@@ -56,7 +56,7 @@ export function examPartStore(attempt: Attempt, runOf: (latest: Attempt) => stri
     key: openPartKey(attempt) ?? '',
     isBegunElsewhere: openPartKey(attempt) !== partKeyOfThisTab,
     saved() {
-      const latest = readAttempts(recordStore.record).find(
+      const latest = readAttempts(progressStore.record).find(
         ({ startedAt }) => startedAt === attempt.startedAt,
       );
       return latest && { run: runOf(latest) };
@@ -70,7 +70,7 @@ export function changeAttempt(attempt: Attempt, change: (latest: Attempt) => Att
     if (openPartKey(changed) !== openPartKey(latest)) enterPart(changed);
     return changed;
   };
-  recordStore.update((record) => withAttemptChange(record, attemptId(attempt), apply, Date.now()));
+  progressStore.update((record) => withAttemptChange(record, attemptId(attempt), apply, Date.now()));
 }
 
 /**
@@ -80,7 +80,7 @@ export function changeAttempt(attempt: Attempt, change: (latest: Attempt) => Att
 export async function startExam(lang: Lang): Promise<void> {
   const bank = await loadBank(lang, EXAM_MODULES);
   const seed = newSeed();
-  recordStore.update((record) => {
+  progressStore.update((record) => {
     const attempts = readAttempts(record);
     if (attempts.some(({ clock }) => clock)) return record;
     const last = attempts.at(-1);
@@ -103,7 +103,7 @@ export function finishWritten(attempt: Attempt, questions: Questions): void {
 
 export function beginIncident(attempt: Attempt, tickets: readonly TicketEntry[]): void {
   changeAttempt(attempt, (latest) => {
-    const drawn = drawIncident(latest, tickets, recordStore.record);
+    const drawn = drawIncident(latest, tickets, progressStore.record);
     return drawn ? startIncident(latest, drawn, Date.now()) : latest;
   });
 }
@@ -115,5 +115,5 @@ export function beginIncident(attempt: Attempt, tickets: readonly TicketEntry[])
 export function answerIncident(attempt: Attempt, answer: string, cause: string): void {
   const drill = currentIncident(attempt)?.drill;
   changeAttempt(attempt, (latest) => nameCause(latest, answer, cause, Date.now()));
-  if (drill) recordStore.update((record) => withDrillHelp(record, drill, 'solutions', Date.now()));
+  if (drill) progressStore.update((record) => withDrillHelp(record, drill, 'solutions', Date.now()));
 }

@@ -1,5 +1,5 @@
 /** Names the topics (blocks) by which the written exam groups its questions, and its pass rule. */
-import { BLOCKS, type Block, CORE_PERCENT } from '../../../course/exam/blueprint.ts';
+import { BLOCKS, type Block, SHORT_COURSE_PERCENT } from '../../../course/exam/blueprint.ts';
 import { PASS_PERCENT } from '../../../course/progress/progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { examTexts } from './texts.ts';
@@ -16,5 +16,5 @@ export function writtenRule(lang: Lang): string {
     text('quoted', { name: blockName(lang, block) }),
   );
   const topics = new Intl.ListFormat(lang).format(names);
-  return text('writtenRule', { pass: PASS_PERCENT, core: CORE_PERCENT, topics });
+  return text('writtenRule', { pass: PASS_PERCENT, core: SHORT_COURSE_PERCENT, topics });
 }

@@ -1,6 +1,6 @@
 /**
  * Lists the tasks of the build guide and checks them against output pasted from the learner's own machines. Only the
- * verdicts are saved to the learner record, never the pasted output.
+ * verdicts are saved to the saved progress, never the pasted output.
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { CompiledExercise } from '../../../course/exercise/compile.ts';
@@ -13,8 +13,8 @@ import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { useJob } from '../../ui/job/useJob.ts';
-import { recordStore } from '../../ui/progress/store.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { progressStore } from '../../ui/progress/store.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import '../../ui/drawings/tones.css';
 import '../my-cluster/my-cluster.css';
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
@@ -43,7 +43,7 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
   const summary = useRef<HTMLParagraphElement>(null);
   const [refusal, setRefusal] = useState<string>();
   const job = useJob<LabRequest, LabPart>('lab-check');
-  const stored = readEntry(useRecord().record, 'pasted', exercise.id);
+  const stored = readEntry(useProgress().record, 'pasted', exercise.id);
   const [part] = job.parts;
   const judged = part?.kind === 'judged' ? part.tasks : undefined;
   const edits = useEdits(box);
@@ -53,7 +53,7 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
   useEffect(() => {
     if (!judged) return;
     const result = storedResult(judged, Date.now());
-    if (hasCheckedGoals(result)) recordStore.set('pasted', exercise.id, result);
+    if (hasCheckedGoals(result)) progressStore.set('pasted', exercise.id, result);
     summary.current?.focus();
     summary.current?.scrollIntoView({ block: 'start' });
   }, [judged]);

@@ -5,7 +5,7 @@ import { HELP_KINDS, type Help } from '../../../course/progress/help.ts';
 import { readEntry } from '../../../course/progress/saved-progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import type { LessonLink } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 
@@ -17,7 +17,7 @@ interface Props {
 
 export function Credit({ lang, id, isHowTo }: Props) {
   const text = labTexts(lang);
-  const { record, isLoaded } = useRecord();
+  const { record, isLoaded } = useProgress();
   if (!isLoaded) return null;
   const status = labStatus(record, id);
   if (status === 'new' || status === 'started') return <p class="guide-warning">{text('notCounted')}</p>;

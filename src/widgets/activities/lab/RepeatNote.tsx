@@ -2,7 +2,7 @@
 import { isRepeat } from '../../../course/exercise/credit.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { ContinueButton } from './Credit.tsx';
 import type { LessonLink } from './task-pane-props.ts';
@@ -15,7 +15,7 @@ interface Props {
 }
 
 export function RepeatNote({ lang, lesson, lab: { id, firstHour } }: Props) {
-  const { record } = useRecord();
+  const { record } = useProgress();
   if (!firstHour || !isRepeat(record, id, firstHour.steps)) return null;
   return (
     <div class="guide-box lab-repeat">

@@ -3,7 +3,7 @@
 import { readSessionStorage, writeSessionStorage } from '../../ui/browser/web-storage.ts';
 import { inRootLanguage } from '../../ui/frame/page-path.ts';
 import { workId } from '../../ui/frame/saved-part.ts';
-import { recordStore } from '../../ui/progress/store.ts';
+import { progressStore } from '../../ui/progress/store.ts';
 
 const keyOf = (path: string, name: string) => `quorate-kept ${path} ${name}`;
 
@@ -24,7 +24,7 @@ export function moveLessonWork(name: string, lessonPath: string, labPath: string
 
 /** Returns the URL that opens the lab with its saved work; undefined if there is none. */
 export function resumeUrl(name: string, labPath: string): string | undefined {
-  if (recordStore.get('runs', workId(labPath, name))) return labPath;
+  if (progressStore.get('runs', workId(labPath, name))) return labPath;
   const [openedWith, fragment] = readSessionStorage(keyOf(inRootLanguage(labPath), name))?.split('\n') ?? [];
   if (fragment === undefined) return undefined;
   // Work that began from a shared link is restored only if the URL includes the fragment.

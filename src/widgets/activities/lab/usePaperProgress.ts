@@ -1,5 +1,5 @@
 /**
- * Tracks the progress of a paper lab (questions only, no simulated cluster). It is saved in the learner record and
+ * Tracks the progress of a paper lab (questions only, no simulated cluster). It is saved in the saved progress and
  * shared by both languages.
  */
 
@@ -19,7 +19,7 @@ import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { initialPart, pageWork, savedFields, savePart } from '../../ui/frame/saved-part.ts';
 import { Ownership } from '../../ui/progress/ownership.ts';
-import { recordStore } from '../../ui/progress/store.ts';
+import { progressStore } from '../../ui/progress/store.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';
 
 /** A step whose questions and answers were computed at build time. */
@@ -59,7 +59,8 @@ function courseStore(id: string, name: string, order: PaperSteps): PaperStore {
         solved >= solvedIn(savedFields(name) ?? {}, order),
       );
     },
-    report: (event) => recordStore.update((record) => withLabEvent(record, { id, steps }, event, Date.now())),
+    report: (event) =>
+      progressStore.update((record) => withLabEvent(record, { id, steps }, event, Date.now())),
   };
 }
 

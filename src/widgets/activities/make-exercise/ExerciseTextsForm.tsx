@@ -7,7 +7,7 @@ import type { FormTexts, StepFormTexts } from '../../../course/make-exercise/wri
 import '../../ui/controls/fields.css';
 import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
-import { makerTexts } from './texts.ts';
+import { makeExerciseTexts } from './texts.ts';
 
 const TITLE_MAX = 120;
 const TEXT_MAX = 10_000;
@@ -70,7 +70,7 @@ interface StepProps {
 }
 
 function StepFields({ lang, step, goals, hasTitle, isFirst, onChange }: StepProps) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const field = (name: 'title' | 'task' | 'hints') => ({
     value: step[name],
     onChange: (value: string) => onChange({ ...step, [name]: value }),
@@ -124,7 +124,7 @@ interface Props {
 }
 
 export function ExerciseTextsForm({ lang, words, goals, onChange, onSubmit, children }: Props) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const hasSeveralSteps = words.steps.length > 1;
   return (
     <form

@@ -5,7 +5,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { Draft } from './draft.ts';
-import { makerTexts } from './texts.ts';
+import { makeExerciseTexts } from './texts.ts';
 import type { Recorder } from './useRecording.ts';
 
 const keyOf = ({ check }: GoalOffer) => JSON.stringify(check);
@@ -35,7 +35,7 @@ interface Props {
 }
 
 export function GoalChoice({ lang, recorder, recorded, goals, onChange }: Props) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const chosen = chosenOffers(recorded, goals);
   const toggle = (step: number, offer: GoalOffer, isOn: boolean) => {
     const others = (chosen[step] ?? []).filter((one) => one !== offer);

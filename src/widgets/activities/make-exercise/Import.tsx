@@ -15,7 +15,7 @@ import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { exerciseWarningTexts } from '../shared-exercise/link-and-messages.ts';
 import { exerciseDraftFile } from './draft.ts';
 import { importedDraft, saveExercise } from './saved-exercises.ts';
-import { makerTexts } from './texts.ts';
+import { makeExerciseTexts } from './texts.ts';
 import { Check, hasPassed, Problems } from './Validation.tsx';
 
 type FilesModule = typeof import('./files.ts');
@@ -60,7 +60,7 @@ async function readFile(file: File, exerciseBytesMax: number) {
 }
 
 export function Import({ lang }: { readonly lang: Lang }) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const [batch, setBatch] = useState<Batch>();
   const [outcomes, setOutcomes] = useState<readonly Outcome[]>([]);
   const onFiles = async (chosen: readonly File[]) => {

@@ -6,22 +6,22 @@ import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { Guide } from './StagePane.tsx';
 import './make-exercise.css';
-import { makerTexts } from './texts.ts';
-import { MAKER, useDraft } from './useDraft.ts';
+import { makeExerciseTexts } from './texts.ts';
+import { MAKE_EXERCISE_SCENE, useDraft } from './useDraft.ts';
 
 interface Props extends Pick<WorkbenchProps, 'lang' | 'hosts' | 'title' | 'back' | 'firstPicture'> {
   readonly start: Start;
 }
 
-function Maker({ start, ...shared }: Props) {
+function MakeExercise({ start, ...shared }: Props) {
   const { lang } = shared;
-  const scene = openScene(MAKER, { scenario: start, lang, pace: '10' });
+  const scene = openScene(MAKE_EXERCISE_SCENE, { scenario: start, lang, pace: '10' });
   const session = useDraft(scene);
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   return (
     <Workbench
       {...shared}
-      name={MAKER}
+      name={MAKE_EXERCISE_SCENE}
       scene={scene}
       layout="page"
       guide={<Guide lang={lang} scene={scene} session={session} />}
@@ -36,4 +36,4 @@ function Maker({ start, ...shared }: Props) {
   );
 }
 
-export default withErrorBoundary(Maker);
+export default withErrorBoundary(MakeExercise);

@@ -17,7 +17,7 @@ import { Check, hasPassed, Problems } from './Validation.tsx';
 import './make-exercise.css';
 import { ExerciseTextsForm } from './ExerciseTextsForm.tsx';
 import { Share } from './Share.tsx';
-import { makerTexts } from './texts.ts';
+import { makeExerciseTexts } from './texts.ts';
 
 interface RowProps {
   readonly lang: Lang;
@@ -39,7 +39,7 @@ interface EditProps extends RowProps {
  * The form for editing a saved exercise's texts. The changed file is checked again before it replaces the saved one.
  */
 function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const root = useRef<HTMLDivElement>(null);
   const words = edits ?? tools.formTextsOf(file, lang);
   const goals = file.steps.map((step) =>
@@ -78,7 +78,7 @@ function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps
 
 function Row({ onDelete, ...props }: RowProps & { readonly onDelete: () => void }) {
   const { lang, tools, id, source } = props;
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const read = useMemo(() => tools.readStandaloneExercise(source), [source]);
   const [open, setOpen] = useState<'share' | 'edit' | 'delete'>();
   const [edits, setEdits] = useState<Words>();
@@ -125,7 +125,7 @@ function Row({ onDelete, ...props }: RowProps & { readonly onDelete: () => void 
 }
 
 function OwnExercises({ lang }: { readonly lang: Lang }) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const heading = useRef<HTMLHeadingElement>(null);
   const [ids, setIds] = useState<readonly string[]>();
   useEffect(() => setIds(ownExercises.ids()), [savedExercisesVersion.value]);

@@ -11,8 +11,8 @@ import { Select } from '../../ui/controls/Select.tsx';
 import Begin from '../../workbench/cluster-form/Begin.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { withMarks } from './draft.ts';
-import { makerTexts } from './texts.ts';
-import { type DraftSession, MAKER } from './useDraft.ts';
+import { makeExerciseTexts } from './texts.ts';
+import { type DraftSession, MAKE_EXERCISE_SCENE } from './useDraft.ts';
 import type { Recorder } from './useRecording.ts';
 
 const START_NOW_OPTION = -1;
@@ -49,7 +49,7 @@ function useRun(scene: ClusterScene) {
 }
 
 function Notes({ lang, scene, busy }: Pick<Props, 'lang' | 'scene'> & { readonly busy: string | undefined }) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   return (
     <>
       {busy === undefined ? null : <p class="field-hint">{text('busy', { host: busy })}</p>}
@@ -62,11 +62,11 @@ function Notes({ lang, scene, busy }: Pick<Props, 'lang' | 'scene'> & { readonly
 export function LateActions({ lang, scene, draft }: Pick<Props, 'lang' | 'scene' | 'draft'>) {
   const end = draft.marks.at(-1)?.position ?? 0;
   const hasLate = useRun(scene).actions.some(({ mark }) => mark.position >= end);
-  return hasLate ? <p class="maker-warning">{makerTexts(lang)('lateActions')}</p> : null;
+  return hasLate ? <p class="maker-warning">{makeExerciseTexts(lang)('lateActions')}</p> : null;
 }
 
 export function BuildStage({ lang, scene, recorder, update }: Props) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const { actions, busy, isReady } = useRun(scene);
   const [chosen, setChosen] = useState(START_NOW_OPTION);
   const earlier = actions.find(({ mark }) => mark.position === chosen)?.mark;
@@ -100,7 +100,7 @@ export function BuildStage({ lang, scene, recorder, update }: Props) {
         </Button>
       </div>
       <Notes lang={lang} scene={scene} busy={busy} />
-      <Begin lang={lang} scene={MAKER} scenario="pair-qdevice" />
+      <Begin lang={lang} scene={MAKE_EXERCISE_SCENE} scenario="pair-qdevice" />
     </>
   );
 }
@@ -110,7 +110,7 @@ function StepList({
   recorder,
   steps,
 }: Pick<Props, 'lang' | 'recorder'> & { readonly steps: readonly (readonly Action[])[] }) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   return (
     <div class="maker-actions">
       {steps.map((actions, index) => (
@@ -136,7 +136,7 @@ function StepList({
 }
 
 export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const { actions, busy, isReady } = useRun(scene);
   const { marks } = draft;
   const steps = marks.map(({ position }, index) =>

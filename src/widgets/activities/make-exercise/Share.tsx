@@ -9,7 +9,7 @@ import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { exerciseLink } from '../shared-exercise/link-and-messages.ts';
 import { exerciseFileName } from './saved-exercises.ts';
-import { makerTexts } from './texts.ts';
+import { makeExerciseTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -18,7 +18,7 @@ interface Props {
 }
 
 export function Share({ lang, id, file }: Props) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const path = useMemo(() => exerciseLink(lang, file), [file]);
   return (
     <div class="maker-stack">

@@ -13,7 +13,7 @@ import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { type Draft, EMPTY_DRAFT, withMarks } from './draft.ts';
 import { BuildStage, LateActions, SolveStage } from './RecordStages.tsx';
 import type { Recording } from './recorder.ts';
-import { makerTexts } from './texts.ts';
+import { makeExerciseTexts } from './texts.ts';
 import type { DraftSession } from './useDraft.ts';
 import { useRecording } from './useRecording.ts';
 import { CheckStage, GoalStage, ShareStage, TextStage } from './WriteStages.tsx';
@@ -26,14 +26,14 @@ interface Props {
 }
 
 function problemText(lang: Lang, refusal: Extract<Recording, { readonly problem: string }>): string {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const sentence = text(`record.${refusal.problem}`, { ...refusal });
   if (!('step' in refusal)) return sentence;
   return `${refusal.step === 0 ? text('record.inSetup') : text('record.inStep', { step: refusal.step })} ${sentence}`;
 }
 
 function Stage({ lang, scene, ...session }: Props & DraftSession) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const { draft, update } = session;
   const { stage, marks } = draft;
   const recorder = useModule(() => import('./recorder.ts'), scene.status.value === 'ready');
@@ -81,7 +81,7 @@ function Stage({ lang, scene, ...session }: Props & DraftSession) {
 }
 
 export function Guide({ lang, scene, session }: Props & { readonly session: DraftSession }) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const { draft, hasLostMark, onOffer } = session;
   const heading = useRef<HTMLHeadingElement>(null);
   const hasActed = useRef(false);

@@ -6,7 +6,7 @@ import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import { useJob } from '../../ui/job/useJob.ts';
 import { exerciseProblemText } from '../shared-exercise/link-and-messages.ts';
-import { makerTexts } from './texts.ts';
+import { makeExerciseTexts } from './texts.ts';
 
 export const hasPassed = (result: CheckResult) => 'problems' in result && result.problems.length === 0;
 
@@ -19,7 +19,7 @@ interface CheckProps {
 }
 
 export function Check({ lang, files, onResult }: CheckProps) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const job = useJob<CheckRequest, CheckResult>('exercise-check');
   const reported = useRef(0);
   const run = async () => {
@@ -62,7 +62,7 @@ interface ProblemsProps {
 }
 
 export function Problems({ lang, result, isRecorded = false }: ProblemsProps) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   if ('refusal' in result) return <p class="maker-warning">{exerciseProblemText(lang, result.refusal)}</p>;
   return (
     <>

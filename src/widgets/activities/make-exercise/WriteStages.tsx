@@ -15,7 +15,7 @@ import { ExerciseTextsForm } from './ExerciseTextsForm.tsx';
 import { chosenOffers, GoalChoice } from './GoalChoice.tsx';
 import { Share } from './Share.tsx';
 import { savedExercisesVersion, saveExercise } from './saved-exercises.ts';
-import { makerTexts } from './texts.ts';
+import { makeExerciseTexts } from './texts.ts';
 import type { DraftSession } from './useDraft.ts';
 import type { Recorder } from './useRecording.ts';
 import { Check, hasPassed, Problems } from './Validation.tsx';
@@ -41,7 +41,7 @@ export function GoalStage({
   update,
   onBack,
 }: Props & { readonly recorder: Recorder; readonly onBack: () => void }) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const isComplete = chosenOffers(recorded, draft.goals).every((offers) => offers.length > 0);
   return (
     <>
@@ -69,7 +69,7 @@ interface TextProps extends Omit<Props, 'recorded'> {
 }
 
 export function TextStage({ lang, recorded, recorder, draft, update }: TextProps) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const goals =
     recorded && recorder
       ? chosenOffers(recorded, draft.goals).map((offers) =>
@@ -105,7 +105,7 @@ export function TextStage({ lang, recorded, recorder, draft, update }: TextProps
 }
 
 export function CheckStage({ lang, recorded, draft, update }: Props) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const tools = useModule(() => import('./files.ts'), true);
   const [failed, setFailed] = useState<CheckResult>();
   const written = useMemo(() => {
@@ -144,7 +144,7 @@ export function ShareStage({
   update,
   onNew,
 }: Omit<Props, 'recorded'> & { readonly onNew: () => void }) {
-  const text = makerTexts(lang);
+  const text = makeExerciseTexts(lang);
   const file = useMemo(() => ownExercises.read(id), [id, savedExercisesVersion.value]);
   // Reload the texts from the saved file, because the trainer may have edited them in the list of saved exercises.
   const editTexts = async (): Promise<void> => {

@@ -1,6 +1,6 @@
 /**
  * Stores the unfinished exercise that a trainer is recording in the exercise maker. The draft is saved with its
- * simulator run, separately from the learner record.
+ * simulator run, separately from the saved progress.
  */
 import * as z from 'zod/mini';
 import { parseJson } from '../../../course/base/json.ts';

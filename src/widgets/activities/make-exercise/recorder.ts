@@ -4,8 +4,8 @@ import type { Task } from '../../../course/base/task.ts';
 import type { RecordedRun } from '../../../course/demo/clicks-as-commands.ts';
 import type { Mark } from '../../../course/make-exercise/marks.ts';
 import {
+  type ProgressProblem,
   type RecordedExercise,
-  type RecordProblem,
   recordExercise,
 } from '../../../course/make-exercise/record.ts';
 import type { Start } from '../../../course/start/start.ts';
@@ -15,7 +15,7 @@ import { loadSetup } from '../../workbench/exercises.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
 
 export type Recording =
-  RecordedExercise | RecordProblem | { readonly problem: 'error'; readonly detail: string };
+  RecordedExercise | ProgressProblem | { readonly problem: 'error'; readonly detail: string };
 
 /**
  * Converts the run into an exercise, split at `marks` (its start and the end of each step). Returns a problem instead

@@ -23,7 +23,7 @@ import {
 import { importedDraft } from './saved-exercises.ts';
 
 /** The name of the maker's scene, also used as its key in links and storage. */
-export const MAKER = 'maker';
+export const MAKE_EXERCISE_SCENE = 'maker';
 
 export interface DraftSession {
   readonly draft: Draft;
@@ -38,7 +38,7 @@ export interface DraftSession {
 }
 
 function linkedRun(): string | undefined {
-  const part = partInAddress(MAKER);
+  const part = partInAddress(MAKE_EXERCISE_SCENE);
   return part.kind === 'absent' ? undefined : (part.kind === 'fields' && part.fields[RUN_FIELD]) || '';
 }
 
@@ -57,10 +57,10 @@ export function useDraft(scene: ClusterScene): DraftSession {
   };
   const session = useExercise({
     scene,
-    name: MAKER,
+    name: MAKE_EXERCISE_SCENE,
     isFree: true,
     store: {
-      key: MAKER,
+      key: MAKE_EXERCISE_SCENE,
       saved: () => [readDraft(), readDraftRun()],
       read() {
         const run = readDraftRun();
@@ -76,7 +76,7 @@ export function useDraft(scene: ClusterScene): DraftSession {
       replace(draft);
       session.save();
     }
-    writePart(MAKER, null);
+    writePart(MAKE_EXERCISE_SCENE, null);
   };
 
   useEffect(() => {
@@ -113,7 +113,7 @@ export function useDraft(scene: ClusterScene): DraftSession {
   const decide = (next: DraftWithRun) => (isAccepted: boolean) => {
     setOffered(undefined);
     if (isAccepted) void adopt(next);
-    else writePart(MAKER, null);
+    else writePart(MAKE_EXERCISE_SCENE, null);
   };
   return {
     ...state,

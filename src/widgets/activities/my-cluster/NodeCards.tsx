@@ -13,7 +13,7 @@ import { GuestPill, NodeBox, QDeviceMark } from '../../ui/drawings/Node.tsx';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { encodeFields, fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { builderFields, poolToolFields } from './pool-links.ts';
+import { capacityFields, expandPoolFields } from './pool-links.ts';
 
 const GUESTS_PER_NODE = 24;
 /** The maximum number of guests shown in total, divided evenly among the nodes. */
@@ -32,11 +32,11 @@ function PoolLine({
   const links = [
     {
       label: text('pool.builder'),
-      href: pagePath(lang, 'tools/vdev-builder') + fragmentTo('vdev-builder', builderFields(pool, diskGb)),
+      href: pagePath(lang, 'tools/vdev-builder') + fragmentTo('vdev-builder', capacityFields(pool, diskGb)),
     },
     {
       label: text('pool.expand'),
-      href: `${pagePath(lang, 'tools/vdev-expansion')}#?pool=${encodeFields(poolToolFields(pool, diskGb))}`,
+      href: `${pagePath(lang, 'tools/vdev-expansion')}#?pool=${encodeFields(expandPoolFields(pool, diskGb))}`,
     },
   ];
   return (

@@ -16,7 +16,7 @@ function sizesOf({ disks }: Vdev, diskGb: number): number[] {
   return disks.map(({ sizeBytes = diskGb * 1e9 }) => Math.max(diskSizeRange.minimum, sizeBytes));
 }
 
-export function builderFields(pool: Pool, diskGb: number): Fields {
+export function capacityFields(pool: Pool, diskGb: number): Fields {
   const vdevs = dataVdevs(pool);
   let diskIndex = 0;
   return {
@@ -31,8 +31,8 @@ export function builderFields(pool: Pool, diskGb: number): Fields {
 }
 
 /** The pool in the form in which the calculator passes one to the pool tool. */
-export function poolToolFields(pool: Pool, diskGb: number): Fields {
-  const { disks = '', vdevs = '' } = builderFields(pool, diskGb);
+export function expandPoolFields(pool: Pool, diskGb: number): Fields {
+  const { disks = '', vdevs = '' } = capacityFields(pool, diskGb);
   const names = dataVdevs(pool).flatMap((vdev) => vdev.disks.map(({ name }) => name));
   const mayBoot = pool.isRoot || isBootPool({ pool: pool.name, disks: names, vdevs: [] }, [...names.keys()]);
   const used = String(Math.min(MAX_USED, pool.usedPercent ?? 50));

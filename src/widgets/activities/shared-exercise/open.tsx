@@ -13,7 +13,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { readText } from '../../ui/files/read-text.ts';
 import { linkWith } from '../../ui/frame/address.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { recordStore } from '../../ui/progress/store.ts';
+import { progressStore } from '../../ui/progress/store.ts';
 import type { LessonLinks } from '../drill/FurtherReading.tsx';
 import { exerciseProblemText } from './link-and-messages.ts';
 import { PlayedFile } from './PlayedFile.tsx';
@@ -61,7 +61,7 @@ export function LinkedExercise({ lang, lessons, field, refuse }: Props) {
     lessons,
     back: { ...other, label: text('back') },
     next: other,
-    attempt: new SavedAttempt(recordStore, `exercise:${fingerprintOf(logic)}`),
+    attempt: new SavedAttempt(progressStore, `exercise:${fingerprintOf(logic)}`),
     note: text('note'),
     ending: text('ending'),
     link: () => linkWith(EXERCISE_PART, { file: field }),

@@ -1,5 +1,5 @@
 /**
- * Saves an attempt at a shared or assigned exercise under its own key in the learner record, separately from course
+ * Saves an attempt at a shared or assigned exercise under its own key in the saved progress, separately from course
  * progress.
  */
 
@@ -12,7 +12,7 @@ import { readProgress, type StepOrder } from '../../../course/exercise/progress.
 import { type Help, type HelpKind, withHelp } from '../../../course/progress/help.ts';
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
-import type { RecordStore } from '../../ui/progress/store.ts';
+import type { ProgressStore } from '../../ui/progress/store.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { earlierAttemptStore, type TicketStore } from '../drill/ticket-work.ts';
 import type { PaperStore } from '../lab/usePaperProgress.ts';
@@ -22,10 +22,10 @@ type Answers = Readonly<Record<string, { readonly answer: Answer; readonly at?: 
 type Outline = StepOrder & Pick<Exercise, 'revision'>;
 
 export class SavedAttempt {
-  readonly #store: RecordStore;
+  readonly #store: ProgressStore;
   readonly key: string;
 
-  constructor(store: RecordStore, key: string) {
+  constructor(store: ProgressStore, key: string) {
     this.#store = store;
     this.key = key;
   }

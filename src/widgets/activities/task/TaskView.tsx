@@ -11,7 +11,7 @@ import { LinkButton } from '../../ui/controls/Button.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { recordStore } from '../../ui/progress/store.ts';
+import { progressStore } from '../../ui/progress/store.ts';
 import { loadExercise } from '../../workbench/exercises.ts';
 import type { LessonLinks } from '../drill/FurtherReading.tsx';
 import { loadIncident } from '../drill/load-incident.ts';
@@ -93,7 +93,7 @@ interface Props {
 export function TaskView({ course, id, taskId }: Props) {
   const { lang, lessons } = course;
   const text = taskTexts(lang);
-  const assignment = useMemo(() => savedAssignment(recordStore.record, id), []);
+  const assignment = useMemo(() => savedAssignment(progressStore.record, id), []);
   const task = assignment?.tasks.find((one) => one.id === taskId);
   const href = pagePath(lang, 'assignment') + (assignment ? fragmentTo('assignment', { id }) : '');
   const back = { href, label: text('back') };
@@ -106,7 +106,7 @@ export function TaskView({ course, id, taskId }: Props) {
       lang,
       lessons,
       back,
-      attempt: new SavedAttempt(recordStore, workKey(id, taskId)),
+      attempt: new SavedAttempt(progressStore, workKey(id, taskId)),
       note: task.kind === 'exercise' ? `${positionNote} ${text('own')}` : positionNote,
       ending: text('ending'),
       next: { href, label: text('next') },

@@ -14,7 +14,7 @@ const WRITE_MB_PER_S = 24;
 const FAILING_FROM_S = 10 * MINUTE_S;
 /** The shop takes one order a minute, at this second. */
 const ORDER_SECOND = 30;
-const FIRST_HOUR = 8;
+const BUILD_A_CLUSTER = 8;
 /** The moment at which the figure on a crash opens. */
 export const OPENING_S = 7.75 * MINUTE_S;
 
@@ -28,7 +28,7 @@ export const ordersUntil = (seconds: number): number => Math.floor((seconds - OR
 
 /** `08:05` */
 export const timeOfDay = (seconds: number): string =>
-  clockText(((FIRST_HOUR * 60 + seconds / MINUTE_S) % (24 * 60)) * 1000);
+  clockText(((BUILD_A_CLUSTER * 60 + seconds / MINUTE_S) % (24 * 60)) * 1000);
 
 export interface Job extends Loss {
   /** The present, or the time of the crash. */

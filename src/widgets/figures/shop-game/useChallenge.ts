@@ -1,9 +1,9 @@
-/** Chooses the challenge that is shown, and keeps the solved ones in the learner record. */
+/** Chooses the challenge that is shown, and keeps the solved ones in the saved progress. */
 import { useEffect, useState } from 'preact/hooks';
 import { CHALLENGES, type Challenge } from '../../../course/models/shop-game/game.ts';
 import { readEntry } from '../../../course/progress/saved-progress.ts';
-import { recordStore } from '../../ui/progress/store.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { progressStore } from '../../ui/progress/store.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 
 export interface ShownChallenge {
   readonly challenge: Challenge;
@@ -26,7 +26,7 @@ export function useChallenge(
   won: readonly Challenge[],
   isOver: boolean,
 ): ShownChallenge {
-  const { record, isLoaded } = useRecord();
+  const { record, isLoaded } = useProgress();
   const [justSolved, setJustSolved] = useState<Challenge>();
   const isOpen = (one: Challenge): boolean => !readEntry(record, 'runs', entryIdOf(one));
   const challenge = linked ?? won[0] ?? CHALLENGES.find(isOpen) ?? CHALLENGES[0];
@@ -35,7 +35,7 @@ export function useChallenge(
   useEffect(() => {
     if (!isLoaded || !isWon || !isOpen(challenge)) return;
     setJustSolved(challenge);
-    recordStore.set('runs', entryIdOf(challenge), { solved: '1' });
+    progressStore.set('runs', entryIdOf(challenge), { solved: '1' });
   }, [isLoaded, isWon, challenge]);
   const following = [...CHALLENGES.slice(CHALLENGES.indexOf(challenge) + 1), ...CHALLENGES];
   const nextOpen = following.find(isOpen);

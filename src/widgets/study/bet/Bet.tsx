@@ -1,5 +1,5 @@
 /**
- * Asks the learner to bet on the downtime and data loss after a power cut. The bet is saved in the learner record, so
+ * Asks the learner to bet on the downtime and data loss after a power cut. The bet is saved in the saved progress, so
  * that later simulations can show it too. A learner who measured both in the first hour sees those figures instead.
  */
 import { useState } from 'preact/hooks';
@@ -9,23 +9,23 @@ import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { WidgetFrame } from '../../ui/frame/WidgetFrame.tsx';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { BetForm } from './BetForm.tsx';
-import { FirstHourFigures } from './BuildAClusterFigures.tsx';
+import { BuildAClusterFigures } from './BuildAClusterFigures.tsx';
 import { type Answers, type BetDraft, guessKinds } from './model.ts';
 import { PlacedBet } from './PlacedBet.tsx';
 import { betTexts } from './texts.ts';
 import { type BetStatus, useBet } from './useBet.ts';
 import './bet.css';
 
-interface WagerProps {
+interface Props {
   readonly lang: Lang;
   readonly id?: string;
   /** The simulated results, shown once the bet is placed. If they are given, the bet covers only the dual node. */
   readonly answers?: Answers | undefined;
 }
 
-function Wager({ lang, id = 'wager', answers }: WagerProps) {
+function BetWidget({ lang, id = 'wager', answers }: Props) {
   const text = betTexts(lang);
   const {
     draft,
@@ -40,16 +40,16 @@ function Wager({ lang, id = 'wager', answers }: WagerProps) {
   } = useBet(answers ? ['dual-node'] : architectures);
   const [isConfirming, setConfirming] = useState(false);
   const Confirm = useModule(() => import('../../ui/controls/Confirm.tsx'), isConfirming)?.Confirm;
-  const measured = readEntry(useRecord().record, 'measurements', 'first-hour');
+  const measured = readEntry(useProgress().record, 'measurements', 'first-hour');
   if (answers && measured && !placed)
     return (
       <WidgetFrame
         lang={lang}
         id={id}
-        title={text('firstHour.title')}
+        title={text('buildACluster.title')}
         question={text('question')}
-        stage={<FirstHourFigures lang={lang} measured={measured} answers={answers} />}
-        summary={text('firstHour.summary')}
+        stage={<BuildAClusterFigures lang={lang} measured={measured} answers={answers} />}
+        summary={text('buildACluster.summary')}
       />
     );
   return (
@@ -110,4 +110,4 @@ function summaryText(
   return text.plural('incomplete', missing);
 }
 
-export default withErrorBoundary(Wager);
+export default withErrorBoundary(BetWidget);

@@ -13,7 +13,7 @@ interface Props {
   readonly answers: Answers;
 }
 
-export function FirstHourFigures({ lang, measured, answers }: Props) {
+export function BuildAClusterFigures({ lang, measured, answers }: Props) {
   const text = betTexts(lang);
   return (
     <div class="wager-placed">
@@ -22,7 +22,7 @@ export function FirstHourFigures({ lang, measured, answers }: Props) {
         headings={[text('architecture'), ...guessKinds.map((kind) => text(kind))]}
       >
         <tr>
-          <th scope="row">{text('firstHour.setup')}</th>
+          <th scope="row">{text('buildACluster.setup')}</th>
           <td>{spanText(Math.round(measured.downtimeS * 1000), lang)}</td>
           <td>{spanText(Math.round(measured.lostS * 1000), lang)}</td>
         </tr>

@@ -4,7 +4,7 @@ import { loadFile } from '../quiz/load-bank.ts';
 
 /** A card in the page's language. For commands and key figures, `term` is the front and `meaning` the back. */
 export interface CardFace {
-  /** Its id in the learner record, such as `term/quorum`, `command/…` or `figure/…`. */
+  /** Its id in the saved progress, such as `term/quorum`, `command/…` or `figure/…`. */
   readonly id: string;
   readonly term: string;
   /** The full form of the term if it is an abbreviation; otherwise empty. */

@@ -7,7 +7,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import type { TitledCourse } from '../progress/outline.ts';
 import { QuestionScreen } from '../quiz/QuestionScreen.tsx';
 import { quizTexts } from '../quiz/texts.ts';
@@ -26,7 +26,7 @@ interface Props {
 function Placement({ lang, course, modules }: Props) {
   const text = placementTexts(lang);
   const quizText = quizTexts(lang);
-  const { record } = useRecord();
+  const { record } = useProgress();
   const { result, round, question, isReady, hasFailed, isLost, start, cancel, answer } = usePlacement(
     lang,
     modules,

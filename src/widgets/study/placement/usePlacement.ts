@@ -1,4 +1,4 @@
-/** Runs the placement test: loads its questions and keeps its progress in the learner record. */
+/** Runs the placement test: loads its questions and keeps its progress in the saved progress. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import {
   drawPlacement,
@@ -14,12 +14,12 @@ import { byKey } from '../../../course/quiz/local-bank.ts';
 import { currentQuestionId, type Questions, startRound } from '../../../course/quiz/round.ts';
 import { parseRound, toSavedRound } from '../../../course/quiz/saved-round.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { recordStore } from '../../ui/progress/store.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { progressStore } from '../../ui/progress/store.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { loadBank, loadQuestions } from '../quiz/load-bank.ts';
 
 export function usePlacement(lang: Lang, modules: readonly PlacementModule[], lessonCount: number) {
-  const { record, isLoaded } = useRecord();
+  const { record, isLoaded } = useProgress();
   const [bank, setBank] = useState<Questions>();
   const [hasFailed, setFailed] = useState(false);
   const questions: Questions = bank ?? new Map();
@@ -55,15 +55,15 @@ export function usePlacement(lang: Lang, modules: readonly PlacementModule[], le
     const [seed = 1] = crypto.getRandomValues(new Int32Array(1));
     const previous = result ? [...result.right, ...result.wrong, ...result.unknown] : [];
     const drawn = drawPlacement(loaded, modules, seed, previous);
-    recordStore.set('quizzes', PLACEMENT_QUIZ, toSavedRound(startRound(drawn, seed)));
+    progressStore.set('quizzes', PLACEMENT_QUIZ, toSavedRound(startRound(drawn, seed)));
   };
-  const cancel = () => void recordStore.set('quizzes', PLACEMENT_QUIZ, undefined);
+  const cancel = () => void progressStore.set('quizzes', PLACEMENT_QUIZ, undefined);
   const answer = (given: Answer) => {
     if (!round) return;
     const next = withPlacementAnswer(round, given);
     const isOver = currentQuestionId(next) === undefined;
     const nowMs = Date.now();
-    recordStore.update((latest) => {
+    progressStore.update((latest) => {
       const updatedRecord = withEntry(
         latest,
         'quizzes',

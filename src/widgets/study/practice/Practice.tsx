@@ -6,13 +6,13 @@ import type { Catalog } from '../../../course/practice/catalog.ts';
 import { type Plan, planRound } from '../../../course/practice/plan.ts';
 import { isFinished, openRound, readRound, withRound } from '../../../course/practice/practice-round.ts';
 import { puzzleOf } from '../../../course/practice/puzzle.ts';
-import type { LearnerRecord } from '../../../course/progress/saved-progress.ts';
+import type { SavedProgress } from '../../../course/progress/saved-progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { onAddressChange } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { loadWithRetry } from '../../ui/frame/import-with-retry.ts';
-import { recordStore } from '../../ui/progress/store.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { progressStore } from '../../ui/progress/store.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import PartQuizzes, { type ListedQuiz, QUIZ_ANCHOR } from '../quiz/PartQuizzes.tsx';
 import '../quiz/quiz.css';
 import { Home } from './Home.tsx';
@@ -33,7 +33,7 @@ interface Props {
   readonly quizzes: readonly ListedQuiz[];
 }
 
-function hasOpenRound(record: LearnerRecord, block?: Block): boolean {
+function hasOpenRound(record: SavedProgress, block?: Block): boolean {
   const practice = openRound(record, Date.now());
   return practice !== undefined && (!block || practice.block === block.id);
 }
@@ -42,7 +42,7 @@ const randomSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0] ?
 
 function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
   const text = practiceTexts(lang);
-  const { record, isLoaded } = useRecord();
+  const { record, isLoaded } = useProgress();
   const [view, setView] = useState<View | 'loading'>();
   /** Counts the changes of view, so that a slow download cannot undo a later one. */
   const changes = useRef(0);
@@ -51,7 +51,7 @@ function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
   const seed = useRef(0);
   const planFor = (block?: Block): Plan => {
     seed.current ||= randomSeed();
-    return planRound({ record: recordStore.record, catalog, nowMs: Date.now(), seed: seed.current, block });
+    return planRound({ record: progressStore.record, catalog, nowMs: Date.now(), seed: seed.current, block });
   };
 
   const show = (next: View | 'loading'): number => {
@@ -63,13 +63,13 @@ function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
     return ++changes.current;
   };
   const start = async (block?: Block): Promise<void> => {
-    if (!hasOpenRound(recordStore.record, block)) {
+    if (!hasOpenRound(progressStore.record, block)) {
       const plan = planFor(block);
       const change = show('loading');
       const round = await loadWithRetry(() => loadRound(lang, plan));
       if (change !== changes.current) return;
       seed.current = 0;
-      recordStore.update((latest) =>
+      progressStore.update((latest) =>
         hasOpenRound(latest, block) ? latest : withRound(latest, round, Date.now()),
       );
     }

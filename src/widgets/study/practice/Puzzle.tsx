@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { readRound } from '../../../course/practice/practice-round.ts';
 import { puzzleOf, puzzleState, withPuzzleResult } from '../../../course/practice/puzzle.ts';
 import { hasPractisedToday } from '../../../course/practice/today.ts';
-import { type LearnerRecord, readSection } from '../../../course/progress/saved-progress.ts';
+import { readSection, type SavedProgress } from '../../../course/progress/saved-progress.ts';
 import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
 import type { PictureEntry } from '../../../course/quiz/pictures/entry.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -12,8 +12,8 @@ import { Button, LinkButton } from '../../ui/controls/Button.tsx';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { frameTexts } from '../../ui/frame/frame-texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { recordStore } from '../../ui/progress/store.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { progressStore } from '../../ui/progress/store.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { QuestionForm } from '../quiz/QuestionForm.tsx';
 import { QuestionScreen } from '../quiz/QuestionScreen.tsx';
 import { puzzleLink } from './link.ts';
@@ -28,7 +28,7 @@ interface Props {
 
 export function PuzzleBox({ lang, entries, onPlay }: Props & { readonly onPlay: () => void }): JSX.Element {
   const text = practiceTexts(lang);
-  const state = puzzleState(useRecord().record, Date.now());
+  const state = puzzleState(useProgress().record, Date.now());
   const link = async (): Promise<string> => {
     const puzzle = puzzleOf(entries, Date.now());
     return puzzleLink(puzzle ? await loadPuzzleKey(lang, puzzle) : '');
@@ -58,7 +58,7 @@ interface ScreenProps extends Props {
   readonly onDamaged: () => void;
 }
 
-const isLearner = (record: LearnerRecord): boolean =>
+const isLearner = (record: SavedProgress): boolean =>
   readRound(record) !== undefined ||
   (['tour', 'lessons', 'placement'] as const).some((section) => readSection(record, section).size > 0);
 
@@ -88,7 +88,7 @@ export function PuzzleScreen({
       caseKey.startsWith(`${puzzle.entry.id}~`) &&
       caseKey === (await loadPuzzleKey(lang, puzzle))
     )
-      recordStore.update((record) => withPuzzleResult(record, isRightAnswer(item, answer), nowMs));
+      progressStore.update((record) => withPuzzleResult(record, isRightAnswer(item, answer), nowMs));
   };
   return (
     <QuestionScreen lang={lang} at={0} count={1} onClose={onClose}>
@@ -101,9 +101,9 @@ export function PuzzleScreen({
         settled={settled}
         onSettle={settle}
       >
-        {isLearner(recordStore.record) ? (
+        {isLearner(progressStore.record) ? (
           <Button isPrimary onClick={onStart}>
-            {text(hasPractisedToday(recordStore.record, Date.now()) ? 'more' : 'start')}
+            {text(hasPractisedToday(progressStore.record, Date.now()) ? 'more' : 'start')}
           </Button>
         ) : (
           <LinkButton isPrimary href={pagePath(lang, 'tour')}>

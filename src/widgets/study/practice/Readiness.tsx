@@ -1,11 +1,11 @@
 /** One bar for each block of the exam. */
 import { Star } from 'lucide-preact';
 import type { JSX } from 'preact';
-import { BLOCKS, type Block, CORE_PERCENT, isInBlock } from '../../../course/exam/blueprint.ts';
+import { BLOCKS, type Block, isInBlock, SHORT_COURSE_PERCENT } from '../../../course/exam/blueprint.ts';
 import type { PracticeRound } from '../../../course/practice/practice-round.ts';
 import { RATINGS, readinessOf } from '../../../course/practice/readiness.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { practiceTexts } from './texts.ts';
 
 interface Props {
@@ -18,7 +18,7 @@ interface Props {
 
 export function Readiness({ lang, blockNames, after, onPractise }: Props): JSX.Element {
   const text = practiceTexts(lang);
-  const { record, isLoaded } = useRecord();
+  const { record, isLoaded } = useProgress();
   const ratings = readinessOf(record, Date.now());
   const rows = BLOCKS.map((block, at) => {
     const [rating = 'unknown', earlier] = [ratings[at], after?.before[at]];
@@ -56,7 +56,7 @@ export function Readiness({ lang, blockNames, after, onPractise }: Props): JSX.E
       {rows.some(Boolean) ? <ul class="readiness plain-list">{rows}</ul> : null}
       {after ? null : (
         <p class="readiness-note">
-          <Star /> {text('coreNote', { percent: CORE_PERCENT })}
+          <Star /> {text('coreNote', { percent: SHORT_COURSE_PERCENT })}
         </p>
       )}
     </>

@@ -7,7 +7,7 @@ import { matchesQuestionType } from '../../../course/quiz/grade.ts';
 import { currentQuestionId } from '../../../course/quiz/round.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { recordStore } from '../../ui/progress/store.ts';
+import { progressStore } from '../../ui/progress/store.ts';
 import { Card } from '../cards/Card.tsx';
 import { QuestionForm } from '../quiz/QuestionForm.tsx';
 import { QuestionScreen } from '../quiz/QuestionScreen.tsx';
@@ -38,7 +38,7 @@ export function RoundScreen({ lang, practice, onClose }: Props): JSX.Element {
   const question = typeof item === 'object' && 'type' in item ? item : undefined;
   const isLost = item === 'unknown' || (question && settled && !matchesQuestionType(question, settled));
   useEffect(() => {
-    if (isLost) recordStore.update((record) => withoutItem(record, key, Date.now()));
+    if (isLost) progressStore.update((record) => withoutItem(record, key, Date.now()));
     else if (item) preloadItems(lang, round.queue.slice(round.at + 1));
   }, [item, key]);
 
@@ -53,7 +53,7 @@ export function RoundScreen({ lang, practice, onClose }: Props): JSX.Element {
           lang={lang}
           card={item}
           isReversed={key !== item.id}
-          onGrade={(grade) => recordStore.update((record) => withRating(record, key, grade, Date.now()))}
+          onGrade={(grade) => progressStore.update((record) => withRating(record, key, grade, Date.now()))}
         />
       );
     return (
@@ -66,12 +66,12 @@ export function RoundScreen({ lang, practice, onClose }: Props): JSX.Element {
         label={isSecondTry ? text('secondTry') : key === puzzle ? text('puzzle.label') : undefined}
         settled={settled}
         onSettle={(answer) =>
-          recordStore.update((record) => withPracticeAnswer(record, item, answer, Date.now()))
+          progressStore.update((record) => withPracticeAnswer(record, item, answer, Date.now()))
         }
       >
         <Button
           isPrimary
-          onClick={() => recordStore.update((record) => withNextItem(record, key, Date.now()))}
+          onClick={() => progressStore.update((record) => withNextItem(record, key, Date.now()))}
         >
           {text(at === count - 1 ? 'finish' : 'next')}
         </Button>

@@ -1,4 +1,4 @@
-/** Export, import and deletion of the learner record. */
+/** Export, import and deletion of the saved progress. */
 import { Download, Trash2 } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { FILE_MEGABYTES_MAX } from '../../../course/progress/file.ts';
@@ -6,14 +6,14 @@ import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import './backup.css';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import {
   deleteAll,
-  exportRecord,
-  importRecord,
+  exportProgress,
+  importProgress,
   type Outcome,
   type PendingImport,
   readImport,
@@ -48,7 +48,7 @@ function Message({ lang, outcome }: { readonly lang: Lang; readonly outcome: Out
 
 function Backup({ lang }: { readonly lang: Lang }) {
   const text = progressTexts(lang);
-  const { record, isLoaded } = useRecord();
+  const { record, isLoaded } = useProgress();
   const [outcome, setOutcome] = useState<Outcome>();
   const [isConfirmingDelete, setConfirmingDelete] = useState(false);
   const [pending, setPending] = useState<PendingImport>();
@@ -61,7 +61,7 @@ function Backup({ lang }: { readonly lang: Lang }) {
     <div class="backup not-content" data-pagefind-ignore>
       <p class="backup-advice">{text('eviction')}</p>
       <fieldset class="button-row" disabled={!isLoaded} aria-label={text('backup')}>
-        <Button onClick={() => setOutcome(exportRecord())}>
+        <Button onClick={() => setOutcome(exportProgress())}>
           <Download /> {text('export')}
         </Button>
         <Button onClick={() => setConfirmingDelete(true)}>
@@ -83,7 +83,7 @@ function Backup({ lang }: { readonly lang: Lang }) {
           pending={pending}
           record={record}
           onClose={(isConfirmed) => {
-            setOutcome(isConfirmed ? importRecord(pending) : { code: 'cancelled' });
+            setOutcome(isConfirmed ? importProgress(pending) : { code: 'cancelled' });
             setPending(undefined);
           }}
         />

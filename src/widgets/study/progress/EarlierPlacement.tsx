@@ -3,7 +3,7 @@
  * its skipped lessons still follow those groups.
  */
 import { placementScore } from '../../../course/advice/placement.ts';
-import { type LearnerRecord, readEntry } from '../../../course/progress/saved-progress.ts';
+import { readEntry, type SavedProgress } from '../../../course/progress/saved-progress.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { progressTexts } from './texts.ts';
@@ -22,7 +22,7 @@ const TOPICS = [
 
 interface Props {
   readonly lang: Lang;
-  readonly record: LearnerRecord;
+  readonly record: SavedProgress;
 }
 
 export function EarlierPlacement({ lang, record }: Props) {

@@ -1,7 +1,7 @@
 /** Shows what importing a record would change, and asks before anything is written. */
 import { useMemo, useRef } from 'preact/hooks';
 import { importChanges } from '../../../course/progress/import-changes.ts';
-import type { LearnerRecord } from '../../../course/progress/saved-progress.ts';
+import type { SavedProgress } from '../../../course/progress/saved-progress.ts';
 import { type Lang, LOCALES } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
@@ -14,7 +14,7 @@ const COLUMNS = ['kind', 'before', 'after', 'replaced'] as const;
 interface Props {
   readonly lang: Lang;
   readonly pending: PendingImport;
-  readonly record: LearnerRecord;
+  readonly record: SavedProgress;
   readonly onClose: (isConfirmed: boolean) => void;
 }
 

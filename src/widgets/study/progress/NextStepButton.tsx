@@ -5,7 +5,7 @@ import type { LearningPath } from '../../../course/progress/learning-path.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { type LabOrigin, linkAfterActivity, pathInPackage } from './next-link.ts';
 import { pathTexts } from './path-texts.ts';
 
@@ -32,7 +32,7 @@ async function loadPath(lang: Lang): Promise<LearningPath> {
  * page, which names the same step.
  */
 export function NextStepButton({ lang, from, path: known, isSkip, isPrimary = true }: Props): JSX.Element {
-  const { record, isLoaded } = useRecord();
+  const { record, isLoaded } = useProgress();
   const [path, setPath] = useState(known);
   useEffect(() => {
     if (!known) loadPath(lang).then(setPath, () => setPath(undefined));

@@ -5,14 +5,14 @@
 import { Check, Circle } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { hoursOf } from '../../../availability/notation/time-unit.ts';
-import { type LearnerRecord, readEntry } from '../../../course/progress/saved-progress.ts';
+import { readEntry, type SavedProgress } from '../../../course/progress/saved-progress.ts';
 import type { Measurement } from '../../../course/progress/sections.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { readBet } from '../bet/model.ts';
 import './own-results.css';
 import { announced } from '../../ui/announce/announced.ts';
@@ -36,28 +36,28 @@ interface Props {
 
 const FIGURES = ['downtimeS', 'lostS'] as const;
 const PAGES = {
-  firstHour: 'first-hour',
+  buildACluster: 'first-hour',
   bet: 'getting-started/arriving',
   lab: 'labs/lab-11',
   exam: 'exam/final',
 } as const;
 
-function betOf(record: LearnerRecord): Measurement | undefined {
+function betOf(record: SavedProgress): Measurement | undefined {
   const stored = readBet(readEntry(record, 'bet', 'bet') ?? null);
   if (stored.kind !== 'placed') return undefined;
   const { downtime, lostData } = stored.wager['dual-node'];
   return { downtimeS: hoursOf(downtime) * 3600, lostS: hoursOf(lostData) * 3600 };
 }
 
-function Comparison({ lang, reference, record }: Props & { readonly record: LearnerRecord }) {
+function Comparison({ lang, reference, record }: Props & { readonly record: SavedProgress }) {
   const text = progressTexts(lang);
   const [figure, setFigure] = useState<keyof Measurement>('downtimeS');
   const bet = betOf(record);
-  const firstHour = readEntry(record, 'measurements', 'first-hour');
+  const buildACluster = readEntry(record, 'measurements', 'first-hour');
   const rows = [
     // After the first hour, the lesson no longer asks for a bet.
-    ...(firstHour && !bet ? [] : [['bet', bet] as const]),
-    ['firstHour', firstHour],
+    ...(buildACluster && !bet ? [] : [['bet', bet] as const]),
+    ['buildACluster', buildACluster],
     ['lab', readEntry(record, 'measurements', 'lab')],
     ['exam', readEntry(record, 'measurements', 'exam')],
     ['reference', reference],
@@ -105,7 +105,7 @@ function Comparison({ lang, reference, record }: Props & { readonly record: Lear
 
 function OwnResults(props: Props) {
   const text = progressTexts(props.lang);
-  const { record } = useRecord();
+  const { record } = useProgress();
   const link = (href: string, label: string, isDone: boolean) => (
     <a href={href} data-done={isDone}>
       {isDone ? <Check /> : <Circle />} {label}{' '}

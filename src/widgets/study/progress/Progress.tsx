@@ -8,7 +8,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { EarlierPlacement } from './EarlierPlacement.tsx';
 import type { TitledCourse } from './outline.ts';
 import './progress.css';
@@ -22,11 +22,11 @@ interface Props {
 
 function Progress({ lang, course }: Props) {
   const text = progressTexts(lang);
-  const { record } = useRecord();
-  const { steps, parts, coreQuiz } = course.path;
+  const { record } = useProgress();
+  const { steps, parts, shortCourseQuiz } = course.path;
   const evidence = evidenceOf(record, course);
   const gaps = course.modules.flatMap((module) => lessonsToRepeat(record, moduleLevel(module, evidence)));
-  const quizzes = [coreQuiz, ...parts.map(({ quiz }) => quiz), ...steps].flatMap((step) => {
+  const quizzes = [shortCourseQuiz, ...parts.map(({ quiz }) => quiz), ...steps].flatMap((step) => {
     const score = readEntry(record, 'scores', step.id);
     const verdict = text(isQuizPassed(score) ? 'passed' : 'failed');
     return score ? [{ ...step, note: `${text('score', { ...score })}, ${verdict}` }] : [];

@@ -8,7 +8,7 @@ import { waivedLessons } from '../../../course/progress/added-lessons.ts';
 import { drillTally, SOLVED_KINDS } from '../../../course/progress/drills.ts';
 import { mergedLessonsRead } from '../../../course/progress/merged-lessons.ts';
 import { countIn } from '../../../course/progress/progress.ts';
-import { type LearnerRecord, readEntry, readSection } from '../../../course/progress/saved-progress.ts';
+import { readEntry, readSection, type SavedProgress } from '../../../course/progress/saved-progress.ts';
 import type { Section } from '../../../course/progress/sections.ts';
 import { bestExam } from '../../../course/progress/standing.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -19,7 +19,7 @@ import { progressTexts } from './texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly course: TitledCourse;
-  readonly record: LearnerRecord;
+  readonly record: SavedProgress;
 }
 
 /**
@@ -90,13 +90,13 @@ export function Totals(props: Props) {
   const labs = countIn(record, 'labs', labIds);
   const guideLabs = countIn(record, 'labs', course.guideLabs);
   const lessons = lessonTile(props);
-  const firstHour = labStatus(record, course.path.firstHour.id);
-  const coreIds = course.path.steps.filter((step) => step.core).map(({ id }) => id);
-  const core = countIn(record, 'lessons', coreIds);
+  const buildACluster = labStatus(record, course.path.buildACluster.id);
+  const shortCourseIds = course.path.steps.filter((step) => step.core).map(({ id }) => id);
+  const core = countIn(record, 'lessons', shortCourseIds);
   const cards = [...readSection(record, 'cards').values()];
   const hasAny = (section: Section): boolean => readSection(record, section).size > 0;
   const isBegun = {
-    firstHour: firstHour !== 'new',
+    buildACluster: buildACluster !== 'new',
     core: core.done > 0,
     lessons: lessons.value > core.done,
     labs: labs.done + guideLabs.done > 0,
@@ -107,10 +107,11 @@ export function Totals(props: Props) {
   };
   const tiles = [
     {
-      slug: course.path.firstHour.slug,
-      name: 'firstHour',
-      value: text(firstHour === 'started' ? 'status.started' : 'status.finished'),
-      notes: firstHour === 'helped' || firstHour === 'unaided' ? [text(`status.${firstHour}`)] : [],
+      slug: course.path.buildACluster.slug,
+      name: 'buildACluster',
+      value: text(buildACluster === 'started' ? 'status.started' : 'status.finished'),
+      notes:
+        buildACluster === 'helped' || buildACluster === 'unaided' ? [text(`status.${buildACluster}`)] : [],
     },
     { slug: 'course', name: 'core', value: core.done, notes: [text('ofLessons', { total: core.total })] },
     { slug: 'course', name: 'lessons', ...lessons },

@@ -1,11 +1,11 @@
-/** The actions that export, import and delete the learner record. */
-import { FILE_BYTES_MAX, type OtherKind, readRecordFile } from '../../../course/progress/file.ts';
+/** The actions that export, import and delete the saved progress. */
+import { FILE_BYTES_MAX, type OtherKind, readProgressFile } from '../../../course/progress/file.ts';
 import { withImported } from '../../../course/progress/import.ts';
 import { importChanges } from '../../../course/progress/import-changes.ts';
 import { withSuccessors } from '../../../course/progress/merged-lessons.ts';
-import { type LearnerRecord, listEntries, recordOf } from '../../../course/progress/saved-progress.ts';
-import { downloadRecord } from '../../ui/progress/export.ts';
-import { recordStore } from '../../ui/progress/store.ts';
+import { listEntries, recordOf, type SavedProgress } from '../../../course/progress/saved-progress.ts';
+import { downloadProgress } from '../../ui/progress/export.ts';
+import { progressStore } from '../../ui/progress/store.ts';
 import { successorsOfPage } from '../../ui/progress/successors.ts';
 
 type Failure =
@@ -37,15 +37,15 @@ export type Outcome = { readonly count?: number } & (
 );
 
 export interface PendingImport {
-  readonly record: LearnerRecord;
+  readonly record: SavedProgress;
   readonly damagedEntries: number;
 }
 
 const failure = (code: Failure): Outcome => ({ code, isError: true });
 
-export function exportRecord(): Outcome {
-  if (recordStore.problem === 'newer') return failure('locked');
-  downloadRecord(recordStore.export());
+export function exportProgress(): Outcome {
+  if (progressStore.problem === 'newer') return failure('locked');
+  downloadProgress(progressStore.export());
   return { code: 'exported' };
 }
 
@@ -55,26 +55,26 @@ export function exportRecord(): Outcome {
  */
 export async function readImport(files: readonly File[]): Promise<PendingImport | Outcome> {
   const [file] = files;
-  if (recordStore.problem === 'newer') return failure('locked');
+  if (progressStore.problem === 'newer') return failure('locked');
   if (!file) return failure('unreadable');
   if (file.size > FILE_BYTES_MAX) return failure('oversized');
   const bytes = await file.arrayBuffer().catch(() => undefined);
   if (!bytes) return failure('unreadable');
-  const read = readRecordFile(new Uint8Array(bytes));
+  const read = readProgressFile(new Uint8Array(bytes));
   if (read.kind === 'other-kind') return { code: 'otherKind', isError: true, found: read.found };
   if (files.length > 1) return { code: 'several', isError: true };
   if (read.kind !== 'found') return failure(read.kind);
   const record = recordOf(listEntries(read.record), window.quorateRestartedAt);
   if (listEntries(record).length === 0) return failure('earlierAttempt');
-  if (importChanges(recordStore.record, record).kinds.length > 0) return { ...read, record };
+  if (importChanges(progressStore.record, record).kinds.length > 0) return { ...read, record };
   return read.damagedEntries > 0 ? failure('damaged') : { code: 'nothingNew' };
 }
 
-export function importRecord({ record: imported, damagedEntries: count }: PendingImport): Outcome {
-  if (recordStore.problem === 'newer') return failure('locked');
+export function importProgress({ record: imported, damagedEntries: count }: PendingImport): Outcome {
+  if (progressStore.problem === 'newer') return failure('locked');
   // Once the records are merged, it is no longer known which of them read a lesson before its split.
   const carried = withSuccessors(imported, successorsOfPage());
-  if (!recordStore.update((record) => withImported(record, carried))) return failure('unsaved');
+  if (!progressStore.update((record) => withImported(record, carried))) return failure('unsaved');
   return count > 0 ? { code: 'partly', isError: true, count } : { code: 'imported' };
 }
 
@@ -91,5 +91,5 @@ export function deleteAll(): Outcome {
   } catch {
     // If storage is blocked, there is nothing to delete.
   }
-  return recordStore.clear() ? { code: 'deleted' } : { code: 'notDeleted', isError: true };
+  return progressStore.clear() ? { code: 'deleted' } : { code: 'notDeleted', isError: true };
 }

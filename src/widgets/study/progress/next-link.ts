@@ -1,7 +1,7 @@
 /** Computes the URL and label of the button that leads to the learner's next step in the course. */
 import type { LearningPath, LearningStep } from '../../../course/progress/learning-path.ts';
 import { hasBegun, nextStep, routeStep, stepAfter } from '../../../course/progress/next-step.ts';
-import { type LearnerRecord, readEntry } from '../../../course/progress/saved-progress.ts';
+import { readEntry, type SavedProgress } from '../../../course/progress/saved-progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { pathTexts } from './path-texts.ts';
@@ -21,20 +21,23 @@ export interface LabOrigin {
 
 function linkTo(
   lang: Lang,
-  record: LearnerRecord,
+  record: SavedProgress,
   { steps }: LearningPath,
   step: LearningStep,
   verb: 'continue' | 'next' = 'continue',
 ): NextLink {
   const text = pathTexts(lang);
-  const startsCore = step.core && !steps.some(({ id, core }) => core && readEntry(record, 'lessons', id));
+  const startsShortCourse =
+    step.core && !steps.some(({ id, core }) => core && readEntry(record, 'lessons', id));
   const invitation = hasBegun(record, step) ? undefined : step.invitation;
   return {
     kind: step.kind,
     href: pagePath(lang, step.slug),
     label:
       invitation ??
-      text(startsCore && step === steps.find(({ core }) => core) ? 'startCore' : verb, { step: step.label }),
+      text(startsShortCourse && step === steps.find(({ core }) => core) ? 'startCore' : verb, {
+        step: step.label,
+      }),
   };
 }
 
@@ -52,7 +55,7 @@ export function pathInPackage(path: LearningPath): LearningPath {
  * Returns the link to the learner's next step.
  * @param page The slug of the tour, lesson, quiz or module at whose end the link appears.
  */
-export function nextLink(lang: Lang, record: LearnerRecord, path: LearningPath, page?: string): NextLink {
+export function nextLink(lang: Lang, record: SavedProgress, path: LearningPath, page?: string): NextLink {
   if (page === undefined) return linkTo(lang, record, path, nextStep(record, path));
   const link = linkTo(lang, record, path, stepAfter(record, path, page, Date.now()), 'next');
   return page.endsWith('/quiz') ? { ...link, label: pathTexts(lang)('skipQuiz') } : link;
@@ -64,7 +67,7 @@ export function nextLink(lang: Lang, record: LearnerRecord, path: LearningPath, 
  */
 export function linkAfterActivity(
   lang: Lang,
-  record: LearnerRecord,
+  record: SavedProgress,
   path: LearningPath,
   pathname: string,
   from?: LabOrigin,

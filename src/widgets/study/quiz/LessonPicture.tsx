@@ -8,7 +8,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
-import { recordStore } from '../../ui/progress/store.ts';
+import { progressStore } from '../../ui/progress/store.ts';
 import { loadedScene, loadScene } from '../pictures/load-drawing.ts';
 import { pictureTexts } from '../pictures/texts.ts';
 import { saveCheckAnswer } from './lesson-answer.ts';
@@ -23,7 +23,7 @@ interface Props {
 
 /** The stored answer, unless it was given to an example that the lesson no longer shows. */
 function storedAnswer({ id, example }: Entry): Answer | undefined {
-  const stored: unknown = recordStore.get('answers', id);
+  const stored: unknown = progressStore.get('answers', id);
   const chosen =
     isObject(stored) && stored.key === example && isObject(stored.answer) && stored.answer.chosen;
   return Array.isArray(chosen) && chosen.length > 0 ? { kind: 'choice', chosen } : undefined;

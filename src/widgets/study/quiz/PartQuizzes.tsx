@@ -10,7 +10,7 @@ import { anchorInAddress } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLinkedSettings } from '../../ui/frame/useLinkedSettings.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import './part-quizzes.css';
 import { quizTexts } from './texts.ts';
 import type { QuizSpec } from './useRound.ts';
@@ -33,7 +33,7 @@ const NONE_OPEN = -1;
 
 function PartQuizzes({ lang, quizzes }: Props): JSX.Element {
   const text = quizTexts(lang);
-  const { record, isLoaded } = useRecord();
+  const { record, isLoaded } = useProgress();
   const fields = { part: whole(0, quizzes.length - 1) };
   const linked = useLinkedSettings(linkCodec('quiz', { part: NONE_OPEN }, fields));
   const opened = quizzes[linked.settings.part];

@@ -3,11 +3,11 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { passMark } from '../../../course/progress/progress.ts';
 import { readEntry } from '../../../course/progress/saved-progress.ts';
-import { CORE_QUIZ } from '../../../course/progress/short-course.ts';
+import { SHORT_COURSE_QUIZ } from '../../../course/progress/short-course.ts';
 import { currentQuestionId } from '../../../course/quiz/round.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { QuestionForm } from './QuestionForm.tsx';
 import { QuestionScreen } from './QuestionScreen.tsx';
 import { Result } from './Result.tsx';
@@ -24,7 +24,7 @@ interface Props extends QuizSpec {
 
 function Quiz(props: Props): JSX.Element {
   const { lang, size, quiz, title, lessons = [], onClose, skipsOldResult } = props;
-  const { record } = useRecord();
+  const { record } = useProgress();
   const text = quizTexts(lang);
   const { isReady, hasFailed, round, notice, questions, best, start, reload, answer, next, retry } =
     useRound(props);
@@ -75,10 +75,11 @@ function Quiz(props: Props): JSX.Element {
       );
     }
     if (round && !question) {
-      const endsCore = quiz === CORE_QUIZ && lessons.every((id) => readEntry(record, 'lessons', id));
+      const endsShortCourse =
+        quiz === SHORT_COURSE_QUIZ && lessons.every((id) => readEntry(record, 'lessons', id));
       return (
         <Result
-          {...{ lang, round, questions, best, endsCore, onClose }}
+          {...{ lang, round, questions, best, endsShortCourse, onClose }}
           title={onClose && title}
           onRetry={retry}
           onRestart={start}

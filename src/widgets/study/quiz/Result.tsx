@@ -19,15 +19,15 @@ interface Props {
   readonly round: Round;
   readonly questions: Questions;
   readonly best: Score | undefined;
-  /** The learner has read all lessons of the core, and this is its closing quiz. */
-  readonly endsCore: boolean;
+  /** The learner has read all lessons of the short course, and this is its closing quiz. */
+  readonly endsShortCourse: boolean;
   readonly onRetry: () => void;
   readonly onRestart: () => void;
   readonly onClose: (() => void) | undefined;
 }
 
 export function Result(props: Props): JSX.Element {
-  const { lang, title, round, questions, best, endsCore, onRetry, onRestart, onClose } = props;
+  const { lang, title, round, questions, best, endsShortCourse, onRetry, onRestart, onClose } = props;
   const text = quizTexts(lang);
   const questionsOf = (keys: readonly string[]) => keys.flatMap((key) => questions.get(key) ?? []);
   const missed = questionsOf(round.missed);
@@ -39,9 +39,9 @@ export function Result(props: Props): JSX.Element {
   const canRetry = wrong > 0;
   const needsRetry = canRetry && !hasEverPassed;
   // Until the closing quiz is passed, it is the next step itself.
-  const needsRestart = endsCore && !hasEverPassed && !needsRetry;
+  const needsRestart = endsShortCourse && !hasEverPassed && !needsRetry;
   const bestText = best ? text('best', { right: best.right, count: best.total }) : '';
-  const passText = endsCore ? text('coreFinished') : isPassed ? text('passed') : bestText;
+  const passText = endsShortCourse ? text('coreFinished') : isPassed ? text('passed') : bestText;
   const action = (
     label: 'retry' | 'restart' | 'back',
     onClick: () => void,

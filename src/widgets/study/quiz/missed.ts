@@ -3,7 +3,7 @@
  * repetition scheduler.
  */
 import { isPictureKey, missedCardId } from '../../../course/quiz/key.ts';
-import { recordStore } from '../../ui/progress/store.ts';
+import { progressStore } from '../../ui/progress/store.ts';
 
 /**
  * Adds a card for the question with this key. It is due at once and shows the variant that was missed. An existing
@@ -12,6 +12,6 @@ import { recordStore } from '../../ui/progress/store.ts';
 export function addMissedCard(key: string): void {
   if (isPictureKey(key)) return;
   const id = missedCardId(key);
-  const card = { ...recordStore.get('cards', id), key, due: Date.now() };
-  recordStore.set('cards', id, card);
+  const card = { ...progressStore.get('cards', id), key, due: Date.now() };
+  progressStore.set('cards', id, card);
 }

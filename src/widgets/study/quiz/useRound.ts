@@ -1,5 +1,5 @@
 /**
- * Runs one round of a quiz: loads its questions and keeps its progress in the learner record. Answers given in
+ * Runs one round of a quiz: loads its questions and keeps its progress in the saved progress. Answers given in
  * another browser tab show up at once.
  */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
@@ -20,14 +20,14 @@ import {
 } from '../../../course/quiz/round.ts';
 import { parseRound, toSavedRound, withKnownQuestions } from '../../../course/quiz/saved-round.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { recordStore } from '../../ui/progress/store.ts';
-import { useRecord } from '../../ui/progress/useProgress.ts';
+import { progressStore } from '../../ui/progress/store.ts';
+import { useProgress } from '../../ui/progress/useProgress.ts';
 import { loadBank, loadCases, loadPictureEntries, loadQuestions } from './load-bank.ts';
 import { addMissedCard } from './missed.ts';
 
 export interface QuizSpec {
   readonly lang: Lang;
-  /** The quiz's id in the learner record: a module's slug, a part's `quiz`, `course` or `mixed`. */
+  /** The quiz's id in the saved progress: a module's slug, a part's `quiz`, `course` or `mixed`. */
   readonly quiz: string;
   /** The ids of the modules from which the questions are drawn. */
   readonly modules: readonly string[];
@@ -63,7 +63,7 @@ async function drawKeys(spec: QuizSpec, seed: number): Promise<readonly string[]
 
 export function useRound(spec: QuizSpec) {
   const { lang, quiz, modules } = spec;
-  const { record, isLoaded } = useRecord();
+  const { record, isLoaded } = useProgress();
   const entry = readEntry(record, 'quizzes', quiz);
   const saved = useMemo(() => parseRound(entry), [entry]);
   const stored = saved.kind === 'found' ? saved.round : undefined;
@@ -88,9 +88,9 @@ export function useRound(spec: QuizSpec) {
   const round = known && known.queue.length > 0 ? known : undefined;
   const save = (next: Round) => {
     setActed(true);
-    recordStore.set('quizzes', quiz, toSavedRound(next));
+    progressStore.set('quizzes', quiz, toSavedRound(next));
     const score = scoreOf(next);
-    if (score) recordStore.set('scores', quiz, score);
+    if (score) progressStore.set('scores', quiz, score);
   };
   const start = async () => {
     setFailed(false);
@@ -119,7 +119,7 @@ export function useRound(spec: QuizSpec) {
       save(withAnswer(round, question, given));
       const isRight = isRightAnswer(question, given);
       if (round.pass === 1)
-        recordStore.set('quizAnswers', idOfKey(question.id), {
+        progressStore.set('quizAnswers', idOfKey(question.id), {
           isRight,
           answeredAt: Date.now(),
           key: question.id,

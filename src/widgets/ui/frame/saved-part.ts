@@ -1,13 +1,13 @@
 /**
  * Saves the user's work in a widget, in the format of the widget's "part" (its fields in the URL fragment). If the
- * URL has no such part, the work goes to the learner record, shared by both languages. Work that continues from a
+ * URL has no such part, the work goes to the saved progress, shared by both languages. Work that continues from a
  * link goes to session storage, and applies only while the URL stays the same.
  */
 
 import { ROOT_LANGUAGE } from '../../../i18n/language.ts';
 import { readSessionStorage, writeSessionStorage } from '../browser/web-storage.ts';
 import type { SavedWork } from '../progress/ownership.ts';
-import { recordStore } from '../progress/store.ts';
+import { progressStore } from '../progress/store.ts';
 import { partInAddress, writePart } from './address.ts';
 import { type Fields, fragmentTo, type PartReading, parseFragment, readPart } from './fragment.ts';
 import { inRootLanguage, pagePath } from './page-path.ts';
@@ -46,9 +46,9 @@ function readFromSession(widget: string): SavedPart | undefined {
   return { address, part: readPart(parseFragment(fragment), widget) };
 }
 
-/** The work on this page's widget that the learner record holds. */
+/** The work on this page's widget that the saved progress holds. */
 export const savedFields = (widget: string): Fields | undefined =>
-  recordStore.get('runs', workId(location.pathname, widget));
+  progressStore.get('runs', workId(location.pathname, widget));
 
 function readRecord(widget: string): SavedPart | undefined {
   const fields = savedFields(widget);
@@ -65,18 +65,18 @@ export function initialPart(widget: string): PartReading {
 
 /**
  * Saves a widget's link fields, or removes the entry if they are undefined. With `isOwn`, even work that began from a
- * link is saved to the learner record, replacing what was there. Returns false if neither the record nor session
+ * link is saved to the saved progress, replacing what was there. Returns false if neither the record nor session
  * storage could save it.
  */
 export function savePart(widget: string, fields: Fields | undefined, isOwn = false): boolean {
   const hasNoUrlPart = urlPartJson(widget) === ABSENT_PART_JSON;
-  const isInRecord =
-    (hasNoUrlPart || isOwn) && recordStore.set('runs', workId(location.pathname, widget), fields);
+  const isInProgress =
+    (hasNoUrlPart || isOwn) && progressStore.set('runs', workId(location.pathname, widget), fields);
   const text = fields && `${urlPartJson(widget)}\n${fragmentTo(widget, fields)}`;
   if (legacySessionKeyOf(widget) !== sessionKeyOf(widget))
     writeSessionStorage(legacySessionKeyOf(widget), undefined);
   return (
-    writeSessionStorage(sessionKeyOf(widget), hasNoUrlPart && isInRecord ? undefined : text) || isInRecord
+    writeSessionStorage(sessionKeyOf(widget), hasNoUrlPart && isInProgress ? undefined : text) || isInProgress
   );
 }
 

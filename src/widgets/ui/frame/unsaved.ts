@@ -1,5 +1,5 @@
 /**
- * Tracks this page's failed `localStorage` writes, except those of the learner record. The page reports them to the
+ * Tracks this page's failed `localStorage` writes, except those of the saved progress. The page reports them to the
  * user in its storage notice.
  */
 

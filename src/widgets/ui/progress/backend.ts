@@ -1,11 +1,11 @@
-/** The storage backend of the learner record. */
+/** The storage backend of the saved progress. */
 import { isLegacyStorageKey } from '../../../course/progress/migrate.ts';
 import { isPrerendering, whenOpened } from '../browser/prerendering.ts';
 import { onStorageChange, readStorage, removeStorage, writeStorage } from '../browser/web-storage.ts';
 
-export interface RecordBackend {
+export interface ProgressBackend {
   /**
-   * Returns the stored record as serialised by `formatRecord`; null if nothing is stored, undefined if storage cannot
+   * Returns the stored record as serialised by `formatProgress`; null if nothing is stored, undefined if storage cannot
    * be read.
    */
   load(): string | null | undefined;
@@ -33,7 +33,7 @@ function legacyKeys(): readonly string[] {
  * Creates the `localStorage` backend, with one key per installation and learner. A named learner does not inherit the
  * first release's data.
  */
-export function localBackend(learner?: string): RecordBackend {
+export function localBackend(learner?: string): ProgressBackend {
   const base = import.meta.env.BASE_URL.replace(/\/?$/, '/');
   const key = `quorate.record ${base}${learner === undefined ? '' : ` ${learner}`}`;
   const backupKey = `quorate.unreadable ${key}`;

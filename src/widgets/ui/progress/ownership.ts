@@ -4,7 +4,7 @@
  */
 import { signal } from '@preact/signals';
 import { isPrerendering, whenOpened } from '../browser/prerendering.ts';
-import { type RecordStore, recordStore } from './store.ts';
+import { type ProgressStore, progressStore } from './store.ts';
 
 export interface SavedWork {
   /** Identifies the work. It is the same in all tabs that save to the same place. */
@@ -41,7 +41,7 @@ export class Ownership {
   /** Called just before another tab takes over, to flush pending saves. */
   readonly beforeHandOver = new Set<() => void>();
   readonly work: SavedWork;
-  readonly #store: RecordStore;
+  readonly #store: ProgressStore;
   #known: string;
   /** Set from taking ownership until the first write. The previous owner's last save can still arrive in that time. */
   #arrival: { released?: string } | undefined;
@@ -51,7 +51,7 @@ export class Ownership {
   #isWriting = false;
   #channel: BroadcastChannel | undefined;
 
-  constructor(work: SavedWork, store = recordStore) {
+  constructor(work: SavedWork, store = progressStore) {
     this.work = work;
     this.#store = store;
     this.#known = textOf(work.savedAtOpening ? work.savedAtOpening() : work.saved());

@@ -1,34 +1,34 @@
 /**
- * The store for the learner record, and the only code that writes it. It re-reads storage before each write, so that
+ * The store for the saved progress, and the only code that writes it. It re-reads storage before each write, so that
  * changes from several tabs are merged.
  */
-import { formatRecord, parseRecord } from '../../../course/progress/format.ts';
+import { formatProgress, parseProgress } from '../../../course/progress/format.ts';
 import { migrate } from '../../../course/progress/migrate.ts';
 import {
-  clearRecord,
-  EMPTY_RECORD,
+  clearProgress,
+  EMPTY_PROGRESS,
   isAhead,
-  type LearnerRecord,
-  mergeRecords,
+  mergeProgress,
   readEntry,
+  type SavedProgress,
   sectionsWithNewWork,
   withEntry,
 } from '../../../course/progress/saved-progress.ts';
 import type { Section, Values } from '../../../course/progress/sections.ts';
 import { requestPersistence } from '../browser/persist.ts';
-import { localBackend, type RecordBackend } from './backend.ts';
+import { localBackend, type ProgressBackend } from './backend.ts';
 
 /**
  * A problem with the stored record. `unsaved`: storage is full or denied. `newer`: a later version wrote the record,
  * so it is not overwritten. In both cases changes last only as long as the page. `damaged`: unreadable entries were
  * dropped.
  */
-export type RecordProblem = 'unsaved' | 'newer' | 'damaged';
+export type ProgressProblem = 'unsaved' | 'newer' | 'damaged';
 
 const RESULTS: readonly Section[] = ['lessons', 'labs', 'scores', 'cards', 'drills', 'exams', 'placement'];
 
 /** Whether the record holds real progress, beyond visiting pages and trying widgets. */
-function hasProgress({ sections }: LearnerRecord): boolean {
+function hasProgress({ sections }: SavedProgress): boolean {
   const idsIn = (section: Section) => Object.keys(sections[section] ?? {});
   return (
     RESULTS.some((section) => idsIn(section).length > 0) ||
@@ -36,13 +36,13 @@ function hasProgress({ sections }: LearnerRecord): boolean {
   );
 }
 
-export class RecordStore {
-  #createBackend: () => RecordBackend;
-  #backend: RecordBackend | undefined;
+export class ProgressStore {
+  #createBackend: () => ProgressBackend;
+  #backend: ProgressBackend | undefined;
   #stop: (() => void) | undefined;
-  #record = EMPTY_RECORD;
+  #record = EMPTY_PROGRESS;
   /** The part of the record that has been saved to storage or exported to a file. */
-  #saved = EMPTY_RECORD;
+  #saved = EMPTY_PROGRESS;
   /** The stored text when it was last read or written. */
   #text: string | null = null;
   #isNewer = false;
@@ -50,16 +50,16 @@ export class RecordStore {
   #isDamaged = false;
   readonly #listeners = new Set<() => void>();
 
-  constructor(createBackend: () => RecordBackend) {
+  constructor(createBackend: () => ProgressBackend) {
     this.#createBackend = createBackend;
   }
 
-  get record(): LearnerRecord {
+  get record(): SavedProgress {
     this.#open();
     return this.#record;
   }
 
-  get problem(): RecordProblem | undefined {
+  get problem(): ProgressProblem | undefined {
     this.#open();
     if (this.#isNewer) return 'newer';
     if (this.#isUnsaved) return 'unsaved';
@@ -72,7 +72,7 @@ export class RecordStore {
   }
 
   /** Returns the record for export to a file, after which it no longer counts as unsaved work. */
-  export(): LearnerRecord {
+  export(): SavedProgress {
     this.#saved = this.record;
     return this.#saved;
   }
@@ -93,7 +93,7 @@ export class RecordStore {
    * Applies `change` to the latest record, including what other tabs have written, and saves the result. Returns
    * false if it could not be saved.
    */
-  update(change: (record: LearnerRecord) => LearnerRecord): boolean {
+  update(change: (record: SavedProgress) => SavedProgress): boolean {
     const backend = this.#open();
     const before = this.#record;
     const isStorageStale = this.#read(backend);
@@ -113,7 +113,7 @@ export class RecordStore {
     backend.clearOld?.();
     this.#isNewer = false;
     this.#isDamaged = false;
-    return this.update((record) => clearRecord(record, Date.now()));
+    return this.update((record) => clearProgress(record, Date.now()));
   }
 
   /** Calls back after each change, in this tab or another. Returns a function that stops it. */
@@ -124,12 +124,12 @@ export class RecordStore {
   }
 
   /** Switches to another backend. Nothing is carried over. */
-  setBackend(backend: RecordBackend): void {
+  setBackend(backend: ProgressBackend): void {
     this.#stop?.();
     this.#createBackend = () => backend;
     this.#backend = undefined;
-    this.#record = EMPTY_RECORD;
-    this.#saved = EMPTY_RECORD;
+    this.#record = EMPTY_PROGRESS;
+    this.#saved = EMPTY_PROGRESS;
     this.#text = null;
     this.#isNewer = false;
     this.#isUnsaved = false;
@@ -137,7 +137,7 @@ export class RecordStore {
     this.#notify();
   }
 
-  #open(): RecordBackend {
+  #open(): ProgressBackend {
     if (this.#backend) return this.#backend;
     const backend = this.#createBackend();
     this.#backend = backend;
@@ -147,7 +147,7 @@ export class RecordStore {
     const isOldDamage = this.#text === null && legacyData.damagedEntries > 0;
     const hasMore = isAhead(legacyData.record, this.#record);
     this.#isDamaged ||= isOldDamage;
-    if (hasMore) this.#record = mergeRecords(this.#record, legacyData.record);
+    if (hasMore) this.#record = mergeProgress(this.#record, legacyData.record);
     this.#saved = this.#record;
     if (isStorageStale || hasMore || isOldDamage) this.#save(backend);
     this.#stop = backend.subscribe(() => {
@@ -158,34 +158,34 @@ export class RecordStore {
   }
 
   /** Merges the stored record into the one in memory. Returns true if storage needs to be rewritten. */
-  #read(backend: RecordBackend): boolean {
+  #read(backend: ProgressBackend): boolean {
     const text = backend.load();
     if (text === undefined || text === this.#text) return false;
     const hasUnsavedWork = this.hasUnsavedWork;
     this.#text = text;
-    const parsed = text === null ? undefined : parseRecord(text);
+    const parsed = text === null ? undefined : parseProgress(text);
     this.#isNewer = parsed?.kind === 'newer';
     if (text === null) {
       // The browser's data was deleted, perhaps to free space for the work on this page.
-      this.#saved = EMPTY_RECORD;
-      if (!hasUnsavedWork) this.#record = EMPTY_RECORD;
+      this.#saved = EMPTY_PROGRESS;
+      if (!hasUnsavedWork) this.#record = EMPTY_PROGRESS;
       return hasUnsavedWork;
     }
     if (this.#isNewer) return false;
-    const stored = parsed?.kind === 'found' ? parsed : { record: EMPTY_RECORD, damagedEntries: 1 };
+    const stored = parsed?.kind === 'found' ? parsed : { record: EMPTY_PROGRESS, damagedEntries: 1 };
     if (stored.damagedEntries > 0) {
       this.#isDamaged = true;
       backend.backUp?.(text);
     }
     const isStorageStale = stored.damagedEntries > 0 || isAhead(this.#record, stored.record);
-    this.#record = mergeRecords(this.#record, stored.record);
-    this.#saved = mergeRecords(this.#saved, stored.record);
+    this.#record = mergeProgress(this.#record, stored.record);
+    this.#saved = mergeProgress(this.#saved, stored.record);
     return isStorageStale;
   }
 
-  #save(backend: RecordBackend): void {
+  #save(backend: ProgressBackend): void {
     if (this.#isNewer) return;
-    const text = formatRecord(this.#record);
+    const text = formatProgress(this.#record);
     this.#isUnsaved = !backend.save(text);
     if (this.#isUnsaved) return;
     this.#text = text;
@@ -198,4 +198,4 @@ export class RecordStore {
 }
 
 /** The page's store. It reads storage on first use, so use it only in the browser. */
-export const recordStore = new RecordStore(localBackend);
+export const progressStore = new ProgressStore(localBackend);

@@ -1,25 +1,26 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { EMPTY_RECORD, type LearnerRecord } from '../../../course/progress/saved-progress.ts';
-import { type RecordProblem, recordStore } from './store.ts';
+import { EMPTY_PROGRESS, type SavedProgress } from '../../../course/progress/saved-progress.ts';
+import { type ProgressProblem, progressStore } from './store.ts';
 
-interface RecordState {
-  readonly record: LearnerRecord;
-  readonly problem: RecordProblem | undefined;
+interface ProgressState {
+  readonly record: SavedProgress;
+  readonly problem: ProgressProblem | undefined;
   /** Whether storage has been read. False on the server and in the first render, when the record is empty. */
   readonly isLoaded: boolean;
 }
 
 /** The learner record. The component renders again when it changes, in this tab or another. */
-export function useRecord(): RecordState {
-  const [state, setState] = useState<RecordState>({
-    record: EMPTY_RECORD,
+export function useProgress(): ProgressState {
+  const [state, setState] = useState<ProgressState>({
+    record: EMPTY_PROGRESS,
     problem: undefined,
     isLoaded: false,
   });
   useLayoutEffect(() => {
-    const read = () => setState({ record: recordStore.record, problem: recordStore.problem, isLoaded: true });
+    const read = () =>
+      setState({ record: progressStore.record, problem: progressStore.problem, isLoaded: true });
     read();
-    return recordStore.subscribe(read);
+    return progressStore.subscribe(read);
   }, []);
   return state;
 }

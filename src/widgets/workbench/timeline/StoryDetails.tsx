@@ -15,7 +15,7 @@ import { Steps } from './Steps.tsx';
 import type { StoryView } from './story-view.ts';
 import { timelineTexts } from './texts.ts';
 import './timeline.css';
-import { useTwin } from './useWhatIfRun.ts';
+import { useWhatIfRun } from './useWhatIfRun.ts';
 import { WhatIf } from './WhatIf.tsx';
 
 interface Props {
@@ -30,7 +30,7 @@ export function StoryDetails({ lang, scene, story }: Props) {
   const root = useRef<HTMLDivElement>(null);
   const isShown = useIsShown(root);
   const shownMs = isShown ? nowMs.value : nowMs.peek();
-  const comparison = useTwin(scene, lang, story.startMs, isShown);
+  const comparison = useWhatIfRun(scene, lang, story.startMs, isShown);
   const hasFault = story.steps.length > 0;
   return (
     <div class="timeline" ref={root}>

@@ -9,7 +9,7 @@ import { Outages } from './Outages.tsx';
 import { Steps } from './Steps.tsx';
 import type { StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';
-import type { Comparison, TwinView } from './useWhatIfRun.ts';
+import type { Comparison, WhatIfView } from './useWhatIfRun.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -29,11 +29,11 @@ function questionOf(text: Texts<TimelineText>, change: WhatIfChange): string {
   return text(QUESTIONS[change.kind], 'host' in change ? { host: change.host } : {});
 }
 
-function OtherRun({ lang, text, story, comparison, other }: Props & { readonly other: TwinView }) {
-  const { difference } = other.twin;
+function OtherRun({ lang, text, story, comparison, other }: Props & { readonly other: WhatIfView }) {
+  const { difference } = other.whatIfRun;
   const title = difference ? questionOf(text, difference) : text('asKept');
   const root = useRef<HTMLDivElement>(null);
-  useEffect(() => void root.current?.scrollIntoView({ block: 'nearest' }), [other.twin]);
+  useEffect(() => void root.current?.scrollIntoView({ block: 'nearest' }), [other.whatIfRun]);
   return (
     <div class="timeline-other" ref={root}>
       <p role="status">

@@ -1,4 +1,4 @@
-/** Manages the what-if run (the twin) shown beside a scene: creating it, keeping it in step and switching to it. */
+/** Manages the what-if run shown beside a scene: creating it, keeping it in step and switching to it. */
 
 import { useState } from 'preact/hooks';
 import type { WhatIfChange } from '../../../course/run/what-if.ts';
@@ -7,27 +7,27 @@ import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useThrottledView } from '../scene/useThrottledView.ts';
 import type { StoryView } from './story-view.ts';
-import type { Twin } from './what-if-run.ts';
+import type { WhatIfRun } from './what-if-run.ts';
 
-export interface TwinView {
-  readonly twin: Twin;
-  /** The twin's timeline; undefined if nothing has happened in it. */
+export interface WhatIfView {
+  readonly whatIfRun: WhatIfRun;
+  /** The what-if run's timeline; undefined if nothing has happened in it. */
   readonly story: StoryView | undefined;
 }
 
 export interface Comparison {
   /** The what-if changes on offer. */
   readonly changes: readonly WhatIfChange[];
-  readonly other: TwinView | undefined;
-  /** Creates a twin with this change, or an unchanged copy of the current run. */
+  readonly other: WhatIfView | undefined;
+  /** Creates a what-if run with this change, or an unchanged copy of the current run. */
   readonly compare: (change?: WhatIfChange) => void;
-  /** Swaps the runs: the scene continues with the twin's, and the current one becomes the twin. */
+  /** Swaps the runs: the scene continues with the what-if run's, and the current one becomes the what-if run. */
   readonly swap: () => void;
   readonly close: () => void;
 }
 
-export function useTwin(scene: ClusterScene, lang: Lang, faultMs: number, isShown: boolean): Comparison {
-  const [twin, setTwin] = useState<Twin | undefined>(undefined);
+export function useWhatIfRun(scene: ClusterScene, lang: Lang, faultMs: number, isShown: boolean): Comparison {
+  const [whatIfRun, setWhatIfRun] = useState<WhatIfRun | undefined>(undefined);
   const changes =
     useThrottledView(
       scene,
@@ -39,23 +39,26 @@ export function useTwin(scene: ClusterScene, lang: Lang, faultMs: number, isShow
     scene,
     () => import('./story-view.ts'),
     ({ storyView }) =>
-      twin && { twin, story: storyView(twin.worldAt(scene.endMs.peek()), lang, scene.startMs.peek()) },
-    { dependencies: [lang, twin], followsTime: twin !== undefined, isShown },
+      whatIfRun && {
+        whatIfRun,
+        story: storyView(whatIfRun.worldAt(scene.endMs.peek()), lang, scene.startMs.peek()),
+      },
+    { dependencies: [lang, whatIfRun], followsTime: whatIfRun !== undefined, isShown },
   );
   const createComparison = async (change?: WhatIfChange) => {
     const { run } = scene;
     if (!run) return;
-    const { createTwin } = await importWithRetry(() => import('./what-if-run.ts'));
-    setTwin(await createTwin(run, faultMs, change));
+    const { createWhatIfRun } = await importWithRetry(() => import('./what-if-run.ts'));
+    setWhatIfRun(await createWhatIfRun(run, faultMs, change));
   };
   return {
     changes,
-    other: twin && other?.twin === twin ? other : undefined,
+    other: whatIfRun && other?.whatIfRun === whatIfRun ? other : undefined,
     compare: (change) => void createComparison(change),
     swap: () => {
-      const chosen = twin?.run;
+      const chosen = whatIfRun?.run;
       void createComparison().then(() => chosen && scene.play(chosen));
     },
-    close: () => setTwin(undefined),
+    close: () => setWhatIfRun(undefined),
   };
 }

@@ -1,5 +1,5 @@
 /**
- * A twin is a second run for what-if comparisons, which follows the scene's clock. Loaded lazily with the simulator.
+ * A what-if run is a second run for comparison, which follows the scene's clock. Loaded lazily with the simulator.
  */
 
 import type { Task } from '../../../course/base/task.ts';
@@ -14,10 +14,10 @@ import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { buildCluster } from '../scene/cluster-scene.ts';
 import { TaskRunner } from '../scene/task-runner.ts';
 
-/** The change applied to the twin; undefined for an unchanged copy kept for comparison. */
+/** The change applied to the what-if run; undefined for an unchanged copy kept for comparison. */
 export type Difference = WhatIfChange | undefined;
 
-export class Twin {
+export class WhatIfRun {
   readonly difference: Difference;
   readonly #run: SavedRun;
   readonly #simulation: Simulation<ShellWorld>;
@@ -30,13 +30,13 @@ export class Twin {
     this.#simulation = simulation;
   }
 
-  /** The twin's run, which the scene can continue from. */
+  /** The what-if run's run, which the scene can continue from. */
   get run(): SavedRun {
     const { entries, endMs } = this.#simulation.journal;
     return { ...this.#run, startMs: this.#simulation.startMs, entries: [...entries], endMs };
   }
 
-  /** The twin's World at this virtual time of the scene. */
+  /** The what-if run's World at this virtual time of the scene. */
   worldAt(sceneMs: number): Readonly<ShellWorld> {
     const atMs = sceneMs + this.#shiftMs;
     const { nowMs } = this.#simulation;
@@ -46,18 +46,22 @@ export class Twin {
   }
 }
 
-function* replayTwin(run: SavedRun, difference: Difference): Task<Twin> {
+function* replayWhatIfRun(run: SavedRun, difference: Difference): Task<WhatIfRun> {
   const simulation = yield* buildCluster(toStart(run.scenario, run.seed));
   yield* replayRun(simulation, run);
-  return new Twin(run, simulation, difference);
+  return new WhatIfRun(run, simulation, difference);
 }
 
-/** Creates a twin by replaying the run with `difference` applied, in time slices that keep the page responsive. */
-export async function createTwin(run: SavedRun, faultMs: number, difference: Difference): Promise<Twin> {
-  // Load all shell programs first: the twin may need some that the scene did not, and `worldAt` cannot wait for a
+/** Creates a what-if run by replaying the run with `difference` applied, in time slices that keep the page responsive. */
+export async function createWhatIfRun(
+  run: SavedRun,
+  faultMs: number,
+  difference: Difference,
+): Promise<WhatIfRun> {
+  // Load all shell programs first: the what-if run may need some that the scene did not, and `worldAt` cannot wait for a
   // download.
   await importWithRetry(() => import('../../../shell/programs/index.ts'));
-  const task = replayTwin(difference ? changeRun(run, faultMs, difference) : run, difference);
+  const task = replayWhatIfRun(difference ? changeRun(run, faultMs, difference) : run, difference);
   return new Promise((resolve, reject) => new TaskRunner().run(task, resolve).catch(reject));
 }
 

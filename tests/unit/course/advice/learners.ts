@@ -9,7 +9,7 @@ import {
   withPlacementAnswer,
 } from '../../../../src/course/advice/placement.ts';
 import { NO_HELP } from '../../../../src/course/progress/help.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { byKey } from '../../../../src/course/quiz/local-bank.ts';
 import type { LocalQuestion } from '../../../../src/course/quiz/local-question.ts';
 import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
@@ -29,7 +29,7 @@ export const HOUR = 3_600_000;
  * `[section, id, value]` entries; a value may be a function of the time.
  */
 export function recordOf(...sessions) {
-  let record = EMPTY_RECORD;
+  let record = EMPTY_PROGRESS;
   for (const [index, entries] of sessions.entries()) {
     const nowMs = (index + 1) * HOUR;
     for (const [section, id, value] of entries)

@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { finishedStops, stopOf } from '../../../../src/course/progress/learning-path.ts';
 import { nextStep } from '../../../../src/course/progress/next-step.ts';
-import { EMPTY_RECORD } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS } from '../../../../src/course/progress/saved-progress.ts';
 import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
-import { CORE_LESSONS } from '../../../../src/site/course/course-map.ts';
+import { SHORT_COURSE_LESSONS } from '../../../../src/site/course/course-map.ts';
 import {
   linkAfterActivity,
   nextLink,
@@ -31,12 +31,12 @@ import {
 
 const { path } = course;
 const MODULE_0 = course.modules[0].lessons.map(({ id }) => id);
-const CORE = CORE_LESSONS.map(({ id }) => id);
-const CORE_DONE = [...read(...CORE), score('course', 8)];
+const CORE = SHORT_COURSE_LESSONS.map(({ id }) => id);
+const SHORT_COURSE_DONE = [...read(...CORE), score('course', 8)];
 /** The first core lesson that the placement test does not ask about in these modules. */
 const firstUntested = (modules: typeof MODULES) =>
   CORE.find((id) => !modules.some(({ lessons }) => lessons.includes(id)));
-const FIRST_HOUR = [lab('first-hour', { solutions: 19 })];
+const BUILD_A_CLUSTER = [lab('first-hour', { solutions: 19 })];
 const TOUR = [['tour', 'read', true]];
 const BEGUN = [['runs', 'lab:first-hour', { done: 'create' }]];
 const TESTING = [['quizzes', 'placement', {}]];
@@ -64,7 +64,7 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
   ['first-hour', 'after reading one of the lessons that it links to', [BEGUN, read('L7.3')]],
   ['L1.1', 'after only the quiz of the core', [[score('course', 5)]]],
   ['L1.1', 'after one lesson from the middle of the core', [read('L7.2')]],
-  ['L1.1', 'after the first hour', [read('L7.3'), FIRST_HOUR]],
+  ['L1.1', 'after the first hour', [read('L7.3'), BUILD_A_CLUSTER]],
   ['L1.1', 'for someone who began with the introduction', [read('L0.1')]],
   ['L1.2', 'for someone who began with the core', [BEGUN, read('L1.1')]],
   ['L1.1', 'for someone who gave up the first hour', [BEGUN, read('L4.1', 'L4.2')]],
@@ -81,12 +81,12 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
     [read(...CORE), [score('course', 1)], [lab('LAB-10'), ['lessons', 'L7.4', true]]],
   ],
   ['first-hour', 'after passing their quiz', [read(...CORE), [score('course', 8)]]],
-  ['first-hour', 'after a deeper lesson too', [CORE_DONE, read('L1.4')]],
-  ['first-hour', 'when it was begun before the short course', [BEGUN, CORE_DONE]],
-  ['drills', 'after the short course and the first hour', [FIRST_HOUR, CORE_DONE]],
-  ['drills', 'after two drills, without the first hour', [CORE_DONE, DRILLS.slice(1), read('L1.4')]],
-  ['exam', 'after three drills, without the first hour', [CORE_DONE, DRILLS]],
-  ['L1.4', 'after the short course and a failed written part', [CORE_DONE, failed(20)]],
+  ['first-hour', 'after a deeper lesson too', [SHORT_COURSE_DONE, read('L1.4')]],
+  ['first-hour', 'when it was begun before the short course', [BEGUN, SHORT_COURSE_DONE]],
+  ['drills', 'after the short course and the first hour', [BUILD_A_CLUSTER, SHORT_COURSE_DONE]],
+  ['drills', 'after two drills, without the first hour', [SHORT_COURSE_DONE, DRILLS.slice(1), read('L1.4')]],
+  ['exam', 'after three drills, without the first hour', [SHORT_COURSE_DONE, DRILLS]],
+  ['L1.4', 'after the short course and a failed written part', [SHORT_COURSE_DONE, failed(20)]],
   ['placement', 'while the test is running', [BEGUN, TESTING]],
   ['L1.1', 'when the test was abandoned', [TESTING, read('L0.1')]],
   [
@@ -114,14 +114,14 @@ describe('the next step', () => {
   it('is never a lesson beyond the first unread one of the short course', async () => {
     await fc.assert(
       fc.property(fc.shuffledSubarray(LESSONS), (lessons) => {
-        const { kind, id } = nextStep(recordOf(FIRST_HOUR, ...lessons.map((one) => read(one))), path);
+        const { kind, id } = nextStep(recordOf(BUILD_A_CLUSTER, ...lessons.map((one) => read(one))), path);
         if (kind === 'lesson') expect(id).toBe(CORE.find((one) => !lessons.includes(one)));
       }),
     );
   });
 
   it('can be derived from the summary stored in an LMS', () => {
-    const record = withSummary(EMPTY_RECORD, summarize(recordOf(read(...MODULE_0, 'L1.1'))));
+    const record = withSummary(EMPTY_PROGRESS, summarize(recordOf(read(...MODULE_0, 'L1.1'))));
     expect(nextStep(record, path).id).toBe('L1.2');
   });
 });
@@ -131,9 +131,9 @@ describe('the stops', () => {
     [[], []],
     [TOUR, ['tour']],
     [read(...CORE), []],
-    [CORE_DONE, ['core']],
+    [SHORT_COURSE_DONE, ['core']],
     [BEGUN, []],
-    [FIRST_HOUR, ['first-hour']],
+    [BUILD_A_CLUSTER, ['first-hour']],
     [[...DRILLS.slice(1), drill('reboot-1', { isSolved: false })], []],
     [DRILLS, ['drills']],
     [failed(90), []],
@@ -154,13 +154,13 @@ describe('the button', () => {
     const visited: string[] = [];
     const drills = [...DRILLS];
     for (
-      let step = nextStep(EMPTY_RECORD, path);
+      let step = nextStep(EMPTY_PROGRESS, path);
       step !== path.done;
       step = nextStep(recordOf(...sessions), path)
     ) {
       const before = recordOf(...sessions);
       const { kind, id, slug } = step;
-      const work = { tour: TOUR, 'core-quiz': [score(id, 8)], 'first-hour': FIRST_HOUR, exam: [PASS] };
+      const work = { tour: TOUR, 'core-quiz': [score(id, 8)], 'first-hour': BUILD_A_CLUSTER, exam: [PASS] };
       visited.push(stopOf(step));
       sessions.push(kind === 'drills' ? [drills.pop()] : (work[kind] ?? read(id)));
       const after = recordOf(...sessions);
@@ -175,7 +175,7 @@ describe('the button', () => {
   });
 
   it('leads from the first deeper lesson through all the others and each part’s quiz to the exam', () => {
-    const sessions: unknown[][] = [CORE_DONE, DRILLS];
+    const sessions: unknown[][] = [SHORT_COURSE_DONE, DRILLS];
     const steps = [...path.steps, ...path.parts.map(({ quiz }) => quiz)];
     const visited: string[] = [];
     for (let href = '/en/clustering/central-management/'; href !== '/en/exam/final/';) {
@@ -198,11 +198,11 @@ describe('the button', () => {
     ['tour', read('L1.1'), 'Next: Live migration'],
     [undefined, BEGUN, 'Continue: Quick start'],
     ['dual-node/qdevice', BEGUN, 'Next: Quick start'],
-    ['clustering/what-a-cluster-is', [], `Next: ${CORE_LESSONS[1].title.en}`],
+    ['clustering/what-a-cluster-is', [], `Next: ${SHORT_COURSE_LESSONS[1].title.en}`],
     ['ceph/zfs-or-ceph', read(...CORE), 'Next: Recap and quiz'],
-    [undefined, CORE_DONE, expect.stringMatching(/^Now build it yourself: Quick start · 30\smin$/)],
-    [undefined, [...CORE_DONE, ...FIRST_HOUR], 'Now repair it: Incident drills'],
-    [undefined, [...CORE_DONE, DRILLS[0]], 'Continue: Incident drills'],
+    [undefined, SHORT_COURSE_DONE, expect.stringMatching(/^Now build it yourself: Quick start · 30\smin$/)],
+    [undefined, [...SHORT_COURSE_DONE, ...BUILD_A_CLUSTER], 'Now repair it: Incident drills'],
+    [undefined, [...SHORT_COURSE_DONE, DRILLS[0]], 'Continue: Incident drills'],
     [undefined, [...read(...CORE), score('course', 2)], 'Continue: Recap and quiz'],
     ['clustering/central-management', [], 'Start the short course'],
     ['clustering/central-management', read('L2.3'), 'Start the short course'],
@@ -219,10 +219,10 @@ describe('the button', () => {
     ['ceph/zfs-or-ceph', [], 'course/quiz'],
     ['zfs/copy-on-write', [], 'zfs/pools'],
     ['zfs/pools', read('L1.1', 'L5.2'), 'clustering/live-migration'],
-    ['zfs/pools', CORE_DONE, 'zfs-limits/usable-capacity'],
-    ['clustering/central-management', CORE_DONE, 'practice#?quiz=part:1'],
-    ['clustering/central-management', [...CORE_DONE, score('clustering', 8)], 'first-hour'],
-    ['zfs/quiz', CORE_DONE, 'first-hour'],
+    ['zfs/pools', SHORT_COURSE_DONE, 'zfs-limits/usable-capacity'],
+    ['clustering/central-management', SHORT_COURSE_DONE, 'practice#?quiz=part:1'],
+    ['clustering/central-management', [...SHORT_COURSE_DONE, score('clustering', 8)], 'first-hour'],
+    ['zfs/quiz', SHORT_COURSE_DONE, 'first-hour'],
     ['zfs-limits', [], 'zfs-limits/growing'],
     ['zfs-limits', read('L6.3'), 'zfs-limits/usable-capacity'],
     ['getting-started/arriving', [], 'clustering/what-a-cluster-is'],
@@ -250,7 +250,7 @@ describe('the button', () => {
   });
 
   it('leads from the end of the first hour to the first core lesson', () => {
-    expect(linkAfterActivity('en', EMPTY_RECORD, path, '/en/first-hour/').href).toBe(
+    expect(linkAfterActivity('en', EMPTY_PROGRESS, path, '/en/first-hour/').href).toBe(
       '/en/clustering/what-a-cluster-is/',
     );
   });

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { lessonsToRepeat, moduleLevel } from '../../../../src/course/advice/levels.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 
 const MODULE = { slug: 'raid', lessons: ['L4.1', 'L4.2'].map((id) => ({ id, labs: [] })) };
-const READ = withEntry(EMPTY_RECORD, 'lessons', 'L4.1', true, 1);
+const READ = withEntry(EMPTY_PROGRESS, 'lessons', 'L4.1', true, 1);
 const withQuiz = (right) => withEntry(READ, 'scores', 'raid', { right, total: 8 }, 1);
 const result = (source, lesson, isDone, weight = 1) => ({
   source,
@@ -17,7 +17,12 @@ const result = (source, lesson, isDone, weight = 1) => ({
 });
 
 it.each([
-  ['nothing about an unopened module after one drill', EMPTY_RECORD, [result('drill', 'L4.1', true, 3)], []],
+  [
+    'nothing about an unopened module after one drill',
+    EMPTY_PROGRESS,
+    [result('drill', 'L4.1', true, 3)],
+    [],
+  ],
   ['nothing about mistakes on an unread lesson', READ, [result('placement', 'L4.2', false, 3)], []],
   ['which lesson to repeat after one wrong answer', READ, [result('check', 'L4.1', false)], ['L4.1']],
   [

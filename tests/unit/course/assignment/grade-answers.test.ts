@@ -77,10 +77,14 @@ describe('a quiz', () => {
 
 it('fails an exam draw that misses a core block', async () => {
   const questions = [...questionsOf('M1', 8), ...questionsOf('M6', 2)];
-  const outsideCore = questions.filter(
+  const outsideShortCourse = questions.filter(
     ({ id }) => !BLOCKS.some((block) => block.isCore && isInBlock(block, id)),
   );
-  const results = await grade(taskOf('exam', questions), correctWork(questions), correctWork(outsideCore));
+  const results = await grade(
+    taskOf('exam', questions),
+    correctWork(questions),
+    correctWork(outsideShortCourse),
+  );
   expect(statuses(results)).toEqual(['passed', 'not-passed']);
 });
 

@@ -13,11 +13,11 @@ import { progressOf } from '../../../../src/course/assignment/task-progress.ts';
 import { runAsync } from '../../../../src/course/base/task.ts';
 import { seenQuestions } from '../../../../src/course/exam/seen.ts';
 import { labStatus } from '../../../../src/course/exercise/credit.ts';
-import { readRecordFile } from '../../../../src/course/progress/file.ts';
-import { formatRecord } from '../../../../src/course/progress/format.ts';
+import { readProgressFile } from '../../../../src/course/progress/file.ts';
+import { formatProgress } from '../../../../src/course/progress/format.ts';
 import { withImported } from '../../../../src/course/progress/import.ts';
 import { importChanges } from '../../../../src/course/progress/import-changes.ts';
-import { EMPTY_RECORD, readSection, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, readSection, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { summarize } from '../../../../src/course/progress/summary.ts';
 import {
   readQuestionWork,
@@ -54,7 +54,7 @@ const run = encodeRun({
   endMs: 9,
 });
 
-const kept = withAssignment(withAssignment(EMPTY_RECORD, assignment, 1), other, 1);
+const kept = withAssignment(withAssignment(EMPTY_PROGRESS, assignment, 1), other, 1);
 const withEntries = (...entries) =>
   entries.reduce((record, [section, id, value]) => withEntry(record, section, id, value, 2), kept);
 const OWN_WORK = [
@@ -102,9 +102,9 @@ describe('a saved assignment', () => {
 
   it('moves to another browser in an exported record, and the preview calls it saved work', () => {
     const record = withEntries(...WORK);
-    const { record: imported } = readRecordFile(new TextEncoder().encode(formatRecord(record)));
-    expect(importChanges(EMPTY_RECORD, imported).kinds.map(({ kind }) => kind)).toEqual(['runs']);
-    const merged = withImported(EMPTY_RECORD, imported);
+    const { record: imported } = readProgressFile(new TextEncoder().encode(formatProgress(record)));
+    expect(importChanges(EMPTY_PROGRESS, imported).kinds.map(({ kind }) => kind)).toEqual(['runs']);
+    const merged = withImported(EMPTY_PROGRESS, imported);
     expect(savedAssignment(merged, ID)).toEqual(assignment);
     expect(progress(merged)).toEqual(progress(record));
   });

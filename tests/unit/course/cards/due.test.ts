@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { midnight } from '../../../../src/course/cards/days.ts';
 import { dueCards } from '../../../../src/course/cards/due.ts';
 import { withGrade } from '../../../../src/course/cards/schedule.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 
 const NOON = new Date(2026, 11, 24, 12).getTime();
 
 function due(cards, nowMs = NOON) {
   const record = Object.entries(cards).reduce(
     (next, [id, card]) => withEntry(next, 'cards', id, card, 1),
-    EMPTY_RECORD,
+    EMPTY_PROGRESS,
   );
   return dueCards(record, nowMs).map(([id]) => id);
 }

@@ -25,8 +25,8 @@ import {
 } from '../../../../src/course/exam/incidents.ts';
 import { type PracticalResult, TASKS } from '../../../../src/course/exam/tasks.ts';
 import { withDrillHelp } from '../../../../src/course/progress/drills.ts';
-import { parseRecord } from '../../../../src/course/progress/format.ts';
-import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { parseProgress } from '../../../../src/course/progress/format.ts';
+import { EMPTY_PROGRESS, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { bestExam } from '../../../../src/course/progress/standing.ts';
 import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
 import { SECOND_RELEASE } from '../../../released/samples.ts';
@@ -39,7 +39,7 @@ const SEEDS = await fc.sample(fc.noBias(fc.nat()), { numRuns: 300 });
 const CLEAN = { isSolved: true, isHarmless: true };
 
 const ticketOf = (drill: string) => drill.replace(/-\d+$/, '');
-const stored = (attempt: Attempt) => readAttempts(withAttempt(EMPTY_RECORD, attempt, 0))[0];
+const stored = (attempt: Attempt) => readAttempts(withAttempt(EMPTY_PROGRESS, attempt, 0))[0];
 
 const graded = (changes: Partial<PracticalResult> = {}): PracticalResult => ({
   finishedAt: 5,
@@ -60,7 +60,7 @@ function built(seed = 1, result = graded()): Attempt {
   return submitPractical({ ...startPractical(written, seed, 2), practical }, result);
 }
 
-const opened = (attempt: Attempt, record = EMPTY_RECORD) =>
+const opened = (attempt: Attempt, record = EMPTY_PROGRESS) =>
   startIncident(attempt, drawIncident(attempt, TICKETS, record), 6);
 
 function played(attempt: Attempt, verdict = CLEAN, answer = 'right'): Attempt {
@@ -81,7 +81,7 @@ describe('the draw of incidents', () => {
     const shown = known.reduce(
       (record, drill, at) =>
         at % 2 ? withDrillHelp(record, drill, 'solutions', 1) : withEntry(record, 'drills', drill, CLEAN, 1),
-      withDrillHelp(EMPTY_RECORD, 'space-1', 'hints', 1),
+      withDrillHelp(EMPTY_PROGRESS, 'space-1', 'hints', 1),
     );
     const draws = (record) => new Set(SEEDS.map((seed) => drawIncident(built(seed), TICKETS, record)?.drill));
     expect(draws(shown)).toEqual(new Set(['join-2']));
@@ -99,8 +99,8 @@ describe('an incident', () => {
   it('is needed twice for a pass, which reaches the summary for an LMS', () => {
     expect([gradeOf(built()), gradeOf(played(built()))]).toEqual([undefined, undefined]);
     const passed = played(played(built()));
-    const summary = summarize(withAttempt(EMPTY_RECORD, passed, 10));
-    expect(bestExam(withSummary(EMPTY_RECORD, summary))).toMatchObject({ finishedAt: 9, isPassed: true });
+    const summary = summarize(withAttempt(EMPTY_PROGRESS, passed, 10));
+    expect(bestExam(withSummary(EMPTY_PROGRESS, summary))).toMatchObject({ finishedAt: 9, isPassed: true });
     expect(opened(passed)).toBe(passed);
   });
 
@@ -192,7 +192,7 @@ describe('a repeat of the build', () => {
 
 describe('an attempt of version 0.2', () => {
   function released(name: string) {
-    const { record } = parseRecord(
+    const { record } = parseProgress(
       SECOND_RELEASE.find((sample) => sample.name === name).local['quorate.record /'],
     );
     return { record, attempt: readAttempts(record)[0] };

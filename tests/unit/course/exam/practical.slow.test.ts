@@ -10,7 +10,7 @@ import {
 } from '../../../../src/course/exam/attempt.ts';
 import { isPracticalPassed, practicalStart, TASKS } from '../../../../src/course/exam/tasks.ts';
 import { playStep } from '../../../../src/course/exercise/play.ts';
-import { EMPTY_RECORD } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS } from '../../../../src/course/progress/saved-progress.ts';
 import { clusterView } from '../../../../src/widgets/workbench/picture/model/index.ts';
 import { candidate } from './candidate.ts';
 import { compiledExam } from './solution.ts';
@@ -22,7 +22,7 @@ function openAttempt(seed: number): Attempt {
   return { ...attempt, practical: { seed, run: 'saved', reports: { downtimeS: '1', lostS: '2' } } };
 }
 
-const stored = (attempt: Attempt) => readAttempts(withAttempt(EMPTY_RECORD, attempt, 0))[0];
+const stored = (attempt: Attempt) => readAttempts(withAttempt(EMPTY_PROGRESS, attempt, 0))[0];
 
 describe('the practical part', () => {
   it('has the graded tasks and the same Start as the exam exercise', () => {

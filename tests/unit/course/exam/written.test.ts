@@ -20,7 +20,7 @@ import {
 import { drawExam } from '../../../../src/course/exam/draw.ts';
 import { seenQuestions } from '../../../../src/course/exam/seen.ts';
 import { TASKS } from '../../../../src/course/exam/tasks.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { bestExam } from '../../../../src/course/progress/standing.ts';
 import { idOfKey } from '../../../../src/course/quiz/key.ts';
 import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
@@ -93,7 +93,7 @@ describe('a drawn exam', () => {
     ] as const;
     const record = entries.reduce(
       (before, [section, id, value]) => withEntry(before, section, id, value, 2),
-      withAttempt(EMPTY_RECORD, startAttempt(['M6-Q1', 'M2-Q1'], 1, 7), 8),
+      withAttempt(EMPTY_PROGRESS, startAttempt(['M6-Q1', 'M2-Q1'], 1, 7), 8),
     );
     expect(Object.fromEntries(seenQuestions(record))).toEqual({
       'M1-Q1@2': 2,
@@ -146,7 +146,7 @@ describe('an attempt', () => {
     const failed = submitPractical(open, result(7));
     expect(gradeOf(failed)?.isPassed).toBe(false);
     const passed = submitPractical(startPractical(failed, 2, 6), result(8));
-    const record = withAttempt(EMPTY_RECORD, passed, 10);
+    const record = withAttempt(EMPTY_PROGRESS, passed, 10);
     expect(bestExam(record)).toEqual({ id: attemptId(passed), finishedAt: 9, percent: 100, isPassed: true });
     expect(readAttempts(withEntry(record, 'exams', '4', { ...passed, startedAt: 4, version: 3 }, 1))).toEqual(
       [passed],

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { decodeText } from '../../../../src/course/files/decode-text.ts';
-import { readRecordFile } from '../../../../src/course/progress/file.ts';
+import { readProgressFile } from '../../../../src/course/progress/file.ts';
 import { parseDeck } from '../../../../src/presenter/custom/deck.ts';
 import { readText } from '../../../../src/widgets/ui/files/read-text.ts';
 
@@ -24,7 +24,7 @@ it.each([
   ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0])],
 ])('refuses %s, also in the readers of files', async (_, bytes) => {
   expect(decodeText(bytes)).toBeUndefined();
-  expect(readRecordFile(bytes)).toEqual({ kind: 'notText' });
+  expect(readProgressFile(bytes)).toEqual({ kind: 'notText' });
   expect(await readText(new Blob([bytes]), 100)).toEqual({ problem: 'not-text' });
 });
 
@@ -36,7 +36,7 @@ it('reads a file inside a code fence', () => {
   const sections = { lessons: { 'L1.1': { at: 1, value: true } } };
   const record = JSON.stringify({ format: 'quorate-record', version: 1, sections });
   expect(parseDeck(fenced(deck))).toMatchObject({ images: [image] });
-  expect(readRecordFile(Buffer.from(fenced(record)))).toMatchObject({ record: { sections } });
+  expect(readProgressFile(Buffer.from(fenced(record)))).toMatchObject({ record: { sections } });
 });
 
 it("reads a deck whose image's name has a decomposed umlaut", () => {

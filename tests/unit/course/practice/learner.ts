@@ -4,7 +4,7 @@ import { isCardId } from '../../../../src/course/practice/catalog.ts';
 import { planRound, roundOf } from '../../../../src/course/practice/plan.ts';
 import { isFinished, readRound, withRound } from '../../../../src/course/practice/practice-round.ts';
 import { withNextItem, withPracticeAnswer, withRating } from '../../../../src/course/practice/steps.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { byKey } from '../../../../src/course/quiz/local-bank.ts';
 import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
 import { localBank, retiredBank } from '../../../../src/site/quizzes/bank.ts';
@@ -21,7 +21,7 @@ export const withEntries = (record, section, entries) =>
   Object.entries(entries).reduce((next, [id, value]) => withEntry(next, section, id, value, 1), record);
 
 export const afterReading = (lessons = CATALOG.lessons.map(({ id }) => id)) =>
-  withEntries(EMPTY_RECORD, 'lessons', Object.fromEntries(lessons.map((id) => [id, true])));
+  withEntries(EMPTY_PROGRESS, 'lessons', Object.fromEntries(lessons.map((id) => [id, true])));
 
 export const questionOf = (key) => TEXTS.get(key) ?? builtPictureQuestion(key, 'en');
 

@@ -5,8 +5,8 @@ import { latestAnswers, parseLog } from '../../../../src/course/progress/answer-
 import { withImported } from '../../../../src/course/progress/import.ts';
 import { importChanges } from '../../../../src/course/progress/import-changes.ts';
 import {
-  EMPTY_RECORD,
-  mergeRecords,
+  EMPTY_PROGRESS,
+  mergeProgress,
   readEntry,
   withEntry,
 } from '../../../../src/course/progress/saved-progress.ts';
@@ -19,7 +19,7 @@ const answersOf = (days, id = 'M1-P1', firstDay = 0) =>
     [...results].map((one, at) => ({ id, atMs: noon(firstDay + day) + at, isRight: one === '+' })),
   );
 const recordOf = (answers, atMs = 1) =>
-  withEntry(EMPTY_RECORD, 'practice', 'answers/M1', { answers: latestAnswers(answers) }, atMs);
+  withEntry(EMPTY_PROGRESS, 'practice', 'answers/M1', { answers: latestAnswers(answers) }, atMs);
 const ratingIn = (record) => readinessOf(record, noon(10))[0];
 
 describe('readiness', () => {
@@ -52,7 +52,7 @@ describe('readiness', () => {
       ...[3, 4].map((n) => ['quizAnswers', `M1-Q${n}`, { isRight: true, answeredAt: 5 }]),
       ['cards', 'term/quorum', withGrade(undefined, 4, 5)],
     ];
-    const record = entries.reduce((next, entry) => withEntry(next, ...entry, 5), EMPTY_RECORD);
+    const record = entries.reduce((next, entry) => withEntry(next, ...entry, 5), EMPTY_PROGRESS);
     expect(ratingIn(record)).toBe('unknown');
     expect(readinessOf(withEntry(record, 'exams', 'a', exam, 5), 9)).toEqual([
       'solid',
@@ -80,6 +80,6 @@ describe('the log of answers', () => {
   });
 
   it('is not taken back by a tab that still has the state before the import', () => {
-    expect(logIn(mergeRecords(phone, withImported(phone, desk)))).toHaveLength(7);
+    expect(logIn(mergeProgress(phone, withImported(phone, desk)))).toHaveLength(7);
   });
 });

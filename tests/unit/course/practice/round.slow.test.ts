@@ -10,7 +10,7 @@ import { isSkillDue, levelOf, withSkillResult } from '../../../../src/course/pra
 import { withoutItem, withPracticeAnswer } from '../../../../src/course/practice/steps.ts';
 import { hasPractisedToday } from '../../../../src/course/practice/today.ts';
 import { parseLog } from '../../../../src/course/progress/answer-log.ts';
-import { EMPTY_RECORD, readEntry, readSection } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, readEntry, readSection } from '../../../../src/course/progress/saved-progress.ts';
 import { summarize } from '../../../../src/course/progress/summary.ts';
 import { idOfKey, isPictureKey, missedCardId } from '../../../../src/course/quiz/key.ts';
 import { familyCases, pictureEntries } from '../../../../src/site/quizzes/pictures.ts';
@@ -35,7 +35,7 @@ const READ = afterReading();
 describe('a planned round', () => {
   it('gives a newcomer eight easy pictures on the tour, beginning with the failover', () => {
     for (let day = 0; day < 25; day++) {
-      const draws = planOf(EMPTY_RECORD, noon(day), day).items.map(({ draw }) => draw);
+      const draws = planOf(EMPTY_PROGRESS, noon(day), day).items.map(({ draw }) => draw);
       expect(draws.map(({ level }) => level)).toEqual(Array(8).fill(1));
       expect(draws[0].entry.family).toBe('failover');
       const families = new Set(draws.map(({ entry }) => entry.family));
@@ -52,7 +52,7 @@ describe('a planned round', () => {
   });
 
   it.each(BLOCKS)('on block $id stays in it, although nothing was read', async (block) => {
-    const { asked } = readRound(await begin(planOf(EMPTY_RECORD, noon(), 1, block.id)));
+    const { asked } = readRound(await begin(planOf(EMPTY_PROGRESS, noon(), 1, block.id)));
     const cards = CATALOG.lessons.flatMap(({ module, cards }) =>
       block.modules.includes(module) ? cards : [],
     );
@@ -68,7 +68,7 @@ describe('a planned round', () => {
       candidatesOf(planOf(skilled(record)).request).picture.find(
         ({ draw }) => draw.entry.family === 'failover',
       ).draw.level;
-    expect([levelIn(EMPTY_RECORD), levelIn(READ)]).toEqual([1, 3]);
+    expect([levelIn(EMPTY_PROGRESS), levelIn(READ)]).toEqual([1, 3]);
     expect(levelIn(afterReading([first.lesson]))).toBe(Math.max(...first.levels));
   });
 
@@ -78,7 +78,7 @@ describe('a planned round', () => {
     const keys = CATALOG.lessons.flatMap(({ questions, retired }, at) =>
       (at % 2 ? questions : retired).slice(0, 1),
     );
-    let record = withEntries(EMPTY_RECORD, 'cards', {
+    let record = withEntries(EMPTY_PROGRESS, 'cards', {
       ...Object.fromEntries([...terms, 'meaning/quorum', 'term/gone'].map((id) => [id, history])),
       ...Object.fromEntries([...keys, 'M1-Q999'].map((key) => [missedCardId(key), { key, due: 1 }])),
     });
@@ -116,7 +116,7 @@ describe('playing a round', () => {
   });
 
   it('counts for the day on which it ends, and sends nothing to an LMS', async () => {
-    const begun = await begin(planOf(EMPTY_RECORD));
+    const begun = await begin(planOf(EMPTY_PROGRESS));
     const record = finish(begun, noon(1));
     expect([begun, record].map((one) => hasPractisedToday(one, noon()))).toEqual([false, false]);
     expect([1, 2].map((day) => hasPractisedToday(record, noon(day)))).toEqual([true, false]);
@@ -145,7 +145,7 @@ describe('playing a round', () => {
 
 describe('a skill', () => {
   const skillAfter = (results, atMs = noon()) =>
-    [...results].reduce((record, one) => withSkillResult(record, 'pool', one === '+', atMs), EMPTY_RECORD);
+    [...results].reduce((record, one) => withSkillResult(record, 'pool', one === '+', atMs), EMPTY_PROGRESS);
 
   it('rises a level with three correct answers, and falls with a miss', () => {
     const results = ['++', '+++', '++++++', '++++++++++++', '++++++++++++-', '+++-'];

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { withLessonRead } from '../../../../src/course/progress/added-lessons.ts';
-import { formatRecord, parseRecord } from '../../../../src/course/progress/format.ts';
+import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
 import { withImported } from '../../../../src/course/progress/import.ts';
 import { migrate } from '../../../../src/course/progress/migrate.ts';
 import { nextStep } from '../../../../src/course/progress/next-step.ts';
-import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { hasReadAll } from '../../../../src/course/progress/standing.ts';
 import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
 import { COURSE, LESSONS, requiredWithLesson } from '../../../../src/site/course/course-map.ts';
@@ -31,13 +31,13 @@ const EXERCISES = [
   ...COURSE.map(({ slug }) => score(slug, 10)),
   score('course', 10),
 ];
-const PACKED = withSummary(EMPTY_RECORD, FOURTH_RELEASE.find((sample) => sample.suspendData).suspendData);
+const PACKED = withSummary(EMPTY_PROGRESS, FOURTH_RELEASE.find((sample) => sample.suspendData).suspendData);
 
 /** Reads lessons as this version's pages do. */
 const reading = (record, ids) =>
   ids.reduce((next, id) => withLessonRead(next, id, requiredWithLesson(id), 100 * HOUR), record);
-const throughLms = (record) => withSummary(EMPTY_RECORD, summarize(record));
-const throughFile = (record) => withImported(EMPTY_RECORD, parseRecord(formatRecord(record)).record);
+const throughLms = (record) => withSummary(EMPTY_PROGRESS, summarize(record));
+const throughFile = (record) => withImported(EMPTY_PROGRESS, parseProgress(formatProgress(record)).record);
 
 /** The status that an LMS without a stored status receives under the `reading` rule. */
 function statusOf(record, module?) {
@@ -101,8 +101,8 @@ it('keeps a module finished when a mark is removed and set again', () => {
 describe('the released samples', () => {
   const records = ALL_SAMPLES.flatMap(({ name, local = {}, file, suspendData }) => {
     const text = local['quorate.record /'] ?? (file?.of === 'record' ? file.text : undefined);
-    if (text) return [{ name, record: parseRecord(text).record }];
-    if (suspendData) return [{ name, record: withSummary(EMPTY_RECORD, suspendData) }];
+    if (text) return [{ name, record: parseProgress(text).record }];
+    if (suspendData) return [{ name, record: withSummary(EMPTY_PROGRESS, suspendData) }];
     return local['quorate.progress'] ? [{ name, record: migrate(local).record }] : [];
   });
 

@@ -22,7 +22,7 @@ import { TASKS, TASKS_TO_PASS } from '../../../../src/course/exam/tasks.ts';
 import { labStatus, withLabEvent } from '../../../../src/course/exercise/credit.ts';
 import { NO_PROGRESS, writeProgress } from '../../../../src/course/exercise/progress.ts';
 import { drillHelp, withDrillHelp } from '../../../../src/course/progress/drills.ts';
-import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { writeQuestionWork } from '../../../../src/course/quiz/question-work.ts';
 import { startRound, withNext } from '../../../../src/course/quiz/round.ts';
 import { toSavedRound } from '../../../../src/course/quiz/saved-round.ts';
@@ -104,15 +104,15 @@ export const EXAM_STEPS = [
 
 const exam =
   (...steps) =>
-  (nowMs, record = EMPTY_RECORD) =>
+  (nowMs, record = EMPTY_PROGRESS) =>
     [beginExam, ...steps].reduce((before, step) => step(before, nowMs), record);
-const coreModule = BLOCKS.find(({ isCore }) => isCore).modules[0];
+const shortCourseModule = BLOCKS.find(({ isCore }) => isCore).modules[0];
 
 export const examWith = {
   answers: exam(answer(KEYS.slice(0, 3))),
   failedWritten: exam(answer(KEYS.slice(0, 3)), submit),
   narrowlyPassed: exam(answer(KEYS.filter((key) => !key.endsWith('q0'))), submit),
-  lopsided: exam(answer(KEYS.filter((key) => !key.startsWith(`${coreModule}-`))), submit),
+  lopsided: exam(answer(KEYS.filter((key) => !key.startsWith(`${shortCourseModule}-`))), submit),
 };
 
 /** An activity whose steps write these values to one entry. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { importChanges } from '../../../../src/course/progress/import-changes.ts';
-import { EMPTY_RECORD, recordOf } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, recordOf } from '../../../../src/course/progress/saved-progress.ts';
 
 const record = (at: number, ...entries: (readonly [string, string, unknown])[]) =>
   recordOf(entries.map(([section, id, value]) => [section, id, { at, value }]));
@@ -42,7 +42,7 @@ it('calls out every change to a passed exam', () => {
   const passed = record(1, ['grades', 'a', grade(true)]);
   const changeBy = (id: string, result: object) =>
     importChanges(passed, record(2, ['grades', id, result])).exam?.change;
-  expect(importChanges(EMPTY_RECORD, passed).exam).toMatchObject({ change: 'passed', result: grade(true) });
+  expect(importChanges(EMPTY_PROGRESS, passed).exam).toMatchObject({ change: 'passed', result: grade(true) });
   expect(changeBy('b', grade(true, 95))).toBe('other-pass');
   expect(changeBy('a', grade(false))).toBeUndefined();
   expect(changeBy('b', grade(false, 95))).toBeUndefined();

@@ -4,13 +4,13 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatRecord, parseRecord } from '../../../../src/course/progress/format.ts';
+import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
 import { withImported } from '../../../../src/course/progress/import.ts';
 import {
-  clearRecord,
-  EMPTY_RECORD,
+  clearProgress,
+  EMPTY_PROGRESS,
   listEntries,
-  mergeRecords,
+  mergeProgress,
   readEntry,
   withEntry,
 } from '../../../../src/course/progress/saved-progress.ts';
@@ -28,7 +28,7 @@ const workIn = (record) =>
       .map(([section, id, { value }]) => [`${section} ${id}`, value]),
   );
 
-const viaFile = (record) => parseRecord(formatRecord(record)).record;
+const viaFile = (record) => parseProgress(formatProgress(record)).record;
 const merge = (own, other) => withImported(own, viaFile(other));
 
 /** Takes the first `count` steps of an activity, one a second, and then only looks at it. */
@@ -45,7 +45,7 @@ const browsers = fc
   })
   .map(({ counts, day, wasCleared }) => {
     const fromMs = START_MS + day * 86_400_000;
-    const empty = wasCleared ? clearRecord(EMPTY_RECORD, fromMs) : EMPTY_RECORD;
+    const empty = wasCleared ? clearProgress(EMPTY_PROGRESS, fromMs) : EMPTY_PROGRESS;
     const record = ACTIVITIES.reduce((before, one, at) => play(before, one, counts[at], fromMs), empty);
     return { counts, record: viaFile(record) };
   });
@@ -93,7 +93,7 @@ describe('importing', () => {
   it('is not undone by a tab that still holds the earlier record', async () => {
     await fc.assert(
       fc.property(browsers, browsers, ({ record: a }, { record: b }) => {
-        expect(workIn(mergeRecords(a, merge(a, b)))).toEqual(workIn(merge(a, b)));
+        expect(workIn(mergeProgress(a, merge(a, b)))).toEqual(workIn(merge(a, b)));
       }),
       OPTIONS,
     );
@@ -109,14 +109,14 @@ describe('a deletion', () => {
     );
 
   it.each([
-    ['of everything', (record) => clearRecord(record, later)],
+    ['of everything', (record) => clearProgress(record, later)],
     ['of single entries', removeAll],
   ])('%s wins between tabs, and an import restores the work', async (_, remove) => {
     await fc.assert(
       fc.property(browsers, ({ record }) => {
         const deleted = remove(record);
-        expect(workIn(mergeRecords(record, deleted))).toEqual({});
-        expect(workIn(mergeRecords(deleted, merge(deleted, record)))).toEqual(workIn(record));
+        expect(workIn(mergeProgress(record, deleted))).toEqual({});
+        expect(workIn(mergeProgress(deleted, merge(deleted, record)))).toEqual(workIn(record));
         expect(workIn(merge(record, deleted))).toEqual(workIn(record));
       }),
       OPTIONS,
@@ -126,10 +126,10 @@ describe('a deletion', () => {
 
 describe('an exam attempt that was continued in two browsers', () => {
   const { answers, failedWritten, narrowlyPassed, lopsided } = examWith;
-  const passed = viaFile(play(EMPTY_RECORD, { steps: EXAM_STEPS }, EXAM_STEPS.length, START_MS));
+  const passed = viaFile(play(EMPTY_PROGRESS, { steps: EXAM_STEPS }, EXAM_STEPS.length, START_MS));
   const later = START_MS + 86_400_000;
 
-  it.each([merge, mergeRecords])('keeps its pass although the other was opened later (%#)', (combine) => {
+  it.each([merge, mergeProgress])('keeps its pass although the other was opened later (%#)', (combine) => {
     const stale = lookAtExam(answers(START_MS), later);
     for (const merged of [combine(stale, passed), combine(passed, stale)])
       expect(workIn(merged)).toEqual(workIn(passed));
@@ -144,7 +144,7 @@ describe('an exam attempt that was continued in two browsers', () => {
   it('keeps its grade when the stale attempt is submitted', () => {
     const grade = bestExam(passed);
     expect(grade.isPassed).toBe(true);
-    const graded = withEntry(EMPTY_RECORD, 'grades', grade.id, grade, START_MS);
+    const graded = withEntry(EMPTY_PROGRESS, 'grades', grade.id, grade, START_MS);
     expect(bestExam(failedWritten(later, graded))).toEqual(grade);
   });
 
@@ -166,8 +166,8 @@ describe('an exam attempt that was continued in two browsers', () => {
 it('does not reopen a placement test that the other browser has finished', () => {
   const round = { version: 1, round: { seed: 7, queue: ['a', 'b'], at: 1 } };
   const result = { finishedAt: 5, right: [], wrong: [], unknown: [], skipped: [], round };
-  const open = withEntry(EMPTY_RECORD, 'quizzes', 'placement', round, 9);
-  const finished = withEntry(EMPTY_RECORD, 'placement', 'result', result, 5);
+  const open = withEntry(EMPTY_PROGRESS, 'quizzes', 'placement', round, 9);
+  const finished = withEntry(EMPTY_PROGRESS, 'placement', 'result', result, 5);
   for (const merged of [merge(open, finished), merge(finished, open)])
     expect(workIn(merged)).toEqual(workIn(finished));
   const repeat = { version: 1, round: { ...round.round, seed: 8 } };
@@ -176,15 +176,15 @@ it('does not reopen a placement test that the other browser has finished', () =>
 });
 
 it('keeps the later of two answers that are imported after everything was deleted', () => {
-  const answered = (isRight, at) => withEntry(EMPTY_RECORD, 'answers', 'q', { isRight }, at);
-  const merged = merge(merge(clearRecord(EMPTY_RECORD, 9), answered(false, 1)), answered(true, 2));
+  const answered = (isRight, at) => withEntry(EMPTY_PROGRESS, 'answers', 'q', { isRight }, at);
+  const merged = merge(merge(clearProgress(EMPTY_PROGRESS, 9), answered(false, 1)), answered(true, 2));
   expect(readEntry(merged, 'answers', 'q')).toEqual({ isRight: true });
 });
 
 describe('two attempts at a drill', () => {
   const KEY = 'drill:space-1';
   const history = (fromMs, ...values) =>
-    values.reduce((record, value, at) => withEntry(record, 'runs', KEY, value, fromMs + at), EMPTY_RECORD);
+    values.reduce((record, value, at) => withEntry(record, 'runs', KEY, value, fromMs + at), EMPTY_PROGRESS);
   const keptOf = (a, b) => [merge(a, b), merge(b, a)].map((merged) => readEntry(merged, 'runs', KEY));
   const open = { case: '2' };
   const closed = { case: '7', result: 'closed' };

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { formatRecord, parseRecord } from '../../../../src/course/progress/format.ts';
+import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
 import { withImported } from '../../../../src/course/progress/import.ts';
 import { importChanges } from '../../../../src/course/progress/import-changes.ts';
 import { mergedLessonsRead, withSuccessors } from '../../../../src/course/progress/merged-lessons.ts';
 import { migrate } from '../../../../src/course/progress/migrate.ts';
 import { completionOf, skippableLessons } from '../../../../src/course/progress/progress.ts';
 import {
-  clearRecord,
-  EMPTY_RECORD,
-  type LearnerRecord,
+  clearProgress,
+  EMPTY_PROGRESS,
   listEntries,
   readEntry,
   recordOf,
+  type SavedProgress,
   withEntry,
   writtenAt,
 } from '../../../../src/course/progress/saved-progress.ts';
@@ -28,7 +28,7 @@ type Stored = readonly [section: string, id: string, value: unknown];
 
 const stored = (...entries: readonly Stored[]) =>
   recordOf(entries.map(([section, id, value]) => [section, id, { at: NOW_MS, value }]));
-const carried = (record: LearnerRecord) => withSuccessors(record, recordSuccessors());
+const carried = (record: SavedProgress) => withSuccessors(record, recordSuccessors());
 
 describe.each(mergedLessons())('$id', ({ id, page, successor, successorPage }) => {
   const placement = { finishedAt: NOW_MS, right: ['M2-Q11'], wrong: [], unknown: [], skipped: [id] };
@@ -41,7 +41,7 @@ describe.each(mergedLessons())('$id', ({ id, page, successor, successorPage }) =
     ['runs', `page:${page}-other cluster`, { run: '2-def' }],
     ['labs', id, LAB],
   );
-  const expectRead = (record: LearnerRecord) => {
+  const expectRead = (record: SavedProgress) => {
     expect(readEntry(record, 'lessons', successor.id)).toBe(true);
     expect(readEntry(record, 'place', 'lesson')).toBe(successor.id);
   };
@@ -76,9 +76,9 @@ describe.each(mergedLessons())('$id', ({ id, page, successor, successorPage }) =
   });
 
   it('counts in a file that is imported after everything was deleted, and only once', () => {
-    const file = parseRecord(formatRecord(old));
+    const file = parseProgress(formatProgress(old));
     if (file.kind !== 'found') throw new Error(`The file is ${file.kind}.`);
-    const record = carried(withImported(clearRecord(EMPTY_RECORD, NOW_MS - 1), file.record));
+    const record = carried(withImported(clearProgress(EMPTY_PROGRESS, NOW_MS - 1), file.record));
     expectRead(record);
     expect(importChanges(record, file.record).kinds).toEqual([]);
   });
@@ -89,7 +89,7 @@ describe.each(mergedLessons())('$id', ({ id, page, successor, successorPage }) =
   });
 
   it('counts in a SCORM summary, which goes back with both lessons', () => {
-    const record = carried(withSummary(EMPTY_RECORD, summarize(old)));
+    const record = carried(withSummary(EMPTY_PROGRESS, summarize(old)));
     expectRead(record);
     expect(JSON.parse(summarize(record)).lessons).toEqual({ [id]: true, [successor.id]: true });
   });

@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { CORE_QUIZ, coreProgress, isCoreFinished } from '../../../../src/course/progress/short-course.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import {
+  isShortCourseFinished,
+  SHORT_COURSE_QUIZ,
+  shortCourseProgress,
+} from '../../../../src/course/progress/short-course.ts';
 
 const lessons = [
   { id: 'L1.1', minutes: 5 },
@@ -11,25 +15,25 @@ const CORE = { lessons, quizMinutes: 6 };
 const withRead = (record, id: string, atMs: number) => withEntry(record, 'lessons', id, true, atMs);
 
 it('counts the core lessons that are read, and the minutes of those that are neither read nor skipped', () => {
-  expect(coreProgress(EMPTY_RECORD, CORE).minutesLeft).toBe(27);
+  expect(shortCourseProgress(EMPTY_PROGRESS, CORE).minutesLeft).toBe(27);
   const result = { finishedAt: 1, right: [], wrong: [], unknown: [], skipped: ['L5.1'] };
   const record = withEntry(
-    withRead(withRead(EMPTY_RECORD, 'L1.1', 1), 'L1.4', 1),
+    withRead(withRead(EMPTY_PROGRESS, 'L1.1', 1), 'L1.4', 1),
     'placement',
     'result',
     result,
     1,
   );
-  expect(coreProgress(record, CORE)).toEqual({
+  expect(shortCourseProgress(record, CORE)).toEqual({
     lessons: { done: 1, total: 3 },
     skipped: 1,
     isQuizPassed: false,
     minutesLeft: 13,
   });
-  const taken = withEntry(record, 'scores', CORE_QUIZ, { right: 0, total: 8 }, 1);
-  expect(coreProgress(taken, CORE)).toMatchObject({ isQuizPassed: false, minutesLeft: 7 });
-  const passed = withEntry(record, 'scores', CORE_QUIZ, { right: 6, total: 8 }, 1);
-  expect(coreProgress(passed, CORE).isQuizPassed).toBe(true);
+  const taken = withEntry(record, 'scores', SHORT_COURSE_QUIZ, { right: 0, total: 8 }, 1);
+  expect(shortCourseProgress(taken, CORE)).toMatchObject({ isQuizPassed: false, minutesLeft: 7 });
+  const passed = withEntry(record, 'scores', SHORT_COURSE_QUIZ, { right: 6, total: 8 }, 1);
+  expect(shortCourseProgress(passed, CORE).isQuizPassed).toBe(true);
 });
 
 it.each([
@@ -37,7 +41,7 @@ it.each([
   [['L1.1', 'L5.5'], 5, false],
   [['L1.1', 'L1.4'], 8, false],
 ])('after reading %j and %i right answers of 8, the core is finished: %s', (ids, right, isFinished) => {
-  const quizzed = withEntry(EMPTY_RECORD, 'scores', CORE_QUIZ, { right, total: 8 }, 1);
+  const quizzed = withEntry(EMPTY_PROGRESS, 'scores', SHORT_COURSE_QUIZ, { right, total: 8 }, 1);
   const record = ids.reduce((next, id) => withRead(next, id, 1), quizzed);
-  expect(isCoreFinished(record, ['L1.1', 'L5.5'])).toBe(isFinished);
+  expect(isShortCourseFinished(record, ['L1.1', 'L5.5'])).toBe(isFinished);
 });

@@ -1,20 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import { withLessonRead } from '../../../../src/course/progress/added-lessons.ts';
-import { formatRecord, parseRecord } from '../../../../src/course/progress/format.ts';
+import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
 import { withImported } from '../../../../src/course/progress/import.ts';
 import { mergedLessonsRead, withSuccessors } from '../../../../src/course/progress/merged-lessons.ts';
 import { migrate } from '../../../../src/course/progress/migrate.ts';
 import { nextStep } from '../../../../src/course/progress/next-step.ts';
 import {
-  clearRecord,
-  EMPTY_RECORD,
+  clearProgress,
+  EMPTY_PROGRESS,
   readEntry,
   withEntry,
 } from '../../../../src/course/progress/saved-progress.ts';
-import { coreProgress } from '../../../../src/course/progress/short-course.ts';
+import { shortCourseProgress } from '../../../../src/course/progress/short-course.ts';
 import { hasReadAll } from '../../../../src/course/progress/standing.ts';
 import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
-import { CORE_LESSONS, COURSE, LESSONS, requiredWithLesson } from '../../../../src/site/course/course-map.ts';
+import {
+  COURSE,
+  LESSONS,
+  requiredWithLesson,
+  SHORT_COURSE_LESSONS,
+} from '../../../../src/site/course/course-map.ts';
 import { recordSuccessors } from '../../../../src/site/course/merged-lessons.ts';
 import { ALL_SAMPLES, FOURTH_RELEASE, SEVENTH_RELEASE } from '../../../released/samples.ts';
 import { course, HOUR, placementEntries, read, recordOf } from '../advice/learners.ts';
@@ -35,14 +40,23 @@ const hasPart = (record) => readEntry(carried(record), 'lessons', PART) === true
 
 describe.each([
   ['in the browser', (record) => record],
-  ['restored from an LMS', (record) => withSummary(EMPTY_RECORD, summarize(record))],
-  ['imported from a file', (record) => withImported(EMPTY_RECORD, parseRecord(formatRecord(record)).record)],
+  ['restored from an LMS', (record) => withSummary(EMPTY_PROGRESS, summarize(record))],
+  [
+    'imported from a file',
+    (record) => withImported(EMPTY_PROGRESS, parseProgress(formatProgress(record)).record),
+  ],
 ])('a record %s', (_, restore) => {
   it('that finished the short course before the split has still finished it', () => {
-    const before = withEntry(recordOf(read(...withoutPart(CORE_LESSONS))), 'required', 'L7.5', true, HOUR);
-    const lessons = CORE_LESSONS.map(({ id }) => ({ id, minutes: 5 }));
+    const before = withEntry(
+      recordOf(read(...withoutPart(SHORT_COURSE_LESSONS))),
+      'required',
+      'L7.5',
+      true,
+      HOUR,
+    );
+    const lessons = SHORT_COURSE_LESSONS.map(({ id }) => ({ id, minutes: 5 }));
     for (const record of [restore(before), restore(carried(before))])
-      expect(coreProgress(carried(record), { lessons, quizMinutes: 0 })).toMatchObject({
+      expect(shortCourseProgress(carried(record), { lessons, quizMinutes: 0 })).toMatchObject({
         lessons: { done: lessons.length },
         minutesLeft: 0,
       });
@@ -57,7 +71,7 @@ describe.each([
   });
 
   it('that reads the first half now does not get the second', () => {
-    for (const start of [EMPTY_RECORD, recordOf(read('L7.2'))]) {
+    for (const start of [EMPTY_PROGRESS, recordOf(read('L7.2'))]) {
       const record = carried(restore(reading(restore(start), ...withoutPart(LESSONS))));
       expect(hasPart(record)).toBe(false);
       expect(hasReadAll(record, MODULES)).toBe(false);
@@ -68,7 +82,7 @@ describe.each([
 });
 
 it('does not count the first half for a learner who reads only the second', () => {
-  expect(readEntry(reading(EMPTY_RECORD, PART), 'lessons', ORIGIN)).toBeUndefined();
+  expect(readEntry(reading(EMPTY_PROGRESS, PART), 'lessons', ORIGIN)).toBeUndefined();
 });
 
 it('lets the learner mark the second half as unread', () => {
@@ -77,8 +91,8 @@ it('lets the learner mark the second half as unread', () => {
 
 it.each([
   ['removed before the split', unmarked(recordOf(read(ORIGIN)), ORIGIN)],
-  ['removed since', unmarked(reading(EMPTY_RECORD, ORIGIN), ORIGIN)],
-  ['deleted with everything else', clearRecord(carried(recordOf(read(ORIGIN))), 50 * HOUR)],
+  ['removed since', unmarked(reading(EMPTY_PROGRESS, ORIGIN), ORIGIN)],
+  ['deleted with everything else', clearProgress(carried(recordOf(read(ORIGIN))), 50 * HOUR)],
 ])('counts only the first half when a mark that was %s is set again', (_, record) => {
   expect(hasPart(reading(record, ORIGIN))).toBe(false);
 });
@@ -87,8 +101,8 @@ it('gives both halves to exactly those samples up to 0.6.0 that had read the les
   const records = ALL_SAMPLES.filter((sample) => !SEVENTH_RELEASE.includes(sample)).flatMap(
     ({ local = {}, file, suspendData }) => {
       const text = local['quorate.record /'] ?? (file?.of === 'record' ? file.text : undefined);
-      if (text) return [parseRecord(text).record];
-      if (suspendData) return [withSummary(EMPTY_RECORD, suspendData)];
+      if (text) return [parseProgress(text).record];
+      if (suspendData) return [withSummary(EMPTY_PROGRESS, suspendData)];
       return local['quorate.progress'] ? [migrate(local).record] : [];
     },
   );
@@ -99,7 +113,7 @@ it('gives both halves to exactly those samples up to 0.6.0 that had read the les
 
 it('still counts 38 lessons for a learner who had read the course of 38', () => {
   const { suspendData } = FOURTH_RELEASE.find((sample) => sample.suspendData);
-  const record = carried(withSummary(EMPTY_RECORD, suspendData));
+  const record = carried(withSummary(EMPTY_PROGRESS, suspendData));
   const lessons = LESSONS.map((lesson) => ({ ...lesson, replaces: lesson.replaces?.map(({ id }) => id) }));
   const done = lessons.filter(({ id }) => readEntry(record, 'lessons', id)).length;
   expect(hasPart(record)).toBe(true);
@@ -107,7 +121,7 @@ it('still counts 38 lessons for a learner who had read the course of 38', () => 
 });
 
 it('skips both halves only with a placement result from before the split', () => {
-  const ids = CORE_LESSONS.map(({ id }) => id);
+  const ids = SHORT_COURSE_LESSONS.map(({ id }) => id);
   const stepWith = (added) => {
     const result = { finishedAt: 1, right: [], wrong: [], unknown: [], added };
     const entries = placementEntries({ ...result, skipped: ids.slice(0, ids.indexOf(PART)) });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { fingerprintOf } from '../../../../src/course/base/fingerprint.ts';
-import { EMPTY_RECORD, readSection, recordOf } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, readSection, recordOf } from '../../../../src/course/progress/saved-progress.ts';
 import type { Section } from '../../../../src/course/progress/sections.ts';
 import { bestExam, hasReadAll } from '../../../../src/course/progress/standing.ts';
 import { SUMMARY_LENGTH, summarize, withSummary } from '../../../../src/course/progress/summary.ts';
@@ -62,7 +62,7 @@ it.each([0, 0.4])(
   (growth) => {
     const record = completed(growth);
     const summary = summarize(record);
-    const restored = withSummary(EMPTY_RECORD, summary);
+    const restored = withSummary(EMPTY_PROGRESS, summary);
     expect(summary.length).toBeLessThan(SUMMARY_LENGTH);
     for (const section of ['lessons', 'labs', 'scores', 'drills', 'measurements', 'place', 'bet'] as const)
       expect(readSection(restored, section)).toEqual(readSection(record, section));
@@ -74,7 +74,7 @@ it.each([0, 0.4])(
 
 it('keeps the exam and the lessons when not everything fits', () => {
   const summary = summarize(completed(5));
-  const restored = withSummary(EMPTY_RECORD, summary);
+  const restored = withSummary(EMPTY_PROGRESS, summary);
   expect(summary.length).toBeLessThan(SUMMARY_LENGTH);
   expect([bestExam(restored)?.id, hasReadAll(restored, [LESSONS])]).toEqual(['passed', true]);
 });
@@ -82,9 +82,9 @@ it('keeps the exam and the lessons when not everything fits', () => {
 it('reads and writes a short summary as released packages did', () => {
   const released =
     '{"lessons":{"L1.1":true},"labs":{"LAB-02":[1798223134000,1,0]},"drills":{"a":[true,false]}}';
-  expect(summarize(withSummary(EMPTY_RECORD, released))).toBe(released);
+  expect(summarize(withSummary(EMPTY_PROGRESS, released))).toBe(released);
 });
 
 it.each(['{"labs":{"a":[1]},"lessons":5}', '{"cut', '{"packed":"H4sI"}'])('ignores the text %s', (text) => {
-  expect(withSummary(EMPTY_RECORD, text)).toEqual(EMPTY_RECORD);
+  expect(withSummary(EMPTY_PROGRESS, text)).toEqual(EMPTY_PROGRESS);
 });

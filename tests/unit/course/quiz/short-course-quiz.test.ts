@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { CORE_QUIZ_SIZE, drawAcrossLessons, questionsOn } from '../../../../src/course/quiz/draw.ts';
+import { drawAcrossLessons, questionsOn, SHORT_COURSE_QUIZ_SIZE } from '../../../../src/course/quiz/draw.ts';
 import { byKey } from '../../../../src/course/quiz/local-bank.ts';
-import { CORE_LESSONS } from '../../../../src/site/course/course-map.ts';
+import { SHORT_COURSE_LESSONS } from '../../../../src/site/course/course-map.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
 import { testSeeds } from '../../../seed.ts';
 
 const bank = localBank('en');
 const questions = byKey(bank);
-const CORE = CORE_LESSONS.map(({ id }) => id);
+const CORE = SHORT_COURSE_LESSONS.map(({ id }) => id);
 const SEEDS = testSeeds(50);
 
 describe('the quiz on the core', () => {
   it('asks about eight different core lessons, in their order and without a long gap', () => {
     const asked = CORE.filter((id) => questionsOn(bank, [id]).length > 0);
     for (const seed of SEEDS) {
-      const keys = drawAcrossLessons(bank, CORE, seed, CORE_QUIZ_SIZE);
+      const keys = drawAcrossLessons(bank, CORE, seed, SHORT_COURSE_QUIZ_SIZE);
       const places = keys.map((key) => asked.indexOf(questions.get(key).lesson));
       expect(places.map((at) => Math.floor((at * 8) / asked.length))).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
     }

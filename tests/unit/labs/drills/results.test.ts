@@ -7,12 +7,12 @@ import {
   withDrillHelp,
   withDrillResult,
 } from '../../../../src/course/progress/drills.ts';
-import { formatRecord, parseRecord } from '../../../../src/course/progress/format.ts';
+import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
 import { withImported } from '../../../../src/course/progress/import.ts';
 import {
-  EMPTY_RECORD,
-  type LearnerRecord,
-  mergeRecords,
+  EMPTY_PROGRESS,
+  mergeProgress,
+  type SavedProgress,
   withEntry,
 } from '../../../../src/course/progress/saved-progress.ts';
 import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
@@ -20,31 +20,31 @@ import { summarize, withSummary } from '../../../../src/course/progress/summary.
 const ID = 'space-2';
 const CLEAN = { isSolved: true, isHarmless: true, isCauseRight: true };
 
-const closed = (record: LearnerRecord, atMs: number, result = CLEAN) =>
+const closed = (record: SavedProgress, atMs: number, result = CLEAN) =>
   withDrillResult(record, ID, result, drillHelp(record, ID), atMs);
-const tally = (record: LearnerRecord) => drillTally(record, [ID]);
+const tally = (record: SavedProgress) => drillTally(record, [ID]);
 const NONE = { solved: 0, unaided: 0, helped: 0, harm: 0, unrecorded: 0, named: 0 };
 const UNAIDED = { ...NONE, solved: 1, unaided: 1, named: 1 };
 const HELPED = { ...NONE, solved: 1, helped: 1, named: 1 };
 
-const unaided = closed(EMPTY_RECORD, 2000);
-const hinted = withDrillHelp(EMPTY_RECORD, ID, 'hints', 1000);
-const gaveUp = closed(EMPTY_RECORD, 1000, { ...CLEAN, isSolved: false });
-const released = withEntry(EMPTY_RECORD, 'drills', ID, { isSolved: true, isHarmless: true }, 500);
-const undone = withDrillHelp(EMPTY_RECORD, ID, 'undos', 500);
+const unaided = closed(EMPTY_PROGRESS, 2000);
+const hinted = withDrillHelp(EMPTY_PROGRESS, ID, 'hints', 1000);
+const gaveUp = closed(EMPTY_PROGRESS, 1000, { ...CLEAN, isSolved: false });
+const released = withEntry(EMPTY_PROGRESS, 'drills', ID, { isSolved: true, isHarmless: true }, 500);
+const undone = withDrillHelp(EMPTY_PROGRESS, ID, 'undos', 500);
 
 /** What 0.4.0 stored for a solved attempt with an undo and this further help. */
-function releasedWithUndo(help: object): LearnerRecord {
+function releasedWithUndo(help: object): SavedProgress {
   const counts = { since: 500, hints: 0, solutions: 1, undos: 1, resets: 0, retries: 0, ...help };
-  const record = withEntry(EMPTY_RECORD, 'help', ID, counts, 2000);
+  const record = withEntry(EMPTY_PROGRESS, 'help', ID, counts, 2000);
   return withEntry(record, 'drills', ID, { ...CLEAN, isUnaided: false, finishedAt: 2000 }, 2000);
 }
 
-function exported(record: LearnerRecord): LearnerRecord {
-  const parsed = parseRecord(formatRecord(record));
-  return parsed.kind === 'found' ? withImported(EMPTY_RECORD, parsed.record) : EMPTY_RECORD;
+function exported(record: SavedProgress): SavedProgress {
+  const parsed = parseProgress(formatProgress(record));
+  return parsed.kind === 'found' ? withImported(EMPTY_PROGRESS, parsed.record) : EMPTY_PROGRESS;
 }
-const summarized = (record: LearnerRecord) => withSummary(EMPTY_RECORD, summarize(record));
+const summarized = (record: SavedProgress) => withSummary(EMPTY_PROGRESS, summarize(record));
 
 it.each([
   ['a first try', unaided, UNAIDED],
@@ -55,17 +55,17 @@ it.each([
     closed(withDrillHelp(closed(undone, 2000), ID, 'hints', 2500), 3000),
     UNAIDED,
   ],
-  ['an undo here and a hint elsewhere', closed(mergeRecords(undone, hinted), 2000), HELPED],
+  ['an undo here and a hint elsewhere', closed(mergeProgress(undone, hinted), 2000), HELPED],
   ['a released result with an undo', releasedWithUndo({}), UNAIDED],
   ['a released result with an undo and a hint', releasedWithUndo({ hints: 1 }), HELPED],
   ['a released result with an undo and an earlier debrief', releasedWithUndo({ solutions: 2 }), HELPED],
   ['a hint', closed(hinted, 2000), HELPED],
   ['giving up first', closed(gaveUp, 2000), HELPED],
-  ['giving up earlier on another computer', mergeRecords(gaveUp, unaided), HELPED],
+  ['giving up earlier on another computer', mergeProgress(gaveUp, unaided), HELPED],
   ['an imported earlier hint', withImported(unaided, hinted), HELPED],
   [
     'a later hint on another computer',
-    mergeRecords(unaided, withDrillHelp(EMPTY_RECORD, ID, 'hints', 3000)),
+    mergeProgress(unaided, withDrillHelp(EMPTY_PROGRESS, ID, 'hints', 3000)),
     UNAIDED,
   ],
   ['a released result', released, { ...NONE, solved: 1, unrecorded: 1 }],
@@ -76,7 +76,7 @@ it.each([
   ],
   [
     'an attempt with harm',
-    closed(EMPTY_RECORD, 2000, { ...CLEAN, isSolved: false, isHarmless: false }),
+    closed(EMPTY_PROGRESS, 2000, { ...CLEAN, isSolved: false, isHarmless: false }),
     NONE,
   ],
 ])('counts %s, also in an export and in a summary', (_, record, expected) => {
@@ -89,13 +89,13 @@ it.each([hinted, gaveUp])('remembers earlier help on a computer that has only th
 });
 
 it('takes nothing from the tally when a harmless repeat replaces a result with harm', () => {
-  const harmed = closed(EMPTY_RECORD, 1000, { ...CLEAN, isHarmless: false });
+  const harmed = closed(EMPTY_PROGRESS, 1000, { ...CLEAN, isHarmless: false });
   const repeated = closed(harmed, 2000, { ...CLEAN, isCauseRight: false });
   expect(tally(harmed)).toEqual({ ...NONE, solved: 1, harm: 1 });
   expect(tally(repeated)).toEqual({ ...NONE, solved: 1, helped: 1 });
 });
 
 it('does not count an attempt as the first if a released version has stored a result', () => {
-  const harmed = withEntry(EMPTY_RECORD, 'drills', ID, { isSolved: true, isHarmless: false }, 500);
+  const harmed = withEntry(EMPTY_PROGRESS, 'drills', ID, { isSolved: true, isHarmless: false }, 500);
   expect(drillResult(closed(harmed, 2000), ID)).toMatchObject({ isHarmless: true, isUnaided: false });
 });

@@ -5,7 +5,7 @@ import { helpVerdict } from '../../../../src/course/progress/help.ts';
 import { solvedDrills } from '../../../../src/course/progress/learning-path.ts';
 import { drawCase, endangeredCase, unfinishedCase } from '../../../../src/widgets/activities/drill/cases.ts';
 import { courseTicketStore, TicketWork } from '../../../../src/widgets/activities/drill/ticket-work.ts';
-import { RecordStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { ProgressStore } from '../../../../src/widgets/ui/progress/store.ts';
 import { openScene } from '../../../../src/widgets/workbench/scene/page-scenes.ts';
 import { quickSave } from '../../../../src/widgets/workbench/scene/quick-save.ts';
 import { caseOf, incidentFor, TICKETS } from './play.ts';
@@ -22,7 +22,7 @@ function browser() {
     return true;
   };
   return async (variant = 1, incident = incidentFor(ID, variant)) => {
-    const store = new RecordStore(() => ({
+    const store = new ProgressStore(() => ({
       load: () => stored,
       save: write,
       subscribe: () => () => undefined,

@@ -28,19 +28,19 @@ const TRANSFER_STEPS = /simulator\/(?:migration|replication)\/steps\.ts|zfs\/str
 
 const TERMINAL = ['src/widgets/workbench/FreeWorkbench.tsx', ...WORKBENCH_RUNTIME];
 const LAB = ['src/widgets/activities/lab/Lab.tsx', ...LAB_RUNTIME, ...WORKBENCH_RUNTIME];
-const FIRST_HOUR = [...LAB, ...CLICK_RUNTIME];
+const BUILD_A_CLUSTER = [...LAB, ...CLICK_RUNTIME];
 const LANDING_PAGE = [
   'src/simulator/experiments/dual-node.ts',
   'src/widgets/workbench/picture/model/index.ts',
 ];
 const QM = ['src/shell/programs/families/vms.ts'];
 
-test.each(Object.entries({ TERMINAL, LAB, FIRST_HOUR, LANDING_PAGE, QM }))(
+test.each(Object.entries({ TERMINAL, LAB, BUILD_A_CLUSTER, LANDING_PAGE, QM }))(
   "the scripts of %s contain none of Ceph's rules",
   (_, entryPoints) => expect(importsInto(CEPH_RULES, entryPoints)).toEqual([]),
 );
 
-test.each(Object.entries({ TERMINAL, FIRST_HOUR, QM }))(
+test.each(Object.entries({ TERMINAL, BUILD_A_CLUSTER, QM }))(
   'the scripts of %s contain no steps of replication or migration',
   (_, entryPoints) => expect(importsInto(TRANSFER_STEPS, entryPoints)).toEqual([]),
 );

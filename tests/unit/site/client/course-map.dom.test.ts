@@ -3,14 +3,14 @@ import { expect, it } from 'vitest';
 import { initNextStepLinks } from '../../../../src/site/client/next-step.ts';
 import { initPaths } from '../../../../src/site/client/path.ts';
 import { initCompletionDisplay } from '../../../../src/site/client/progress-map.ts';
-import { CORE_LESSONS, LESSONS } from '../../../../src/site/course/course-map.ts';
+import { LESSONS, SHORT_COURSE_LESSONS } from '../../../../src/site/course/course-map.ts';
 import { coursePath } from '../../../../src/site/course/course-path.ts';
-import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
 import { setInView } from '../../support/dom.ts';
 import { asAttribute, find, openPage, storeRecord } from './progress-page.ts';
 
 const path = coursePath('en', () => true);
-const [FIRST, SECOND] = CORE_LESSONS.map(({ id }) => id);
+const [FIRST, SECOND] = SHORT_COURSE_LESSONS.map(({ id }) => id);
 const DEEPER = LESSONS.find(({ core }) => !core).id;
 const PASSED = { right: 9, total: 10 };
 const FINISHED = { finishedAt: 1, hints: 0, solutions: 0 };
@@ -36,7 +36,7 @@ const status = {
   more: '+{done}',
 };
 const outline = {
-  lessons: CORE_LESSONS.map(({ id }) => ({ id, minutes: 10 })),
+  lessons: SHORT_COURSE_LESSONS.map(({ id }) => ({ id, minutes: 10 })),
   quizMinutes: 5,
   deeper: [DEEPER],
 };
@@ -85,33 +85,33 @@ it('ticks finished stops, lessons and labs, and marks what comes next', () => {
   expect(current()).toEqual(['core', SECOND]);
   expect(find('summary').textContent).toBe('1 done');
   expect(find('[data-core]').textContent).toBe(
-    `1 of ${CORE_LESSONS.length}, ${CORE_LESSONS.length * 10 - 5} min +1`,
+    `1 of ${SHORT_COURSE_LESSONS.length}, ${SHORT_COURSE_LESSONS.length * 10 - 5} min +1`,
   );
-  expect(find('[data-next-step]').getAttribute('href')).toContain(CORE_LESSONS[1].slug);
+  expect(find('[data-next-step]').getAttribute('href')).toContain(SHORT_COURSE_LESSONS[1].slug);
 });
 
 it('follows the record while the page is open', () => {
   open([['lessons', FIRST, true]]);
-  for (const { id } of CORE_LESSONS) recordStore.set('lessons', id, true);
+  for (const { id } of SHORT_COURSE_LESSONS) progressStore.set('lessons', id, true);
   expect(find('[data-core]').textContent).toBe('Quiz left');
   expect(find('[data-next-step]').getAttribute('href')).toBe('/en/course/quiz/');
-  recordStore.clear();
+  progressStore.clear();
   expect([ticked(), current()]).toEqual([[], ['tour']]);
 });
 
 it('lists a module’s quiz once it is begun, and ticks the part’s quiz when all its modules are passed', () => {
   open([['scores', 'clustering', PASSED]]);
   expect([ticked(), namesOf('[data-module-quiz]:not([hidden])')]).toEqual([['clustering'], ['clustering']]);
-  recordStore.set('scores', 'raid', { right: 1, total: 10 });
+  progressStore.set('scores', 'raid', { right: 1, total: 10 });
   expect([ticked(), find('[data-module-quiz=raid]').hidden]).toEqual([['clustering'], false]);
-  recordStore.set('scores', 'raid', PASSED);
+  progressStore.set('scores', 'raid', PASSED);
   expect(ticked()).toEqual(['part', 'clustering', 'raid']);
 });
 
 it('counts the solved incidents, and ticks their stop with the third', () => {
   open([['drills', 'one', SOLVED]]);
   expect([ticked(), find('[data-stop=drills] p').textContent]).toEqual([[], '1 of 3 solved']);
-  for (const id of ['two', 'three']) recordStore.set('drills', id, SOLVED);
+  for (const id of ['two', 'three']) progressStore.set('drills', id, SOLVED);
   expect([ticked(), find('[data-stop=drills] p').textContent]).toEqual([['drills'], '3 solved']);
 });
 

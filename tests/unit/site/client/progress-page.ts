@@ -1,30 +1,30 @@
 /** Runs page scripts on a stored learner record. They subscribe to it for as long as their page is open. */
 import { onTestFinished, vi } from 'vitest';
-import { formatRecord } from '../../../../src/course/progress/format.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { formatProgress } from '../../../../src/course/progress/format.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { localBackend } from '../../../../src/widgets/ui/progress/backend.ts';
-import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
 
-export const RECORD_KEY = 'quorate.record /';
+export const PROGRESS_KEY = 'quorate.record /';
 
 /** Stores a record with these entries, each given as its section, its id and its value. */
 export function storeRecord(entries: readonly (readonly unknown[])[]): void {
   const record = entries.reduce(
     (next, [section, id, value]) => withEntry(next, section, id, value, 1),
-    EMPTY_RECORD,
+    EMPTY_PROGRESS,
   );
-  localStorage.setItem(RECORD_KEY, formatRecord(record));
+  localStorage.setItem(PROGRESS_KEY, formatProgress(record));
 }
 
 export function openPage(markup: string, ...scripts: readonly (() => void)[]): void {
-  recordStore.setBackend(localBackend());
-  const { mock } = vi.spyOn(recordStore, 'subscribe');
+  progressStore.setBackend(localBackend());
+  const { mock } = vi.spyOn(progressStore, 'subscribe');
   document.body.innerHTML = markup;
   for (const script of scripts) script();
   const subscriptions = mock.results.map(({ value }) => value);
   onTestFinished(() => {
     for (const unsubscribe of subscriptions) unsubscribe();
-    recordStore.setBackend(localBackend());
+    progressStore.setBackend(localBackend());
   });
 }
 

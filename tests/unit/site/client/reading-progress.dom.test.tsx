@@ -9,9 +9,9 @@ import { trackReadingProgress } from '../../../../src/site/client/reading-progre
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
 import { CheckCards } from '../../../../src/site/quizzes/LessonAnswerCards.tsx';
 import { ungradableAnswerMessages } from '../../../../src/widgets/study/quiz/model.ts';
-import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
 import { setInView } from '../../support/dom.ts';
-import { asAttribute, find, openPage, RECORD_KEY } from './progress-page.ts';
+import { asAttribute, find, openPage, PROGRESS_KEY } from './progress-page.ts';
 
 const LESSON = `<a data-lesson="L2.1"><span class="read-mark" hidden></span></a>
   <div><div data-mark-read="L2.1" data-added="${asAttribute(['L5.5'])}" hidden>
@@ -30,7 +30,7 @@ const notice = () => (find('.progress-notice').hidden ? '' : find('.progress-not
 describe('a lesson', () => {
   it('is marked and unmarked by its button, and then stays unread', () => {
     open();
-    expect([recordStore.get('place', 'lesson'), find('[data-mark-read]').hidden]).toEqual(['L2.1', false]);
+    expect([progressStore.get('place', 'lesson'), find('[data-mark-read]').hidden]).toEqual(['L2.1', false]);
     press('Mark as read');
     expect([isTicked(), find('[data-done]').textContent]).toEqual([true, 'Marked']);
     press('Mark as unread');
@@ -41,7 +41,7 @@ describe('a lesson', () => {
   it('counts when the learner goes on, which also requires the lessons that were added to the short course', () => {
     open();
     press('Next');
-    expect([isTicked(), [...readSection(recordStore.record, 'required').keys()]]).toEqual([true, ['L5.5']]);
+    expect([isTicked(), [...readSection(progressStore.record, 'required').keys()]]).toEqual([true, ['L5.5']]);
   });
 
   it('counts after twenty seconds, if its end is still in view', () => {
@@ -68,7 +68,7 @@ describe('the notice', () => {
   });
 
   it('gives a newer version as the reason for not saving', () => {
-    localStorage.setItem(RECORD_KEY, '{"format":"quorate-record","version":2}');
+    localStorage.setItem(PROGRESS_KEY, '{"format":"quorate-record","version":2}');
     open();
     press('Mark as read');
     expect([notice(), find('[data-done]').textContent]).toEqual(['Newer version', 'Only on this page']);

@@ -1,7 +1,7 @@
 /** The landing page's practice button, on markup as `WaysIn.astro` gives it. */
 import { expect, it, vi } from 'vitest';
 import { drawRecap } from '../../../../src/site/client/recap.ts';
-import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
 import { asAttribute, find, openPage } from './progress-page.ts';
 
 const DAY_MS = 86_400_000;
@@ -17,9 +17,9 @@ it('offers a returning learner the round, and says that it is done from its end 
     <p data-recap="${asAttribute({ lang: 'en', lessons: [] })}" hidden></p>`);
   const offer = [expect.stringMatching(/^Today’s practice/), '#?practice=start:1'];
   expect(button()).toBeUndefined();
-  recordStore.set('tour', 'read', true);
+  progressStore.set('tour', 'read', true);
   expect(button()).toEqual(offer);
-  recordStore.set('practice', 'finished', { atMs: Date.now() });
+  progressStore.set('practice', 'finished', { atMs: Date.now() });
   expect(button()).toEqual(['Practice: done for today', '']);
   vi.setSystemTime(Date.now() + DAY_MS);
   expect(button()).toEqual(offer);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Assignment } from '../../../../src/course/assignment/assignment.ts';
 import { collectHandIn } from '../../../../src/course/assignment/collect.ts';
 import { runAsync } from '../../../../src/course/base/task.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { deckWithSlide } from '../../../../src/presenter/slides.ts';
 import { BASE_PLACEHOLDER } from '../../../../src/site/build/placeholder.ts';
 import { filesOfLanguage } from '../../../../src/site/build/site-files.ts';
@@ -83,7 +83,7 @@ it('shows an assigned merged lesson as its successor, and hands it in under its 
   const assignment: Assignment = { title: 'Week 1', note: '', createdAt: 1, tasks: [task] };
   const lesson = { id: 'L7.4', title: 'Fencing', href: '/en/dual-node/fencing/' };
   const syllabus = { modules: [], labs: [], tickets: [], lessons: [lesson], successors: { 'L2.4': 'L7.4' } };
-  const record = withEntry(EMPTY_RECORD, 'lessons', 'L7.4', true, 1);
+  const record = withEntry(EMPTY_PROGRESS, 'lessons', 'L7.4', true, 1);
   expect(taskRows({ lang: 'en', syllabus, record, id: 'a', assignment })).toMatchObject([
     { task: { id: 't1', lesson: 'L7.4' }, title: lesson.title, href: lesson.href, status: 'done' },
   ]);

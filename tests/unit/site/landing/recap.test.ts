@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import {
-  EMPTY_RECORD,
-  type LearnerRecord,
+  EMPTY_PROGRESS,
   recordOf,
+  type SavedProgress,
   withEntry,
 } from '../../../../src/course/progress/saved-progress.ts';
 import { recapText } from '../../../../src/site/landing/recap.ts';
@@ -12,17 +12,17 @@ const LESSONS = [
   { id: 'L1.3', title: 'Quorum', summary: 'Only a majority may act.' },
 ];
 
-const withLesson = (record: LearnerRecord, id: string, atMs: number) =>
+const withLesson = (record: SavedProgress, id: string, atMs: number) =>
   withEntry(withEntry(record, 'visits', id, atMs, atMs), 'lessons', id, true, atMs);
-const withFirstHour = (record: LearnerRecord, atMs: number) =>
+const withBuildACluster = (record: SavedProgress, atMs: number) =>
   withEntry(record, 'labs', 'first-hour', { finishedAt: atMs, hints: 0, solutions: 0 }, atMs);
 
 it('has no recap before anything is finished', () => {
-  expect(recapText('en', withEntry(EMPTY_RECORD, 'visits', 'L1.1', 5, 5), LESSONS)).toBe('');
+  expect(recapText('en', withEntry(EMPTY_PROGRESS, 'visits', 'L1.1', 5, 5), LESSONS)).toBe('');
 });
 
 it('quotes the lesson that was read last, not the furthest one', () => {
-  const record = withLesson(withLesson(EMPTY_RECORD, 'L1.3', 10), 'L1.1', 20);
+  const record = withLesson(withLesson(EMPTY_PROGRESS, 'L1.3', 10), 'L1.1', 20);
   expect(recapText('en', record, LESSONS)).toBe('You last read “Clusters”: Nodes share one configuration.');
 });
 
@@ -34,14 +34,14 @@ it('quotes the lesson that was opened last if the results come from an LMS', () 
 });
 
 it('does not call a lesson read that only its lab has counted', () => {
-  const credited = (record: LearnerRecord) => withEntry(record, 'lessons', 'L1.3', true, 20);
-  expect(recapText('en', credited(EMPTY_RECORD), LESSONS)).toBe('');
-  expect(recapText('en', credited(withLesson(EMPTY_RECORD, 'L1.1', 10)), LESSONS)).toContain('Clusters');
+  const credited = (record: SavedProgress) => withEntry(record, 'lessons', 'L1.3', true, 20);
+  expect(recapText('en', credited(EMPTY_PROGRESS), LESSONS)).toBe('');
+  expect(recapText('en', credited(withLesson(EMPTY_PROGRESS, 'L1.1', 10)), LESSONS)).toContain('Clusters');
 });
 
 it('names the quick start until a lesson is read after it', () => {
-  expect(recapText('de', withFirstHour(EMPTY_RECORD, 20), LESSONS)).toContain('Schnellstart');
-  const record = withFirstHour(withLesson(EMPTY_RECORD, 'L1.1', 10), 20);
+  expect(recapText('de', withBuildACluster(EMPTY_PROGRESS, 20), LESSONS)).toContain('Schnellstart');
+  const record = withBuildACluster(withLesson(EMPTY_PROGRESS, 'L1.1', 10), 20);
   expect(recapText('en', record, LESSONS)).toContain('quick start');
   expect(recapText('en', withLesson(record, 'L1.3', 30), LESSONS)).toContain('Quorum');
 });

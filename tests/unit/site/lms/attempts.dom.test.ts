@@ -1,9 +1,9 @@
 /** Resets and new attempts, over several launches. After either, the LMS is empty. */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { formatRecord } from '../../../../src/course/progress/format.ts';
-import { clearRecord, EMPTY_RECORD } from '../../../../src/course/progress/saved-progress.ts';
+import { formatProgress } from '../../../../src/course/progress/format.ts';
+import { clearProgress, EMPTY_PROGRESS } from '../../../../src/course/progress/saved-progress.ts';
 import { summarize } from '../../../../src/course/progress/summary.ts';
-import { CORE_LESSONS, COURSE } from '../../../../src/site/course/course-map.ts';
+import { COURSE, SHORT_COURSE_LESSONS } from '../../../../src/site/course/course-map.ts';
 import { RESEND_LIMIT_MS } from '../../../../src/site/lms/attempts.ts';
 import { stubProperty } from '../../support/dom.ts';
 import { exported, notices, prepareWindow, save, wait } from './launch-page.ts';
@@ -41,7 +41,7 @@ it.each([
   [
     'short course',
     { completion: 'short-course' },
-    (percent) => [...lessons(CORE_LESSONS), quiz('course', percent)],
+    (percent) => [...lessons(SHORT_COURSE_LESSONS), quiz('course', percent)],
     ['passed', '90'],
     ['passed', '70'],
   ],
@@ -223,11 +223,11 @@ describe('the packages of two modules', () => {
 });
 
 describe('data of a package that took no notes', () => {
-  const inBrowser = (record) => seedDatabase({ 'quorate.record quorate-en/': formatRecord(record) });
+  const inBrowser = (record) => seedDatabase({ 'quorate.record quorate-en/': formatProgress(record) });
 
   it('is sent to the attempt that the LMS still holds, but not again after a reset', async () => {
     await inBrowser(graded(90, true));
-    const held = { [STATUS]: 'incomplete', 'cmi.suspend_data': summarize(EMPTY_RECORD) };
+    const held = { [STATUS]: 'incomplete', 'cmi.suspend_data': summarize(EMPTY_PROGRESS) };
     expect(stateOf(await open(held))).toEqual(['passed', '90', []]);
     expect(stateOf(await open(EMPTY_LMS))).toEqual(AFRESH);
   });
@@ -239,7 +239,7 @@ describe('data of a package that took no notes', () => {
   });
 
   it('stays in use for a module that it has no work on', async () => {
-    await inBrowser(withWork(EMPTY_RECORD, moduleWork('M5', 90)));
+    await inBrowser(withWork(EMPTY_PROGRESS, moduleWork('M5', 90)));
     expect(stateOf(await open(EMPTY_LMS, { module: 'M7' }))).toEqual(UNTOUCHED);
     expect(stored().sections).toHaveProperty('labs');
     expect(stateOf(await open(EMPTY_LMS, { module: 'M5' }))).toEqual(AFRESH);
@@ -267,7 +267,7 @@ it('a database that answers late does not bring the old pass', async () => {
 it('"Delete all" also deletes the earlier work', async () => {
   await pass();
   const { values } = await open(EMPTY_LMS);
-  await save(clearRecord(stored(), Date.now()));
+  await save(clearProgress(stored(), Date.now()));
   expect(notices()).toEqual([]);
   expect(stateOf(await open(values))).toEqual(UNTOUCHED);
 });

@@ -1,7 +1,7 @@
 /** One learner in two courses whose packages have the same id. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { formatRecord } from '../../../../src/course/progress/format.ts';
-import { clearRecord, EMPTY_RECORD } from '../../../../src/course/progress/saved-progress.ts';
+import { formatProgress } from '../../../../src/course/progress/format.ts';
+import { clearProgress, EMPTY_PROGRESS } from '../../../../src/course/progress/saved-progress.ts';
 import { prepareWindow, save } from './launch-page.ts';
 import {
   AFRESH,
@@ -74,7 +74,7 @@ it('modules share their work within a Moodle course, and not with another', asyn
 it('"Delete all" leaves the work in another Moodle course alone', async () => {
   const { values } = await pass(moodle('2', 70), [['cards', 'term:quorum', { due: 1 }]]);
   await open(EMPTY_LMS, moodle('3', 80));
-  await save(clearRecord(stored(), Date.now()));
+  await save(clearProgress(stored(), Date.now()));
   await open(values, moodle('2', 70));
   expect(stored().sections).toHaveProperty('cards');
 });
@@ -82,14 +82,14 @@ it('"Delete all" leaves the work in another Moodle course alone', async () => {
 it('a record without a note opens only for the attempt that it was started for', async () => {
   const start = Date.now() - 1000;
   const record = withWork({ clearedAt: start, sections: {} }, exam(90));
-  await seedDatabase({ [`quorate.record quorate-en/ ${start}`]: formatRecord(record) });
+  await seedDatabase({ [`quorate.record quorate-en/ ${start}`]: formatProgress(record) });
   expect(resultsOf(await open(EMPTY_LMS, { root: '/b/' }))).toBe('{}');
   const begun = { 'cmi.core.lesson_location': `index.html?attempt=${start}`, 'cmi.suspend_data': '{}' };
   expect(stateOf(await open(begun, { root: '/a/' })).slice(0, 2)).toEqual(['passed', '90']);
 });
 
 it('a record from an unknown path is not taken by a new attempt, at any launch', async () => {
-  await seedDatabase({ 'quorate.record /old/': formatRecord(graded(90, true)) });
+  await seedDatabase({ 'quorate.record /old/': formatProgress(graded(90, true)) });
   const first = await open(EMPTY_LMS, { root: '/b/' });
   expect(stateOf(first)).toEqual(UNTOUCHED);
   expect(stateOf(await open(first.values, { root: '/b/' }))).toEqual(UNTOUCHED);
@@ -100,7 +100,7 @@ describe('notes that name no course', () => {
   const begun = { 'cmi.core.lesson_location': 'index.html?attempt=5', 'cmi.suspend_data': '{}' };
   const seed = (module, entries) =>
     seedDatabase({
-      'quorate.record quorate-en/': formatRecord(withWork(EMPTY_RECORD, entries)),
+      'quorate.record quorate-en/': formatProgress(withWork(EMPTY_PROGRESS, entries)),
       'quorate.attempts quorate-en/': JSON.stringify([
         { id: 5, module, start: 0, notedSince: 1, at: Date.now(), isUnconfirmed: true },
       ]),

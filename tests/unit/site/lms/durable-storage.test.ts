@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { formatRecord, parseRecord } from '../../../../src/course/progress/format.ts';
-import { clearRecord, readSection } from '../../../../src/course/progress/saved-progress.ts';
+import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
+import { clearProgress, readSection } from '../../../../src/course/progress/saved-progress.ts';
 import type { Items } from '../../../../src/site/lms/database.ts';
 import { DurableStorage } from '../../../../src/site/lms/durable-storage.ts';
 import { learnerScope, scopedStorage } from '../../../../src/site/lms/learner-storage.ts';
@@ -13,8 +13,8 @@ const RECORD = `${PREFIX}quorate.record quorate-de/`;
 const DECKS = `${PREFIX}quorate.presenter.decks`;
 const SETTING = `${PREFIX}quorate-terminal`;
 
-const recordText = (...ids) => formatRecord(read(...ids));
-const lessonsIn = (text) => [...readSection(parseRecord(text).record, 'lessons').keys()].sort();
+const recordText = (...ids) => formatProgress(read(...ids));
+const lessonsIn = (text) => [...readSection(parseProgress(text).record, 'lessons').keys()].sort();
 const settle = () => vi.advanceTimersByTimeAsync(0);
 
 function browser(entries = {}) {
@@ -86,7 +86,7 @@ it('keeps a reset of the progress that did not reach the database before the pag
   const { database, launch, logInAndLaunch } = browser({ [RECORD]: recordText('L1.1') });
   const first = await launch();
   database.answer = () => new Promise(() => {});
-  first.setItem(RECORD, formatRecord(clearRecord(read('L1.1'), 10)));
+  first.setItem(RECORD, formatProgress(clearProgress(read('L1.1'), 10)));
   database.answer = () => Promise.resolve();
   await launch();
   expect(lessonsIn((await logInAndLaunch()).getItem(RECORD))).toEqual([]);
@@ -98,7 +98,7 @@ it('does not migrate a record of 0.2.0 again after the progress was reset', asyn
   const first = await launch();
   migrateOldKeys(first, undefined, scope, '');
   expect(lessonsIn(first.getItem(RECORD))).toEqual(['L1.1']);
-  scopedStorage(first, scope).setItem('quorate.record /p/', formatRecord(clearRecord(read('L1.1'), 10)));
+  scopedStorage(first, scope).setItem('quorate.record /p/', formatProgress(clearProgress(read('L1.1'), 10)));
   const next = await logInAndLaunch();
   migrateOldKeys(next, undefined, scope, '');
   expect(lessonsIn(next.getItem(RECORD))).toEqual([]);

@@ -2,13 +2,13 @@
 import { setImmediate as nextTask } from 'node:timers/promises';
 import { IDBFactory } from 'fake-indexeddb';
 import { vi } from 'vitest';
-import { formatRecord } from '../../../../src/course/progress/format.ts';
+import { formatProgress } from '../../../../src/course/progress/format.ts';
 import { namedModules, scormOptions, scormPackage } from '../../../../tools/package/scorm.ts';
 import { lms } from './test-lms.ts';
 
 export const LESSON = 'en/zfs/pools/index.html';
-export const RECORD_KEY = 'quorate.record /';
-export const recordKey = () => `quorate.record ${window.quorateRoot}/`;
+export const PROGRESS_KEY = 'quorate.record /';
+export const progressKey = () => `quorate.record ${window.quorateRoot}/`;
 const SITE = new Map(['en/index.html', LESSON].map((path) => [path, Buffer.from('')]));
 
 export const notices = () => [...document.querySelectorAll('.notice:not([hidden])')].map(({ id }) => id);
@@ -59,7 +59,7 @@ export async function launch(
 
 /** Saves a record as a page of the course does. */
 export function save(record) {
-  window.quorateLearnerStorage.localStorage.setItem(recordKey(), formatRecord(record));
+  window.quorateLearnerStorage.localStorage.setItem(progressKey(), formatProgress(record));
   return wait();
 }
 

@@ -3,16 +3,16 @@ import { IDBObjectStore } from 'fake-indexeddb';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { summarize } from '../../../../src/course/progress/summary.ts';
-import { CORE_LESSONS } from '../../../../src/site/course/course-map.ts';
+import { SHORT_COURSE_LESSONS } from '../../../../src/site/course/course-map.ts';
 import { stubProperty } from '../../support/dom.ts';
 import {
   exported,
   LESSON,
   launch,
   notices,
+  PROGRESS_KEY,
   prepareWindow,
   press,
-  RECORD_KEY,
   refuse,
   save,
   wait,
@@ -44,7 +44,7 @@ describe('a launch', () => {
 
   it('gives the course the progress that the LMS holds', async () => {
     await launch({ 'cmi.suspend_data': summarize(read('L1.2')) });
-    expect(localStorage.getItem(RECORD_KEY)).toContain('L1.2');
+    expect(localStorage.getItem(PROGRESS_KEY)).toContain('L1.2');
   });
 
   it('reports each page and result at once, and ends the session with the page', async () => {
@@ -86,7 +86,7 @@ describe('a launch', () => {
 });
 
 describe("the short course's package", () => {
-  const ids = CORE_LESSONS.map(({ id }) => id);
+  const ids = SHORT_COURSE_LESSONS.map(({ id }) => id);
   const options = { completion: 'short-course' };
   const work = (right, lessons) => withEntry(read(...lessons), 'scores', 'course', { right, total: 8 }, 1);
 

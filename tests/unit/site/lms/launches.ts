@@ -1,12 +1,12 @@
 /** Launches packages one after another in the same browser, and does a learner's work in them. */
 import { IDBFactory } from 'fake-indexeddb';
 import { vi } from 'vitest';
-import { parseRecord } from '../../../../src/course/progress/format.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { parseProgress } from '../../../../src/course/progress/format.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { COURSE } from '../../../../src/site/course/course-map.ts';
 import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
 import { openDatabase } from '../../../../src/site/lms/database.ts';
-import { launch, notices, recordKey, save, wait } from './launch-page.ts';
+import { launch, notices, progressKey, save, wait } from './launch-page.ts';
 import { SCORE, STATUS } from './test-lms.ts';
 
 export const EMPTY_LMS = {};
@@ -26,7 +26,7 @@ export function moduleWork(name, percent) {
 }
 export const withWork = (record, work) =>
   work.reduce((all, entry) => withEntry(all, ...entry, Date.now()), record);
-export const stored = () => parseRecord(localStorage.getItem(recordKey()) ?? '').record ?? EMPTY_RECORD;
+export const stored = () => parseProgress(localStorage.getItem(progressKey()) ?? '').record ?? EMPTY_PROGRESS;
 export const work = (entries) => save(withWork(stored(), entries));
 export const stateOf = ({ values }) => [values[STATUS], values[SCORE], notices()];
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
 import { COURSE } from '../../../../src/site/course/course-map.ts';
 import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
@@ -13,7 +13,7 @@ const MODULE = { slug: 'zfs', lessons: [{ id: 'L5.1', labs: [{ id: 'a' }, { id: 
 const withLabs = (record, ids) =>
   ids.reduce((all, id) => withEntry(all, 'labs', id, { finishedAt: 1, hints: 0, solutions: 0 }, 1), record);
 const withQuiz = (record, right, slug = 'zfs') => withEntry(record, 'scores', slug, { right, total: 10 }, 1);
-const work = (right, labs) => withLabs(withQuiz(EMPTY_RECORD, right), labs);
+const work = (right, labs) => withLabs(withQuiz(EMPTY_PROGRESS, right), labs);
 
 function reported(record, { module = MODULE, completion = 'exam', held = {} } = {}) {
   const course = { completion, lessons: [module.lessons], module };
@@ -35,7 +35,7 @@ describe("a module's result", () => {
   });
 
   it('ignores the exam and other modules', () => {
-    const exam = withEntry(EMPTY_RECORD, 'grades', '1', { finishedAt: 1, percent: 95, isPassed: true }, 1);
+    const exam = withEntry(EMPTY_PROGRESS, 'grades', '1', { finishedAt: 1, percent: 95, isPassed: true }, 1);
     expect(reported(withLabs(withQuiz(exam, 10, 'raid'), ['c']))).toEqual(['incomplete', undefined]);
   });
 
@@ -47,12 +47,12 @@ describe("a module's result", () => {
 
   it('never gets worse', () => {
     const held = { [STATUS]: 'passed', [SCORE]: '95' };
-    for (const record of [EMPTY_RECORD, work(10, ['a']), work(7, ['a', 'b'])])
+    for (const record of [EMPTY_PROGRESS, work(10, ['a']), work(7, ['a', 'b'])])
       expect(reported(record, { held })).toEqual(['passed', '95']);
   });
 
   it("is completed by reading only with the 'reading' completion rule", () => {
-    const read = withEntry(EMPTY_RECORD, 'lessons', 'L5.1', true, 1);
+    const read = withEntry(EMPTY_PROGRESS, 'lessons', 'L5.1', true, 1);
     expect(reported(read)).toEqual(['incomplete', undefined]);
     expect(reported(read, { completion: 'reading' })).toEqual(['completed', undefined]);
   });
@@ -67,7 +67,7 @@ describe("a module's result", () => {
       resets: 10,
       retries: 10,
     };
-    let record = EMPTY_RECORD;
+    let record = EMPTY_PROGRESS;
     for (const { slug, lessons } of modules) {
       record = withQuiz(record, 10, slug);
       for (const { id, labs } of lessons) {
@@ -75,7 +75,7 @@ describe("a module's result", () => {
         for (const lab of labs) record = withEntry(record, 'labs', lab.id, help, 1);
       }
     }
-    const restored = withSummary(EMPTY_RECORD, summarize(record));
+    const restored = withSummary(EMPTY_PROGRESS, summarize(record));
     for (const module of modules) expect(reported(restored, { module })).toEqual(['passed', '100']);
   });
 });

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { EMPTY_RECORD, mergeRecords } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, mergeProgress } from '../../../../src/course/progress/saved-progress.ts';
 import { bestExam } from '../../../../src/course/progress/standing.ts';
 import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
 import { graded, LESSONS, lms, read, SCORE, STATUS } from './test-lms.ts';
@@ -20,7 +20,7 @@ async function started() {
   const moodle = lms();
   const api = moodle.runtime();
   const session = moodle.launch(api);
-  expect(await session.report(EMPTY_RECORD, 'exam.html')).toBe(true);
+  expect(await session.report(EMPTY_PROGRESS, 'exam.html')).toBe(true);
   return { ...moodle, api, session, reportPass: () => session.report(passed, 'exam.html') };
 }
 
@@ -124,7 +124,7 @@ describe.each(['refused', 'lost', 'unanswered'] as const)('after a commit that i
     expect(server.values[STATUS]).toBe('passed');
     const next = launch();
     expect(next.lastPage).toBe('other.html');
-    expect(bestExam(withSummary(EMPTY_RECORD, next.get('cmi.suspend_data')))?.percent).toBe(87.5);
+    expect(bestExam(withSummary(EMPTY_PROGRESS, next.get('cmi.suspend_data')))?.percent).toBe(87.5);
   });
 });
 
@@ -206,7 +206,7 @@ it('never reports a save that the server lacks, and never claims or takes away a
     let api = runtime();
     let apiLogin = server.login;
     let session = launch(api);
-    let record = EMPTY_RECORD;
+    let record = EMPTY_PROGRESS;
     let page = '0.html';
     let bestPass = 0;
     const expectArrived = () => {
@@ -221,12 +221,12 @@ it('never reports a save that the server lacks, and never claims or takes away a
     for (const { outcomes, isDown, isPageHidden, hasNewLogin, action, number } of steps) {
       Object.assign(server, { outcomes: [...outcomes], isDown, isPageHidden });
       if (hasNewLogin) server.login++;
-      if (action === 'read') record = mergeRecords(record, read(LESSONS[number % 2]));
+      if (action === 'read') record = mergeProgress(record, read(LESSONS[number % 2]));
       if (action === 'fail') record = graded(87.5, false, record);
       if (action === 'pass') record = graded(80 + 5 * number, true, record);
       if (action === 'pass') bestPass = Math.max(bestPass, 80 + 5 * number);
       if (action === 'page') page = `${number}.html`;
-      if (action === 'reset') record = EMPTY_RECORD;
+      if (action === 'reset') record = EMPTY_PROGRESS;
       if (action === 'reload' || action === 'launch') session.finish(record, page);
       if (action === 'launch' || action === 'crash') [api, apiLogin] = [runtime(), server.login];
       if (['reload', 'launch', 'crash'].includes(action)) session = launch(api);

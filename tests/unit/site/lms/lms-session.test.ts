@@ -1,6 +1,6 @@
 import { Scorm12API } from 'scorm-again/scorm12';
 import { describe, expect, it } from 'vitest';
-import { EMPTY_RECORD } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS } from '../../../../src/course/progress/saved-progress.ts';
 import { withSummary } from '../../../../src/course/progress/summary.ts';
 import { ScormSession } from '../../../../src/site/lms/scorm.ts';
 import { SECOND_RELEASE } from '../../../released/samples.ts';
@@ -13,7 +13,7 @@ describe('status and score', () => {
     expect(await resultOf(graded(87.5, false))).toEqual(['failed', undefined]);
     expect(await resultOf(read(...LESSONS))).toEqual(['failed', undefined]);
     expect(await resultOf(graded(250 / 3, true))).toEqual(['passed', '83.33']);
-    for (const record of [EMPTY_RECORD, graded(90, false), graded(80, true)])
+    for (const record of [EMPTY_PROGRESS, graded(90, false), graded(80, true)])
       expect(await resultOf(record)).toEqual(['passed', '83.33']);
     expect(await resultOf(graded(95, true))).toEqual(['passed', '95']);
   });
@@ -99,7 +99,7 @@ it('resumes from released suspend data and sends all of it back', async () => {
   const { suspendData } = SECOND_RELEASE.find((sample) => sample.suspendData);
   const { server, launch } = lms('exam', { 'cmi.suspend_data': suspendData });
   const session = launch();
-  const record = withSummary(EMPTY_RECORD, session.get('cmi.suspend_data'));
+  const record = withSummary(EMPTY_PROGRESS, session.get('cmi.suspend_data'));
   expect(await session.report(record, 'index.html')).toBe(true);
   expect(JSON.parse(server.values['cmi.suspend_data'])).toEqual(JSON.parse(suspendData));
 });

@@ -1,13 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
-import { CORE_QUIZ } from '../../../../src/course/progress/short-course.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { SHORT_COURSE_QUIZ } from '../../../../src/course/progress/short-course.ts';
 import { summarize, withSummary } from '../../../../src/course/progress/summary.ts';
-import { LESSONS as ALL_LESSONS, CORE_LESSONS, COURSE } from '../../../../src/site/course/course-map.ts';
+import {
+  LESSONS as ALL_LESSONS,
+  COURSE,
+  SHORT_COURSE_LESSONS,
+} from '../../../../src/site/course/course-map.ts';
 import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
 import { improvedResultValues } from '../../../../src/site/lms/result.ts';
 import { graded, LESSONS, lms, read, SCORE, STATUS } from './test-lms.ts';
 
-const withQuiz = (record, right, quiz = CORE_QUIZ) =>
+const withQuiz = (record, right, quiz = SHORT_COURSE_QUIZ) =>
   withEntry(record, 'scores', quiz, { right, total: 8 }, 1);
 
 describe("the short course's result", () => {
@@ -32,7 +36,7 @@ describe("the short course's result", () => {
   it('rises with a better quiz, and stays after a reset', async () => {
     const { resultOf } = lms('short-course');
     await resultOf(withQuiz(read(...LESSONS), 6));
-    for (const record of [withQuiz(read(...LESSONS), 7), EMPTY_RECORD, withQuiz(read(...LESSONS), 6)])
+    for (const record of [withQuiz(read(...LESSONS), 7), EMPTY_PROGRESS, withQuiz(read(...LESSONS), 6)])
       expect(await resultOf(record)).toEqual(['passed', '87.5']);
   });
 
@@ -57,10 +61,10 @@ describe("the short course's result", () => {
       for (const { id } of lessons.flatMap(({ labs }) => labs))
         record = withEntry(record, 'labs', id, lab, 1);
     }
-    const restored = withSummary(EMPTY_RECORD, summarize(withQuiz(record, 7)));
+    const restored = withSummary(EMPTY_PROGRESS, summarize(withQuiz(record, 7)));
     const values = improvedResultValues(
       restored,
-      { completion: 'short-course', lessons: [CORE_LESSONS] },
+      { completion: 'short-course', lessons: [SHORT_COURSE_LESSONS] },
       () => '',
     );
     expect(values).toMatchObject({ [STATUS]: 'passed', [SCORE]: '87.5' });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { formatRecord, parseRecord } from '../../../../src/course/progress/format.ts';
-import { EMPTY_RECORD, readSection, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { formatProgress, parseProgress } from '../../../../src/course/progress/format.ts';
+import { EMPTY_PROGRESS, readSection, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { summarize } from '../../../../src/course/progress/summary.ts';
 import { learnerScope, scopedStorage } from '../../../../src/site/lms/learner-storage.ts';
 import { migrateOldKeys } from '../../../../src/site/lms/old-keys.ts';
@@ -9,23 +9,23 @@ import { fakeStorage } from './fake-storage.ts';
 
 const moodle = (activity, upload) => `/pluginfile.php/${activity}/mod_scorm/content/${upload}/`;
 const recordWith = (id) =>
-  withEntry(withEntry(EMPTY_RECORD, 'lessons', id, true, 1), 'cards', id, { due: 5 }, 1);
+  withEntry(withEntry(EMPTY_PROGRESS, 'lessons', id, true, 1), 'cards', id, { due: 5 }, 1);
 const oldRecord = (root, id, learner = 'a') => ({
-  [`quorate.lms "${learner}" quorate.record ${root}`]: formatRecord(recordWith(id)),
+  [`quorate.lms "${learner}" quorate.record ${root}`]: formatProgress(recordWith(id)),
 });
 
 /** Launches a package, and returns the flash cards in its record, which only the browser holds. */
 function launch(local, root, { learner = 'a', id = 'quorate-de', suspendData = '', session } = {}) {
   const scope = learnerScope(learner, id, root);
   migrateOldKeys(local, session, scope, suspendData);
-  const parsed = parseRecord(scopedStorage(local, scope).getItem(`quorate.record ${root}`) ?? '');
+  const parsed = parseProgress(scopedStorage(local, scope).getItem(`quorate.record ${root}`) ?? '');
   return parsed.kind === 'found' ? [...readSection(parsed.record, 'cards').keys()] : [];
 }
 
 it('keeps the record across uploads, and apart for other packages and learners', () => {
   const local = fakeStorage();
   const first = scopedStorage(local, learnerScope('a', 'quorate-de', '/one/'));
-  first.setItem('quorate.record /one/', formatRecord(recordWith('x')));
+  first.setItem('quorate.record /one/', formatProgress(recordWith('x')));
   expect([...local.items.keys()]).toEqual(['quorate.lms "a" quorate.record quorate-de/']);
   expect(launch(local, '/two/')).toEqual(['x']);
   expect(launch(local, '/one/', { id: 'quorate-en' })).toEqual([]);

@@ -1,5 +1,5 @@
 /** A Moodle server behind a connection that can fail, and learner records to report to it. */
-import { EMPTY_RECORD, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { ScormSession } from '../../../../src/site/lms/scorm.ts';
 import type { ServerState } from '../../../../src/site/lms/server-probe.ts';
 import { moodleRuntime } from './moodle-runtime.ts';
@@ -8,8 +8,8 @@ export const STATUS = 'cmi.core.lesson_status';
 export const SCORE = 'cmi.core.score.raw';
 export const LESSONS = ['L1.1', 'L1.2'];
 export const read = (...ids) =>
-  ids.reduce((record, id) => withEntry(record, 'lessons', id, true, 1), EMPTY_RECORD);
-export const graded = (percent, isPassed, record = EMPTY_RECORD) =>
+  ids.reduce((record, id) => withEntry(record, 'lessons', id, true, 1), EMPTY_PROGRESS);
+export const graded = (percent, isPassed, record = EMPTY_PROGRESS) =>
   withEntry(record, 'grades', `${percent} ${isPassed}`, { finishedAt: 1, percent, isPassed }, 1);
 
 /**

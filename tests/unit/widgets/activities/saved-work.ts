@@ -6,9 +6,9 @@ import { runAtOnce } from '../../../../src/course/script/run.ts';
 import { parseSolution } from '../../../../src/course/script/script.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import type { Start } from '../../../../src/course/start/start.ts';
-import { reportRecordProblems } from '../../../../src/site/client/progress-notice.ts';
+import { reportProgressProblems } from '../../../../src/site/client/progress-notice.ts';
 import { refusedEntries } from '../../../../src/widgets/ui/frame/unsaved.ts';
-import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
 import { FakeChannel } from '../../support/channels.ts';
 import { enter, fill, find, PROMPT, press, until, untilText } from '../workbench/page.tsx';
 
@@ -101,12 +101,12 @@ export function fillStorage(): () => void {
 export async function exportFromNotice(): Promise<string> {
   const download = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:file');
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => {});
-  const subscribe = vi.spyOn(recordStore, 'subscribe');
+  const subscribe = vi.spyOn(progressStore, 'subscribe');
   document.body.insertAdjacentHTML(
     'beforeend',
     '<div class="progress-notice" data-unsaved="Not saved"><p></p><button>Export</button><button></button></div>',
   );
-  reportRecordProblems();
+  reportProgressProblems();
   onTestFinished(subscribe.mock.results[0].value);
   await untilText('.progress-notice p', 'Not saved');
   fireEvent.click(find('.progress-notice button'));

@@ -10,7 +10,7 @@ import { ticketSummaries } from '../../../../src/site/exercises/tickets.ts';
 import SharedExercise from '../../../../src/widgets/activities/shared-exercise/SharedExercise.tsx';
 import Task from '../../../../src/widgets/activities/task/Task.tsx';
 import { localBackend } from '../../../../src/widgets/ui/progress/backend.ts';
-import { RecordStore, recordStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { ProgressStore, progressStore } from '../../../../src/widgets/ui/progress/store.ts';
 import { SHARED_DRILL } from '../../course/exercise/shared-files.ts';
 import { stubChannels } from '../../support/channels.ts';
 import { closePage, newName, openPage } from '../workbench/page.tsx';
@@ -33,11 +33,11 @@ const ASSIGNMENT: Assignment = {
   ],
 };
 
-const savedRuns = () => [...readSection(recordStore.record, 'runs')].filter(([, { run }]) => run);
+const savedRuns = () => [...readSection(progressStore.record, 'runs')].filter(([, { run }]) => run);
 
 function saveInOtherTab(): void {
   const [[key, fields]] = savedRuns();
-  new RecordStore(localBackend).set('runs', key, { ...fields, run: changedRun(fields.run) });
+  new ProgressStore(localBackend).set('runs', key, { ...fields, run: changedRun(fields.run) });
 }
 
 function openTask(task: string): void {
@@ -50,7 +50,7 @@ const openShared = (file: string) =>
   openPage(<SharedExercise lang="en" lessons={{}} />, { hash: `#?exercise=file:${packFile(file)}` });
 
 function expectNoSolutionCounted(): void {
-  expect(JSON.stringify(recordStore.record)).not.toMatch(/solutions\W+[1-9]/);
+  expect(JSON.stringify(progressStore.record)).not.toMatch(/solutions\W+[1-9]/);
 }
 
 it('the first hour is handed over to another tab', async () => {
@@ -65,7 +65,7 @@ it.each(ASSIGNMENT.tasks)(
   'an assigned $kind is handed over, and opens with the other tab’s work',
   async ({ id }) => {
     const key = workKey(assignmentId(ASSIGNMENT), id);
-    new RecordStore(localBackend).update((record) => withAssignment(record, ASSIGNMENT, Date.now()));
+    new ProgressStore(localBackend).update((record) => withAssignment(record, ASSIGNMENT, Date.now()));
     openTask(id);
     await expectHandOver(saveInOtherTab);
     expect(channelOfWork()).toContain(key);

@@ -1,10 +1,10 @@
 import { render } from '@testing-library/preact/pure';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import BlockBuilder from '../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
+import BlockDiagram from '../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
 import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
 import NinesRuler from '../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
-import TimelineScale from '../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
-import VdevBuilder from '../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import OutageTimeline from '../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
+import CapacityCalculator from '../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import ExpansionGame from '../../../../src/widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
 import FromAToB from '../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
 import RemoveCheck from '../../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
@@ -24,9 +24,9 @@ afterAll(() => {
 describe.each([
   ['calculator', Calculator, ['find:luck']],
   ['nines-ruler', NinesRuler, ['a:2']],
-  ['timeline-scale', TimelineScale, ['down:x']],
-  ['block-builder', BlockBuilder, ['blocks:s(']],
-  ['vdev-builder', VdevBuilder, ['disks:1000000*hdd4', 'disks:2*hdd4,vdevs:mirror.0-9', 'ashift:-1']],
+  ['timeline-scale', OutageTimeline, ['down:x']],
+  ['block-builder', BlockDiagram, ['blocks:s(']],
+  ['vdev-builder', CapacityCalculator, ['disks:1000000*hdd4', 'disks:2*hdd4,vdevs:mirror.0-9', 'ashift:-1']],
   ['expansion-game', ExpansionGame, ['level:none', 'moves:detach.tank.sdz']],
   ['fill-level', FillLevel, ['level:101', 'seed:x']],
   ['from-a-to-b', FromAToB, ['start:raidz9.2.hdd4', 'free:1000000.hdd4', 'zfs:0.1']],

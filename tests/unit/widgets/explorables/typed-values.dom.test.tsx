@@ -2,10 +2,10 @@
 import { act, render, within } from '@testing-library/preact/pure';
 import { userEvent } from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
-import BlockBuilder from '../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
+import BlockDiagram from '../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
 import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
-import TimelineScale from '../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
-import VdevBuilder from '../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import OutageTimeline from '../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
+import CapacityCalculator from '../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import { decodePool } from '../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
 import { parseFragment, readPart } from '../../../../src/widgets/ui/frame/fragment.ts';
@@ -32,7 +32,7 @@ beforeEach(() => adoptParts(''));
 
 it('gives the value typed after inserting a block to that block', async () => {
   adoptParts('#?block-builder=blocks:s(bServer*0.99)');
-  render(<BlockBuilder lang="en" />);
+  render(<BlockDiagram lang="en" />);
   for (const typed of ['98', '97']) {
     act(() => page().getByText('+ Switch').click());
     await type(field('a'), typed);
@@ -105,7 +105,7 @@ it('an availability in a time field is sent to its own field', async () => {
 });
 
 it('a rejected length leaves an outage unchanged', async () => {
-  render(<TimelineScale lang="en" />);
+  render(<OutageTimeline lang="en" />);
   act(() => page().getByText('More controls').click());
   const length = page().getByRole('textbox', { name: 'Outage 1: duration' });
   await type(length, '25 min!');
@@ -114,7 +114,7 @@ it('a rejected length leaves an outage unchanged', async () => {
 });
 
 it('a rejected disk size leaves the pool unchanged', async () => {
-  render(<VdevBuilder lang="de" isTool />);
+  render(<CapacityCalculator lang="de" isTool />);
   const [size] = page().getAllByRole('textbox', { name: 'Disk-Größe' });
   for (const [typed, message] of [
     ['18 PB', 'Der größte mögliche Wert ist'],
@@ -130,7 +130,7 @@ it('a rejected disk size leaves the pool unchanged', async () => {
 describe('the hint that Enter announces the result', () => {
   it.each([
     ['the calculator', <Calculator key="de" lang="de" isTool />, 'Enter liest das Ergebnis vor.'],
-    ['the capacity tool', <VdevBuilder key="en" lang="en" isTool />, 'Enter reads out the result.'],
+    ['the capacity tool', <CapacityCalculator key="en" lang="en" isTool />, 'Enter reads out the result.'],
   ])('describes the text fields of %s, and no other input', (_, widget, hint) => {
     render(widget);
     const inputs = [...document.querySelectorAll('input')];
@@ -151,7 +151,7 @@ describe('the hint that Enter announces the result', () => {
 
   it('describes a field that appears later', async () => {
     adoptParts('#?block-builder=blocks:s(bServer*0.99)');
-    render(<BlockBuilder lang="en" />);
+    render(<BlockDiagram lang="en" />);
     act(() => page().getByText('+ Switch').click());
     await expect.poll(() => descriptionOf(field('a'))).toContain('Enter reads out the result.');
   });
@@ -161,7 +161,7 @@ describe('the link from the capacity tool to the expansion tool', () => {
   const links = () => page().queryAllByRole('link', { name: 'Expand this pool' });
 
   it('carries the typed disks', async () => {
-    render(<VdevBuilder lang="en" />);
+    render(<CapacityCalculator lang="en" />);
     await type(field('disks-size'), '8');
     const [link, ...others] = links();
     const { rack, vdevs } = decodePool(readPart(parseFragment(link.hash), 'pool').fields);
@@ -171,7 +171,7 @@ describe('the link from the capacity tool to the expansion tool', () => {
   });
 
   it('is missing without a pool', () => {
-    render(<VdevBuilder lang="en" preset="empty" />);
+    render(<CapacityCalculator lang="en" preset="empty" />);
     expect(links()).toEqual([]);
   });
 });

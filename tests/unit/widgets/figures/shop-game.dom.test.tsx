@@ -5,7 +5,7 @@ import { CHALLENGES, NEW_GAME } from '../../../../src/course/models/shop-game/ga
 import { playGame } from '../../../../src/course/models/shop-game/play.ts';
 import ShopGame from '../../../../src/widgets/figures/shop-game/ShopGame.tsx';
 import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
-import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
 import { playFrames, setInView } from '../../support/dom.ts';
 
 vi.mock('../../../../src/widgets/figures/shop-game/useRounds.ts', async () => {
@@ -32,7 +32,7 @@ function open(hash = '') {
   setInView(document.querySelector('.shop-game'));
 }
 
-beforeEach(() => void recordStore.clear());
+beforeEach(() => void progressStore.clear());
 afterEach(cleanup);
 
 it('counts a challenge when its round is over, and remembers it', () => {
@@ -66,7 +66,7 @@ it('opens a link that names no challenge under the one that its moves meet', () 
 });
 
 it('congratulates on the last challenge, and lets the reader play them again', () => {
-  for (const one of CHALLENGES.slice(1)) recordStore.set('runs', `page:tour shop-${one}`, { solved: '1' });
+  for (const one of CHALLENGES.slice(1)) progressStore.set('runs', `page:tour shop-${one}`, { solved: '1' });
   open('#?shop=moves:lan1a.lan1b,challenge:closeShop');
   finishRound();
   expect(asked()).toContain('All challenges solved');

@@ -1,11 +1,14 @@
 import { expect, it } from 'vitest';
-import { formatRecord } from '../../../../src/course/progress/format.ts';
-import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
+import { formatProgress } from '../../../../src/course/progress/format.ts';
+import { EMPTY_PROGRESS, readEntry, withEntry } from '../../../../src/course/progress/saved-progress.ts';
 import { deleteAll, readImport } from '../../../../src/widgets/study/progress/backup-actions.ts';
 
 it('imports the export of a full storage', async () => {
   const name = '€'.repeat(5_200_000);
-  const file = new File([formatRecord(withEntry(EMPTY_RECORD, 'runs', 'a', { name }, 1))], 'progress.json');
+  const file = new File(
+    [formatProgress(withEntry(EMPTY_PROGRESS, 'runs', 'a', { name }, 1))],
+    'progress.json',
+  );
   const { record } = await readImport([file]);
   expect(readEntry(record, 'runs', 'a').name).toHaveLength(name.length);
 });

@@ -6,7 +6,7 @@ import { START_FRAGMENT } from '../../../../src/course/practice/today.ts';
 import { isPictureKey } from '../../../../src/course/quiz/key.ts';
 import Practice from '../../../../src/widgets/study/practice/Practice.tsx';
 import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
-import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
 import {
   begin,
   CATALOG,
@@ -20,9 +20,9 @@ import {
 import { LOADING, serveQuestions } from '../../released/questions.ts';
 import { stubProperty } from '../../support/dom.ts';
 import { button, open, press, reload, shown } from '../explorables/widget-page.ts';
-import { prepareRecord } from './saved-progress.ts';
+import { prepareProgress } from './saved-progress.ts';
 
-prepareRecord();
+prepareProgress();
 beforeEach(() => {
   vi.setSystemTime(noon());
   vi.stubGlobal('fetch', serveQuestions);
@@ -45,7 +45,7 @@ const see = (selector, text = '') =>
     expect(find(selector), selector).not.toBeNull();
     expect(shown(selector)).toContain(text);
   }, LOADING);
-const stored = () => readRound(recordStore.record);
+const stored = () => readRound(progressStore.record);
 const currentKey = () => stored().round.queue[stored().round.at];
 
 async function answerPicture(key, answerTo) {
@@ -82,8 +82,8 @@ it('leads a newcomer through a round with a second try, which survives a reload 
 });
 
 it('offers a new round in place of one that was left yesterday', async () => {
-  const begun = await begin(planOf(recordStore.record));
-  recordStore.update(() => begun);
+  const begun = await begin(planOf(progressStore.record));
+  progressStore.update(() => begun);
   vi.setSystemTime(noon() + 8 * HOUR_MS);
   openPage();
   expect(shown('.practice-start')).toContain('Continue the round');
@@ -105,13 +105,13 @@ it('asks at most three second tries', async () => {
 });
 
 it('starts from a link, and shows what another tab has answered', async () => {
-  recordStore.set('practice', 'answers/M7', {
+  progressStore.set('practice', 'answers/M7', {
     answers: [1, 2, 3, 4, 5].map((atMs) => ({ id: 'M7-P1', atMs, isRight: true })),
   });
   openPage(START_FRAGMENT);
   expect(find('.practice-home')).toBeNull();
   await see('form.question');
-  act(() => void recordStore.update((record) => finish(record, noon())));
+  act(() => void progressStore.update((record) => finish(record, noon())));
   await see('.practice-result', '8 of 8');
   expect(shown('.practice-result')).not.toContain('weakest');
   expect(shown('.readiness')).toContain('Block E');
@@ -119,9 +119,9 @@ it('starts from a link, and shows what another tab has answered', async () => {
 });
 
 it('practises one block, and keeps the schedule of a card that shows its meaning first', async () => {
-  recordStore.set('cards', 'meaning/quorum', withGrade(undefined, 3, noon(-30)));
-  const begun = await begin(planOf(recordStore.record));
-  recordStore.update(() => begun);
+  progressStore.set('cards', 'meaning/quorum', withGrade(undefined, 3, noon(-30)));
+  const begun = await begin(planOf(progressStore.record));
+  progressStore.update(() => begun);
   openPage();
   press('Practise this');
   await see('form.question');
@@ -133,7 +133,7 @@ it('practises one block, and keeps the schedule of a card that shows its meaning
   const queue = ['term/gone', 'meaning/quorum'];
   act(
     () =>
-      void recordStore.set('practice', 'round', {
+      void progressStore.set('practice', 'round', {
         ...details,
         asked: queue,
         version: 1,
@@ -144,7 +144,7 @@ it('practises one block, and keeps the schedule of a card that shows its meaning
   press('Show answer');
   expect([shown('.card-back .card-term'), document.activeElement]).toEqual(['quorum', button('Well')]);
   fireEvent.keyDown(button('Well'), { key: '1' });
-  expect(recordStore.get('cards', 'meaning/quorum')).toMatchObject({ reps: 2, lapses: 1 });
+  expect(progressStore.get('cards', 'meaning/quorum')).toMatchObject({ reps: 2, lapses: 1 });
   await see('.practice-result h2', '0 of 1');
 });
 
@@ -156,7 +156,7 @@ it('credits today’s puzzle, and copies a link that opens it', async () => {
   await see('form.question');
   const { hash } = location;
   await answerPicture(hash.split(':')[1], right);
-  await vi.waitFor(() => expect(recordStore.get('practice', 'puzzle')).toBeDefined());
+  await vi.waitFor(() => expect(progressStore.get('practice', 'puzzle')).toBeDefined());
   press('Close', 'Send it');
   await see('.practice-puzzle', 'Link copied');
   expect([shown('.practice-puzzle'), new URL(writeText.mock.calls[0][0]).hash]).toEqual([
@@ -170,10 +170,10 @@ it('leads a stranger from a linked case to the tour, and a learner to today’s 
   expect(find('.practice-home')).toBeNull();
   await answerPicture(EXAMPLE, right);
   expect(document.activeElement.getAttribute('href')).toBe('/en/tour/');
-  recordStore.set('lessons', 'L1.1', true);
+  progressStore.set('lessons', 'L1.1', true);
   reload();
   await answerPicture(EXAMPLE, right);
-  expect(recordStore.get('practice', 'puzzle')).toBeUndefined();
+  expect(progressStore.get('practice', 'puzzle')).toBeUndefined();
   press('Today’s practice');
   await vi.waitFor(() => expect(stored()).toBeDefined(), LOADING);
 });

@@ -7,7 +7,7 @@ import { prepareLiveRegion } from '../../../../src/widgets/ui/announce/announce.
 import { HOLD_MAX_MS, TYPING_MAX_MS } from '../../../../src/widgets/ui/announce/queue.ts';
 import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
 import { localBackend } from '../../../../src/widgets/ui/progress/backend.ts';
-import { recordStore } from '../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
 import Begin from '../../../../src/widgets/workbench/cluster-form/Begin.tsx';
 import FreeWorkbench from '../../../../src/widgets/workbench/FreeWorkbench.tsx';
 import { chooseInputMode, inputMode } from '../../../../src/widgets/workbench/input-mode.ts';
@@ -116,7 +116,7 @@ export function closePage(): void {
   pageScenes.each(({ scene }) => scene.setPace('paused'))();
   vi.advanceTimersByTime(HOLD_MAX_MS + TYPING_MAX_MS);
   prepareLiveRegion().replaceChildren();
-  recordStore.setBackend(localBackend());
+  progressStore.setBackend(localBackend());
   inputMode.value = 'type';
   adoptParts('');
 }

@@ -19,12 +19,12 @@ import './create.css';
 import { assignmentTexts } from '../texts.ts';
 import { DraftTasks } from './DraftTasks.tsx';
 import { customExerciseTask, taskFromChoice } from './new-task.ts';
-import { readComposerFile } from './read-file.ts';
+import { readAssignmentFile } from './read-file.ts';
 import { ShareDialog } from './ShareDialog.tsx';
 import { SharedList } from './SharedList.tsx';
 import { listSharedAssignments, type SharedAssignment, saveSharedAssignment } from './shared-assignments.ts';
 import { TaskPicker } from './TaskPicker.tsx';
-import { composerTexts } from './texts.ts';
+import { createAssignmentTexts } from './texts.ts';
 import { useStoredDraft } from './useStoredDraft.ts';
 
 const FRAGMENT_KEY = 'composer';
@@ -46,7 +46,7 @@ const problem = (text: string): Notice => ({ text, isProblem: true });
 
 /** Adds the valid tasks to the draft and returns one notice per task. A string in `tasks` is an error message. */
 function withTasks(lang: Lang, before: Draft, tasks: readonly (NewTask | string)[]) {
-  const text = composerTexts(lang);
+  const text = createAssignmentTexts(lang);
   let draft = before;
   const notices = tasks.map((task): Notice => {
     if (typeof task === 'string') return problem(task);
@@ -59,8 +59,8 @@ function withTasks(lang: Lang, before: Draft, tasks: readonly (NewTask | string)
   return { draft, notices };
 }
 
-function Composer({ lang, syllabus, presets }: Props) {
-  const text = composerTexts(lang);
+function CreateAssignment({ lang, syllabus, presets }: Props) {
+  const text = createAssignmentTexts(lang);
   const { draft, isLoaded, isDamaged, current, save } = useStoredDraft();
   const [notices, setNotices] = useState<readonly Notice[]>([]);
   const [refusal, setRefusal] = useState<string>();
@@ -88,7 +88,7 @@ function Composer({ lang, syllabus, presets }: Props) {
   const openFiles = async (files: readonly File[]) => {
     const tasks: (NewTask | string)[] = [];
     for (const file of files)
-      for (const read of await readComposerFile(lang, file)) {
+      for (const read of await readAssignmentFile(lang, file)) {
         if (typeof read === 'string') tasks.push(`${file.name}: ${read}`);
         else if ('tasks' in read) requestReplacement(read);
         else tasks.push(read);
@@ -222,4 +222,4 @@ function Composer({ lang, syllabus, presets }: Props) {
   );
 }
 
-export default withErrorBoundary(Composer);
+export default withErrorBoundary(CreateAssignment);

@@ -6,7 +6,7 @@ import { type Draft, withMovedTask } from '#course/assignment/draft.ts';
 import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { taskSummaryText, totalText } from '../texts.ts';
-import { composerTexts } from './texts.ts';
+import { createAssignmentTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -20,7 +20,7 @@ const MOVES = [
 ] as const;
 
 export function DraftTasks({ lang, draft, onChange }: Props) {
-  const text = composerTexts(lang);
+  const text = createAssignmentTexts(lang);
   const { tasks } = draft;
   const [lastAction, setLastAction] = useState<{ readonly said: string; readonly focus: string }>();
   const root = useRef<HTMLDivElement>(null);

@@ -8,7 +8,7 @@ import { pagePath } from '../../../ui/frame/page-path.ts';
 import { assignmentTexts } from '../texts.ts';
 import { customExerciseTask } from './new-task.ts';
 import { AddForm } from './pickers.tsx';
-import { composerTexts } from './texts.ts';
+import { createAssignmentTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -24,7 +24,7 @@ async function customExerciseOptions(lang: Lang) {
 }
 
 export function ExercisePicker({ lang, onTasks }: Props) {
-  const text = composerTexts(lang);
+  const text = createAssignmentTexts(lang);
   const [options, setOptions] = useState<Awaited<ReturnType<typeof customExerciseOptions>>>();
   const [chosen, setChosen] = useState<string>();
   useEffect(() => void customExerciseOptions(lang).then(setOptions), []);

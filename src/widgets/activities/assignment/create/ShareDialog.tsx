@@ -13,7 +13,7 @@ import { publicAddress } from '../../../ui/frame/public-address.ts';
 import { ASSIGNMENT_FRAGMENT_KEY, resultsPath } from '../links.ts';
 import { assignmentTexts } from '../texts.ts';
 import { saveAssignmentFile } from './shared-assignments.ts';
-import { composerTexts } from './texts.ts';
+import { createAssignmentTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -22,7 +22,7 @@ interface Props {
 }
 
 export function ShareDialog({ lang, assignment, onClose }: Props) {
-  const text = composerTexts(lang);
+  const text = createAssignmentTexts(lang);
   const page = publicAddress(pagePath(lang, 'assignment'));
   const fragment = useMemo(
     () => fragmentTo(ASSIGNMENT_FRAGMENT_KEY, { file: packFile(writeAssignment(assignment)) }),

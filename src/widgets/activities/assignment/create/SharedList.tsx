@@ -8,7 +8,7 @@ import { fileProblemText } from '../../../ui/files/texts.ts';
 import { resultsPath } from '../links.ts';
 import { assignmentTexts, timeText, totalText } from '../texts.ts';
 import type { SharedAssignment } from './shared-assignments.ts';
-import { composerTexts } from './texts.ts';
+import { createAssignmentTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -19,7 +19,7 @@ interface Props {
 }
 
 function Row({ lang, id, read, onShow, onReuse, onDelete }: Omit<Props, 'shared'> & SharedAssignment) {
-  const text = composerTexts(lang);
+  const text = createAssignmentTexts(lang);
   const [isConfirming, setConfirming] = useState(false);
   const title = 'problem' in read ? text('unreadable') : read.title;
   return (
@@ -59,7 +59,7 @@ export function SharedList({ shared, ...props }: Props) {
   if (shared.length === 0) return null;
   return (
     <section class="assignment-stack composer-shared" aria-labelledby="composer-shared">
-      <h2 id="composer-shared">{composerTexts(props.lang)('shared')}</h2>
+      <h2 id="composer-shared">{createAssignmentTexts(props.lang)('shared')}</h2>
       <ul class="plain-list assignment-rows">
         {shared.map((one) => (
           <Row key={one.id} {...props} {...one} />

@@ -8,7 +8,7 @@ import { assignmentTexts } from '../texts.ts';
 import { ExercisePicker } from './ExercisePicker.tsx';
 import { taskFromChoice } from './new-task.ts';
 import { DrillPicker, ExamPicker, LabPicker, LessonPicker, QuizPicker } from './pickers.tsx';
-import { composerTexts } from './texts.ts';
+import { createAssignmentTexts } from './texts.ts';
 
 const KINDS = ['lesson', 'lab', 'drill', 'exercise', 'quiz', 'exam'] as const;
 
@@ -35,7 +35,7 @@ export function TaskPicker({ lang, syllabus, onTasks, children }: Props) {
     <div class="assignment-panel assignment-stack">
       <Choice
         id="composer-kind"
-        legend={composerTexts(lang)('addTask')}
+        legend={createAssignmentTexts(lang)('addTask')}
         options={KINDS.map((value) => ({ value, label: assignmentTexts(lang)(`kind.${value}`) }))}
         value={kind}
         onChange={setKind}

@@ -6,14 +6,14 @@ import { loadBank, loadCases, loadPictureEntries } from '../../../study/quiz/loa
 import { ownExercises } from '../../../ui/files/document-store.ts';
 import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
 import { assignmentTexts } from '../texts.ts';
-import { composerTexts } from './texts.ts';
+import { createAssignmentTexts } from './texts.ts';
 
 export async function taskFromChoice(
   lang: Lang,
   syllabus: TrainerSyllabus,
   choice: TaskChoice,
 ): Promise<NewTask | string> {
-  const text = composerTexts(lang);
+  const text = createAssignmentTexts(lang);
   const seed = Math.floor(Math.random() * 2 ** 31);
   try {
     const task = await resolveChoice(choice, {
@@ -38,5 +38,5 @@ async function exerciseTask(lang: Lang, file: string): Promise<NewTask | string>
 
 export async function customExerciseTask(lang: Lang, id: string): Promise<NewTask | string> {
   const file = ownExercises.read(id);
-  return file === undefined ? composerTexts(lang)('unknownExercise') : exerciseTask(lang, file);
+  return file === undefined ? createAssignmentTexts(lang)('unknownExercise') : exerciseTask(lang, file);
 }

@@ -10,7 +10,7 @@ import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { assignmentTexts } from '../texts.ts';
-import { composerTexts } from './texts.ts';
+import { createAssignmentTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -36,7 +36,7 @@ export function AddForm({ lang, onAdd, children }: FormProps) {
       {children}
       <div>
         <Button type="submit">
-          <Plus /> {composerTexts(lang)('add')}
+          <Plus /> {createAssignmentTexts(lang)('add')}
         </Button>
       </div>
     </form>
@@ -53,7 +53,7 @@ export function LessonPicker({ lang, syllabus: { lessons }, onChoose }: Props) {
       <Select
         id="composer-lesson"
         label={assignmentTexts(lang)('kind.lesson')}
-        hint={composerTexts(lang)('lessonHint')}
+        hint={createAssignmentTexts(lang)('lessonHint')}
         options={lessons.map(({ id, title, minutes }) => ({
           value: id,
           label: withMinutes(lang, title, minutes),
@@ -91,7 +91,7 @@ const ANY = '';
  * encodes both.
  */
 export function DrillPicker({ lang, syllabus: { tickets }, onChoose }: Props) {
-  const text = composerTexts(lang);
+  const text = createAssignmentTexts(lang);
   const [{ ticket, drill }, setChosen] = useState({ ticket: tickets[0]?.id ?? BY_NUMBER, drill: ANY });
   const [number, setNumber] = useState('');
   const selectedTicket = tickets.find(({ id }) => id === ticket);
@@ -139,7 +139,7 @@ export function DrillPicker({ lang, syllabus: { tickets }, onChoose }: Props) {
 }
 
 export function QuizPicker({ lang, syllabus: { parts, modules }, onChoose }: Props) {
-  const text = composerTexts(lang);
+  const text = createAssignmentTexts(lang);
   const [chosen, setChosen] = useState(parts[0]?.id ?? ANY);
   const choice: TaskChoice = parts.some(({ id }) => id === chosen)
     ? { kind: 'part', part: chosen }
@@ -165,7 +165,7 @@ export function QuizPicker({ lang, syllabus: { parts, modules }, onChoose }: Pro
 export function ExamPicker({ lang, onChoose }: Props) {
   return (
     <AddForm lang={lang} onAdd={() => onChoose({ kind: 'exam' })}>
-      <p>{composerTexts(lang)('examHint', { count: EXAM_SIZE })}</p>
+      <p>{createAssignmentTexts(lang)('examHint', { count: EXAM_SIZE })}</p>
     </AddForm>
   );
 }

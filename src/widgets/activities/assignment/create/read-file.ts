@@ -12,7 +12,7 @@ import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
  * Returns the draft or task in the file. Strings in the result are warnings, or the reason why the file cannot be
  * used.
  */
-export async function readComposerFile(
+export async function readAssignmentFile(
   lang: Lang,
   file: File,
 ): Promise<readonly (Draft | NewTask | string)[]> {

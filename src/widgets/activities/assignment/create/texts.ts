@@ -4,6 +4,6 @@ import type { Lang } from '#i18n/language.ts';
 import { type Texts, textsFor } from '#i18n/texts.ts';
 
 /** Returns the texts of the composer, the editor in which a trainer creates an assignment. */
-export function composerTexts(lang: Lang): Texts<keyof typeof en> {
+export function createAssignmentTexts(lang: Lang): Texts<keyof typeof en> {
   return textsFor(lang, { de, en });
 }

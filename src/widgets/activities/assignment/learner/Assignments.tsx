@@ -8,8 +8,8 @@ import type { Lang } from '#i18n/language.ts';
 import { FileDrop } from '../../../ui/files/FileDrop.tsx';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { recordStore } from '../../../ui/progress/store.ts';
-import { useRecord } from '../../../ui/progress/useProgress.ts';
+import { progressStore } from '../../../ui/progress/store.ts';
+import { useProgress } from '../../../ui/progress/useProgress.ts';
 import '../assignment.css';
 import { ASSIGNMENT_FRAGMENT_KEY } from '../links.ts';
 import { type Notice, Notices } from '../Notices.tsx';
@@ -46,7 +46,7 @@ function viewFromUrl(lang: Lang): View {
 
 function Assignments({ lang, syllabus, tickets }: Props) {
   const text = assignmentTexts(lang);
-  const { record, isLoaded } = useRecord();
+  const { record, isLoaded } = useProgress();
   const [view, setView] = useState<View>({ notices: [] });
   const root = useRef<HTMLDivElement>(null);
   const hasNavigated = useRef(false);
@@ -72,14 +72,14 @@ function Assignments({ lang, syllabus, tickets }: Props) {
     show(opened.length === 1 ? opened[0]?.id : undefined, notices);
   };
   const remove = (id: string) => {
-    recordStore.update((latest) => withoutAssignment(latest, id, Date.now()));
+    progressStore.update((latest) => withoutAssignment(latest, id, Date.now()));
     show(undefined, [{ text: text('removed') }]);
     root.current?.querySelector<HTMLElement>('h2')?.focus();
   };
 
   const { id } = view;
   const isSaved = id !== undefined && savedAssignmentIds(record).includes(id);
-  // An assignment's id is derived from its content, so other changes to the learner record do not require parsing it
+  // An assignment's id is derived from its content, so other changes to the saved progress do not require parsing it
   // again.
   const assignment = useMemo(() => (isSaved ? savedAssignment(record, id) : undefined), [view, isSaved]);
   const context = id !== undefined && assignment ? { lang, syllabus, record, id, assignment } : undefined;

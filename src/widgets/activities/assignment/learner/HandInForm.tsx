@@ -11,7 +11,7 @@ import { LOCALES } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import '../../../ui/controls/fields.css';
 import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
-import { recordStore } from '../../../ui/progress/store.ts';
+import { progressStore } from '../../../ui/progress/store.ts';
 import { type Notice, Notices } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
 import {
@@ -51,7 +51,7 @@ export function HandInForm({ context, rows, verdicts }: Props) {
       return setNotices([{ text: text('needsName'), isProblem: true }]);
     }
     setNotices([]);
-    recordStore.set('runs', nameKey, { name });
+    progressStore.set('runs', nameKey, { name });
     const { saveHandIn } = await importWithRetry(() => import('./save-hand-in.ts'));
     setNotices(await saveHandIn(context, name));
   };

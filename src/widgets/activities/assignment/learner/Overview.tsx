@@ -12,7 +12,7 @@ import type { Lang } from '#i18n/language.ts';
 import { LinkButton } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { useModule } from '../../../ui/frame/useModule.ts';
-import { recordStore } from '../../../ui/progress/store.ts';
+import { progressStore } from '../../../ui/progress/store.ts';
 import { assignmentTexts, taskSummaryText, totalText } from '../texts.ts';
 import { HandInForm } from './HandInForm.tsx';
 import { RemoveButton } from './RemoveButton.tsx';
@@ -67,8 +67,8 @@ function Status(props: RowProps) {
         value={status === 'done'}
         onChange={(isRead) =>
           isRead
-            ? recordStore.update((record) => withLessonRead(record, task.lesson, required, Date.now()))
-            : recordStore.set('lessons', task.lesson, undefined)
+            ? progressStore.update((record) => withLessonRead(record, task.lesson, required, Date.now()))
+            : progressStore.set('lessons', task.lesson, undefined)
         }
       />
     );

@@ -1,4 +1,4 @@
-/** Reads an assignment from a link or a file and saves it in the learner record. */
+/** Reads an assignment from a link or a file and saves it in the saved progress. */
 import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '#course/assignment/assignment.ts';
 import { savedAssignment, withAssignment } from '#course/assignment/saved.ts';
 import { unpackFile } from '#course/files/packed.ts';
@@ -6,7 +6,7 @@ import type { FileProblem } from '#course/files/problem.ts';
 import type { Lang } from '#i18n/language.ts';
 import { readText } from '../../../ui/files/read-text.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
-import { recordStore } from '../../../ui/progress/store.ts';
+import { progressStore } from '../../../ui/progress/store.ts';
 import type { Notice } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
 
@@ -27,8 +27,8 @@ function importAssignment(lang: Lang, source: { readonly text: string } | FilePr
       notices: [{ text: fileProblemText(lang, 'assignment', read), isProblem: true }],
     };
   const id = assignmentId(read);
-  const isKnown = savedAssignment(recordStore.record, id) !== undefined;
-  const isStored = recordStore.update((record) => withAssignment(record, read, Date.now()));
+  const isKnown = savedAssignment(progressStore.record, id) !== undefined;
+  const isStored = progressStore.update((record) => withAssignment(record, read, Date.now()));
   if (!isStored) return { id, isStored, notices: [{ text: text('notStored'), isProblem: true }] };
   return { id, isStored, notices: isKnown ? [{ text: text('duplicate') }] : [] };
 }

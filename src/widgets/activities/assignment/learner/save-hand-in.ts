@@ -9,7 +9,7 @@ import { fileNameOf } from '#course/files/file-name.ts';
 import type { FileProblem } from '#course/files/problem.ts';
 import { saveJsonFile } from '../../../ui/browser/save-file.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
-import { recordStore } from '../../../ui/progress/store.ts';
+import { progressStore } from '../../../ui/progress/store.ts';
 import type { Notice } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
 import type { AssignmentContext } from './task-rows.ts';
@@ -28,7 +28,7 @@ export async function saveHandIn(
 ): Promise<readonly Notice[]> {
   const text = assignmentTexts(lang);
   const { handIn, damaged } = await runAsync(
-    collectHandIn(recordStore.record, assignment, name, Date.now(), syllabus.successors),
+    collectHandIn(progressStore.record, assignment, name, Date.now(), syllabus.successors),
   );
   const file = writeHandIn(handIn);
   const problem = problemOf(file);

@@ -3,7 +3,7 @@ import type { AssignedTask, Assignment } from '#course/assignment/assignment.ts'
 import type { TaskStatus } from '#course/assignment/result.ts';
 import { type Syllabus, taskTitleInCourse, withCurrentLesson } from '#course/assignment/syllabus.ts';
 import { progressOf, type TaskProgress } from '#course/assignment/task-progress.ts';
-import type { LearnerRecord } from '#course/progress/saved-progress.ts';
+import type { SavedProgress } from '#course/progress/saved-progress.ts';
 import type { Lang } from '#i18n/language.ts';
 import { savedAssignmentFragment, taskPath } from '../links.ts';
 import { assignmentTexts } from '../texts.ts';
@@ -34,7 +34,7 @@ export interface OwnVerdicts {
 export interface AssignmentContext {
   readonly lang: Lang;
   readonly syllabus: Syllabus;
-  readonly record: LearnerRecord;
+  readonly record: SavedProgress;
   readonly id: string;
   readonly assignment: Assignment;
 }

@@ -9,7 +9,7 @@ import type { Lang } from '#i18n/language.ts';
 import { announced } from '../../../ui/announce/announced.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
-import { builderTexts } from './texts.ts';
+import { blockDiagramTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -21,7 +21,7 @@ interface Props {
 }
 
 export function Actions({ lang, root, selectedId, failedIds, change, fail }: Props) {
-  const text = builderTexts(lang);
+  const text = blockDiagramTexts(lang);
   const isFailed = failedIds.includes(selectedId);
   const isUp = isWorking(root, failedIds);
   return (

@@ -20,22 +20,22 @@ import { DiagramView } from './DiagramView.tsx';
 import { Editor } from './Editor.tsx';
 import { Findings, Total } from './Findings.tsx';
 import { bestDevice, DEVICES, savings } from './guess.ts';
-import { type BuilderPreset, presetDiagrams } from './presets.ts';
-import { builderCodec } from './settings.ts';
+import { type BlockDiagramPreset, presetDiagrams } from './presets.ts';
+import { capacityCodec } from './settings.ts';
 import { selectionText, summaryText } from './summary.ts';
-import { builderTexts } from './texts.ts';
+import { blockDiagramTexts } from './texts.ts';
 import { useDragging } from './useDragging.ts';
 
-interface BlockBuilderProps {
+interface Props {
   readonly lang: Lang;
-  readonly preset?: BuilderPreset;
+  readonly preset?: BlockDiagramPreset;
   readonly id?: string;
 }
 
-function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBuilderProps) {
-  const text = builderTexts(lang);
+function BlockDiagram({ lang, preset = 'chain', id = 'block-builder' }: Props) {
+  const text = blockDiagramTexts(lang);
   const presets = presetDiagrams(text);
-  const linked = useLinkedSettings(builderCodec(id, presets[preset]));
+  const linked = useLinkedSettings(capacityCodec(id, presets[preset]));
   const { settings: root, change } = linked;
   const [wanted, select] = useState('');
   const selectedId = selectableId(root, wanted);
@@ -129,4 +129,4 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
   );
 }
 
-export default withErrorBoundary(BlockBuilder);
+export default withErrorBoundary(BlockDiagram);

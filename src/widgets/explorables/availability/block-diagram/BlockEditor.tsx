@@ -10,7 +10,7 @@ import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
 import { TextField } from '../../../ui/controls/TextField.tsx';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
-import { builderTexts } from './texts.ts';
+import { blockDiagramTexts } from './texts.ts';
 
 const units: readonly TimeUnit[] = ['s', 'min', 'h', 'd', 'a'];
 
@@ -22,7 +22,7 @@ interface Props {
 }
 
 export function BlockEditor({ lang, id, block, change }: Props) {
-  const text = builderTexts(lang);
+  const text = blockDiagramTexts(lang);
   const name = useDraft<string>({
     value: block.name,
     format: (value) => value,
@@ -60,7 +60,7 @@ export function BlockEditor({ lang, id, block, change }: Props) {
 }
 
 function RatingFields({ lang, id, block: { rating }, change }: Props) {
-  const text = builderTexts(lang);
+  const text = blockDiagramTexts(lang);
   if (rating.by === 'availability')
     return (
       <PercentField

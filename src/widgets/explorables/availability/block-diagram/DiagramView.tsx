@@ -2,17 +2,17 @@
 
 import type { Diagram } from '#availability/diagram.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
-import type { BuilderView } from '#course/models/block-diagram/model.ts';
+import type { BlockDiagramView } from '#course/models/block-diagram/model.ts';
 import { type Group, nameOf } from '#course/models/block-diagram/tree.ts';
 import type { Lang } from '#i18n/language.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { groupRule } from './group-rule.ts';
-import { builderTexts } from './texts.ts';
+import { blockDiagramTexts } from './texts.ts';
 import type { Dragging } from './useDragging.ts';
 
 export interface DiagramViewProps {
   readonly lang: Lang;
-  readonly view: BuilderView;
+  readonly view: BlockDiagramView;
   readonly selectedId: string;
   readonly failedIds: readonly string[];
   readonly dragging: Dragging;
@@ -40,7 +40,7 @@ function Node({
   const value = view.result.nodes[node.id];
   const isFailed = shared.failedIds.includes(node.id);
   const availability = isFailed ? (
-    <Status tone="failed">{builderTexts(lang)('failed')}</Status>
+    <Status tone="failed">{blockDiagramTexts(lang)('failed')}</Status>
   ) : (
     value && formatAvailability(value.unavailability, lang)
   );
@@ -69,7 +69,7 @@ function Node({
       >
         <span class="bb-name">
           {node.kind === 'series'
-            ? builderTexts(lang)('seriesOf', { name: nameOf(node) })
+            ? blockDiagramTexts(lang)('seriesOf', { name: nameOf(node) })
             : groupRule(node, lang)}
         </span>{' '}
         <span class="num bb-a">{availability}</span>
@@ -82,7 +82,7 @@ function Node({
 function BestImprovementBadge({ lang }: { readonly lang: Lang }) {
   return (
     <span class="bb-gain">
-      <Status tone="degraded">{builderTexts(lang)('gain')}</Status>
+      <Status tone="degraded">{blockDiagramTexts(lang)('gain')}</Status>
     </span>
   );
 }

@@ -24,7 +24,7 @@ import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { BlockEditor } from './BlockEditor.tsx';
 import { GroupEditor } from './GroupEditor.tsx';
 import { palette, paletteBlock } from './presets.ts';
-import { builderTexts } from './texts.ts';
+import { blockDiagramTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -36,7 +36,7 @@ interface Props {
 }
 
 export function Editor({ lang, id, root, selectedId, change, select }: Props) {
-  const text = builderTexts(lang);
+  const text = blockDiagramTexts(lang);
   const node = findNode(root, selectedId);
   const place = positionOf(root, selectedId);
   if (!node || !place) return null;

@@ -7,18 +7,18 @@ import { evaluateBlock } from '#availability/evaluate.ts';
 import { quantity } from '#availability/expression.ts';
 import { formatHours } from '#availability/notation/duration.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
-import type { BuilderView } from '#course/models/block-diagram/model.ts';
+import type { BlockDiagramView } from '#course/models/block-diagram/model.ts';
 import { findNode, type Group } from '#course/models/block-diagram/tree.ts';
 import type { Lang } from '#i18n/language.ts';
 import { FormulaStep } from '../../../ui/formula/FormulaStep.tsx';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { Table } from '../../../ui/readouts/Table.tsx';
-import { builderTexts } from './texts.ts';
+import { blockDiagramTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
   readonly root: Group;
-  readonly view: BuilderView;
+  readonly view: BlockDiagramView;
 }
 
 interface TotalProps extends Omit<Props, 'root'> {
@@ -27,7 +27,7 @@ interface TotalProps extends Omit<Props, 'root'> {
 }
 
 export function Total({ lang, view, savedHours }: TotalProps) {
-  const text = builderTexts(lang);
+  const text = blockDiagramTexts(lang);
   const saved = savedHours > 0 && text('justSaved', { hours: formatHours(savedHours, lang) });
   return (
     <Figures
@@ -46,7 +46,7 @@ export function Total({ lang, view, savedHours }: TotalProps) {
 }
 
 export function Findings({ lang, root, view }: Props) {
-  const text = builderTexts(lang);
+  const text = blockDiagramTexts(lang);
   return (
     <div class="bb-findings">
       <div class="bb-way">
@@ -67,7 +67,7 @@ export function Findings({ lang, root, view }: Props) {
 }
 
 function ImportanceTable({ lang, root, view }: Props) {
-  const text = builderTexts(lang);
+  const text = blockDiagramTexts(lang);
   return (
     <div>
       <Table

@@ -7,7 +7,7 @@ import { Choice } from '../../../ui/controls/Choice.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
-import { builderTexts } from './texts.ts';
+import { blockDiagramTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -18,7 +18,7 @@ interface Props {
 }
 
 export function GroupEditor({ lang, id, group, setKind, setRule }: Props) {
-  const text = builderTexts(lang);
+  const text = blockDiagramTexts(lang);
   return (
     <>
       <Choice

@@ -2,10 +2,10 @@
 import type { Redundant } from '#availability/diagram.ts';
 import { formatPercent } from '#availability/notation/percent.ts';
 import type { Lang } from '#i18n/language.ts';
-import { builderTexts } from './texts.ts';
+import { blockDiagramTexts } from './texts.ts';
 
 export function groupRule({ required, beta, members }: Redundant, lang: Lang): string {
-  const text = builderTexts(lang);
+  const text = blockDiagramTexts(lang);
   const count = members.length;
   const rule = required === 1 ? text('parallelOf', { count }) : text('kOfN', { required, count });
   return beta === 0 ? rule : `${rule}, ${text('commonCause', { beta: formatPercent(beta, lang) })}`;

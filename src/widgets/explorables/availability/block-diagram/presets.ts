@@ -5,12 +5,12 @@
 import type { Block, Diagram, Rating, Redundant } from '#availability/diagram.ts';
 import { type Group, withNewIds } from '#course/models/block-diagram/tree.ts';
 import type { Texts } from '#i18n/texts.ts';
-import type { BuilderText } from './texts.ts';
+import type { BlockDiagramText } from './texts.ts';
 
 export const palette = ['ups', 'switch', 'server', 'hypervisor', 'guest'] as const;
 export type PaletteItem = (typeof palette)[number];
 
-export type BuilderPreset = keyof ReturnType<typeof presetDiagrams>;
+export type BlockDiagramPreset = keyof ReturnType<typeof presetDiagrams>;
 
 /** Values of the lesson's example chain; the server fails every 3 years and is repaired in 8 hours. */
 const ratings: Readonly<Record<PaletteItem, Rating>> = {
@@ -25,7 +25,7 @@ const ratings: Readonly<Record<PaletteItem, Rating>> = {
  * Creates a block for a palette item, named in the reader's language. Its id is a placeholder until it is added to a
  * diagram.
  */
-export function paletteBlock(item: PaletteItem, text: Texts<BuilderText>): Block {
+export function paletteBlock(item: PaletteItem, text: Texts<BlockDiagramText>): Block {
   return { kind: 'block', id: 'n0', name: text(`block.${item}`), rating: ratings[item] };
 }
 
@@ -38,7 +38,7 @@ const redundant = (required: number, beta: number, ...members: Diagram[]): Redun
   members,
 });
 
-export function presetDiagrams(text: Texts<BuilderText>) {
+export function presetDiagrams(text: Texts<BlockDiagramText>) {
   const block = (item: PaletteItem) => paletteBlock(item, text);
   const diagram = (...members: Diagram[]) => withNewIds(series(...members), 0);
   const server = block('server');

@@ -4,7 +4,7 @@ import { readDiagram, writeDiagram } from '#course/models/block-diagram/notation
 import type { Group } from '#course/models/block-diagram/tree.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 
-export function builderCodec(id: string, initial: Group): SettingsCodec<Group> {
+export function capacityCodec(id: string, initial: Group): SettingsCodec<Group> {
   return {
     id,
     initial,

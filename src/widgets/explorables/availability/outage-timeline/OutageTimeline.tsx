@@ -21,13 +21,13 @@ import { MtbfComparison, ObservedFigures } from './ObservedFigures.tsx';
 
 const recordUnits: readonly TimeUnit[] = ['h', 'd', 'a'];
 
-interface TimelineScaleProps {
+interface Props {
   readonly lang: Lang;
   readonly preset?: TimelinePreset;
   readonly id?: string;
 }
 
-function TimelineScale({ lang, preset = 'tight', id = 'timeline-scale' }: TimelineScaleProps) {
+function OutageTimeline({ lang, preset = 'tight', id = 'timeline-scale' }: Props) {
   const text = timelineTexts(lang);
   const linked = useLinkedSettings(timelineCodec(id, timelinePresets[preset]));
   const { settings, change, field } = linked;
@@ -90,4 +90,4 @@ function TimelineScale({ lang, preset = 'tight', id = 'timeline-scale' }: Timeli
   );
 }
 
-export default withErrorBoundary(TimelineScale);
+export default withErrorBoundary(OutageTimeline);

@@ -36,7 +36,7 @@ interface Props {
 /** The fault presets that a presenter's clicker steps through, in the order of the slide's speaker notes. */
 const PRESENTATION_PRESETS = ['F3', 'F9', 'F8'] as const;
 
-function ArchitectureComparison({ lang, id = 'arena', initial }: Props) {
+function ThreeArchitectures({ lang, id = 'arena', initial }: Props) {
   const text = comparisonTexts(lang);
   const { linked, timeline, job, play, results, isInitial } = useComparison(id, lang, initial);
   const { settings, change, field } = linked;
@@ -114,4 +114,4 @@ function ArchitectureComparison({ lang, id = 'arena', initial }: Props) {
   );
 }
 
-export default withErrorBoundary(ArchitectureComparison);
+export default withErrorBoundary(ThreeArchitectures);

@@ -2,7 +2,7 @@
 import { lossAt, replicaAge, replicationRuns } from '#course/models/cluster/replication-timeline.ts';
 import { HOUR_S, type Settings } from './settings.ts';
 
-const FIRST_HOUR = 8;
+const BUILD_A_CLUSTER = 8;
 /** The time from which the simulated run failures begin: 08:10, in seconds after 08:00. */
 const FAILING_FROM_S = 600;
 
@@ -29,4 +29,4 @@ export function answerOf(settings: Settings): 'less' | 'more' | undefined {
 
 /** The time of day, as `08:05:00`. */
 export const clockText = (seconds: number) =>
-  new Date((FIRST_HOUR * HOUR_S + seconds) * 1000).toISOString().slice(11, 19);
+  new Date((BUILD_A_CLUSTER * HOUR_S + seconds) * 1000).toISOString().slice(11, 19);

@@ -1,8 +1,8 @@
 /** The capacity tool: compare the layouts of some disks, and see one's capacity, fault tolerance and expansion options. */
 import { useMemo } from 'preact/hooks';
-import { builderAdapter } from '#course/models/capacity-calculator/adapter.ts';
-import { builderViewOf } from '#course/models/capacity-calculator/model.ts';
-import { type BuilderPreset, presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { capacityAdapter } from '#course/models/capacity-calculator/adapter.ts';
+import { capacityViewOf } from '#course/models/capacity-calculator/model.ts';
+import { type CapacityPreset, presetDesigns } from '#course/models/capacity-calculator/presets.ts';
 import type { Lang } from '#i18n/language.ts';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
@@ -21,32 +21,32 @@ import { LayoutTable } from './LayoutTable.tsx';
 import { Panels } from './Panels.tsx';
 import { Properties } from './Properties.tsx';
 import { Refusals } from './Refusals.tsx';
-import { builderCodec } from './settings.ts';
+import { capacityCodec } from './settings.ts';
 import { summaryText } from './summary.ts';
-import { builderStart } from './terminal-start.ts';
-import { builderTexts } from './texts.ts';
+import { capacityStart } from './terminal-start.ts';
+import { capacityTexts } from './texts.ts';
 import './capacity-calculator.css';
 
-interface VdevBuilderProps {
+interface Props {
   readonly lang: Lang;
-  readonly preset?: BuilderPreset;
+  readonly preset?: CapacityPreset;
   readonly id?: string;
   /** On its own page, the layout follows the recommendation. A lesson is about one layout, and keeps it. */
   readonly isTool?: boolean;
 }
 
-function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder', isTool = false }: VdevBuilderProps) {
-  const text = builderTexts(lang);
-  const codec = builderCodec(id, presetDesigns[preset]);
+function CapacityCalculator({ lang, preset = 'six-raidz2', id = 'vdev-builder', isTool = false }: Props) {
+  const text = capacityTexts(lang);
+  const codec = capacityCodec(id, presetDesigns[preset]);
   const hasPredictionQuestion = codec.initial === QUESTION_DESIGN;
   const linked = useLinkedSettings(hasPredictionQuestion ? { ...codec, opening: QUESTION_DESIGN } : codec);
   const { settings: design } = linked;
-  const { pool, notice } = usePoolHandover(lang, linked, builderAdapter);
-  const builderView = useMemo(() => builderViewOf(design), [design]);
-  const start = builderStart(design);
+  const { pool, notice } = usePoolHandover(lang, linked, capacityAdapter);
+  const capacityView = useMemo(() => capacityViewOf(design), [design]);
+  const start = capacityStart(design);
   const common = { lang, linked };
-  const result = builderView.kind === 'result' ? { lang, view: builderView } : undefined;
-  const noResult = <p>{text(builderView.kind === 'empty' ? 'emptyPool' : 'impossibleTitle')}</p>;
+  const result = capacityView.kind === 'result' ? { lang, view: capacityView } : undefined;
+  const noResult = <p>{text(capacityView.kind === 'empty' ? 'emptyPool' : 'impossibleTitle')}</p>;
   const guess = {
     options: { all: text('guess.all'), most: text('guess.most'), half: text('guess.half') },
     outcome: capacityOutcome(design),
@@ -92,10 +92,10 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder', isTool 
           </MoreInColumn>
         </div>
       }
-      summary={summaryText(lang, design, builderView)}
+      summary={summaryText(lang, design, capacityView)}
       terminal={start && { ...terminalLink(lang, start), lines: [] }}
     >
-      <Refusals lang={lang} design={design} problems={builderView.problems} />
+      <Refusals lang={lang} design={design} problems={capacityView.problems} />
       {design.vdevs.length > 0 && (
         <DesignBoard key={linked.round} lang={lang} design={design} used={pool.used} isValid={!!result} />
       )}
@@ -104,4 +104,4 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder', isTool 
   );
 }
 
-export default withErrorBoundary(VdevBuilder);
+export default withErrorBoundary(CapacityCalculator);

@@ -9,11 +9,11 @@ import { pagePath } from '../../../ui/frame/page-path.ts';
 import { ForceNote } from '../pool-setup/ForceNote.tsx';
 import type { EditorProps } from './props.ts';
 import { issueSentence } from './refusal-text.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 export function CommandField({ lang, linked }: EditorProps) {
   const { id, settings: design, change } = linked;
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const command = writeCommand(design);
   const draft = useDraft<Design, LineIssue>({
     value: design,

@@ -11,7 +11,7 @@ import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
 import type { Part } from '../pool-drawing/parts.ts';
 import { designGroups, TONES } from './groups.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -25,7 +25,7 @@ interface Props {
 const ROWS = 3;
 
 export function DesignBoard({ lang, design, used, isValid }: Props): JSX.Element {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const [failure, setFailure] = useState<{
     readonly vdevs: Design['vdevs'];
     readonly slots: readonly number[];

@@ -7,7 +7,7 @@ import { writeRack, writeVdevs } from '#course/models/pool-setup/notation.ts';
 import { diskCount, type PoolRows, toRows, withRows } from '#course/models/pool-setup/rows.ts';
 import { ONE_MIRROR, RowsEditor } from '../pool-setup/RowsEditor.tsx';
 import type { EditorProps } from './props.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 const keyOf = ({ rack, vdevs }: Design): string => `${writeRack(rack)} ${writeVdevs(vdevs)}`;
 
@@ -21,7 +21,7 @@ export function DesignRows({ lang, linked }: EditorProps): JSX.Element {
       <RowsEditor
         lang={lang}
         id={id}
-        legend={builderTexts(lang)('pool', { name: design.pool })}
+        legend={capacityTexts(lang)('pool', { name: design.pool })}
         kinds={vdevKinds}
         firstRow={ONE_MIRROR}
         remainingDisks={maxRackSlots - diskCount(rows.vdevs)}

@@ -11,14 +11,14 @@ import { TWO_DISKS } from '../pool-setup/RowsEditor.tsx';
 import { setupTexts } from '../pool-setup/texts.ts';
 import { BlockSize } from './Properties.tsx';
 import type { EditorProps } from './props.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 export function DiskFields({
   lang,
   linked,
   isTool,
 }: EditorProps & { readonly isTool: boolean }): JSX.Element {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const { id, settings: design, change } = linked;
   // Successive entries start from the same design, so that typing the 1 of 12 does not lose its layout.
   const [entry, setEntry] = useState<{ readonly from: Design; readonly row: DiskRow; readonly to: Design }>();

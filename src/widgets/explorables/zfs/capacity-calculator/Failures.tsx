@@ -1,13 +1,13 @@
 /** A table of the probability that the pool survives one, two, three or more simultaneous disk failures. */
 
 import { exact, formatNumber } from '#availability/notation/format-number.ts';
-import type { BuilderResult } from '#course/models/capacity-calculator/model.ts';
+import type { CapacityResult } from '#course/models/capacity-calculator/model.ts';
 import type { Lang } from '#i18n/language.ts';
 import type { SurvivalChance } from '#simulator/zfs/vdev/survival.ts';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { shareText } from './labels.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 const rowLimit = 8;
 /** The largest number of failure combinations that is shown. Larger numbers are too long to read. */
@@ -15,14 +15,14 @@ const countLimit = 1_000_000n;
 
 interface Props {
   readonly lang: Lang;
-  readonly view: BuilderResult;
+  readonly view: CapacityResult;
   readonly hasDraid: boolean;
   /** Whether the pool has log, cache or spare disks. */
   readonly hasOtherDisks: boolean;
 }
 
 export function Failures({ lang, view, hasDraid, hasOtherDisks }: Props) {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const { chances, survival } = view;
   const shown = chances.slice(0, rowLimit);
   const last = shown.at(-1);
@@ -63,5 +63,5 @@ export function Failures({ lang, view, hasDraid, hasOtherDisks }: Props) {
 function survivedCombinationsText(lang: Lang, { survived, ways }: SurvivalChance): string {
   if (ways > countLimit) return '–';
   const number = (count: bigint) => formatNumber(Number(count), lang, exact);
-  return builderTexts(lang)('waysOf', { survived: number(survived), ways: number(ways) });
+  return capacityTexts(lang)('waysOf', { survived: number(survived), ways: number(ways) });
 }

@@ -3,7 +3,7 @@
 import type { JSX } from 'preact';
 import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
 import { efficiencyOf } from '#course/models/capacity-calculator/layouts.ts';
-import type { BuilderResult } from '#course/models/capacity-calculator/model.ts';
+import type { CapacityResult } from '#course/models/capacity-calculator/model.ts';
 import { ASSUMPTIONS } from '#course/models/cluster-planner/needs.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';
 import type { SharedPool } from '#course/models/pool-setup/handover.ts';
@@ -18,18 +18,18 @@ import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
 import { withChecksum } from '../pool-setup/checksum.ts';
 import { encodePool, POOL_FRAGMENT_KEY } from '../pool-setup/pool-link.ts';
 import { mayFailText, percentText, speedText } from './labels.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 /** The fill level at which to plan an expansion. It is an operational rule, not a limit of ZFS. */
 const PLAN_SHARE = ASSUMPTIONS.zfsFillPercent / 100;
 
 interface Props {
   readonly lang: Lang;
-  readonly view: BuilderResult;
+  readonly view: CapacityResult;
 }
 
 export function Headline({ lang, view }: Props): JSX.Element {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const bytes = effectiveBytes(view.capacity);
   const usable = (
     <>
@@ -50,7 +50,7 @@ export function Headline({ lang, view }: Props): JSX.Element {
 export function Comparison(props: Props & { readonly design: Design; readonly pool: SharedPool }) {
   const { lang, design, pool } = props;
   const { capacity, speed } = props.view;
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const bytes = effectiveBytes(capacity);
   const { usableBytes, sizeBytes } = capacity.space;
   const rawBytes = capacity.vdevs.reduce((sum, { diskBytes }) => sum + diskBytes, 0);

@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
 import { efficiencyOf, layoutKey, layoutsOf } from '#course/models/capacity-calculator/layouts.ts';
-import { builderViewOf } from '#course/models/capacity-calculator/model.ts';
+import { capacityViewOf } from '#course/models/capacity-calculator/model.ts';
 import {
   MAX_SAFETY_COST,
   type Recommendation,
@@ -19,13 +19,13 @@ import { decimalText } from '../../../ui/text/byte-text.ts';
 import { mayFailText, percentText, speedText } from './labels.ts';
 import type { EditorProps } from './props.ts';
 import { describeVdevs } from './summary.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 import './layout-table.css';
 
 const COLUMNS = ['layout', 'usable', 'failures', 'iops'] as const;
 
 function notesOf(lang: Lang, design: Design, isRecommended: boolean): ComponentChildren {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const layout = design.vdevs[0]?.layout;
   const spares = design.vdevs.find(({ purpose }) => purpose === 'spare')?.disks.length;
   const notes = [
@@ -44,8 +44,8 @@ function notesOf(lang: Lang, design: Design, isRecommended: boolean): ComponentC
 }
 
 function Results({ lang, design }: { readonly lang: Lang; readonly design: Design }): JSX.Element {
-  const text = builderTexts(lang);
-  const view = builderViewOf(design);
+  const text = capacityTexts(lang);
+  const view = capacityViewOf(design);
   if (view.kind !== 'result') return <td colSpan={COLUMNS.length - 1}>{text('impossibleMove')}</td>;
   const bytes = effectiveBytes(view.capacity);
   return (
@@ -60,7 +60,7 @@ function Results({ lang, design }: { readonly lang: Lang; readonly design: Desig
 }
 
 function Recommended({ lang, layout, reason }: Recommendation & { readonly lang: Lang }): JSX.Element {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const vdevs = layout.vdevs.filter(isData);
   const name = describeVdevs(lang, vdevs);
   const isMixed = vdevs.some(({ disks }) => new Set(disks.map((slot) => layout.rack[slot])).size > 1);
@@ -75,7 +75,7 @@ function Recommended({ lang, layout, reason }: Recommendation & { readonly lang:
 
 export function LayoutTable({ lang, linked }: EditorProps): JSX.Element {
   const { id, settings: design, change } = linked;
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const listed = layoutsOf(design);
   // The reader's own layout keeps its row while others are tried, until the disks or the other vdevs change.
   const custom = useRef<{ readonly vdevs: Design['vdevs']; readonly context: string }>();

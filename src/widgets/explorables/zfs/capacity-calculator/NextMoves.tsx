@@ -9,7 +9,7 @@ import type { Lang } from '#i18n/language.ts';
 import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { refusalText } from './refusal-text.ts';
-import { type BuilderText, builderTexts } from './texts.ts';
+import { type CapacityText, capacityTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -18,7 +18,7 @@ interface Props {
 }
 
 export function NextMoves({ lang, design, moves }: Props) {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   return (
     <>
       <BootWarning lang={lang} />
@@ -46,7 +46,7 @@ export function NextMoves({ lang, design, moves }: Props) {
   );
 }
 
-function effectOf(design: Design, { kind, group }: ShownMove): BuilderText {
+function effectOf(design: Design, { kind, group }: ShownMove): CapacityText {
   const type = design.vdevs[group]?.layout.type ?? 'disk';
   if (kind === 'add' && type === 'disk') return 'move.add.disk';
   return kind === 'attach' ? `move.attach.${type}` : `move.${kind}`;

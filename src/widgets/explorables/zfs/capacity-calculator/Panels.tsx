@@ -1,6 +1,6 @@
 /** The capacity tool's collapsible panels: a block's layout, the calculation, failures and later changes. */
 import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
-import type { BuilderResult } from '#course/models/capacity-calculator/model.ts';
+import type { CapacityResult } from '#course/models/capacity-calculator/model.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';
 import { isEssential } from '#course/models/pool-setup/purpose.ts';
 import type { Lang } from '#i18n/language.ts';
@@ -12,19 +12,19 @@ import './panels.css';
 import { CapacityBreakdown } from './CapacityBreakdown.tsx';
 import { capacityStepsOf } from './capacity-steps.ts';
 import { SectorGrid, SectorLegend } from './SectorGrid.tsx';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
   readonly design: Design;
-  readonly view: BuilderResult;
+  readonly view: CapacityResult;
 }
 
 /** The maximum number of distinct vdev geometries for which a block is drawn. */
 const blockLimit = 3;
 
 export function Panels({ lang, design, view }: Props) {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const { capacity, survival, moves } = view;
   const [block] = capacity.blocks;
   const values = { ...survival, version: design.version };

@@ -7,7 +7,7 @@ import { NumberField } from '../../../ui/controls/NumberField.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import type { EditorProps } from './props.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 /** The ashift values found in practice. The command field accepts up to 16. */
 const usualAshifts = [9, 10, 11, 12, 13] as const;
@@ -18,7 +18,7 @@ const minShownBlockBytes = 4096;
 
 export function BlockSize({ lang, linked }: EditorProps) {
   const { id, settings: design, update } = linked;
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const size = blockBytes(design);
   const property = design.owner === 'file' ? 'recordsize' : 'volblocksize';
   const sizes = blockSizes[design.owner].filter((bytes) => bytes >= minShownBlockBytes || bytes === size);
@@ -40,7 +40,7 @@ export function BlockSize({ lang, linked }: EditorProps) {
 
 export function Properties({ lang, linked }: EditorProps) {
   const { settings: design, field } = linked;
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const ashifts = [...new Set([...usualAshifts, design.ashift])];
   return (
     <div class="widget-stack">

@@ -7,7 +7,7 @@ import { overridableText, specErrorText } from '#shell/programs/zpool/spec-text.
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { ProgramOutput, Verdict } from '../../../ui/drawings/Verdict.tsx';
 import { refusalText, replicationSentence } from './refusal-text.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -16,7 +16,7 @@ interface Props {
 }
 
 export function Refusals({ lang, design, problems }: Props) {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const { impossible, overridable } = problems;
   if (impossible.length > 0) {
     return (

@@ -9,7 +9,7 @@ import { binaryText } from '../../../ui/text/byte-text.ts';
 import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
 import { setupTexts } from '../pool-setup/texts.ts';
 import { shareText } from './labels.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 /** The maximum number of sector rows drawn. Further rows only repeat the pattern. */
 const rowLimit = 8;
@@ -30,7 +30,7 @@ interface Props {
  * 66.7 % are data.`
  */
 export function sectorSentence(lang: Lang, { vdev, allocation, allocatedBytes }: BlockFacts): string {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const sector = binaryText(vdev.sectorBytes, lang);
   const values = { ...allocation, disks: vdev.disks, sector };
   if (vdev.layout.type === 'mirror') return text('sectorsMirror', values);
@@ -40,7 +40,7 @@ export function sectorSentence(lang: Lang, { vdev, allocation, allocatedBytes }:
 }
 
 function shapeName(lang: Lang, { layout, disks }: Geometry): string {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   if (layout.type === 'disk') return text.plural('stripeOf', 1);
   const kind =
     layout.type === 'mirror'
@@ -50,7 +50,7 @@ function shapeName(lang: Lang, { layout, disks }: Geometry): string {
 }
 
 export function SectorGrid({ lang, block }: Props) {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const { vdev, physicalBytes, logicalBytes, chargedBytes } = block;
   const sectors = blockSectors(vdev, physicalBytes);
   const columns = vdev.layout.type === 'draid' ? vdev.layout.data + vdev.layout.parity : vdev.disks;
@@ -103,7 +103,7 @@ export function SectorGrid({ lang, block }: Props) {
 
 /** The legend for the sectors' colours and letters. */
 export function SectorLegend({ lang }: { readonly lang: Lang }) {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   return (
     <Legend
       entries={(['data', 'parity', 'padding'] as const).map((kind) => ({

@@ -13,7 +13,7 @@ import { poolSpace } from '#simulator/zfs/space/pool-space.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
 import { sizeText } from '../pool-setup/size-notation.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 type TotalKey = 'disks' | 'listed' | 'usable';
 /**
@@ -59,7 +59,7 @@ function total(vdevs: readonly MeasuredVdev[], bytes: (vdev: MeasuredVdev) => nu
 
 /** Returns the labels and formulas of the steps, omitting those that change nothing. */
 export function capacityStepsOf(lang: Lang, design: Design, capacity: Capacity): readonly CapacityStep[] {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const { vdevs, space } = capacity;
   const sizes = design.vdevs
     .filter(isData)

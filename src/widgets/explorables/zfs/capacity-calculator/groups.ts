@@ -12,7 +12,7 @@ import { toleratedFailures } from '#simulator/zfs/vdev/survival.ts';
 import type { DrawnGroup } from '../pool-drawing/parts.ts';
 import { drawnDisks } from '../pool-setup/drawn-disks.ts';
 import { toleratesText, vdevName } from './labels.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 export const TONES = { healthy: 'healthy', degraded: 'degraded', lost: 'failed' } as const;
 
@@ -45,7 +45,7 @@ export function designGroups(
       toleratedFailures(vdev.layout, vdev.disks.length) -
       vdev.disks.filter((slot) => failed.includes(slot)).length;
     const tolerance = isPoolLost ? undefined : toleratesText(lang, remaining);
-    const note = state === 'lost' ? builderTexts(lang)('vdevLost') : tolerance;
+    const note = state === 'lost' ? capacityTexts(lang)('vdevLost') : tolerance;
     return {
       name: String(at),
       kind: 'vdev',

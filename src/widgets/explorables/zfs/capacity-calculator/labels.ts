@@ -2,7 +2,7 @@
 import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
 import { type Design, vdevKeyword } from '#course/models/pool-setup/design.ts';
 import { type Lang, narrowNoBreakSpace } from '#i18n/language.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 /**
  * Returns a name such as `raidz2-0` or `special mirror-1`. The index counts top-level vdevs, of which a stripe has one
@@ -12,7 +12,7 @@ export function vdevName(lang: Lang, { vdevs }: Pick<Design, 'vdevs'>, group: nu
   const vdev = vdevs[group];
   const keyword = vdev && vdevKeyword(vdev);
   if (keyword === undefined)
-    return vdev?.purpose ?? builderTexts(lang).plural('stripeOf', vdev?.disks.length ?? 0);
+    return vdev?.purpose ?? capacityTexts(lang).plural('stripeOf', vdev?.disks.length ?? 0);
   const topLevelIndex = vdevs
     .slice(0, group)
     .reduce((sum, { layout, disks }) => sum + (layout.type === 'disk' ? disks.length : 1), 0);
@@ -25,13 +25,13 @@ export function speedText(lang: Lang, read: number, write: number): string {
 }
 
 export function toleratesText(lang: Lang, count: number): string {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   if (count === 0) return text('tolerates.none');
   return text.plural('tolerates', count);
 }
 
 export function mayFailText(lang: Lang, count: number): string {
-  return count === 0 ? builderTexts(lang)('mayFail.none') : builderTexts(lang).plural('mayFail', count);
+  return count === 0 ? capacityTexts(lang)('mayFail.none') : capacityTexts(lang).plural('mayFail', count);
 }
 
 export function percentText(lang: Lang, share: number, decimals = 1): string {
@@ -49,5 +49,5 @@ export function shareText(lang: Lang, share: number): string {
 const SMALLEST_SHOWN_SHARE = 0.001;
 
 export function failuresText(lang: Lang, { guaranteed, best }: { guaranteed: number; best: number }): string {
-  return guaranteed === best ? String(best) : builderTexts(lang)('survivesBoth', { guaranteed, best });
+  return guaranteed === best ? String(best) : capacityTexts(lang)('survivesBoth', { guaranteed, best });
 }

@@ -39,7 +39,7 @@ const FIELDS: LinkFields<Design> = {
  * Returns the URL codec for the builder with this id. The vdevs refer to rack slots, so vdevs and rack are decoded
  * together.
  */
-export function builderCodec(id: string, initial: Design): SettingsCodec<Design> {
+export function capacityCodec(id: string, initial: Design): SettingsCodec<Design> {
   const others = linkCodec(id, initial, FIELDS);
   return checksummed({
     ...others,

@@ -1,7 +1,7 @@
 /** The vdev builder's live summary: the pool's layout, usable capacity and fault tolerance. */
 
 import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
-import type { BuilderView } from '#course/models/capacity-calculator/model.ts';
+import type { CapacityView } from '#course/models/capacity-calculator/model.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';
 import { kindOf } from '#course/models/pool-setup/edit.ts';
 import type { Lang } from '#i18n/language.ts';
@@ -10,11 +10,11 @@ import { purposeName } from '../pool-setup/purpose-text.ts';
 import { setupTexts } from '../pool-setup/texts.ts';
 import { failuresText } from './labels.ts';
 import { refusalText } from './refusal-text.ts';
-import { builderTexts } from './texts.ts';
+import { capacityTexts } from './texts.ts';
 
 /** Describes the pool's vdevs, as in `3 × mirror of 2 disks and raidz1 of 3 disks`. */
 export function describeVdevs(lang: Lang, vdevs: Design['vdevs']): string {
-  const text = builderTexts(lang);
+  const text = capacityTexts(lang);
   const counted = new Map<string, number>();
   for (const vdev of vdevs) {
     if (vdev.purpose) {
@@ -37,8 +37,8 @@ export function describeVdevs(lang: Lang, vdevs: Design['vdevs']): string {
   return before.length === 0 ? last : `${before.reverse().join(', ')} ${text('and')} ${last}`;
 }
 
-export function summaryText(lang: Lang, design: Design, view: BuilderView): string {
-  const text = builderTexts(lang);
+export function summaryText(lang: Lang, design: Design, view: CapacityView): string {
+  const text = capacityTexts(lang);
   if (view.kind === 'empty') return text('emptyPool');
   if (view.kind === 'impossible') {
     const reasons = [...new Set(view.problems.impossible.map(({ refusal }) => refusalText(lang, refusal)))];

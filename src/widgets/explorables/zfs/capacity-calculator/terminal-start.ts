@@ -6,7 +6,7 @@ import { isData } from '#course/models/pool-setup/purpose.ts';
 import type { ZfsSandboxStart } from '../../../workbench/scene/zfs-sandbox-link.ts';
 
 /** Returns the available disks and the command that creates the pool; undefined while there is no data vdev. */
-export function builderStart(design: Design): ZfsSandboxStart | undefined {
+export function capacityStart(design: Design): ZfsSandboxStart | undefined {
   if (!design.vdevs.some(isData)) return undefined;
   return { bench: { version: design.version, disks: design.rack }, lines: [writeCommand(design)] };
 }

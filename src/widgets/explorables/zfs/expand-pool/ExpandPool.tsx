@@ -70,7 +70,7 @@ function Links({ tool }: { readonly tool: Tool }): JSX.Element {
   );
 }
 
-export function PoolTool({ lang, codec, extras: given, hasSteps, guess }: Props): JSX.Element {
+export function ExpandPool({ lang, codec, extras: given, hasSteps, guess }: Props): JSX.Element {
   const text = toolTexts(lang);
   const [panel, setPanel] = useState<'form' | 'paste'>();
   const tool = useTool(lang, codec, given);

@@ -4,7 +4,7 @@ import type { Game } from '#course/models/expand-pool/game.ts';
 import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
 import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { PoolTool } from './ExpandPool.tsx';
+import { ExpandPool } from './ExpandPool.tsx';
 import { toolCodec } from './settings.ts';
 
 interface Props {
@@ -22,7 +22,7 @@ function ExpansionGame({
   id = 'expansion-game',
 }: Props): JSX.Element {
   const codec = toolCodec(id, { level, setup: EXAMPLE, version: '2.4', moves: [] });
-  return <PoolTool lang={lang} codec={codec} hasSteps={hasWays} />;
+  return <ExpandPool lang={lang} codec={codec} hasSteps={hasWays} />;
 }
 
 export default withErrorBoundary(ExpansionGame);

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { type PuzzleName, puzzles } from '#course/models/expand-pool/plan-request.ts';
 import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { PoolTool } from './ExpandPool.tsx';
+import { ExpandPool } from './ExpandPool.tsx';
 import { EXTRAS } from './extras.ts';
 import { planCodec } from './plan-link.ts';
 
@@ -14,7 +14,7 @@ interface Props {
 }
 
 function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: Props): JSX.Element {
-  return <PoolTool lang={lang} codec={planCodec(id, puzzles[puzzle])} extras={EXTRAS} />;
+  return <ExpandPool lang={lang} codec={planCodec(id, puzzles[puzzle])} extras={EXTRAS} />;
 }
 
 export default withErrorBoundary(FromAToB);

@@ -4,7 +4,7 @@ import { isRefused, removalOf } from '#course/models/expand-pool/refused-changes
 import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';
-import { PoolTool } from './ExpandPool.tsx';
+import { ExpandPool } from './ExpandPool.tsx';
 import { EXTRAS } from './extras.ts';
 import { REMOVALS, removalCodec } from './removal-link.ts';
 import type { Settings } from './settings.ts';
@@ -31,9 +31,9 @@ export function removalGuess(lang: Lang, initial: Settings, current: Settings): 
 
 function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: Props): JSX.Element {
   const codec = removalCodec(id, REMOVALS[preset]);
-  if (preset !== 'mirrors') return <PoolTool lang={lang} codec={codec} extras={EXTRAS} />;
+  if (preset !== 'mirrors') return <ExpandPool lang={lang} codec={codec} extras={EXTRAS} />;
   return (
-    <PoolTool
+    <ExpandPool
       lang={lang}
       // Only with an `opening` state does the frame track the reader's first change, which the question waits for.
       codec={{ ...codec, opening: codec.initial }}

@@ -1,6 +1,6 @@
 /** Widens a RAIDZ in a pool that was created before OpenZFS 2.3, and so lacks the feature `raidz_expansion`. */
 import { describe, expect, it } from 'vitest';
-import { builderViewOf } from '../../../../../src/course/models/capacity-calculator/model.ts';
+import { capacityViewOf } from '../../../../../src/course/models/capacity-calculator/model.ts';
 import { moveCommand } from '../../../../../src/course/models/capacity-calculator/move-command.ts';
 import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
 import { puzzles } from '../../../../../src/course/models/expand-pool/plan-request.ts';
@@ -23,7 +23,7 @@ function calculatorLines(): string[] {
     ...presetDesigns['six-raidz2'],
     vdevs: [{ layout: { type: 'raidz', parity: 1 }, disks: [0, 1, 2] }],
   };
-  const view = builderViewOf(design);
+  const view = capacityViewOf(design);
   const moves = view.kind === 'result' ? view.moves : [];
   return moves.filter(({ kind }) => kind === 'attach').map((move) => moveCommand(design, move, 'NEW'));
 }

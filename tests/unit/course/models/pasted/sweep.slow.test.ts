@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { writeCommand } from '../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { builderViewOf } from '../../../../../src/course/models/capacity-calculator/model.ts';
+import { capacityViewOf } from '../../../../../src/course/models/capacity-calculator/model.ts';
 import { moveCommand } from '../../../../../src/course/models/capacity-calculator/move-command.ts';
 import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
 import { changeOf } from '../../../../../src/course/models/expand-pool/change.ts';
@@ -72,7 +72,7 @@ describe('with HA', () => {
     (_, preset) => {
       const free = Array.from({ length: 6 }, () => Math.max(...preset.rack));
       const design = { ...preset, rack: [...preset.rack, ...free], isForced: true };
-      const view = builderViewOf(design);
+      const view = capacityViewOf(design);
       if (view.kind !== 'result') throw new Error('The example has no pool.');
       const create = writeCommand(design);
       const start = { bench: { version: design.version, disks: design.rack }, lines: [create] };

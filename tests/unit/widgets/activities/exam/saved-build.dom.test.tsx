@@ -16,9 +16,9 @@ import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
 import { courseOutline } from '../../../../../src/site/course/progress-outline.ts';
 import { localBank } from '../../../../../src/site/quizzes/bank.ts';
 import Exam from '../../../../../src/widgets/activities/exam/Exam.tsx';
-import { importRecord, readImport } from '../../../../../src/widgets/study/progress/backup-actions.ts';
+import { importProgress, readImport } from '../../../../../src/widgets/study/progress/backup-actions.ts';
 import { localBackend } from '../../../../../src/widgets/ui/progress/backend.ts';
-import { RecordStore, recordStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { ProgressStore, progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { stubChannels } from '../../../support/channels.ts';
 import {
   closePage,
@@ -57,11 +57,11 @@ function attemptAtBuild(seed: number): Attempt {
 }
 
 const withRun = (attempt: Attempt, run: string) => ({ ...attempt, practical: { ...attempt.practical, run } });
-const savedAttempt = () => readAttempts(recordStore.record)[0];
+const savedAttempt = () => readAttempts(progressStore.record)[0];
 const openExam = () => openPage(<Exam lang="en" course={course} />);
 
 function saveInOtherTab(attempt: Attempt): void {
-  new RecordStore(localBackend).update((record) => withAttempt(record, attempt, Date.now()));
+  new ProgressStore(localBackend).update((record) => withAttempt(record, attempt, Date.now()));
 }
 
 it('the build continues from its saved run, and is handed over to another tab', async () => {
@@ -98,9 +98,9 @@ it('a build that is rescued from a full storage is imported with its last comman
 
   closePage();
   makeRoom();
-  recordStore.setBackend(localBackend());
+  progressStore.setBackend(localBackend());
   expect(savedAttempt()).toBeUndefined();
-  expect(importRecord(await readImport([file]))).toEqual({ code: 'imported' });
+  expect(importProgress(await readImport([file]))).toEqual({ code: 'imported' });
   const { clock, practical } = savedAttempt();
   expect(clock).toBeDefined();
   // The exam's own page still has the cluster in memory, so another workbench replays the imported run.

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { labStatus, withLabEvent } from '../../../../../src/course/exercise/credit.ts';
-import { EMPTY_RECORD, withEntry } from '../../../../../src/course/progress/saved-progress.ts';
+import { EMPTY_PROGRESS, withEntry } from '../../../../../src/course/progress/saved-progress.ts';
 import { loadExercise } from '../../../../../src/site/exercises/index.ts';
 import { type Learner, openLab } from '../../../labs/learner.ts';
 
 const lab = await loadExercise('LAB-02');
 
 /** A browser with its own record. */
-function browser(stored = EMPTY_RECORD) {
+function browser(stored = EMPTY_PROGRESS) {
   let record = stored;
   return {
     status: () => labStatus(record, lab.id),
@@ -74,13 +74,13 @@ it.each([
 it('judges the results of earlier releases by their hints and solutions', async () => {
   const statusOf = (help: object) =>
     browser(
-      withEntry(EMPTY_RECORD, 'labs', lab.id, { finishedAt: 1, hints: 0, solutions: 0, ...help }, 1),
+      withEntry(EMPTY_PROGRESS, 'labs', lab.id, { finishedAt: 1, hints: 0, solutions: 0, ...help }, 1),
     ).status();
   expect(statusOf({})).toBe('unaided');
   expect(statusOf({ undos: 2, resets: 1, retries: 3 })).toBe('unaided');
   expect(statusOf({ hints: 1, undos: 0, resets: 0, retries: 0 })).toBe('helped');
   const { open, status } = browser(
-    withEntry(EMPTY_RECORD, 'runs', `lab:${lab.id}`, { done: '', hints: '0', solutions: '0' }, 1),
+    withEntry(EMPTY_PROGRESS, 'runs', `lab:${lab.id}`, { done: '', hints: '0', solutions: '0' }, 1),
   );
   solve(await open(), 0);
   expect(status()).toBe('unaided');
@@ -98,7 +98,7 @@ it('gives no credit for a link to a finished lab, whatever step it names', async
 
 it('does not count a lab whose questions were skipped by editing the link', () => {
   const outline = { id: lab.id, steps: [{ id: 'one', questions: [{ id: 'why' }] }] };
-  const record = withLabEvent(EMPTY_RECORD, outline, { kind: 'done', step: 'one' }, 1);
+  const record = withLabEvent(EMPTY_PROGRESS, outline, { kind: 'done', step: 'one' }, 1);
   expect(labStatus(record, lab.id)).toBe('started');
   expect(
     labStatus(withLabEvent(record, outline, { kind: 'done', step: 'one', question: 'why' }, 1), lab.id),

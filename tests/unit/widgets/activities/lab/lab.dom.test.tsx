@@ -1,7 +1,7 @@
 /** Labs with their guide, in a whole workbench. */
 import { fireEvent } from '@testing-library/preact/pure';
 import { afterEach, expect, it } from 'vitest';
-import { recordStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { stubProperty } from '../../../support/dom.ts';
 import {
   click,
@@ -152,7 +152,7 @@ it('help reveals the answer to a question, which must still be entered', async (
 it('a lab that repeats the first hour says what it adds', async () => {
   await openLab('LAB-01', 'type');
   expect(find('.lab-repeat')).toBeNull();
-  recordStore.set('labs', 'first-hour', { finishedAt: 1, hints: 0, solutions: 0 });
+  progressStore.set('labs', 'first-hour', { finishedAt: 1, hints: 0, solutions: 0 });
   await untilText('.lab-repeat', 'This lab adds a second Corosync link');
 });
 
@@ -164,5 +164,5 @@ it('a link that claims a later step than its run has reached opens at the first 
   await openLab('first-hour', 'type', { name, hash: `#?${name}=run:${run},step:_end` });
   await untilText('.guide-warning', 'The saved attempt does not meet the goals of this step');
   expect(textsOf('.guide h2')).toEqual([steps[0].title]);
-  expect(recordStore.get('labs', 'first-hour')?.finishedAt).toBeUndefined();
+  expect(progressStore.get('labs', 'first-hour')?.finishedAt).toBeUndefined();
 });

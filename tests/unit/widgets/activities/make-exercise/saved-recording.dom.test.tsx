@@ -9,8 +9,8 @@ import {
   storeDraftRun,
 } from '../../../../../src/widgets/activities/make-exercise/draft.ts';
 import { Import } from '../../../../../src/widgets/activities/make-exercise/Import.tsx';
-import Maker from '../../../../../src/widgets/activities/make-exercise/MakeExercise.tsx';
-import { MAKER } from '../../../../../src/widgets/activities/make-exercise/useDraft.ts';
+import MakeExercise from '../../../../../src/widgets/activities/make-exercise/MakeExercise.tsx';
+import { MAKE_EXERCISE_SCENE } from '../../../../../src/widgets/activities/make-exercise/useDraft.ts';
 import { ownerships } from '../../../../../src/widgets/workbench/scene/owner.ts';
 import { openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
 import { stubChannels } from '../../../support/channels.ts';
@@ -40,7 +40,7 @@ import {
 /** The maker's cluster always has the same name, so it outlives its page here and is emptied instead. */
 async function unloadPage(): Promise<void> {
   closePage();
-  const scene = openScene(MAKER, { scenario: DUAL_NODE, lang: 'en' });
+  const scene = openScene(MAKE_EXERCISE_SCENE, { scenario: DUAL_NODE, lang: 'en' });
   ownerships.delete(scene);
   await scene.reset();
 }
@@ -48,10 +48,10 @@ async function unloadPage(): Promise<void> {
 beforeEach(stubChannels);
 afterEach(unloadPage);
 
-async function openMaker(): Promise<void> {
+async function openMakeExercise(): Promise<void> {
   openPage(
     <>
-      <Maker lang="en" title="Record" hosts={['PMX1', 'PMX2', 'zeuge']} start={DUAL_NODE} />
+      <MakeExercise lang="en" title="Record" hosts={['PMX1', 'PMX2', 'zeuge']} start={DUAL_NODE} />
       <Import lang="en" />
     </>,
   );
@@ -62,7 +62,7 @@ async function openMaker(): Promise<void> {
 it('a recording continues with the run and the draft that another tab has saved', async () => {
   storeDraftRun(runWithEcho(DUAL_NODE, 'earlier'));
   storeDraft({ ...EMPTY_DRAFT, stage: 'solve', marks: [{ position: 0, afterMs: 0 }] });
-  await openMaker();
+  await openMakeExercise();
   await untilOutput('earlier');
   await untilText('.maker-guide', 'Choose the goals');
 });
@@ -71,12 +71,12 @@ it.each([
   ['run', () => storeDraftRun(changedRun(readDraftRun()))],
   ['texts', () => storeDraft({ ...EMPTY_DRAFT, words: { title: 'From the other tab', steps: [] } })],
 ])('a recording is handed over to another tab, which changes its %s', async (_, saveInOtherTab) => {
-  await openMaker();
+  await openMakeExercise();
   await expectHandOver(saveInOtherTab);
 });
 
 it('a recording that is rescued from a full storage opens again with its start and its solution', async () => {
-  await openMaker();
+  await openMakeExercise();
   const makeRoom = fillStorage();
   await enter('systemctl stop pveproxy');
   await echo('broken');
@@ -87,7 +87,7 @@ it('a recording that is rescued from a full storage opens again with its start a
 
   await unloadPage();
   makeRoom();
-  await openMaker();
+  await openMakeExercise();
   expect(textsOf('.term-log').join()).not.toContain('pveproxy');
   chooseFiles(find('[type=file]'), { 'draft.json': file });
   await press('Choose the goals');

@@ -15,18 +15,18 @@ import { myClusterTexts } from '../../../../../src/my-cluster/sentences/texts.ts
 import { EXAMPLE } from '../../../../../src/widgets/activities/my-cluster/example.ts';
 import { withGuestNames } from '../../../../../src/widgets/activities/my-cluster/named-guests.ts';
 import {
-  builderFields,
-  poolToolFields,
+  capacityFields,
+  expandPoolFields,
 } from '../../../../../src/widgets/activities/my-cluster/pool-links.ts';
 import { decodeCluster, encodeCluster } from '../../../../../src/widgets/activities/my-cluster/share-link.ts';
-import { builderCodec } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { capacityCodec } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import { decodePool } from '../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import { clusterView } from '../../../../../src/widgets/workbench/picture/model/index.ts';
 import { clusterOf, rowsOf } from '../../../my-cluster/support.ts';
 
 const text = myClusterTexts('en');
 const cluster = clusterOf(EXAMPLE);
-const inPoolTool = (pool) => gameAdapter.fromPool(decodePool(poolToolFields(pool, 4000)));
+const inExpandPool = (pool) => gameAdapter.fromPool(decodePool(expandPoolFields(pool, 4000)));
 
 describe('share links', () => {
   it('replace every name and address, and keep the risks and outcomes', () => {
@@ -94,7 +94,7 @@ it('opens a lone zpool status in the vdev tools', () => {
     'data ONLINE 0 0 0\n raidz1-0 ONLINE 0 0 0\n  a ONLINE 0 0 0\n  b ONLINE 0 0 0\n  c ONLINE 0 0 0\n d ONLINE 0 0 0\ncache\n e ONLINE 0 0 0';
   const [pool] = clusterOf(status).inventory.pools;
   if (!pool) throw new Error('The pool was not read.');
-  expect(builderCodec('id', presetDesigns['six-raidz2']).decode(builderFields(pool, 4000))).toMatchObject({
+  expect(capacityCodec('id', presetDesigns['six-raidz2']).decode(capacityFields(pool, 4000))).toMatchObject({
     pool: 'data',
     rack: Array(4).fill(4e12),
     vdevs: [
@@ -102,7 +102,7 @@ it('opens a lone zpool status in the vdev tools', () => {
       { layout: { type: 'raidz', parity: 1 }, disks: [0, 1, 2] },
     ],
   });
-  expect(toRows(inPoolTool(pool).setup).vdevs).toEqual([
+  expect(toRows(inExpandPool(pool).setup).vdevs).toEqual([
     { kind: 'raidz1', count: 3, sizes: [4e12] },
     { kind: 'stripe', count: 1, sizes: [4e12] },
   ]);
@@ -111,7 +111,7 @@ it('opens a lone zpool status in the vdev tools', () => {
 it('plans a mirror for each single disk', () => {
   const [pool] = clusterOf('tank ONLINE 0 0 0\n sda ONLINE 0 0 0\n sdb ONLINE 0 0 0\n').inventory.pools;
   if (!pool) throw new Error('The pool was not read.');
-  expect(waysOf(inPoolTool(pool))[0]).toMatchObject({
+  expect(waysOf(inExpandPool(pool))[0]).toMatchObject({
     wanted: Array(2).fill({ layout: { type: 'mirror' }, sizes: [4e12, 4e12] }),
     bought: [4e12, 4e12],
   });

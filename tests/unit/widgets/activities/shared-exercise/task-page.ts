@@ -6,7 +6,7 @@ import {
   SavedAttempt,
   StepsStore,
 } from '../../../../../src/widgets/activities/shared-exercise/saved-attempt.ts';
-import { RecordStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { ProgressStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { quickSave } from '../../../../../src/widgets/workbench/scene/quick-save.ts';
 import { openLab } from '../../../labs/learner.ts';
 
@@ -18,7 +18,7 @@ export function fakeBrowser() {
     stored = text;
     return true;
   };
-  const store = new RecordStore(() => ({ load: () => stored, save: keep, subscribe: () => () => {} }));
+  const store = new ProgressStore(() => ({ load: () => stored, save: keep, subscribe: () => () => {} }));
   const attempt = new SavedAttempt(store, ATTEMPT_KEY);
   const fields = () => store.get('runs', ATTEMPT_KEY);
 

@@ -9,7 +9,7 @@ import {
   DEVICES,
 } from '../../../../../src/widgets/explorables/availability/block-diagram/guess.ts';
 import { presetDiagrams } from '../../../../../src/widgets/explorables/availability/block-diagram/presets.ts';
-import { builderTexts } from '../../../../../src/widgets/explorables/availability/block-diagram/texts.ts';
+import { blockDiagramTexts } from '../../../../../src/widgets/explorables/availability/block-diagram/texts.ts';
 import { answerOf } from '../../../../../src/widgets/explorables/availability/failure-points/guess.ts';
 import {
   codecFor,
@@ -31,7 +31,7 @@ import {
   presetOf,
 } from '../../../../../src/widgets/explorables/availability/three-architectures/settings.ts';
 
-const text = builderTexts('en');
+const text = blockDiagramTexts('en');
 const diagrams = presetDiagrams(text);
 
 describe('a guess has no outcome initially, and the right one after the action', () => {

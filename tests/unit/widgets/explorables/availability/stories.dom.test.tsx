@@ -1,11 +1,11 @@
 /** What a reader finds out with the explorables about availability. */
 import { fireEvent } from '@testing-library/preact/pure';
 import { describe, expect, it } from 'vitest';
-import BlockBuilder from '../../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
+import BlockDiagram from '../../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
 import Calculator from '../../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
 import FailurePoints from '../../../../../src/widgets/explorables/availability/failure-points/FailurePoints.tsx';
 import NinesRuler from '../../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
-import TimelineScale from '../../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
+import OutageTimeline from '../../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
 import {
   choose,
   expectLinkRestores,
@@ -137,7 +137,7 @@ it('the ruler gives the downtime for a period and a class, and refuses 100 %', (
 });
 
 it('outages are added to the timeline, edited and removed', () => {
-  open(<TimelineScale lang="de" />);
+  open(<OutageTimeline lang="de" />);
   press('Ausfall hinzufügen');
   expect(field('Ausfall 2: Dauer').value).toBe('4');
   write('Ausfall 2: Dauer', '0');
@@ -156,7 +156,7 @@ it('outages are added to the timeline, edited and removed', () => {
 
 describe('the block diagram', () => {
   it('gets a second switch, which is moved out of its group and removed', () => {
-    open(<BlockBuilder lang="de" />);
+    open(<BlockDiagram lang="de" />);
     press(/^Switch ?99/, '„Switch“ verdoppeln');
     expectShown('Der Dienst ist zu 99,84 % verfügbar und steht 14 h im Jahr');
     press('Nach vorn');
@@ -167,14 +167,14 @@ describe('the block diagram', () => {
   });
 
   it('loads an example, and keeps it in the link', () => {
-    open(<BlockBuilder lang="en" />);
+    open(<BlockDiagram lang="en" />);
     press(/Dual node/);
     expectShown('99.887 %');
     expectLinkRestores();
   });
 
   it('lets a block fail, takes its mean times, and asks for its name', () => {
-    open(<BlockBuilder lang="en" />);
+    open(<BlockDiagram lang="en" />);
     press('Fail it');
     expectShown('Service is down');
     tick(/MTTF/);

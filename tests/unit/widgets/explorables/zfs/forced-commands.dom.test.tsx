@@ -1,6 +1,6 @@
 import { fireEvent, render, within } from '@testing-library/preact/pure';
 import { beforeEach, expect, it, vi } from 'vitest';
-import VdevBuilder from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import CapacityCalculator from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import FromAToB from '../../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
 import { adoptParts } from '../../../../../src/widgets/ui/frame/address.ts';
 import { preparePage } from './expand-pool/tool-page.ts';
@@ -47,12 +47,12 @@ it('says it for a new pool of unequal disks', async () => {
 });
 
 it.each(['yes', 'no'])('says it in the calculator only with -f: %s', async (force) => {
-  const text = await textOf(VdevBuilder, `disks:3*hdd4,vdevs:raidz1.0-2,force:${force}`, /Copy/);
+  const text = await textOf(CapacityCalculator, `disks:3*hdd4,vdevs:raidz1.0-2,force:${force}`, /Copy/);
   expect(IN_USE.test(text)).toBe(force === 'yes');
 });
 
 it('leads from a status in the calculator’s command to the pool tool', async () => {
-  await textOf(VdevBuilder, 'disks:3*hdd4,vdevs:raidz1.0-2', /Copy/);
+  await textOf(CapacityCalculator, 'disks:3*hdd4,vdevs:raidz1.0-2', /Copy/);
   fireEvent.input(document.querySelector('.vb-line-input'), {
     target: { value: '  pool: vm\n state: ONLINE' },
   });

@@ -3,7 +3,7 @@ import { act, fireEvent } from '@testing-library/preact/pure';
 import { describe, expect, it } from 'vitest';
 import MirrorFlip from '../../../../../src/widgets/explorables/zfs/bit-flip/MirrorFlip.tsx';
 import TreeFlip from '../../../../../src/widgets/explorables/zfs/bit-flip/TreeFlip.tsx';
-import VdevBuilder from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
+import CapacityCalculator from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import FillLevel from '../../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
 import StripeCut from '../../../../../src/widgets/explorables/zfs/power-cut/StripeCut.tsx';
 import TxgCut from '../../../../../src/widgets/explorables/zfs/power-cut/TxgCut.tsx';
@@ -127,13 +127,13 @@ describe('the capacity calculator', () => {
     ['disks:4*hdd4,vdevs:raidz3.0-1', 'raidz3 requires at least 4 devices'],
     ['disks:,vdevs:', 'add a data vdev'],
   ])('answers %s with "%s"', (settings, answer) => {
-    open(<VdevBuilder lang="en" />, `#?vdev-builder=${settings}`);
+    open(<CapacityCalculator lang="en" />, `#?vdev-builder=${settings}`);
     expectShown(answer);
   });
 
   it('takes a typed command, and keeps the pool while the command is wrong', () => {
     const LINE = 'Befehl, der diesen Pool anlegt';
-    open(<VdevBuilder lang="de" />);
+    open(<CapacityCalculator lang="de" />);
     unfold();
     write(LINE, 'zpool create tank mirror sda xyz');
     expectShown('„xyz“ ist weder ein vdev-Typ noch eine Disk');
@@ -146,7 +146,7 @@ describe('the capacity calculator', () => {
   });
 
   it('adds a special vdev, forces a weaker one, and loses the pool with it', () => {
-    open(<VdevBuilder lang="en" />);
+    open(<CapacityCalculator lang="en" />);
     unfold();
     press('Add: Special');
     expectShown('a mirror of 3 disks. In a pool with RAIDZ, it can never be removed.');
@@ -177,7 +177,7 @@ describe('the capacity calculator', () => {
       [false, '', 'RAIDZ2 of 6 disks'],
       [true, '#?vdev-builder=disks:6*hdd4,vdevs:raidz2.0-5,data:volume', 'RAIDZ2 of 6 disks'],
     ] as const) {
-      open(<VdevBuilder lang="en" isTool={isTool} />, fragment);
+      open(<CapacityCalculator lang="en" isTool={isTool} />, fragment);
       if (!fragment) choose('Data', 'volume');
       expectShown('Recommended for VM disks: 3 × mirror of 2 disks VMs mostly need IOPS');
       const radios = [...document.querySelectorAll<HTMLInputElement>('.vb-layouts input')];
@@ -188,7 +188,7 @@ describe('the capacity calculator', () => {
   });
 
   it('keeps a custom layout among those that it compares', () => {
-    open(<VdevBuilder lang="en" />, '#?vdev-builder=disks:8*hdd4,vdevs:stripe.0-7');
+    open(<CapacityCalculator lang="en" />, '#?vdev-builder=disks:8*hdd4,vdevs:stripe.0-7');
     tick('4 × mirror');
     expect(shown('.widget-headline')).toContain('15.8 TB');
     tick('stripe: 8 single disks');

@@ -1,6 +1,6 @@
 import { act } from '@testing-library/preact/pure';
 import { expect, it, vi } from 'vitest';
-import Wager from '../../../../../src/widgets/study/bet/Bet.tsx';
+import BetWidget from '../../../../../src/widgets/study/bet/Bet.tsx';
 import {
   button,
   expectShown,
@@ -11,9 +11,9 @@ import {
   shown,
   write,
 } from '../../explorables/widget-page.ts';
-import { prepareRecord, rereadRecord } from '../saved-progress.ts';
+import { prepareProgress, rereadProgress } from '../saved-progress.ts';
 
-prepareRecord();
+prepareProgress();
 
 const ANSWERS = {
   'dual-node': { downtime: '3 min 42 s', lostData: '4 min', seconds: { downtime: 222, lostData: 240 } },
@@ -21,8 +21,8 @@ const ANSWERS = {
 const fields = () => [...document.querySelectorAll<HTMLInputElement>('input[type="text"]')];
 
 function openBet(): void {
-  rereadRecord();
-  open(<Wager lang="en" answers={ANSWERS} />);
+  rereadProgress();
+  open(<BetWidget lang="en" answers={ANSWERS} />);
 }
 
 function placeBet(): void {

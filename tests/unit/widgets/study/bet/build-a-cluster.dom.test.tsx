@@ -1,14 +1,16 @@
 import { render } from '@testing-library/preact/pure';
 import { expect, it, onTestFinished } from 'vitest';
-import Wager from '../../../../../src/widgets/study/bet/Bet.tsx';
+import BetWidget from '../../../../../src/widgets/study/bet/Bet.tsx';
 import { localBackend } from '../../../../../src/widgets/ui/progress/backend.ts';
-import { recordStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
 
 it('after the quick start, the bet quotes the measured figures and asks for none', () => {
-  recordStore.setBackend(localBackend());
-  onTestFinished(() => recordStore.setBackend(localBackend()));
-  recordStore.set('measurements', 'first-hour', { downtimeS: 171, lostS: 47 });
-  const page = render(<Wager lang="en" answers={{ 'dual-node': { downtime: '3 min', loss: '2 min' } }} />);
+  progressStore.setBackend(localBackend());
+  onTestFinished(() => progressStore.setBackend(localBackend()));
+  progressStore.set('measurements', 'first-hour', { downtimeS: 171, lostS: 47 });
+  const page = render(
+    <BetWidget lang="en" answers={{ 'dual-node': { downtime: '3 min', loss: '2 min' } }} />,
+  );
   expect(page.getByRole('row', { name: /quick start/ }).textContent).toMatch(/2\smin\s51\ss.*47\ss/);
   expect(page.queryByRole('textbox')).toBeNull();
 });

@@ -5,9 +5,9 @@ import { PlacementResult } from '../../../../../src/widgets/study/placement/Plac
 import { course, MODULES } from '../../../course/advice/learners.ts';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
 import { open, press, shown } from '../../explorables/widget-page.ts';
-import { prepareRecord } from '../saved-progress.ts';
+import { prepareProgress } from '../saved-progress.ts';
 
-prepareRecord();
+prepareProgress();
 
 const [MODULE] = MODULES;
 

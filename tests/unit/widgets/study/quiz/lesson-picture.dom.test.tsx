@@ -4,7 +4,7 @@ import { readSection } from '../../../../../src/course/progress/saved-progress.t
 import { trackReadingProgress } from '../../../../../src/site/client/reading-progress.ts';
 import { builtPictureQuestion, pictureEntries } from '../../../../../src/site/quizzes/pictures.ts';
 import LessonPicture from '../../../../../src/widgets/study/quiz/LessonPicture.tsx';
-import { recordStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
 import { find, openPage, storeRecord } from '../../../site/client/progress-page.ts';
 
@@ -39,14 +39,14 @@ it('stores the answer, remembers a miss after another try, and makes no flash ca
   const { getByText } = await open();
   expect(find('.button-primary')).toBeNull();
   answer(WRONG);
-  expect([event(), recordStore.get('answers', ID)]).toEqual(['playing', stored(WRONG)]);
+  expect([event(), progressStore.get('answers', ID)]).toEqual(['playing', stored(WRONG)]);
   fireEvent.click(getByText('Try again'));
   expect(event()).toBe('over');
   fireEvent.click(getByText('Try again'));
   expect([event(), find('input:checked'), document.activeElement]).toEqual(['waiting', null, find('legend')]);
   answer(RIGHT);
-  expect(recordStore.get('answers', ID)).toEqual({ ...stored(RIGHT), wasMissed: true });
-  expect(readSection(recordStore.record, 'cards').size).toBe(0);
+  expect(progressStore.get('answers', ID)).toEqual({ ...stored(RIGHT), wasMissed: true });
+  expect(readSection(progressStore.record, 'cards').size).toBe(0);
 });
 
 it('shows a stored answer without playing the event, and does not store the twin’s', async () => {
@@ -56,7 +56,7 @@ it('shows a stored answer without playing the event, and does not store the twin
   fireEvent.click(getByText(question.twin.label));
   await vi.waitFor(() => expect(event()).toBe('waiting'), LOADING);
   answer(RIGHT);
-  expect([event(), recordStore.get('answers', ID)]).toEqual(['playing', stored(WRONG)]);
+  expect([event(), progressStore.get('answers', ID)]).toEqual(['playing', stored(WRONG)]);
 });
 
 it.each([
@@ -75,7 +75,7 @@ it.each([
   async (isRead, answers) => {
     await open(answers);
     answer(WRONG);
-    expect(recordStore.get('lessons', 'L5.5')).toBe(isRead);
-    expect(recordStore.get('answers', 'M5-Q21')).toEqual({ isRight: true });
+    expect(progressStore.get('lessons', 'L5.5')).toBe(isRead);
+    expect(progressStore.get('answers', 'M5-Q21')).toEqual({ isRight: true });
   },
 );

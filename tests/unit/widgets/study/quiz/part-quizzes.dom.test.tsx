@@ -10,12 +10,12 @@ import { builtPictureQuestion, pictureEntries } from '../../../../../src/site/qu
 import { pictureTexts } from '../../../../../src/widgets/study/pictures/texts.ts';
 import PartQuizzes from '../../../../../src/widgets/study/quiz/PartQuizzes.tsx';
 import { writeAnchor } from '../../../../../src/widgets/ui/frame/address.ts';
-import { recordStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
 import { button, open, press, shown, tick } from '../../explorables/widget-page.ts';
-import { prepareRecord } from '../saved-progress.ts';
+import { prepareProgress } from '../saved-progress.ts';
 
-prepareRecord();
+prepareProgress();
 
 const PROPS = partQuizzes('en');
 const { quiz: ZFS } = PROPS.quizzes[3];
@@ -28,7 +28,7 @@ const FINISHED = toSavedRound({
 
 const see = (selector: string) =>
   vi.waitFor(() => expect(document.querySelector(selector)).not.toBeNull(), LOADING);
-const queue = () => recordStore.get('quizzes', ZFS).round.queue;
+const queue = () => progressStore.get('quizzes', ZFS).round.queue;
 
 function openList(): void {
   vi.stubGlobal('fetch', serveQuestions);
@@ -50,8 +50,8 @@ it('opens a quiz with pictures at its first question, and keeps the round when i
 });
 
 it('shows the best result, and starts a new round in place of a finished one', async () => {
-  recordStore.set('quizzes', ZFS, FINISHED);
-  recordStore.set('scores', ZFS, { right: 7, total: 8 });
+  progressStore.set('quizzes', ZFS, FINISHED);
+  progressStore.set('scores', ZFS, { right: 7, total: 8 });
   openList();
   press('3. ZFS Best: 7 of 8');
   await see('legend');
@@ -59,16 +59,16 @@ it('shows the best result, and starts a new round in place of a finished one', a
 });
 
 it('keeps the round of a newer version until the learner starts another', async () => {
-  recordStore.set('quizzes', ZFS, { version: 99 });
+  progressStore.set('quizzes', ZFS, { version: 99 });
   openList();
   press('3. ZFS');
   await see('.quiz-start');
   expect(shown('.quiz-notice')).toContain('newer version');
-  expect(recordStore.get('quizzes', ZFS)).toEqual({ version: 99 });
+  expect(progressStore.get('quizzes', ZFS)).toEqual({ version: 99 });
 });
 
 it('counts a missed picture for its lesson and names its topic, but makes no card of it', async () => {
-  recordStore.set('quizzes', ZFS, toSavedRound(startRound([POOL.example], 1)));
+  progressStore.set('quizzes', ZFS, toSavedRound(startRound([POOL.example], 1)));
   const { options, action } = builtPictureQuestion(POOL.example, 'en');
   openList();
   press('3. ZFS');
@@ -78,20 +78,20 @@ it('counts a missed picture for its lesson and names its topic, but makes no car
   press(action, 'Show result', 'Show result');
   expect(shown('.quiz-result-title')).toBe('0 of 1');
   expect(shown('.quiz-weakest')).toContain(pictureTexts('en')('topic.pool'));
-  expect(readSection(recordStore.record, 'cards').size).toBe(0);
-  expect(evidenceOf(recordStore.record, await courseOutline('en', () => true))).toMatchObject([
+  expect(readSection(progressStore.record, 'cards').size).toBe(0);
+  expect(evidenceOf(progressStore.record, await courseOutline('en', () => true))).toMatchObject([
     { id: idOfKey(POOL.example), lesson: POOL.lesson, score: 0 },
   ]);
 });
 
 it('lists the mixed quiz of earlier releases while it is unfinished', () => {
-  recordStore.set('quizzes', 'mixed', toSavedRound(startRound(['M5-Q1'], 1)));
+  progressStore.set('quizzes', 'mixed', toSavedRound(startRound(['M5-Q1'], 1)));
   openList();
   expect(shown('ul')).toContain('All parts Continue');
 });
 
 it('continues the mixed quiz at the address of its former page', async () => {
-  recordStore.set('quizzes', 'mixed', toSavedRound(startRound(['M5-Q1'], 1)));
+  progressStore.set('quizzes', 'mixed', toSavedRound(startRound(['M5-Q1'], 1)));
   writeAnchor('quiz');
   onTestFinished(() => writeAnchor(''));
   openList();

@@ -1,13 +1,13 @@
 import { act, fireEvent } from '@testing-library/preact/pure';
 import { expect, it, vi } from 'vitest';
-import { CORE_QUIZ } from '../../../../../src/course/progress/short-course.ts';
+import { SHORT_COURSE_QUIZ } from '../../../../../src/course/progress/short-course.ts';
 import { localBank } from '../../../../../src/site/quizzes/bank.ts';
 import Quiz from '../../../../../src/widgets/study/quiz/Quiz.tsx';
-import { recordStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { open, press, shown } from '../../explorables/widget-page.ts';
-import { prepareRecord } from '../saved-progress.ts';
+import { prepareProgress } from '../saved-progress.ts';
 
-prepareRecord();
+prepareProgress();
 
 const MATCH = localBank('en', 'M3').find(({ id }) => id === 'M3-Q1');
 const settle = () => act(() => vi.advanceTimersByTimeAsync(100));
@@ -51,8 +51,8 @@ it('shows a wrong match beside the correct entry', async () => {
 
 it('offers only a retry while the closing quiz is not passed', async () => {
   const lessons = [MATCH.variants[0].lesson];
-  recordStore.set('lessons', lessons[0], true);
-  openQuiz('M92', { quiz: CORE_QUIZ, lessons });
+  progressStore.set('lessons', lessons[0], true);
+  openQuiz('M92', { quiz: SHORT_COURSE_QUIZ, lessons });
   await answerWrongly();
   press('Show result');
   expect(shown('.quiz-result-title')).toBe('0 of 1');

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, type MockInstance, onTestFinished, vi } from 'vitest';
 import { localBackend } from '../../../../../src/widgets/ui/progress/backend.ts';
 import { Ownership } from '../../../../../src/widgets/ui/progress/ownership.ts';
-import { RecordStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { ProgressStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { stubChannels } from '../../../support/channels.ts';
 import { stubProperty } from '../../../support/dom.ts';
 
@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 
 /** A page that has read the saved work, but whose widget has not started yet. */
-const loadPage = () => new Ownership({ key: 'lab', saved: () => saved }, new RecordStore(localBackend));
+const loadPage = () => new Ownership({ key: 'lab', saved: () => saved }, new ProgressStore(localBackend));
 
 function start(tab = loadPage(), isBegunElsewhere = false): Ownership {
   onTestFinished(tab.watch(isBegunElsewhere));

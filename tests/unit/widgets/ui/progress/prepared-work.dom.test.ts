@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { localBackend } from '../../../../../src/widgets/ui/progress/backend.ts';
 import { Ownership } from '../../../../../src/widgets/ui/progress/ownership.ts';
-import { RecordStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { ProgressStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { stubProperty } from '../../../support/dom.ts';
 
 it.each([
@@ -13,7 +13,7 @@ it.each([
   const effects = () => ({ reloads: reload.mock.calls.length, claims: post.mock.calls.length });
   let saved = 'first';
   stubProperty(document, 'prerendering', true);
-  onTestFinished(new Ownership({ key: 'lab', saved: () => saved }, new RecordStore(localBackend)).watch());
+  onTestFinished(new Ownership({ key: 'lab', saved: () => saved }, new ProgressStore(localBackend)).watch());
   saved = latest;
   expect(effects()).toEqual({ reloads: 0, claims: 0 });
 

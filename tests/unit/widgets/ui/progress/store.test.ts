@@ -1,15 +1,15 @@
 import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { formatRecord, parseRecord } from '../../../../../src/course/progress/format.ts';
+import { formatProgress, parseProgress } from '../../../../../src/course/progress/format.ts';
 import { withImported } from '../../../../../src/course/progress/import.ts';
 import {
-  EMPTY_RECORD,
-  mergeRecords,
+  EMPTY_PROGRESS,
+  mergeProgress,
   readSection,
   withEntry,
 } from '../../../../../src/course/progress/saved-progress.ts';
 import { requestPersistence } from '../../../../../src/widgets/ui/browser/persist.ts';
-import { RecordStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { ProgressStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { samplesOf } from '../../../../released/samples.ts';
 
 /** Fake browser storage whose tabs get change events only when `deliver` is called. */
@@ -17,7 +17,7 @@ function browser(text: string | null = null, released = {}) {
   const listeners: (() => void)[] = [];
   const disk = { text, isFull: false, backup: '' };
   const tab = () =>
-    new RecordStore(() => ({
+    new ProgressStore(() => ({
       load: () => disk.text,
       save: (next) => {
         if (!disk.isFull) disk.text = next;
@@ -38,7 +38,7 @@ function browser(text: string | null = null, released = {}) {
   return { disk, tab, deliver };
 }
 
-const lessonsOf = (store: RecordStore) => [...readSection(store.record, 'lessons').keys()].sort();
+const lessonsOf = (store: ProgressStore) => [...readSection(store.record, 'lessons').keys()].sort();
 
 describe('two tabs', () => {
   it('keep what each wrote, even when one write is lost in a race', () => {
@@ -74,11 +74,11 @@ describe('two tabs', () => {
       .map((writes) =>
         writes.reduce(
           (record, [id, right, at]) => withEntry(record, 'scores', id, { right, total: 4 }, at),
-          EMPTY_RECORD,
+          EMPTY_PROGRESS,
         ),
       );
     await fc.assert(
-      fc.property(records, records, (a, b) => void expect(mergeRecords(a, b)).toEqual(mergeRecords(b, a))),
+      fc.property(records, records, (a, b) => void expect(mergeProgress(a, b)).toEqual(mergeProgress(b, a))),
     );
   });
 });
@@ -202,7 +202,7 @@ describe('the store', () => {
     const { tab } = browser();
     const store = tab();
     store.set('lessons', 'L1.1', true);
-    const file = parseRecord(formatRecord(store.record));
+    const file = parseProgress(formatProgress(store.record));
     store.clear();
     expect(lessonsOf(tab())).toEqual([]);
     if (file.kind === 'found') store.update((record) => withImported(record, file.record));

@@ -1,7 +1,7 @@
 /** Tests when a run is saved, and which of several tabs saves it. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Ownership } from '../../../../../src/widgets/ui/progress/ownership.ts';
-import { RecordStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { ProgressStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import { Autosave } from '../../../../../src/widgets/workbench/scene/autosave.ts';
 import { asOwner, ownerships } from '../../../../../src/widgets/workbench/scene/owner.ts';
 import { toyScene } from './toy-scene.ts';
@@ -25,7 +25,7 @@ class Channel {
 
 /** Gets no storage events, like a page in the back/forward cache. */
 const newStore = () =>
-  new RecordStore(() => ({
+  new ProgressStore(() => ({
     load: () => stored,
     save(text) {
       stored = text;

@@ -4,7 +4,7 @@ import FromAToB from '../../../../../src/widgets/explorables/zfs/expand-pool/Fro
 import RemoveCheck from '../../../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
 import FillLevel from '../../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
 import { savedFields, workId } from '../../../../../src/widgets/ui/frame/saved-part.ts';
-import { recordStore } from '../../../../../src/widgets/ui/progress/store.ts';
+import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
 import FreeWorkbench from '../../../../../src/widgets/workbench/FreeWorkbench.tsx';
 import { stubProperty } from '../../../support/dom.ts';
 import { unfold } from '../../explorables/widget-page.ts';
@@ -61,12 +61,12 @@ it('each preset of the sandbox keeps its own run', async () => {
 
   // A cluster stays in memory under its name, so a later visit needs the saved run under a new one.
   const [other, later] = [newName(), newName()];
-  for (const name of [other, later]) recordStore.set('runs', workId('/en/sandbox/', name), poweredOff);
+  for (const name of [other, later]) progressStore.set('runs', workId('/en/sandbox/', name), poweredOff);
   await openAt('/en/terminal/', other);
   await untilPower('on');
   await enter('echo terminal');
   await until(() => expect(savedFields(other)?.run).toContain('echo terminal'));
-  expect(recordStore.get('runs', workId('/en/sandbox/', other))).toEqual(poweredOff);
+  expect(progressStore.get('runs', workId('/en/sandbox/', other))).toEqual(poweredOff);
 
   await openAt('/en/sandbox/', later);
   await untilPower('off');

@@ -4,7 +4,7 @@ import { outcomeOf } from '../../../../../src/course/run/outcome.ts';
 import { decodeRun, encodeRun } from '../../../../../src/course/run/saved-run.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import type { Start } from '../../../../../src/course/start/start.ts';
-import { createTwin } from '../../../../../src/widgets/workbench/timeline/what-if-run.ts';
+import { createWhatIfRun } from '../../../../../src/widgets/workbench/timeline/what-if-run.ts';
 import { openRun } from '../../../course/run/open-run.ts';
 import { SEVEN_NODES } from '../../../course/start/custom-cluster.ts';
 import { type ClusterScene, openScene } from './open-scene.ts';
@@ -86,7 +86,10 @@ describe('a scene with a Start', { timeout: 30_000 }, () => {
     scene.apply(POWER_CUT);
     scene.advance(300_000);
     expect(answersOn(worldOf(scene), 'PMX2', '100')).toBe(true);
-    const twin = await createTwin(runOf(scene), scene.startMs.value, { kind: 'no-device', host: 'zeuge' });
+    const twin = await createWhatIfRun(runOf(scene), scene.startMs.value, {
+      kind: 'no-device',
+      host: 'zeuge',
+    });
     await scene.play(twin.run);
     expect([scene.notice.value, answersOn(worldOf(scene), 'PMX2', '100')]).toEqual([undefined, false]);
   });

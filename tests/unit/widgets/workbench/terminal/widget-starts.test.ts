@@ -15,7 +15,7 @@ import { vdevName as shownName } from '../../../../../src/simulator/zfs/planner/
 import { wholeDiskBytes } from '../../../../../src/simulator/zfs/vdev/device.ts';
 import { vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { builderStart } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/terminal-start.ts';
+import { capacityStart } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/terminal-start.ts';
 import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
 import {
   REMOVALS,
@@ -49,7 +49,7 @@ describe('the terminal that a widget links to', () => {
     'has the pool of the builder’s %s',
     (name) => {
       const design = presetDesigns[name];
-      const { pool, said, disks } = openSandbox(builderStart(design));
+      const { pool, said, disks } = openSandbox(capacityStart(design));
       expect(disks.map(({ sizeBytes }) => sizeBytes)).toEqual(design.rack.filter((bytes) => bytes > 0));
       if (problemsOf(design).overridable.length > 0 && !design.isForced) {
         expect(pool).toBeUndefined();
@@ -63,7 +63,7 @@ describe('the terminal that a widget links to', () => {
   );
 
   it('is not offered for an empty design', () => {
-    expect(builderStart(presetDesigns.empty)).toBeUndefined();
+    expect(capacityStart(presetDesigns.empty)).toBeUndefined();
   });
 
   it.each(puzzleNames)('has the starting pool and the free disks of the puzzle %s', (name) => {

@@ -3,7 +3,7 @@ import type { SavedRun } from '../../../../../src/course/run/saved-run.ts';
 import { startSimulation } from '../../../../../src/shell/simulation.ts';
 import type { Input } from '../../../../../src/simulator/kernel/types.ts';
 import { storyView } from '../../../../../src/widgets/workbench/timeline/story-view.ts';
-import { changesFor, createTwin } from '../../../../../src/widgets/workbench/timeline/what-if-run.ts';
+import { changesFor, createWhatIfRun } from '../../../../../src/widgets/workbench/timeline/what-if-run.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -25,14 +25,14 @@ function losePower(scenario: string) {
   return { world: simulation.world, run, faultMs, endMs: simulation.nowMs };
 }
 
-describe('a what-if twin of a run', () => {
+describe('a what-if copy of a run', () => {
   const { world, run, faultMs, endMs } = losePower('pair-qdevice');
 
   it('equals the original at every moment when nothing is changed', async () => {
-    const twin = await createTwin(run, faultMs, undefined);
-    expect(twin.worldAt(endMs).events).toEqual(world.events);
-    expect(twin.worldAt(faultMs - 1).guests.running.PMX1).toHaveProperty('100');
-    expect(twin.worldAt(endMs).guests.running).toEqual(world.guests.running);
+    const whatIfRun = await createWhatIfRun(run, faultMs, undefined);
+    expect(whatIfRun.worldAt(endMs).events).toEqual(world.events);
+    expect(whatIfRun.worldAt(faultMs - 1).guests.running.PMX1).toHaveProperty('100');
+    expect(whatIfRun.worldAt(endMs).guests.running).toEqual(world.guests.running);
   });
 
   it('offers only the changes that apply to the run', () => {
@@ -51,8 +51,8 @@ describe('a what-if twin of a run', () => {
 
   it('shows that the guest is not recovered without the QDevice', async () => {
     expect(storyView(world, 'en')?.outages[0]).toHaveProperty('untilAtMs');
-    const twin = await createTwin(run, faultMs, { kind: 'no-device', host: 'zeuge' });
-    const story = storyView(twin.worldAt(endMs), 'en');
+    const whatIfRun = await createWhatIfRun(run, faultMs, { kind: 'no-device', host: 'zeuge' });
+    const story = storyView(whatIfRun.worldAt(endMs), 'en');
     expect(story?.startMs).toBe(faultMs);
     expect(story?.outages[0]?.vmid).toBe('100');
     expect(story?.outages[0]).not.toHaveProperty('untilAtMs');
@@ -61,21 +61,24 @@ describe('a what-if twin of a run', () => {
   it('shows that a QDevice would have helped', async () => {
     const lone = losePower('pair');
     expect(storyView(lone.world, 'en')?.outages[0]).not.toHaveProperty('untilAtMs');
-    const twin = await createTwin(lone.run, lone.faultMs, { kind: 'with-device', scenario: 'pair-qdevice' });
-    expect(storyView(twin.worldAt(lone.endMs), 'en')?.outages[0]).toHaveProperty('untilAtMs');
+    const whatIfRun = await createWhatIfRun(lone.run, lone.faultMs, {
+      kind: 'with-device',
+      scenario: 'pair-qdevice',
+    });
+    expect(storyView(whatIfRun.worldAt(lone.endMs), 'en')?.outages[0]).toHaveProperty('untilAtMs');
   });
 
   it('shuts the node down instead of cutting its power', async () => {
-    const twin = await createTwin(run, faultMs, { kind: 'shut-down', host: 'PMX1' });
-    const off = twin
+    const whatIfRun = await createWhatIfRun(run, faultMs, { kind: 'shut-down', host: 'PMX1' });
+    const off = whatIfRun
       .worldAt(endMs)
       .events.find(({ type, atMs, host }) => type === 'hardware.power-off' && atMs > 0 && host === 'PMX1');
     expect(off?.data).toEqual({ reason: 'shutdown' });
   });
 
   it('delays the fault and the current time by the same amount', async () => {
-    const twin = await createTwin(run, faultMs, { kind: 'later' });
-    const story = storyView(twin.worldAt(endMs), 'en');
+    const whatIfRun = await createWhatIfRun(run, faultMs, { kind: 'later' });
+    const story = storyView(whatIfRun.worldAt(endMs), 'en');
     expect(story?.startMs).toBe(faultMs + 5 * MINUTE_MS);
     expect(story?.nowMs).toBe(endMs + 5 * MINUTE_MS);
   });

@@ -1,10 +1,10 @@
-/** Connects an assigned quiz or exam to its questions and to the learner record. */
+/** Connects an assigned quiz or exam to its questions and to the saved progress. */
 import type { TaskOf } from '#course/assignment/assignment.ts';
 import { workKey } from '#course/assignment/saved.ts';
 import { readEntry, withEntry } from '#course/progress/saved-progress.ts';
 import { readQuestionWork, writeQuestionWork } from '#course/quiz/question-work.ts';
 import { WithQuestions } from '#widgets/study/quiz/WithQuestions.tsx';
-import { recordStore } from '#widgets/ui/progress/store.ts';
+import { progressStore } from '#widgets/ui/progress/store.ts';
 import { savedAssignmentFragment } from '../../links.ts';
 import { assignmentTexts } from '../../texts.ts';
 import type { AssignmentContext } from '../task-rows.ts';
@@ -22,7 +22,7 @@ export function Questions({ context: { lang, syllabus, record, id }, task }: Pro
   const key = workKey(id, task.id);
   const work = readQuestionWork(readEntry(record, 'runs', key));
   const change: QuestionSheet['change'] = (edit) =>
-    recordStore.update((latest) => {
+    progressStore.update((latest) => {
       const changed = edit(readQuestionWork(readEntry(latest, 'runs', key)));
       return withEntry(latest, 'runs', key, writeQuestionWork(changed), Date.now());
     });

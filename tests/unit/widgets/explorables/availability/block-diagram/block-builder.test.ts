@@ -8,7 +8,7 @@ import {
 import { readDiagram, writeDiagram } from '../../../../../../src/course/models/block-diagram/notation.ts';
 import { nameOf } from '../../../../../../src/course/models/block-diagram/tree.ts';
 import {
-  type BuilderPreset,
+  type BlockDiagramPreset,
   paletteBlock,
   presetDiagrams,
 } from '../../../../../../src/widgets/explorables/availability/block-diagram/presets.ts';
@@ -16,10 +16,10 @@ import {
   selectionText,
   summaryText,
 } from '../../../../../../src/widgets/explorables/availability/block-diagram/summary.ts';
-import { builderTexts } from '../../../../../../src/widgets/explorables/availability/block-diagram/texts.ts';
+import { blockDiagramTexts } from '../../../../../../src/widgets/explorables/availability/block-diagram/texts.ts';
 
-const text = builderTexts('de');
-const preset = (name: BuilderPreset) => presetDiagrams(text)[name];
+const text = blockDiagramTexts('de');
+const preset = (name: BlockDiagramPreset) => presetDiagrams(text)[name];
 const plain = (sentence: string) => sentence.replace(/[\u00a0\u202f]/g, ' ');
 
 describe('presets are the worked examples', () => {

@@ -20,9 +20,9 @@ import {
   paletteBlock,
   presetDiagrams,
 } from '../../../../../../src/widgets/explorables/availability/block-diagram/presets.ts';
-import { builderTexts } from '../../../../../../src/widgets/explorables/availability/block-diagram/texts.ts';
+import { blockDiagramTexts } from '../../../../../../src/widgets/explorables/availability/block-diagram/texts.ts';
 
-const text = builderTexts('en');
+const text = blockDiagramTexts('en');
 const chain = presetDiagrams(text).chain;
 const names = (root: Group) => blocksOf(root).map(({ name }) => name);
 const written = (root: Group) => writeDiagram(root).replaceAll(/\*[\d.-]+(?=[~)])/gu, '');

@@ -2,8 +2,8 @@
 import { expect, it, vi } from 'vitest';
 import { faultResults } from '../../../../../../src/site/worlds/fault-runs.ts';
 import { runComparisonJob } from '../../../../../../src/widgets/explorables/availability/three-architectures/job.ts';
-import ArchitectureComparison from '../../../../../../src/widgets/explorables/availability/three-architectures/ThreeArchitectures.tsx';
-import { prepareRecord, rereadRecord } from '../../../study/saved-progress.ts';
+import ThreeArchitectures from '../../../../../../src/widgets/explorables/availability/three-architectures/ThreeArchitectures.tsx';
+import { prepareProgress, rereadProgress } from '../../../study/saved-progress.ts';
 import {
   button,
   choose,
@@ -18,13 +18,13 @@ import {
   write,
 } from '../../widget-page.ts';
 
-prepareRecord();
+prepareProgress();
 
-const comparison = <ArchitectureComparison lang="de" initial={faultResults('F3', 'de')} />;
+const comparison = <ThreeArchitectures lang="de" initial={faultResults('F3', 'de')} />;
 
 it('shows the bet beside the result of a power cut, and zooms in on the first outage', () => {
   localStorage.setItem('quorate.wager', 'v1|dual-node:5min,0s');
-  rereadRecord();
+  rereadProgress();
   open(comparison);
   press('Strom abschalten');
   expect(shown('table')).toMatch(/ZFS Dual Node.*5 min Ausfallzeit, 0 s Datenverlust/);

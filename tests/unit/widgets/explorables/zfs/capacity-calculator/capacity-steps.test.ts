@@ -5,7 +5,7 @@ import {
   effectiveBytes,
 } from '../../../../../../src/course/models/capacity-calculator/capacity.ts';
 import { withDisks } from '../../../../../../src/course/models/capacity-calculator/layouts.ts';
-import { builderViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
+import { capacityViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
 import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import {
   blockSizeKinds,
@@ -27,7 +27,7 @@ const settings = fc.record({
 
 it('adds up to each total, and ends at the headline’s figure', async () => {
   const seen = new Set<string>();
-  const valid = anyDesign.filter((design) => builderViewOf(design).kind === 'result');
+  const valid = anyDesign.filter((design) => capacityViewOf(design).kind === 'result');
   await fc.assert(
     fc.property(fc.noBias(valid), settings, (pool, chosen) => {
       const design = { ...pool, ...chosen };

@@ -7,7 +7,7 @@ import {
 } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
 import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import { problemsOf } from '../../../../../../src/course/models/pool-setup/problems.ts';
-import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { capacityCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import type { Fields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
 import { anyDesign } from './designs.ts';
 
@@ -185,7 +185,7 @@ describe('a line as admins write it', () => {
 });
 
 describe('the link', () => {
-  const codec = builderCodec('vdev-builder', six);
+  const codec = capacityCodec('vdev-builder', six);
 
   it('round-trips any design', async () => {
     await fc.assert(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { builderAdapter } from '../../../../../../src/course/models/capacity-calculator/adapter.ts';
+import { capacityAdapter } from '../../../../../../src/course/models/capacity-calculator/adapter.ts';
 import { writeCommand } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
 import { poolState } from '../../../../../../src/course/models/capacity-calculator/failure.ts';
 import { layoutsOf } from '../../../../../../src/course/models/capacity-calculator/layouts.ts';
@@ -60,8 +60,8 @@ describe('the rows of the form', () => {
 
   it('pass on only the free disks that another tool brought along', () => {
     const wider = withRows(six, { vdevs: [row('raidz2', 7)] });
-    expect(unassignedSlots(builderAdapter.toPool(wider))).toEqual([]);
-    expect(unassignedSlots(builderAdapter.toPool(wider, { ...six, used: 40 }))).toEqual([7]);
+    expect(unassignedSlots(capacityAdapter.toPool(wider))).toEqual([]);
+    expect(unassignedSlots(capacityAdapter.toPool(wider, { ...six, used: 40 }))).toEqual([7]);
   });
 });
 

@@ -13,7 +13,7 @@ import { type Design, diskCatalogue } from '../../../../../../src/course/models/
 import { toRows, withRows } from '../../../../../../src/course/models/pool-setup/rows.ts';
 import { zfsSandboxName } from '../../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { LayoutTable } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/LayoutTable.tsx';
-import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { capacityCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import { useLinkedSettings } from '../../../../../../src/widgets/ui/frame/useLinkedSettings.ts';
 import { decimalText } from '../../../../../../src/widgets/ui/text/byte-text.ts';
 import { Console } from '../../../../shell/programs/system/console.ts';
@@ -42,7 +42,7 @@ const CASES: readonly (readonly [string, Design])[] = [
 ];
 
 function TableOf({ design }: { readonly design: Design }) {
-  return h(LayoutTable, { lang: 'en', linked: useLinkedSettings(builderCodec('table', design)) });
+  return h(LayoutTable, { lang: 'en', linked: useLinkedSettings(capacityCodec('table', design)) });
 }
 const rowsOf = (design: Design) =>
   render(h(TableOf, { design })).match(/<tr><th scope="row".*?<\/tr>/g) ?? [];

@@ -14,7 +14,7 @@ import {
 } from '../../../../../../src/course/models/pool-setup/design.ts';
 import { problemsOf } from '../../../../../../src/course/models/pool-setup/problems.ts';
 import { toRows, withRows } from '../../../../../../src/course/models/pool-setup/rows.ts';
-import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { capacityCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import { describeVdevs } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/summary.ts';
 import { anyDesign } from './designs.ts';
 
@@ -68,7 +68,7 @@ describe('the layouts of some disks', () => {
   });
 
   it('stay the same when one is selected, and survive the link', async () => {
-    const codec = builderCodec('vdev-builder', six);
+    const codec = capacityCodec('vdev-builder', six);
     await fc.assert(
       fc.property(anyDesign, (design) => {
         const layouts = layoutsOf(design);

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { capacityOf } from '../../../../../../src/course/models/capacity-calculator/capacity.ts';
-import { builderViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
+import { capacityViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
 import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import { anyDesign } from './designs.ts';
 
@@ -26,15 +26,15 @@ describe('the lesson’s designs', () => {
   });
 
   it('three mirrors survive one to three failures, and a raidz with a stray single disk zero to one', () => {
-    const mirrors = builderViewOf(presetDesigns['six-mirrors']);
+    const mirrors = capacityViewOf(presetDesigns['six-mirrors']);
     expect(mirrors.kind === 'result' && mirrors.survival).toEqual({ guaranteed: 1, best: 3 });
-    const accident = builderViewOf(presetDesigns.accident);
+    const accident = capacityViewOf(presetDesigns.accident);
     expect(accident.problems.overridable).toEqual([{ rule: 'replication.types', types: ['disk', 'raidz'] }]);
     expect(accident.kind === 'result' && accident.survival).toEqual({ guaranteed: 0, best: 1 });
   });
 
   it('the next operations are listed once for identical vdevs', () => {
-    const mirrors = builderViewOf(presetDesigns['six-mirrors']);
+    const mirrors = capacityViewOf(presetDesigns['six-mirrors']);
     expect(mirrors.kind === 'result' && mirrors.moves.map(({ kind }) => kind)).toEqual([
       'attach',
       'detach',
@@ -45,8 +45,8 @@ describe('the lesson’s designs', () => {
   });
 
   it('a design without vdevs is empty, and dRAID is impossible in an old version', () => {
-    expect(builderViewOf(presetDesigns.empty).kind).toBe('empty');
-    expect(builderViewOf({ ...presetDesigns.draid, version: '0.8' }).kind).toBe('impossible');
+    expect(capacityViewOf(presetDesigns.empty).kind).toBe('empty');
+    expect(capacityViewOf({ ...presetDesigns.draid, version: '0.8' }).kind).toBe('impossible');
   });
 });
 
@@ -54,7 +54,7 @@ describe('any design', () => {
   it('has a view, and its usable space is less than its disks', async () => {
     await fc.assert(
       fc.property(anyDesign, (design) => {
-        const shown = builderViewOf(design);
+        const shown = capacityViewOf(design);
         if (shown.kind !== 'result') return;
         const { space, vdevs, blocks, dataBytes } = shown.capacity;
         const disks = vdevs.reduce((sum, { diskBytes }) => sum + diskBytes, 0);

@@ -3,10 +3,10 @@ import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { readCommand } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { builderViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
+import { capacityViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
 import { moveCommand } from '../../../../../../src/course/models/capacity-calculator/move-command.ts';
 import {
-  type BuilderPreset,
+  type CapacityPreset,
   presetDesigns,
 } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import type { Lang } from '../../../../../../src/i18n/language.ts';
@@ -24,9 +24,9 @@ import { anyDesign } from './designs.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 const six = presetDesigns['six-raidz2'];
-const summaryIn = (lang: Lang, preset: BuilderPreset) => {
+const summaryIn = (lang: Lang, preset: CapacityPreset) => {
   const design = presetDesigns[preset];
-  return plain(summaryText(lang, design, builderViewOf(design)));
+  return plain(summaryText(lang, design, capacityViewOf(design)));
 };
 
 describe("the builder's texts", () => {
@@ -37,7 +37,7 @@ describe("the builder's texts", () => {
     expect(summaryIn('en', 'accident')).toMatch(/^stripe: 1 single disk and RAIDZ1 of 3 disks: /);
     expect(summaryIn('en', 'empty')).toBe('Enter your disks or add a data vdev to see the capacity.');
     const narrow = { ...six, vdevs: [{ layout: { type: 'raidz', parity: 3 }, disks: [0, 1] } as const] };
-    expect(summaryText('de', narrow, builderViewOf(narrow))).toBe(
+    expect(summaryText('de', narrow, capacityViewOf(narrow))).toBe(
       'Dieser Pool ist ungültig: raidz3 braucht mindestens 4 Disks.',
     );
   });
@@ -68,7 +68,7 @@ describe("the builder's texts", () => {
   it('have no unfilled placeholder for any design, in both languages', async () => {
     await fc.assert(
       fc.property(anyDesign, fc.constantFrom<Lang>('de', 'en'), (design, lang) => {
-        const shown = builderViewOf(design);
+        const shown = capacityViewOf(design);
         const { impossible, overridable } = shown.problems;
         const sentences = [
           summaryText(lang, design, shown),
@@ -92,9 +92,9 @@ describe("the builder's texts", () => {
 });
 
 describe('the next step as a command', () => {
-  const commands = (preset: BuilderPreset) => {
+  const commands = (preset: CapacityPreset) => {
     const design = presetDesigns[preset];
-    const shown = builderViewOf(design);
+    const shown = capacityViewOf(design);
     return shown.kind === 'result' ? shown.moves.map((move) => moveCommand(design, move, 'NEW')) : [];
   };
 
@@ -114,7 +114,7 @@ describe('the next step as a command', () => {
 
   it('warns about adding another single disk', () => {
     const design = presetDesigns.accident;
-    const shown = builderViewOf(design);
+    const shown = capacityViewOf(design);
     const moves = shown.kind === 'result' ? shown.moves : [];
     expect(render(h(NextMoves, { lang: 'en', design, moves }))).toMatch(
       /zpool add tank NEW<\/code><\/span> <span>Adds another single disk\. If it fails, the whole pool is lost\./,

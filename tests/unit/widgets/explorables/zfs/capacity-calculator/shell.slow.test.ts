@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { writeCommand } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { builderViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
+import { capacityViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
 import { versions } from '../../../../../../src/course/models/pool-setup/design.ts';
 import { isData } from '../../../../../../src/course/models/pool-setup/purpose.ts';
 import { overridableText } from '../../../../../../src/shell/programs/zpool/spec-text.ts';
@@ -28,7 +28,7 @@ it('agrees with zpool on refusals, vdev names and capacity, to the byte', async 
     fc.property(fc.noBias(designs), (design) => {
       const shell = new Console(zfsSandboxName('pair', { version: design.version, disks: design.rack }));
       const run = (line: string): string => shell.run('PMX1', line).text.trim();
-      const view = builderViewOf(design);
+      const view = capacityViewOf(design);
       const forced = writeCommand({ ...design, isForced: true });
       if (view.kind !== 'result') {
         run(forced);

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { writeCommand } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
-import { builderViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
+import { capacityViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
 import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import { poolSpeed, vdevSpeed } from '../../../../../../src/course/models/capacity-calculator/speed.ts';
-import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { capacityCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import { anyDesign } from './designs.ts';
 
 const speedKinds = ['randomRead', 'randomWrite', 'streamRead', 'streamWrite'] as const;
@@ -37,7 +37,7 @@ describe('the estimate of a pool’s speed', () => {
   it('adds up over vdevs and never exceeds the disks', async () => {
     await fc.assert(
       fc.property(anyDesign, (design) => {
-        if (builderViewOf(design).kind !== 'result') return;
+        if (capacityViewOf(design).kind !== 'result') return;
         const speed = poolSpeed(design);
         const alone = design.vdevs.map((vdev) => poolSpeed({ vdevs: [vdev] }));
         const disks = design.vdevs.flatMap((vdev) => vdev.disks).length;
@@ -54,7 +54,7 @@ describe('the estimate of a pool’s speed', () => {
 
 describe('a link that lists a single disk after a mirror', () => {
   it('is read with the single disk first, as the command syntax requires', () => {
-    const { decode } = builderCodec('b', presetDesigns.empty);
+    const { decode } = capacityCodec('b', presetDesigns.empty);
     const design = decode({ disks: '3*hdd4', vdevs: 'mirror.0.1~stripe.2' });
     expect(design && writeCommand(design)).toMatch(/ sdc mirror sda sdb$/);
   });

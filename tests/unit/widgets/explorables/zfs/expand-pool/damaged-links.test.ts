@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import { puzzles } from '../../../../../../src/course/models/expand-pool/plan-request.ts';
-import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { capacityCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import { planCodec } from '../../../../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
 import {
   REMOVALS,
@@ -26,7 +26,7 @@ import { gameCodec } from './opened-tool.ts';
 const game = gameCodec('tool', 'free');
 const plan = planCodec('tool', puzzles.grow);
 const removal = removalCodec('tool', REMOVALS.mirrors);
-const builder = builderCodec('tool', presetDesigns['six-raidz2']);
+const builder = capacityCodec('tool', presetDesigns['six-raidz2']);
 const passedPool = {
   encode: (pool) => withChecksum(encodePool(pool)),
   decode: (fields) => decodePool(fields) ?? null,

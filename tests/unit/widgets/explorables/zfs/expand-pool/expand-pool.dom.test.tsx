@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render } from '@testing-library/preact/pure';
 import { expect, it } from 'vitest';
-import { builderAdapter } from '../../../../../../src/course/models/capacity-calculator/adapter.ts';
+import { capacityAdapter } from '../../../../../../src/course/models/capacity-calculator/adapter.ts';
 import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import ExpansionGame from '../../../../../../src/widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
 import { encodePool } from '../../../../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
@@ -111,7 +111,7 @@ it('says beside the commands of a swap that they need free bays, and what a swap
 });
 
 it('counts no free disks that the capacity calculator does not show', () => {
-  adoptParts(`#?pool=${encodeFields(encodePool(builderAdapter.toPool(presetDesigns['six-raidz2'])))}`);
+  adoptParts(`#?pool=${encodeFields(encodePool(capacityAdapter.toPool(presetDesigns['six-raidz2'])))}`);
   render(<ExpansionGame lang="en" level="free" />);
   expect(textsOf('.pool-way')[1]).toContain('Buy 6 × 4 TB');
 });

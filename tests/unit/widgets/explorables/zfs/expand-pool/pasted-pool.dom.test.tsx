@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render } from '@testing-library/preact/pure';
 import { expect, it } from 'vitest';
-import { poolToolFields } from '../../../../../../src/widgets/activities/my-cluster/pool-links.ts';
-import { PoolTool } from '../../../../../../src/widgets/explorables/zfs/expand-pool/ExpandPool.tsx';
+import { expandPoolFields } from '../../../../../../src/widgets/activities/my-cluster/pool-links.ts';
+import { ExpandPool } from '../../../../../../src/widgets/explorables/zfs/expand-pool/ExpandPool.tsx';
 import ExpansionGame from '../../../../../../src/widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
 import { EXTRAS } from '../../../../../../src/widgets/explorables/zfs/expand-pool/extras.ts';
 import { adoptParts } from '../../../../../../src/widgets/ui/frame/address.ts';
@@ -112,7 +112,7 @@ it('treats the usage in a released link of a pasted pool as unchecked', () => {
 
 it('takes no usage as checked that My cluster has made up', () => {
   const vdev = { class: 'data', type: 'mirror', disks: [{ name: 'sda' }, { name: 'sdb' }] };
-  open(`#?pool=${encodeFields(poolToolFields({ name: 'vm', vdevs: [vdev, vdev] }, 2000))}`);
+  open(`#?pool=${encodeFields(expandPoolFields({ name: 'vm', vdevs: [vdev, vdev] }, 2000))}`);
   press('removing a vdev?');
   expect(textOf('.pool-feedback strong')).toBe('Yes, if the pool is at most 48 % full.');
 });
@@ -121,7 +121,7 @@ it('takes no usage as checked that My cluster has made up', () => {
 function plan(pool: string, usage: string) {
   cleanup();
   adoptParts(`#?expansion-game=level:free,ask:plan,${pool},used:30,usage:${usage}`);
-  render(<PoolTool lang="en" codec={gameCodec('expansion-game', 'free')} extras={EXTRAS} />);
+  render(<ExpandPool lang="en" codec={gameCodec('expansion-game', 'free')} extras={EXTRAS} />);
 }
 
 it.each(['assumed', 'derived'])('gives up no redundancy before a removal while the usage is %s', (usage) => {

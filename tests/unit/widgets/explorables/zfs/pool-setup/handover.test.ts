@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { builderAdapter } from '../../../../../../src/course/models/capacity-calculator/adapter.ts';
+import { capacityAdapter } from '../../../../../../src/course/models/capacity-calculator/adapter.ts';
 import { presetDesigns } from '../../../../../../src/course/models/capacity-calculator/presets.ts';
 import { gameAdapter } from '../../../../../../src/course/models/expand-pool/adapter.ts';
 import { LEVEL_IDS } from '../../../../../../src/course/models/expand-pool/levels.ts';
@@ -20,7 +20,7 @@ import {
   MAX_USED,
   requiredDisks,
 } from '../../../../../../src/course/models/pool-setup/rows.ts';
-import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
+import { capacityCodec } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/settings.ts';
 import { feedbackOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/feedback.ts';
 import { planCodec } from '../../../../../../src/widgets/explorables/zfs/expand-pool/plan-link.ts';
 import {
@@ -94,7 +94,7 @@ function testRoundTrip<Settings extends object>(
 
 describe('a pool round-trips through', () => {
   testRoundTrip(gameAdapter, gameCodec('the expansion tool', 'free'));
-  testRoundTrip(builderAdapter, builderCodec('the builder', presetDesigns['six-raidz2']));
+  testRoundTrip(capacityAdapter, capacityCodec('the builder', presetDesigns['six-raidz2']));
   testRoundTrip(gameAdapter, planCodec('the planner', puzzles.grow));
   testRoundTrip(gameAdapter, removalCodec('the removal check', REMOVALS.mirrors));
 });
@@ -138,7 +138,7 @@ const poolOfRemoval = (preset) => gameAdapter.toPool(removalCodec('', preset).in
 it('passes on the roles', () => {
   const pool = decodePool(encodePool(poolOfRemoval(REMOVALS.aux)));
   expect(encodePool(pool).vdevs).toBe('raidz1.0-2~log.mirror.3-4~cache.stripe.5~spare.stripe.6');
-  expect(builderAdapter.fromPool(pool)).toMatchObject({ vdevs: pool.vdevs, isForced: false });
+  expect(capacityAdapter.fromPool(pool)).toMatchObject({ vdevs: pool.vdevs, isForced: false });
 });
 
 it('marks the pools that can be passed on only in part', () => {
