@@ -39,6 +39,7 @@ const entry = [
   'tools/build/{connect-store,precompute}.ts',
   'src/site/build/preact-server.ts',
   'tools/browser/serve-dist.ts',
+  'tools/check/no-dom/guard.ts',
   'tools/test/{pack-from-git,*-times}.ts',
 ];
 

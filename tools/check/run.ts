@@ -29,6 +29,9 @@ function commandCheck(command: string, args: readonly string[]): () => Promise<C
 
 const npxCheck = (...args: string[]) => commandCheck('npx', args);
 const astroCheck = (...args: string[]) => commandCheck('node', ['tools/astro/run.ts', ...args]);
+/** After its first run, a type check looks only at what has changed. */
+const typeCheck = (project: string, cache: string) =>
+  npxCheck('tsc', '-p', project, '--incremental', '--tsBuildInfoFile', `node_modules/.cache/${cache}.json`);
 
 let generatedTypes: Promise<CheckResult> | undefined;
 
@@ -40,12 +43,8 @@ const withGeneratedTypes = (check: () => Promise<CheckResult>) => async (): Prom
 };
 
 const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckResult> }[] = [
-  {
-    name: 'types',
-    run: withGeneratedTypes(
-      npxCheck('tsc', '--incremental', '--tsBuildInfoFile', 'node_modules/.cache/tsc.json'),
-    ),
-  },
+  { name: 'types', run: withGeneratedTypes(typeCheck('.', 'tsc')) },
+  { name: 'no DOM below the widgets', run: typeCheck('tools/check/no-dom', 'tsc-no-dom') },
   {
     // `astro check` gets only the components, because it queries a language server for each file.
     name: 'types of components',
