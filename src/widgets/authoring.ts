@@ -9,6 +9,7 @@ export { actionCodec, useActionLog } from './ui/controls/action-log.ts';
 export {
   duration,
   flag,
+  ifSet,
   linkCodec,
   list,
   numberWhere,

@@ -83,6 +83,13 @@ export const optional = <Value>(format: Format<Value>): Format<Value> => ({
   isOptional: true,
 });
 
+/** The format of a setting that may be undefined. The link has its field exactly if it is set. */
+export const ifSet = <Value>(format: Format<Value>): Format<Value | undefined> => ({
+  ...optional(format),
+  write: (value) => (value === undefined ? '' : format.write(value)),
+  isUnsetByDefault: true,
+});
+
 /** A format for each setting. In the link a field has the setting's name, unless another one is given. */
 export type LinkFields<Settings> = {
   readonly [Key in keyof Settings]?: Format<Settings[Key]> | readonly [name: string, Format<Settings[Key]>];
@@ -100,13 +107,15 @@ export function linkCodec<Settings extends object>(
   id: string,
   initial: Settings,
   fields: NoInfer<LinkFields<Settings>>,
-  { defaults = initial, check = (settings) => settings }: NoInfer<Options<Settings>> = {},
+  { defaults: given = initial, check = (settings) => settings }: NoInfer<Options<Settings>> = {},
 ): SettingsCodec<Settings> {
   const entries = (Object.keys(fields) as (keyof Settings & string)[]).map((key) => {
     const field = fields[key] as Format<unknown> | readonly [string, Format<unknown>];
     const [name, format] = 'read' in field ? [key, field] : field;
     return { key, name, format };
   });
+  const unset = entries.filter(({ format }) => format.isUnsetByDefault).map(({ key }) => [key, undefined]);
+  const defaults: Partial<Settings> = { ...given, ...Object.fromEntries(unset) };
   return {
     id,
     initial,

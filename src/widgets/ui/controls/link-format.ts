@@ -5,4 +5,6 @@ export interface Format<Value> {
   write(value: Value): string;
   /** Whether the field is omitted from the link while it has its default value. */
   readonly isOptional?: boolean;
+  /** Whether that default is always `undefined`, whatever the widget's initial settings are. */
+  readonly isUnsetByDefault?: boolean;
 }

@@ -54,7 +54,7 @@ function Before({ lang, value }: { readonly lang: Lang; readonly value: string |
   return value && <span class="calc-before">{calculatorTexts(lang)('before', { value })}</span>;
 }
 
-function Availability({ lang, linked, compared, view }: ResultProps): JSX.Element {
+function Availability({ lang, linked, shownState, view }: ResultProps): JSX.Element {
   const { settings } = linked;
   const shown = shownAvailability(settings, view.value.unavailability);
   const { enter, restore, listeners } = useEdit(linked);
@@ -72,7 +72,7 @@ function Availability({ lang, linked, compared, view }: ResultProps): JSX.Elemen
         isCalculated
       />
       <p class="calc-line">
-        <Before lang={lang} value={summarizeBefore(lang, compared)?.availability} />
+        <Before lang={lang} value={summarizeBefore(lang, shownState)?.availability} />
       </p>
     </div>
   );
@@ -85,7 +85,7 @@ function downtimeLabel(lang: Lang, period: Period, { month, service }: Calculato
   return period === 'day' && service ? text('service.day') : sharedTexts(lang)(`period.${period}`);
 }
 
-function Downtime({ lang, linked, compared, view, period }: ResultProps & { readonly period: Period }) {
+function Downtime({ lang, linked, shownState, view, period }: ResultProps & { readonly period: Period }) {
   const { settings } = linked;
   const { availability, unavailability } = view.value;
   const { enter, restore, listeners } = useEdit(linked);
@@ -119,7 +119,7 @@ function Downtime({ lang, linked, compared, view, period }: ResultProps & { read
       />
       <p class="calc-line">
         {hours >= 1 / 60 && <span class="calc-detail">{durationText(hours * 3_600)}</span>}{' '}
-        {period === 'year' && <Before lang={lang} value={summarizeBefore(lang, compared)?.year} />}
+        {period === 'year' && <Before lang={lang} value={summarizeBefore(lang, shownState)?.year} />}
       </p>
     </div>
   );

@@ -10,7 +10,7 @@ import { InlineMarkdown } from '../../../ui/text/InlineMarkdown.tsx';
 import { Answer, Periods } from './Answer.tsx';
 import { Architectures } from './Architectures.tsx';
 import './calculator.css';
-import { ownBaseline, settingsOf } from './comparison.ts';
+import { ownBaseline, shareable } from './comparison.ts';
 import { Definitions } from './Definitions.tsx';
 import { FailureRate } from './FailureRate.tsx';
 import { Outages } from './Outages.tsx';
@@ -39,19 +39,19 @@ function Calculator({
   isTool = false,
 }: CalculatorProps): JSX.Element {
   const text = calculatorTexts(lang);
-  const opening = calculatorPresets[preset];
-  const linked = useLinkedSettings((isTool ? toolCodec : calculatorCodec)(id, opening));
-  const { settings } = linked;
-  const view = calculate(settings);
-  const compared = isTool ? { ...settings, before: ownBaseline(settings, opening) } : settings;
-  const parts = { lang, linked, compared, isTool };
+  const initial = calculatorPresets[preset];
+  const linked = useLinkedSettings((isTool ? toolCodec : calculatorCodec)(id, initial));
+  const state = linked.settings;
+  const view = calculate(state);
+  const shownState = isTool ? { ...state, baseline: ownBaseline(state, initial) } : state;
+  const parts = { lang, linked, shownState, isTool };
   const result = view.kind === 'result' && { ...parts, view };
   return (
     <LinkedFrame
       lang={lang}
-      linked={{ ...linked, link: () => linked.link({ ...settingsOf(settings), example: settings.example }) }}
+      linked={{ ...linked, link: () => linked.link(shareable(state)) }}
       text={text}
-      question={questionText(lang, preset, settings)}
+      question={questionText(lang, preset, state)}
       isCompact
       presets={<Sentence key={linked.round} {...parts} view={view} />}
       headline={result ? <Answer key={linked.round} {...result} /> : <p>{text('impossible')}</p>}
@@ -65,25 +65,25 @@ function Calculator({
         </div>
       }
       stageClass="widget-stack calc"
-      summary={summaryText(lang, compared, view)}
+      summary={summaryText(lang, shownState, view)}
     >
       {result && <Outages {...result} />}
       {result && <Explanation {...result} />}
-      {!isTool && preset !== 'failover' && preset !== 'conventions' && <Steps {...parts} opening={opening} />}
+      {!isTool && preset !== 'failover' && preset !== 'conventions' && <Steps {...parts} initial={initial} />}
     </LinkedFrame>
   );
 }
 
-function Explanation({ lang, compared: settings, isTool, view }: ResultProps): JSX.Element {
+function Explanation({ lang, shownState, isTool, view }: ResultProps): JSX.Element {
   const text = calculatorTexts(lang);
-  const erratum = isTool ? undefined : erratumText(lang, settings);
+  const erratum = isTool ? undefined : erratumText(lang, shownState);
   return (
     <>
       <p class="calc-advice">
-        <InlineMarkdown text={adviceText(lang, settings, view)} />
+        <InlineMarkdown text={adviceText(lang, shownState, view)} />
       </p>
       <p class="widget-note">
-        {erratum ?? assumptionText(lang, settings)}{' '}
+        {erratum ?? assumptionText(lang, shownState)}{' '}
         {erratum && <a href={pagePath(lang, 'availability/table')}>{text('erratum.link')}</a>}
       </p>
     </>

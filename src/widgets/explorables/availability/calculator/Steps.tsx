@@ -8,8 +8,8 @@ import { type CalculatorSettings, calculate } from '#course/models/calculator/mo
 import { shownTime } from '#course/models/calculator/values.ts';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { InlineMarkdown } from '../../../ui/text/InlineMarkdown.tsx';
-import { inputKey, settingsOf } from './comparison.ts';
 import { applyEntry } from './entry.ts';
+import { isSameCalculation, settingsOf } from './fields.ts';
 import type { PartProps } from './props.ts';
 import { summarize } from './sentences.ts';
 import { calculatorPresets } from './settings.ts';
@@ -19,13 +19,13 @@ import { calculatorTexts } from './texts.ts';
 export function Steps({
   lang,
   linked,
-  opening,
-}: PartProps & { readonly opening: CalculatorSettings }): JSX.Element {
+  initial,
+}: PartProps & { readonly initial: CalculatorSettings }): JSX.Element {
   const text = calculatorTexts(lang);
   const slow = calculatorPresets['slow-repair'];
-  const fourNines = settingsOf(applyEntry(opening, { of: 'availability', value: 0.9999 }));
-  const steps = [opening, ...(inputKey(slow) === inputKey(opening) ? [] : [slow]), fourNines];
-  const at = steps.findIndex((step) => inputKey(step) === inputKey(linked.settings));
+  const fourNines = settingsOf(applyEntry(initial, { of: 'availability', value: 0.9999 }));
+  const steps = [initial, ...(isSameCalculation(slow, initial) ? [] : [slow]), fourNines];
+  const at = steps.findIndex((step) => isSameCalculation(step, linked.settings));
   const cases = steps.flatMap((step) => {
     const view = calculate(step);
     return view.kind === 'result' ? { step, view } : [];
@@ -35,7 +35,7 @@ export function Steps({
     <>
       <ClickerSteps values={steps} current={steps[at]} onChange={linked.change} />
       <figure class="calc-cases" hidden={at < 0}>
-        <figcaption>{text('cases', { mtbf: spellDuration(opening.mtbf, lang) })}</figcaption>
+        <figcaption>{text('cases', { mtbf: spellDuration(initial.mtbf, lang) })}</figcaption>
         {cases.map(({ step, view }, index) => (
           <p key={index} aria-current={index === at}>
             <span>

@@ -18,7 +18,7 @@ import { useEdit } from './useEdit.ts';
 import { useOpenedByLink } from './useOpenedByLink.ts';
 
 export function Target(props: ResultProps): JSX.Element {
-  const { lang, linked, compared, view } = props;
+  const { lang, linked, shownState, view } = props;
   const text = calculatorTexts(lang);
   const { settings } = linked;
   const { enter, listeners } = useEdit(linked);
@@ -33,7 +33,7 @@ export function Target(props: ResultProps): JSX.Element {
           lang={lang}
           unavailability={view.value.unavailability}
           comparison={{
-            before: summarizeBefore(lang, compared)?.unavailability,
+            before: summarizeBefore(lang, shownState)?.unavailability,
             reached: view.slideClass,
             yearHours: countedHours('year', settings),
           }}

@@ -2,11 +2,10 @@
  * The calculator's before-and-after comparison, and its two suggested improvements ("offers"): double the MTBF or
  * halve the MTTR.
  */
-import { hoursOf } from '#availability/notation/time-unit.ts';
-import { roundFloatNoise } from '#availability/notation/units.ts';
 import { type CalculatorSettings, type Sought, scaleDuration } from '#course/models/calculator/model.ts';
 import { shownTime } from '#course/models/calculator/values.ts';
 import type { EnteredDowntime } from './downtime-entry.ts';
+import { completeBaseline, isSameCalculation, settingsOf } from './fields.ts';
 
 export const OFFERS = ['mtbf', 'mttr'] as const;
 export type Offer = (typeof OFFERS)[number];
@@ -15,12 +14,13 @@ export const ARCHITECTURE_EXAMPLES = ['server', 'dual-node', 'ceph'] as const;
 export type ArchitectureExample = (typeof ARCHITECTURE_EXAMPLES)[number];
 
 /**
- * The calculator's settings, plus the earlier settings (`before`) to compare them with. Outside the tool's own page,
- * both are in the URL, so that a presentation's second window shows the comparison too.
+ * The calculator's settings, plus how the user arrived at them. Outside the tool's own page, the baseline is
+ * in the URL, so that a presentation's second window shows the comparison too.
  */
 export interface CalculatorState extends CalculatorSettings {
-  readonly before?: CalculatorSettings | undefined;
-  /** The offer that turned `before` into the current settings. */
+  /** The settings before the last change, with which the result is compared. */
+  readonly baseline?: CalculatorSettings | undefined;
+  /** The offer that turned the baseline into the current settings. */
   readonly offer?: Offer | undefined;
   /** The architecture that was chosen. Its times alone do not tell, because both clusters have the same. */
   readonly example?: ArchitectureExample | undefined;
@@ -30,28 +30,18 @@ export interface CalculatorState extends CalculatorSettings {
   readonly downtime?: EnteredDowntime | undefined;
 }
 
-export function settingsOf(state: CalculatorState): CalculatorSettings {
-  const { sought, convention, mtbf, mttr, goal, year, month, service, devices, period } = state;
-  return { sought, convention, mtbf, mttr, goal, year, month, service, devices, period };
-}
+/** The state without its history, as a link for others holds it. */
+export const shareable = (state: CalculatorState): CalculatorState => ({
+  ...settingsOf(state),
+  example: state.example,
+});
 
-/**
- * Returns a key that is equal for settings that differ only in their units, the hours that count in a period or an
- * unused field.
- */
-export function inputKey({ sought, convention, mtbf, mttr, goal }: CalculatorSettings): string {
-  const values = {
-    mtbf: roundFloatNoise(hoursOf(mtbf)),
-    mttr: roundFloatNoise(hoursOf(mttr)),
-    availability: goal,
+/** Returns `next` with `previous` as its baseline, unless that is the same calculation. */
+export function withBaseline(previous: CalculatorState, next: CalculatorState): CalculatorState {
+  return {
+    ...settingsOf(next),
+    baseline: isSameCalculation(previous, next) ? undefined : settingsOf(previous),
   };
-  return JSON.stringify({ ...values, [sought]: null, convention });
-}
-
-/** Returns `next` with `before` as its baseline, unless that is the same calculation. */
-export function withBaseline(before: CalculatorState, next: CalculatorState): CalculatorState {
-  const isComparable = inputKey(before) !== inputKey(next);
-  return { ...settingsOf(next), before: isComparable ? settingsOf(before) : undefined };
 }
 
 /**
@@ -59,19 +49,19 @@ export function withBaseline(before: CalculatorState, next: CalculatorState): Ca
  * combined, and the availability always follows.
  */
 export function toggleOffer(state: CalculatorState, offer: Offer): CalculatorState {
-  const { devices, period } = state;
-  const before = { ...settingsOf((state.offer && state.before) ?? state), devices, period };
-  if (state.offer === offer) return before;
-  const times = { mtbf: shownTime('mtbf', before), mttr: shownTime('mttr', before) };
+  const baseline = completeBaseline((state.offer && state.baseline) ?? state, state);
+  if (state.offer === offer) return baseline;
+  const times = { mtbf: shownTime('mtbf', baseline), mttr: shownTime('mttr', baseline) };
   const improved = scaleDuration(times[offer], offer === 'mtbf' ? 2 : 0.5);
-  return { ...before, ...times, sought: 'availability', [offer]: improved, before, offer };
+  return { ...baseline, ...times, sought: 'availability', [offer]: improved, baseline, offer };
 }
 
 /**
- * The earlier settings that the tool's own page compares with: an availability that the user gave, or the user's own
- * times before an offer. The values with which the page opens are nobody's.
+ * The baseline that the tool's own page shows: an availability that the user gave, or the user's own times before an
+ * offer. It never compares with its initial settings, which the user did not choose.
  */
-export function ownBaseline({ before, offer }: CalculatorState, opening: CalculatorSettings) {
-  const isOwn = before && (offer ? inputKey(before) !== inputKey(opening) : before.sought !== 'availability');
-  return isOwn ? before : undefined;
+export function ownBaseline({ baseline, offer }: CalculatorState, initial: CalculatorSettings) {
+  const isOwn =
+    baseline && (offer ? !isSameCalculation(baseline, initial) : baseline.sought !== 'availability');
+  return isOwn ? baseline : undefined;
 }

@@ -14,8 +14,9 @@ import {
   timeRange,
 } from '#course/models/calculator/model.ts';
 import { shownAvailability, shownTime } from '#course/models/calculator/values.ts';
-import { type CalculatorState, type Offer, settingsOf, withBaseline } from './comparison.ts';
+import { type CalculatorState, type Offer, withBaseline } from './comparison.ts';
 import { availabilityWith, type EnteredDowntime } from './downtime-entry.ts';
+import { settingsOf } from './fields.ts';
 
 export type Entry =
   | { readonly of: 'availability'; readonly value: number; readonly downtime?: EnteredDowntime }
@@ -33,7 +34,7 @@ export function applyEntry(state: CalculatorState, entry: Entry): CalculatorStat
 /** Changes what the entries refer to. An entered downtime stays if it still fits, and the percentage follows. */
 export function applyDefinitions(
   state: CalculatorState,
-  changes: Partial<Pick<CalculatorSettings, 'convention' | 'year' | 'month' | 'service'>>,
+  changes: Partial<CalculatorSettings>,
 ): CalculatorState {
   const { entered, downtime } = state;
   const changed = { ...state, ...changes };

@@ -6,8 +6,8 @@ import type { CalculatorState } from './comparison.ts';
 export interface PartProps {
   readonly lang: Lang;
   readonly linked: LinkedSettings<CalculatorState>;
-  /** The settings with only those earlier values that this page shows. */
-  readonly compared: CalculatorState;
+  /** `linked.settings`, without the baseline if this page shows no comparison with it. */
+  readonly shownState: CalculatorState;
   /** On its own page, the calculator leaves out what belongs to the lesson. */
   readonly isTool: boolean;
 }

@@ -40,12 +40,12 @@ export function summarize(lang: Lang, settings: CalculatorSettings, view: Calcul
 
 /** The result before the last input, if that has changed it. */
 export function summarizeBefore(lang: Lang, state: CalculatorState): Summary | undefined {
-  const { before } = state;
+  const { baseline } = state;
   const keepsGoal =
-    state.sought !== 'availability' && before?.sought !== 'availability' && before?.goal === state.goal;
-  if (!before || keepsGoal) return undefined;
-  const view = calculate(before);
-  return view.kind === 'result' ? summarize(lang, before, view) : undefined;
+    state.sought !== 'availability' && baseline?.sought !== 'availability' && baseline?.goal === state.goal;
+  if (!baseline || keepsGoal) return undefined;
+  const view = calculate(baseline);
+  return view.kind === 'result' ? summarize(lang, baseline, view) : undefined;
 }
 
 /**
@@ -96,19 +96,19 @@ export function erratumText(lang: Lang, { sought, goal, service }: CalculatorSet
   });
 }
 
-export function assumptionText(lang: Lang, settings: CalculatorState): string {
-  const { offer, before } = settings;
-  if (settings.service) return calculatorTexts(lang)('assumes.service');
-  if (offer && before)
+export function assumptionText(lang: Lang, state: CalculatorState): string {
+  const { offer, baseline } = state;
+  if (state.service) return calculatorTexts(lang)('assumes.service');
+  if (offer && baseline)
     return calculatorTexts(lang)('assumes.offer', {
-      mtbf: spellDuration(shownTime('mtbf', before), lang),
-      mttr: spellDuration(shownTime('mttr', before), lang),
+      mtbf: spellDuration(shownTime('mtbf', baseline), lang),
+      mttr: spellDuration(shownTime('mttr', baseline), lang),
     });
-  const example = exampleOf(settings);
+  const example = exampleOf(state);
   return calculatorTexts(lang)(`assumes.${example ?? 'own'}`, {
     life: spellDuration(calculatorPresets.server.mtbf, lang),
     repair: spellDuration(calculatorPresets.server.mttr, lang),
-    mttr: spellDuration(settings.mttr, lang),
+    mttr: spellDuration(state.mttr, lang),
     failover: spellDuration(calculatorPresets.failover.mttr, lang),
     common: formatPercentExactly(COMMON_SHARE, lang),
   });

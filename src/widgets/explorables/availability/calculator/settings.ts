@@ -1,32 +1,13 @@
 /** The calculator's examples and the URL encoding of its settings. */
-import type { ServiceHours } from '#availability/downtime.ts';
-import { readServiceHours } from '#availability/notation/service-hours.ts';
 import { roundedDuration } from '#availability/notation/time-unit.ts';
 import { meanTimes } from '#course/models/architecture/mean-times.ts';
-import {
-  type CalculatorSettings,
-  conventions,
-  goalRange,
-  MAX_DEVICES,
-  monthLengths,
-  soughtKinds,
-  timeRange,
-  yearLengths,
-} from '#course/models/calculator/model.ts';
+import type { CalculatorSettings } from '#course/models/calculator/model.ts';
 import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
 import type { Architecture } from '#course/three-architectures/architectures.ts';
-import {
-  duration,
-  type Format,
-  linkCodec,
-  oneOf,
-  optional,
-  row,
-  share,
-  whole,
-} from '../../../ui/controls/link-fields.ts';
+import { ifSet, linkCodec, oneOf } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
-import { ARCHITECTURE_EXAMPLES, type CalculatorState, inputKey, OFFERS, settingsOf } from './comparison.ts';
+import { ARCHITECTURE_EXAMPLES, type CalculatorState, OFFERS } from './comparison.ts';
+import { baselineFormat, completeBaseline, FIELDS, isSameCalculation } from './fields.ts';
 
 /**
  * Besides the architectures, an author can start with a slow repair, with solving for the MTBF, or with times for which
@@ -64,30 +45,9 @@ export const calculatorPresets: Readonly<Record<CalculatorPreset, CalculatorStat
 };
 
 export function exampleOf(state: CalculatorState): CalculatorPreset | undefined {
-  const matching = EXAMPLES.filter((name) => inputKey(calculatorPresets[name]) === inputKey(state));
+  const matching = EXAMPLES.filter((name) => isSameCalculation(calculatorPresets[name], state));
   return matching.find((name) => name === state.example) ?? matching[0];
 }
-
-const FORMATS = {
-  sought: oneOf(soughtKinds),
-  mtbf: duration(timeRange),
-  mttr: duration(timeRange),
-  goal: share(goalRange),
-  convention: oneOf(conventions),
-  year: oneOf(yearLengths),
-};
-
-function ifDefined<Value>({ read, write }: Format<Value>): Format<Value | undefined> {
-  return optional<Value | undefined>({ read, write: (value) => (value === undefined ? '' : write(value)) });
-}
-
-const serviceHours = optional<ServiceHours | undefined>({
-  read: (text) => {
-    const read = readServiceHours(text);
-    return read.ok ? read.value : null;
-  },
-  write: (service) => service?.text ?? '',
-});
 
 /** Creates the codec that stores one calculator's settings in the URL. */
 export function calculatorCodec(id: string, initial: CalculatorSettings): SettingsCodec<CalculatorState> {
@@ -95,24 +55,12 @@ export function calculatorCodec(id: string, initial: CalculatorSettings): Settin
     id,
     initial,
     {
-      ...FORMATS,
-      sought: ['find', FORMATS.sought],
-      convention: ['reading', FORMATS.convention],
-      month: ifDefined(oneOf(monthLengths)),
-      service: ['hours', serviceHours],
-      devices: ifDefined(whole(1, MAX_DEVICES)),
-      period: ifDefined(duration(timeRange)),
-      before: ifDefined(row<Pick<CalculatorSettings, keyof typeof FORMATS>>('_', FORMATS)),
-      offer: ifDefined(oneOf(OFFERS)),
-      example: ifDefined(oneOf(ARCHITECTURE_EXAMPLES)),
+      ...FIELDS,
+      baseline: ['before', ifSet(baselineFormat)],
+      offer: ifSet(oneOf(OFFERS)),
+      example: ifSet(oneOf(ARCHITECTURE_EXAMPLES)),
     },
-    {
-      defaults: { ...settingsOf(initial), before: undefined, offer: undefined, example: undefined },
-      check: (state) => ({
-        ...state,
-        before: state.before && { ...state.before, month: state.month, service: state.service },
-      }),
-    },
+    { check: (state) => ({ ...state, baseline: state.baseline && completeBaseline(state.baseline, state) }) },
   );
   return { ...codec, opening: initial };
 }

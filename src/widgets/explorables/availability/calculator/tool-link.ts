@@ -1,11 +1,12 @@
-/** The links of the calculator's own page: without earlier values, and as short as `#99.95` for an availability alone. */
+/** The links of the calculator's own page: without a baseline, and as short as `#99.95` for an availability alone. */
 import { percentOf, readPercent, roundAvailability } from '#availability/notation/percent.ts';
 import { type CalculatorSettings, goalRange } from '#course/models/calculator/model.ts';
 import type { Lang } from '#i18n/language.ts';
 import { encodeFields, type Fields, fragmentTo } from '../../../ui/frame/fragment.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
-import { type CalculatorState, settingsOf } from './comparison.ts';
+import { type CalculatorState, shareable } from './comparison.ts';
+import { unusedSetting } from './fields.ts';
 import { calculatorCodec } from './settings.ts';
 
 /** A number, and then a percent sign or punctuation that was copied with the link, encoded or not. */
@@ -15,11 +16,9 @@ export function toolCodec(id: string, initial: CalculatorSettings): SettingsCode
   const codec = calculatorCodec(id, initial);
   const defaults = codec.encode(initial);
   const encode = (state: CalculatorState): Fields => {
-    const calculated = state.sought === 'availability' ? 'goal' : state.sought;
     const isNeeded = ([name, text]: [string, string]) =>
-      name !== calculated && !(['reading', 'year'].includes(name) && text === defaults[name]);
-    const fields = codec.encode({ ...settingsOf(state), example: state.example });
-    return Object.fromEntries(Object.entries(fields).filter(isNeeded));
+      name !== unusedSetting(state) && !(['reading', 'year'].includes(name) && text === defaults[name]);
+    return Object.fromEntries(Object.entries(codec.encode(shareable(state))).filter(isNeeded));
   };
   const read = (anchor: string): Fields | undefined => {
     const [, number] = PERCENTAGE.exec(anchor.replace(/%2C/gi, ',')) ?? [];

@@ -7,6 +7,7 @@ import type { Architecture } from '#course/three-architectures/architectures.ts'
 import type { Lang } from '#i18n/language.ts';
 import {
   type Format,
+  ifSet,
   type LinkFields,
   linkCodec,
   oneOf,
@@ -23,7 +24,7 @@ import { CURRENCY, MONEY_RANGE, type Money } from './notation.ts';
 /** An offer for each architecture, and the cost of an hour's downtime. */
 export type PriceKey = Architecture | 'hourlyCost';
 
-export interface Settings extends Needs, Readonly<Record<PriceKey, Money | undefined>> {
+export interface Settings extends Needs, Readonly<Partial<Record<PriceKey, Money>>> {
   /** What a link of the architecture chooser holds, and the planner does not ask for. */
   readonly unused?: { readonly servers: string; readonly skill: string };
 }
@@ -89,15 +90,8 @@ export const assumedIn = (group: Partial<typeof ASSUMED>): readonly (keyof Assum
 
 /** The time to install a spare server that stands ready. */
 const SPARE_HOURS = 0.5;
-const NO_PRICES = {
-  'single-node': undefined,
-  'dual-node': undefined,
-  ceph: undefined,
-  hourlyCost: undefined,
-};
 const COMPANY = {
   ...ASSUMPTIONS,
-  ...NO_PRICES,
   vms: 12,
   memoryGb: 200,
   dataTb: 6,
@@ -131,11 +125,7 @@ const currency: Format<string> = {
   read: (text) => (text.replace(CURRENCY, '').trim() === '' ? text : null),
   write: String,
 };
-const price = row<Money>('~', { amount: share(MONEY_RANGE), currency });
-const optionalPrice = optional<Money | undefined>({
-  read: price.read,
-  write: (money) => (money ? price.write(money) : ''),
-});
+const price = ifSet(row<Money>('~', { amount: share(MONEY_RANGE), currency }));
 
 const FIELDS: LinkFields<Settings> = {
   vms: whole(VMS.minimum, VMS.maximum),
@@ -150,10 +140,10 @@ const FIELDS: LinkFields<Settings> = {
     ]),
   ),
   gigabits: ['gbit', optional(oneOf(CIRCUMSTANCES.gigabits.values))],
-  'single-node': ['price1', optionalPrice],
-  'dual-node': ['price2', optionalPrice],
-  ceph: ['price3', optionalPrice],
-  hourlyCost: optionalPrice,
+  'single-node': ['price1', price],
+  'dual-node': ['price2', price],
+  ceph: ['price3', price],
+  hourlyCost: price,
 };
 
 /** The codec of the tool, or of a preset in a lesson. The latter also reads the architecture chooser's links. */

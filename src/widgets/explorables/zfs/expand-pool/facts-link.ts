@@ -9,9 +9,17 @@ import {
   SOURCES,
   type VdevHistory,
 } from '#course/models/pool-setup/pool-facts.ts';
-import { flag, linkCodec, list, oneOf, optional, row, whole } from '../../../ui/controls/link-fields.ts';
+import {
+  flag,
+  ifSet,
+  linkCodec,
+  list,
+  oneOf,
+  optional,
+  row,
+  whole,
+} from '../../../ui/controls/link-fields.ts';
 import type { Fields } from '../../../ui/frame/fragment.ts';
-import { ifSet } from './row-formats.ts';
 
 const source = optional(oneOf(SOURCES));
 const features = optional(list(oneOf(FEATURES), '.'));

@@ -9,20 +9,15 @@ import { diskColumns, placesFormat, vdevsFormat } from './row-formats.ts';
 import { ashiftFormat, type Settings, withEarlierLinks } from './settings.ts';
 
 export function planCodec(id: string, initial: PlanRequest): SettingsCodec<Settings> {
-  const codec = linkCodec(
-    id,
-    initial,
-    {
-      start: vdevsFormat,
-      wanted: vdevsFormat,
-      free: list(row('.', diskColumns), '~', maxRackSlots),
-      version: ['zfs', oneOf(versions)],
-      used: whole(0, MAX_USED),
-      ashift: optional(ashiftFormat),
-      places: placesFormat,
-    },
-    { defaults: { ...initial, places: undefined } },
-  );
+  const codec = linkCodec(id, initial, {
+    start: vdevsFormat,
+    wanted: vdevsFormat,
+    free: list(row('.', diskColumns), '~', maxRackSlots),
+    version: ['zfs', oneOf(versions)],
+    used: whole(0, MAX_USED),
+    ashift: optional(ashiftFormat),
+    places: placesFormat,
+  });
   return withEarlierLinks(codec, { pool: 'start', required: 'wanted' }, (request) => ({
     ...gameOfRequest(request),
     question: 'plan',

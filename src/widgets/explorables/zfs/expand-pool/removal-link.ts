@@ -107,7 +107,6 @@ export function removalCodec(id: string, initial: Removal): SettingsCodec<Settin
       places: placesFormat,
     },
     {
-      defaults: { ...initial, places: undefined },
       check: (read) =>
         read.rows.some((one) => one.purpose === 'log' && one.kind.startsWith('raidz')) ? null : read,
     },

@@ -4,7 +4,7 @@ import { vdevKinds } from '#course/models/pool-setup/edit.ts';
 import { diskBytes, diskToken } from '#course/models/pool-setup/notation.ts';
 import { allowsLayout, isData, purposes } from '#course/models/pool-setup/purpose.ts';
 import { layoutOfRow, type VdevRow } from '#course/models/pool-setup/rows.ts';
-import { type Format, list, oneOf, optional, row, whole } from '../../../ui/controls/link-fields.ts';
+import { type Format, ifSet, list, oneOf, row, whole } from '../../../ui/controls/link-fields.ts';
 
 export const sizeFormat: Format<number> = { read: (word) => diskBytes(word) || null, write: diskToken };
 const sizeList = list(sizeFormat, '_', maxRackSlots);
@@ -17,10 +17,7 @@ export const diskColumns = {
 };
 
 /** The format of the disks' rack slot numbers, separated by dots. */
-export const placesFormat: Format<readonly number[] | undefined> = optional({
-  read: placeList.read,
-  write: (places = []) => placeList.write(places),
-});
+export const placesFormat = ifSet(placeList);
 
 const dataRow = row('.', { kind: oneOf(vdevKinds), ...diskColumns });
 const draidRow = row('.', {
@@ -46,10 +43,3 @@ export const vdevsFormat = list<VdevRow>(
   '~',
   maxRackSlots,
 );
-
-/** A field that the link omits while it is undefined. */
-export const ifSet = <Value>(format: Format<Value>): Format<Value | undefined> =>
-  optional<Value | undefined>({
-    read: format.read,
-    write: (value) => (value === undefined ? '' : format.write(value)),
-  });

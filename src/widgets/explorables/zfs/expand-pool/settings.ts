@@ -17,12 +17,12 @@ import { sizeProblem } from '#course/models/pool-setup/handover.ts';
 import { readRack, readVdevs, writeRack, writeVdevs } from '#course/models/pool-setup/notation.ts';
 import { isData } from '#course/models/pool-setup/purpose.ts';
 import { MAX_USED, type VdevRow } from '#course/models/pool-setup/rows.ts';
-import { type Format, linkCodec, list, oneOf, row, whole } from '../../../ui/controls/link-fields.ts';
+import { type Format, ifSet, linkCodec, list, oneOf, row, whole } from '../../../ui/controls/link-fields.ts';
 import type { Fields } from '../../../ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { checksummed } from '../pool-setup/checksum.ts';
 import { withLinkedFacts, writeFacts } from './facts-link.ts';
-import { ifSet, sizeFormat, vdevsFormat } from './row-formats.ts';
+import { sizeFormat, vdevsFormat } from './row-formats.ts';
 
 const QUESTIONS = [...WAY_KINDS, ...WISH_KINDS, 'plan'] as const;
 export type Question = (typeof QUESTIONS)[number];
@@ -93,7 +93,7 @@ const DEFAULT_RACK = [
 
 const setupCodec = linkCodec<OwnPool>(
   '',
-  { ...EXAMPLE, rack: DEFAULT_RACK, ashifts: undefined },
+  { ...EXAMPLE, rack: DEFAULT_RACK },
   {
     rack: ['disks', { read: readRack, write: writeRack }],
     ashift: ashiftFormat,
@@ -150,18 +150,7 @@ export function toolCodec(id: string, initial: Settings): SettingsCodec<Settings
       names: ifSet(namesFormat),
       namesKey: ['tab', ifSet(name)],
     },
-    {
-      defaults: {
-        ...AT_REST,
-        level,
-        version: '2.4',
-        moves: [],
-        marks: undefined,
-        trouble: undefined,
-        names: undefined,
-        namesKey: undefined,
-      },
-    },
+    { defaults: { level, version: '2.4', moves: [] } },
   );
   return checksummed({
     ...codec,

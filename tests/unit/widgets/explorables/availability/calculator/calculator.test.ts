@@ -187,10 +187,10 @@ describe('the link', () => {
 
   it('round-trips the settings', async () => {
     await fc.assert(
-      fc.property(settings, settings, (drawn, before) => {
+      fc.property(settings, settings, (drawn, baseline) => {
         // The offers are disabled while a calculated time is out of range.
         fc.pre(OFFERS.every((time) => hoursOf(shownTime(time, drawn)) <= 1e9));
-        for (const state of [drawn, { ...drawn, before }, toggleOffer(drawn, 'mttr')])
+        for (const state of [drawn, { ...drawn, baseline }, toggleOffer(drawn, 'mttr')])
           expect(codec.decode(codec.encode(state))).toEqual(state);
       }),
     );

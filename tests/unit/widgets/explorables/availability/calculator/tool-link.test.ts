@@ -3,11 +3,11 @@ import { evaluateDiagram } from '../../../../../../src/availability/evaluate.ts'
 import { readDiagram } from '../../../../../../src/course/models/block-diagram/notation.ts';
 import {
   type CalculatorState,
-  inputKey,
   ownBaseline,
   toggleOffer,
 } from '../../../../../../src/widgets/explorables/availability/calculator/comparison.ts';
 import { applyEntry } from '../../../../../../src/widgets/explorables/availability/calculator/entry.ts';
+import { isSameCalculation } from '../../../../../../src/widgets/explorables/availability/calculator/fields.ts';
 import {
   calculatorCodec,
   calculatorPresets,
@@ -97,11 +97,8 @@ it.each<CalculatorState>([
 ])('a link restores the calculation and carries no earlier value (%#)', (state) => {
   const opened = open(linkOf(state));
   assert(opened);
-  expect([inputKey(opened), opened.year, opened.service]).toEqual([
-    inputKey(state),
-    state.year,
-    state.service,
-  ]);
+  expect(isSameCalculation(opened, state)).toBe(true);
+  expect([opened.year, opened.service]).toEqual([state.year, state.service]);
   expect(linkOf(state)).not.toMatch(/before|offer/);
 });
 
