@@ -6,7 +6,7 @@ import { resetSession } from '../../../src/course/script/reset-session.ts';
 import type { Command } from '../../../src/course/script/script.ts';
 import type { Fault } from '../../../src/simulator/hardware/types.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { Guide } from '../../../src/widgets/activities/lab/task-pane.ts';
+import { Guide } from '../../../src/widgets/activities/lab/lab-controller.ts';
 import type { Fields } from '../../../src/widgets/ui/frame/fragment.ts';
 import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
 import { scriptTargetOf } from '../../../src/widgets/workbench/scene/script-target.ts';

@@ -12,9 +12,9 @@ import { applyChosenRelease } from '../../workbench/scene/release.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import type { AskBeforeReset } from '../../workbench/useResetConfirmation.tsx';
 import { Workbench } from '../../workbench/Workbench.tsx';
+import type { Guide } from './lab-controller.ts';
 import { moveLessonWork } from './saved-work.ts';
 import { type LabOptions, LabSession } from './session.ts';
-import type { Guide } from './task-pane.ts';
 import type { LessonLink, StepLessons } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 

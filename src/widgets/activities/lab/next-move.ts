@@ -6,7 +6,7 @@ import type { ShellWorld } from '../../../shell/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import type { ClickGuide } from './click/click-tracker.ts';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
-import type { Guide } from './task-pane.ts';
+import type { Guide } from './lab-controller.ts';
 import { canWaitingHelp } from './worth-waiting.ts';
 
 /**

@@ -18,7 +18,7 @@ import { prerenderedScenes } from '../../workbench/scene/prerendered.ts';
 import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';
 import { loadBrowserView } from '../../workbench/Workbench.tsx';
-import type { Guide } from './task-pane.ts';
+import type { Guide } from './lab-controller.ts';
 import { loadClickMode, startClickGuide } from './useClickMode.ts';
 
 export type LoadedLab = typeof import('./task-pane-parts.ts') & { readonly lab: Exercise };

@@ -2,6 +2,6 @@
 export { loadExercise } from '../../workbench/exercises.ts';
 export { loadWhenIdle } from '../../workbench/load-when-idle.ts';
 export { LabGuide } from './LabTaskPane.tsx';
+export { Guide } from './lab-controller.ts';
 export { recordEvents } from './record-events.ts';
 export { loadOtherRevision } from './revision.ts';
-export { Guide } from './task-pane.ts';

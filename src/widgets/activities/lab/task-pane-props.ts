@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Lang } from '../../../i18n/language.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import type { Guide } from './task-pane.ts';
+import type { Guide } from './lab-controller.ts';
 
 /** Props and types shared by the lab guide's components. */
 export interface GuideProps {

@@ -8,8 +8,8 @@ import { inputMode } from '../../workbench/input-mode.ts';
 import { type ClusterScene, loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
 import type * as ClickMode from './click/ClickMode.tsx';
+import type { Guide } from './lab-controller.ts';
 import { paneOf } from './pane-switcher.ts';
-import type { Guide } from './task-pane.ts';
 import type { GuideProps } from './task-pane-props.ts';
 
 export interface ClickHelp {

@@ -16,7 +16,7 @@ import { TICK_MS } from '../../../workbench/scene/page-clock.ts';
 import type { ClusterScene } from '../../../workbench/scene/page-scenes.ts';
 import type { TerminalController } from '../../../workbench/terminal/terminal-controller.ts';
 import { faultControl } from '../controls.ts';
-import type { Guide } from '../task-pane.ts';
+import type { Guide } from '../lab-controller.ts';
 
 const GESTURE_MS = 900;
 const READING_MS = 2500;

@@ -18,8 +18,8 @@ import { type HasTime, runPageClock } from '../../../workbench/scene/page-clock.
 import type { ClusterScene } from '../../../workbench/scene/page-scenes.ts';
 import type { TerminalController } from '../../../workbench/terminal/terminal-controller.ts';
 import { clickTargetOf } from '../../../workbench/web-interface/click-target.ts';
+import type { Guide } from '../lab-controller.ts';
 import { paneOf } from '../pane-switcher.ts';
-import type { Guide } from '../task-pane.ts';
 import type { LabView } from '../view.ts';
 import { type Autoplay, type AutoplayContext, type AutoplayOutcome, autoplayMoves } from './autoplay.ts';
 import { failureAdvice } from './failure.ts';

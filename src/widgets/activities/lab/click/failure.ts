@@ -1,6 +1,6 @@
 import { requestError } from '#shell/requests.ts';
 import type { ShellWorld } from '#shell/types.ts';
-import type { Guide } from '../task-pane.ts';
+import type { Guide } from '../lab-controller.ts';
 import { clickTexts } from './texts.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** The pool tool, opened on the removal of a vdev. With two mirrors, a lesson first asks for a prediction. */
 import type { JSX } from 'preact';
-import { isRefused, removalOf } from '#course/models/expand-pool/refused-changes.ts';
+import { isRefused, removalOf } from '#course/models/expand-pool/other-changes.ts';
 import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';

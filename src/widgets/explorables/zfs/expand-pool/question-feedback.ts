@@ -4,9 +4,9 @@ import { claimedBy, gainOf } from '#course/models/expand-pool/change.ts';
 import { poolSurvival, worstDisks } from '#course/models/expand-pool/failure.ts';
 import type { Attempt } from '#course/models/expand-pool/game.ts';
 import type { Way } from '#course/models/expand-pool/options.ts';
+import type { Wish } from '#course/models/expand-pool/other-changes.ts';
 import type { OwnPool } from '#course/models/expand-pool/own-pool.ts';
 import type { Pool } from '#course/models/expand-pool/pool.ts';
-import type { Wish } from '#course/models/expand-pool/refused-changes.ts';
 import {
   assumptionOfRefusal,
   certainRefusal,

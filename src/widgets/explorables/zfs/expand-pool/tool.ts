@@ -1,8 +1,8 @@
 /** What the parts of the pool tool are given: its state, everything that follows from it, and its actions. */
 import type { Change } from '#course/models/expand-pool/change.ts';
 import type { Way } from '#course/models/expand-pool/options.ts';
+import type { Wish } from '#course/models/expand-pool/other-changes.ts';
 import type { TargetProblem } from '#course/models/expand-pool/plan.ts';
-import type { Wish } from '#course/models/expand-pool/refused-changes.ts';
 import type { Lang } from '#i18n/language.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';

@@ -7,9 +7,9 @@ import { poolSurvival, worstDisks } from '../../../../../src/course/models/expan
 import { type Game, replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
 import { formatMove } from '../../../../../src/course/models/expand-pool/move.ts';
 import { WAY_KINDS, waysOf } from '../../../../../src/course/models/expand-pool/options.ts';
+import { wishesOf } from '../../../../../src/course/models/expand-pool/other-changes.ts';
 import { planScript } from '../../../../../src/course/models/expand-pool/plan-script.ts';
 import { isWidened } from '../../../../../src/course/models/expand-pool/pool.ts';
-import { wishesOf } from '../../../../../src/course/models/expand-pool/refused-changes.ts';
 import { wayBack } from '../../../../../src/course/models/expand-pool/reversal.ts';
 import { diskCatalogue } from '../../../../../src/course/models/pool-setup/design.ts';
 import { fromRows, type VdevRow } from '../../../../../src/course/models/pool-setup/rows.ts';

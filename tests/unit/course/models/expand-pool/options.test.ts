@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { largerSize } from '../../../../../src/course/models/expand-pool/disk-sizes.ts';
 import { formatMove } from '../../../../../src/course/models/expand-pool/move.ts';
 import { wayOf, waysOf } from '../../../../../src/course/models/expand-pool/options.ts';
-import { wishesOf } from '../../../../../src/course/models/expand-pool/refused-changes.ts';
+import { wishesOf } from '../../../../../src/course/models/expand-pool/other-changes.ts';
 import {
   countsOf,
   disksOfSimple,

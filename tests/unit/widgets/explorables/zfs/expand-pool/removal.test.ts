@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TROUBLES } from '../../../../../../src/course/models/expand-pool/apply.ts';
 import { obstructionOf } from '../../../../../../src/course/models/expand-pool/options.ts';
-import { wishesOf } from '../../../../../../src/course/models/expand-pool/refused-changes.ts';
+import { wishesOf } from '../../../../../../src/course/models/expand-pool/other-changes.ts';
 import { diskCatalogue, versions } from '../../../../../../src/course/models/pool-setup/design.ts';
 import { purposes } from '../../../../../../src/course/models/pool-setup/purpose.ts';
 import { KINDS_WITHOUT_DRAID, MAX_USED } from '../../../../../../src/course/models/pool-setup/rows.ts';
