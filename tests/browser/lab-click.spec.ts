@@ -13,17 +13,17 @@ test('help marks each control of a step, also in a web interface that loads late
   network,
 }) => {
   const complaints = collectPageErrors(page);
-  const guide = page.getByRole('region', { name: 'Guide' });
+  const taskPane = page.getByRole('region', { name: 'Guide' });
   const button = (name: string) => page.getByRole('button', { name, exact: true });
-  const sentence = guide.locator('.lab-sentence');
+  const sentence = taskPane.locator('.lab-sentence');
   const marked = page.locator('[data-marked]');
   // As on a slow connection, the web interface arrives after its page was asked for.
   const releasePage = await network.hold('**/_astro/WebInterface.*.js');
   await page.goto('/en/labs/lab-01/');
-  await expect(guide.locator('.guide-task')).toBeVisible(PATIENT);
+  await expect(taskPane.locator('.guide-task')).toBeVisible(PATIENT);
   await expect(button('Type')).toHaveAttribute('aria-pressed', 'true', PATIENT);
   await button('Click').click();
-  await expect(guide.locator('.lab-where')).toContainText('Datacenter → Cluster → Create Cluster');
+  await expect(taskPane.locator('.lab-where')).toContainText('Datacenter → Cluster → Create Cluster');
 
   for (const number of [1, 2]) await button(`Help: hint ${number} of 2`).click();
   await button('Help: show me where').click();
@@ -45,11 +45,11 @@ test('help marks each control of a step, also in a web interface that loads late
   await marked.click();
   await expect(marked).toHaveText('Create');
   await marked.click();
-  await expect(guide.locator('.guide-result')).toBeVisible(PATIENT);
+  await expect(taskPane.locator('.guide-result')).toBeVisible(PATIENT);
   await expect(page.getByRole('dialog', { name: /Task viewer/ })).toBeVisible();
 
   await page.reload();
   await expect(button('Click')).toHaveAttribute('aria-pressed', 'true', PATIENT);
-  await expect(guide.locator('.guide-result')).toBeVisible(PATIENT);
+  await expect(taskPane.locator('.guide-result')).toBeVisible(PATIENT);
   expect(complaints).toEqual([]);
 });

@@ -12,16 +12,16 @@ test('on a phone, a slip is corrected and a command inserted', async ({ page }) 
     localStorage.setItem('quorate-terminal', 'plain');
   });
   await page.goto('/en/first-hour/');
-  const guide = page.locator('[data-pane=guide]');
+  const taskPane = page.locator('[data-pane=guide]');
   const prompt = (host: string) => page.getByLabel(`Command line on ${host}`);
   const create = 'pvecm create demo --link0 10.10.10.11';
 
   await expect(page.locator('astro-island:not([ssr]) [data-workbench]')).toBeVisible(PATIENT);
   await prompt('PMX1').fill(create.replace('create', 'craete'));
   await page.keyboard.press('Enter');
-  const warning = guide.locator('.guide-warning');
+  const warning = taskPane.locator('.guide-warning');
   await expect(warning).toContainText('You typed craete. Did you mean create?', PATIENT);
-  await expect(guide.getByRole('button', { name: /time/i })).toHaveCount(0);
+  await expect(taskPane.getByRole('button', { name: /time/i })).toHaveCount(0);
   await expectNoViolations(page, { within: '[data-pane=guide]', state: 'suggestion' });
 
   await prompt('PMX1').fill('ls -');
@@ -33,7 +33,7 @@ test('on a phone, a slip is corrected and a command inserted', async ({ page }) 
   await goToNextStep(page);
 
   await page.locator('[data-control="tab:PMX1"]').click();
-  await guide.getByRole('button', { name: /^PMX2 pvecm add/ }).press('Enter');
+  await taskPane.getByRole('button', { name: /^PMX2 pvecm add/ }).press('Enter');
   await expect(prompt('PMX2')).toBeFocused();
   await expect(prompt('PMX2')).toBeInViewport();
   await expect(prompt('PMX2')).toHaveValue('pvecm add 192.0.2.11 --link0 10.10.10.12');

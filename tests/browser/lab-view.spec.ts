@@ -44,10 +44,10 @@ test.describe('on a phone', () => {
 
   test('the guide keeps its height until a slow press has ended', async ({ page }) => {
     const lab = await openWeb(page, 'l1-2');
-    const guide = lab.locator('[data-pane=guide]');
-    const height = () => guide.evaluate(({ clientHeight }) => clientHeight);
+    const taskPane = lab.locator('[data-pane=guide]');
+    const height = () => taskPane.evaluate(({ clientHeight }) => clientHeight);
     const tasks = lab.locator('.pve-panes').getByRole('button', { name: 'Tasks' });
-    await guide.locator('h2').focus();
+    await taskPane.locator('h2').focus();
     const before = await height();
     await tasks.click({ delay: 1000 });
     await expect(tasks).toHaveAttribute('aria-pressed', 'true');

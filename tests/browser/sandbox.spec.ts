@@ -78,10 +78,10 @@ test('a cluster is broken, repaired and replaced by keyboard, and the new one su
   await page.keyboard.press('Space');
   await expect(description).not.toContainText(fault);
 
-  const guide = panel.locator('[data-for-cluster]:visible');
-  await expect(guide).toHaveAttribute('data-for-cluster', 'page');
+  const taskPane = panel.locator('[data-for-cluster]:visible');
+  await expect(taskPane).toHaveAttribute('data-for-cluster', 'page');
   await build(page, { nodes: '3', hasWork: true });
-  await expect(guide).toHaveAttribute('data-for-cluster', 'other');
+  await expect(taskPane).toHaveAttribute('data-for-cluster', 'other');
   await powerButton(panel, 'Cut power', 'PMX3').press('Enter');
   await expect(description).toContainText('PMX3 has no power.');
   await expectNoViolations(page);

@@ -21,8 +21,8 @@ async function renderFirstStep(mode: InputMode, props: LabProps, packedWorld: st
   const started = new LabSession({ ...props, loadWorld: async () => packedWorld }, mode);
   await started.startFresh(mode);
   const { world, notice } = started.scene;
-  const guide = started.current.peek()?.guide;
-  if (!world || !guide)
+  const controller = started.current.peek()?.controller;
+  if (!world || !controller)
     throw new Error(`The lab '${props.id}' does not start: ${JSON.stringify(notice.peek())}`);
   const firstPicture = clusterView(world, props.lang);
   const html = renderIn(mode, { ...props, started, firstPicture });

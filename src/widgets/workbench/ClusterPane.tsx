@@ -38,7 +38,7 @@ export function ClusterPane(props: Props) {
   }, [hasRun]);
   const Description = useModule(() => import('./picture/Description.tsx'), showsDescription)?.Description;
   const Pool = useModule(() => import('./picture/PoolPicture.tsx'), view === 'pool')?.PoolPicture;
-  // Memoized, so that a change in the guide does not render the view again.
+  // Memoized, so that a change in the task pane does not render the view again.
   const content = useMemo(() => {
     const shared = { lang, scene, conceal, canFault };
     if (view === 'pool') return Pool && <Pool {...shared} host={host} />;

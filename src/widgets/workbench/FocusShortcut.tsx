@@ -1,5 +1,5 @@
 /**
- * Ctrl+comma moves the focus between the guide and the work area. Browsers use F6 for their own bars, and laptops need
+ * Ctrl+comma moves the focus between the task pane and the work area. Browsers use F6 for their own bars, and laptops need
  * Fn for it. The comma needs no Shift on German or English keyboards, and no terminal program receives it with Ctrl.
  */
 import type { RefObject } from 'preact';
@@ -11,7 +11,7 @@ import { workbenchTexts } from './texts.ts';
 export const FOCUS_SHORTCUT = 'Control+,';
 
 /** The controls that take the focus on each side, in order of preference. */
-const GUIDE_TARGETS = [
+const TASK_PANE_TARGETS = [
   '.lab-next',
   'input:checked',
   'input, select',
@@ -39,19 +39,19 @@ function focusFirst(
 
 interface Props extends Pick<WorkbenchProps, 'lang' | 'layout'> {
   readonly root: RefObject<HTMLElement>;
-  /** Without a guide there is no shortcut, and the hint only says how to leave the terminal. */
-  readonly hasGuide: boolean;
+  /** Without a task pane there is no shortcut, and the hint only says how to leave the terminal. */
+  readonly hasTaskPane: boolean;
   readonly onTerminal: () => void;
 }
 
 /** The description of the terminal's input: the hints shown while it has the focus, and one for screen readers. */
-export function waysOutOfTerminal({ lang, layout, hasGuide }: Omit<Props, 'root' | 'onTerminal'>): string {
+export function waysOutOfTerminal({ lang, layout, hasTaskPane }: Omit<Props, 'root' | 'onTerminal'>): string {
   const text = workbenchTexts(lang);
   const toGuide = ` ${text(layout === 'dock' ? 'keys.toText' : 'keys.toGuide')} ${text('keys.shortcut')}.`;
-  return `${text('keys.leave')}.${hasGuide ? toGuide : ''} ${text('keys.browseMode')}`;
+  return `${text('keys.leave')}.${hasTaskPane ? toGuide : ''} ${text('keys.browseMode')}`;
 }
 
-export function FocusShortcut({ lang, layout, root, hasGuide, onTerminal }: Props) {
+export function FocusShortcut({ lang, layout, root, hasTaskPane, onTerminal }: Props) {
   const text = workbenchTexts(lang);
   // Undefined until hydration, so that the hint appears only once the key works.
   const [place, setPlace] = useState<'outside' | 'panes' | 'terminal'>();
@@ -71,7 +71,7 @@ export function FocusShortcut({ lang, layout, root, hasGuide, onTerminal }: Prop
     const onKey = (event: KeyboardEvent) => {
       const { activeElement } = document;
       const isOurs = layout !== 'embedded' || root.current?.contains(activeElement);
-      if (!hasGuide || !isOurs || event.key !== ',' || !event.ctrlKey || event.altKey) return;
+      if (!hasTaskPane || !isOurs || event.key !== ',' || !event.ctrlKey || event.altKey) return;
       event.preventDefault();
       event.stopPropagation();
       // In browse mode, a screen reader may say nothing when a script moves the focus.
@@ -80,10 +80,10 @@ export function FocusShortcut({ lang, layout, root, hasGuide, onTerminal }: Prop
       );
       const web = find('[data-pane="web"]');
       if (find('.wb-panes')?.contains(activeElement)) {
-        // Beside a lesson, the line that was run takes the place of the guide.
+        // Beside a lesson, the line that was run takes the place of the task pane.
         if (layout === 'dock' && focusFirst(document.body, ['[aria-current="step"][data-line] button']))
           return;
-        focusFirst(find('[data-pane="guide"]') ?? document.querySelector('main'), GUIDE_TARGETS);
+        focusFirst(find('[data-pane="guide"]') ?? document.querySelector('main'), TASK_PANE_TARGETS);
       } else if (web) focusFirst(web, ['[data-marked]', lastInWeb, ...WEB_TARGETS]);
       else {
         onTerminal();
@@ -96,11 +96,11 @@ export function FocusShortcut({ lang, layout, root, hasGuide, onTerminal }: Prop
     // Capture the key before the terminal or a dialog can stop it.
     document.addEventListener('keydown', onKey, { capture: true, signal: listeners.signal });
     return () => listeners.abort();
-  }, [layout, hasGuide]);
+  }, [layout, hasTaskPane]);
   const target = place === 'outside' ? 'toPanes' : layout === 'dock' ? 'toText' : 'toGuide';
   return (
     <p class="wb-keys">
-      {hasGuide && place ? (
+      {hasTaskPane && place ? (
         <span>
           {text(`keys.${target}`)} <kbd>{text('keys.shortcut')}</kbd>
         </span>

@@ -27,7 +27,7 @@ interface Props
   readonly isFree: boolean;
   /** The clock speed of a new run, as a multiple of real time. */
   readonly pace: '1' | '10' | '60';
-  /** The content of the guide pane. */
+  /** The content of the task pane. */
   readonly children?: ComponentChildren;
 }
 
@@ -74,7 +74,7 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
         scene={scene}
         link={link}
         layout={isDocked ? 'dock' : layout}
-        guide={
+        taskPane={
           <div class="wb-prose" data-cluster={cluster}>
             {children}
           </div>

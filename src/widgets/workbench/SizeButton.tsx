@@ -1,4 +1,4 @@
-/** A button at the end of the tabs that enlarges a workbench in a lesson, or a guide above the work area. */
+/** A button at the end of the tabs that enlarges a workbench in a lesson, or a task pane above the work area. */
 import type { ComponentProps } from 'preact';
 import { Button } from '../ui/controls/Button.tsx';
 

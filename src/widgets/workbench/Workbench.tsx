@@ -1,4 +1,4 @@
-/** The workbench, where a cluster is operated: toolbar, guide, picture, terminal and timeline, or the web interface. */
+/** The workbench, where a cluster is operated: toolbar, task pane, picture, terminal and timeline, or the web interface. */
 import { Maximize2, Minimize2, PanelTopOpen } from 'lucide-preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { ContinueHere } from '../ui/frame/ContinueHere.tsx';
@@ -42,7 +42,7 @@ const GRADED_WORK_KEY = /^(assignment|exercise):/;
 
 export const loadBrowserView = () => import('./browser-view/index.ts');
 
-function GuidePane({ lang, guide }: Pick<WorkbenchProps, 'lang' | 'guide'>) {
+function TaskPane({ lang, taskPane }: Pick<WorkbenchProps, 'lang' | 'guide'>) {
   const text = workbenchTexts(lang);
   const { ref, tabIndex } = useScrollStop<HTMLElement>();
   return (
@@ -54,7 +54,7 @@ function GuidePane({ lang, guide }: Pick<WorkbenchProps, 'lang' | 'guide'>) {
         ref={ref}
         tabIndex={tabIndex}
       >
-        {guide}
+        {taskPane}
       </section>
       <Splitter label={text('resizeGuide')} orientation="vertical" property="--guide-size" />
     </>
@@ -62,7 +62,7 @@ function GuidePane({ lang, guide }: Pick<WorkbenchProps, 'lang' | 'guide'>) {
 }
 
 function ActiveWorkbench(props: WorkbenchProps) {
-  const { lang, name, scene, layout, guide, isGuided, stage, conceal = false, canFault = true } = props;
+  const { lang, name, scene, layout, taskPane, isGuided, stage, conceal = false, canFault = true } = props;
   const text = workbenchTexts(lang);
   const hosts = useHosts(scene, props.hosts);
   const terminals = useMemo(() => terminalControllerOf(scene, hosts), [scene]);
@@ -73,7 +73,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const node = front ?? (nodes.includes(host) ? host : nodes[0]);
   const browserView = useModule(loadBrowserView, front !== undefined);
   const [isFullSize = props.isFullSize ?? false, setFullSize] = useFullSize(name);
-  const [isGuideLarge, setGuideLarge] = useState(false);
+  const [isTaskPaneLarge, setTaskPaneLarge] = useState(false);
   const mode = useInputMode(scene);
   const chooseMode = (next: InputMode) => {
     chooseInputMode(next);
@@ -89,7 +89,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
   // Slides never pause when idle, because a speaker may talk at length beside a running cluster.
   const isSlide = layout === 'slide';
   useEffect(() => (isSlide ? undefined : pauseWhenIdle(scene, isGraded)), [scene, isSlide, isGraded]);
-  const hasGuide = layout === 'dock' || (Boolean(guide) && !isSlide);
+  const hasTaskPane = layout === 'dock' || (Boolean(taskPane) && !isSlide);
   const firstPicture = showsFirstPicture(scene) ? props.firstPicture : undefined;
   const root = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -117,7 +117,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
         hideStates={Boolean(props.picture)}
         isScripted={props.isScripted}
         isStaged={stage !== undefined}
-        waysOut={waysOutOfTerminal({ lang, layout, hasGuide })}
+        waysOut={waysOutOfTerminal({ lang, layout, hasTaskPane })}
         onChooseHost={panes.revealTerminal}
       />
     </div>
@@ -165,7 +165,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
       data-layout={layout}
       data-guided={isGuided ? '' : undefined}
       data-full-size={isFullSize ? '' : undefined}
-      data-large-guide={isGuideLarge ? '' : undefined}
+      data-large-guide={isTaskPaneLarge ? '' : undefined}
       data-player={props.player ? '' : undefined}
       data-stage={stage?.layout}
       data-stacked={stage?.isStacked ? '' : undefined}
@@ -190,10 +190,10 @@ function ActiveWorkbench(props: WorkbenchProps) {
       <p class="paper-only">{text('onPaper')}</p>
       {props.player}
       <div class="wb-body" data-browser={front === undefined ? undefined : ''}>
-        {guide ? <GuidePane lang={lang} guide={guide} /> : null}
+        {taskPane ? <TaskPane lang={lang} taskPane={taskPane} /> : null}
         <div
           class="wb-panes"
-          aria-keyshortcuts={hasGuide ? FOCUS_SHORTCUT : undefined}
+          aria-keyshortcuts={hasTaskPane ? FOCUS_SHORTCUT : undefined}
           data-front={stage ? 'terminal' : panes.pane}
           data-terminal-size={stage ? undefined : panes.terminalSize}
           data-details={hasDetails && !stage}
@@ -213,14 +213,14 @@ function ActiveWorkbench(props: WorkbenchProps) {
               lang={lang}
               layout={layout}
               root={root}
-              hasGuide={hasGuide}
+              hasTaskPane={hasTaskPane}
               onTerminal={panes.revealTerminal}
             />
-            {guide ? (
+            {taskPane ? (
               <SizeButton
                 label={text('showGuide')}
-                aria-pressed={isGuideLarge}
-                onClick={() => setGuideLarge(!isGuideLarge)}
+                aria-pressed={isTaskPaneLarge}
+                onClick={() => setTaskPaneLarge(!isTaskPaneLarge)}
               >
                 <PanelTopOpen />
               </SizeButton>

@@ -1,6 +1,6 @@
 /**
  * The state of the simulated web browser in which a scene (a page's simulated cluster) shows its Proxmox VE web
- * interface. This module is small, so that the workbench and the guides can use it before the web interface has
+ * interface. This module is small, so that the workbench and the task panes can use it before the web interface has
  * loaded.
  */
 import { type Signal, signal } from '@preact/signals';

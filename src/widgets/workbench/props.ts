@@ -35,7 +35,7 @@ export interface WorkbenchProps {
   readonly back?: { readonly href: string; readonly label: string };
   /** Makes the toolbar replace the site's header, and moves the clock's controls into a menu. */
   readonly isGuided?: boolean;
-  readonly guide?: ComponentChildren;
+  readonly taskPane?: ComponentChildren;
   /** The view to show. The workbench switches to it whenever the value changes. */
   readonly view?: WorkbenchView;
   /** The pane that the task needs. A phone switches to it, and in Click mode only `terminal` opens the terminal. */

@@ -39,7 +39,8 @@ export function layoutCheck(page: Page): (state: string, sizes?: typeof BOTH_SIZ
       const message = `${state} at ${size.width} px`;
       if (page.viewportSize().width !== size.width) await page.setViewportSize(size);
       // A paper lab is part of an ordinary page, which the learner scrolls.
-      if (isPaper) await page.locator('.guide').evaluate((guide) => guide.scrollIntoView({ block: 'end' }));
+      if (isPaper)
+        await page.locator('.guide').evaluate((taskPane) => taskPane.scrollIntoView({ block: 'end' }));
       await expectNothingClipped(page, message);
       await expect.soft(page.locator('.guide-actions'), message).toBeInViewport({ ratio: 0.99 });
       if (isPaper) continue;

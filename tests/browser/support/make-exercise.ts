@@ -13,10 +13,10 @@ export const DRILL = {
   goal: 'pveproxy is running on PMX1',
 } as const;
 
-export const guideOf = (page: Page) => page.locator('.maker-guide');
+export const taskPaneOf = (page: Page) => page.locator('.maker-guide');
 
-async function pressInGuide(page: Page, name: string): Promise<void> {
-  await guideOf(page).getByRole('button', { name, exact: true }).click(LONG_TIMEOUT);
+async function pressInTaskPane(page: Page, name: string): Promise<void> {
+  await taskPaneOf(page).getByRole('button', { name, exact: true }).click(LONG_TIMEOUT);
 }
 
 /** Types a command into the plain terminal and waits until it has finished. */
@@ -31,23 +31,23 @@ export async function typeCommand(page: Page, line: string): Promise<void> {
 export async function openMakeExercise(page: Page): Promise<void> {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/trainer/exercise/');
-  await expect(guideOf(page).getByRole('button', { name: 'Mark the start' })).toBeEnabled(LONG_TIMEOUT);
+  await expect(taskPaneOf(page).getByRole('button', { name: 'Mark the start' })).toBeEnabled(LONG_TIMEOUT);
   await expectPictureReady(page);
 }
 
 /** Records `DRILL` and stays on the last stage, which has the link "Add to an assignment". Returns the learners' link. */
 export async function recordDrill(page: Page): Promise<string> {
-  const guide = guideOf(page);
+  const taskPane = taskPaneOf(page);
   await openMakeExercise(page);
   await typeCommand(page, DRILL.fault);
-  await pressInGuide(page, 'Mark the start');
+  await pressInTaskPane(page, 'Mark the start');
   await typeCommand(page, DRILL.solution);
-  await pressInGuide(page, 'Choose the goals');
-  await expect(guide.getByRole('checkbox', { name: DRILL.goal })).toBeChecked(LONG_TIMEOUT);
-  await pressInGuide(page, 'Write the task');
-  await guide.getByLabel('Title', { exact: true }).fill(DRILL.title);
-  await guide.getByLabel('Task', { exact: true }).fill(DRILL.task);
-  await guide.getByText('Drill', { exact: true }).click();
-  await pressInGuide(page, 'Check the exercise');
-  return guide.getByLabel('Link for learners').inputValue(LONG_TIMEOUT);
+  await pressInTaskPane(page, 'Choose the goals');
+  await expect(taskPane.getByRole('checkbox', { name: DRILL.goal })).toBeChecked(LONG_TIMEOUT);
+  await pressInTaskPane(page, 'Write the task');
+  await taskPane.getByLabel('Title', { exact: true }).fill(DRILL.title);
+  await taskPane.getByLabel('Task', { exact: true }).fill(DRILL.task);
+  await taskPane.getByText('Drill', { exact: true }).click();
+  await pressInTaskPane(page, 'Check the exercise');
+  return taskPane.getByLabel('Link for learners').inputValue(LONG_TIMEOUT);
 }

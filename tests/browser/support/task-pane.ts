@@ -1,4 +1,4 @@
-/** Helpers for the guide pane of labs and custom exercises. */
+/** Helpers for the task pane of labs and custom exercises. */
 import { expect, type Page } from '@playwright/test';
 
 const LONG_TIMEOUT = { timeout: 60_000 };

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import { LONG_TIMEOUT } from '../support/admin.ts';
-import { DRILL, guideOf, typeCommand } from '../support/make-exercise.ts';
+import { DRILL, taskPaneOf, typeCommand } from '../support/make-exercise.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import { test } from '../support/test.ts';
 import { waitForWidget } from '../support/widgets.ts';
@@ -17,9 +17,9 @@ test('a run from the sandbox becomes a draft that survives a language switch, an
 }) => {
   test.slow();
   const complaints = collectPageErrors(page);
-  const guide = guideOf(page);
+  const taskPane = taskPaneOf(page);
   const press = async (name: string) => {
-    const button = guide.getByRole('button', { name, exact: true });
+    const button = taskPane.getByRole('button', { name, exact: true });
     await expect(button).toBeEnabled(LONG_TIMEOUT);
     await button.press('Enter');
   };
@@ -31,23 +31,26 @@ test('a run from the sandbox becomes a draft that survives a language switch, an
   await typeCommand(page, DRILL.solution);
   await chooseInMenu(page, 'Make an exercise from this');
 
-  await guide
+  await taskPane
     .getByLabel('The exercise starts')
     .selectOption({ label: `before action 2: PMX1# ${DRILL.solution}` }, LONG_TIMEOUT);
   await expectNoViolations(page, { within: '.maker-guide', state: 'start', bothThemes: false });
   await press('Mark the start');
-  await expect(guide.getByRole('heading')).toBeFocused();
+  await expect(taskPane.getByRole('heading')).toBeFocused();
   await press('Choose the goals');
-  await expect(guide.getByRole('checkbox', { name: DRILL.goal })).toBeChecked(LONG_TIMEOUT);
+  await expect(taskPane.getByRole('checkbox', { name: DRILL.goal })).toBeChecked(LONG_TIMEOUT);
   await expectNoViolations(page, { within: '.maker-guide', state: 'goals', bothThemes: false });
   await press('Write the task');
-  await guide.getByLabel('Title', { exact: true }).fill('<b>{x}</b>: "a"');
-  await guide.getByLabel('Goal 1 in your own words').fill('<i>Web</i> answers');
+  await taskPane.getByLabel('Title', { exact: true }).fill('<b>{x}</b>: "a"');
+  await taskPane.getByLabel('Goal 1 in your own words').fill('<i>Web</i> answers');
   await expectNoViolations(page, { within: '.maker-guide', state: 'texts' });
 
   await page.getByRole('link', { name: 'Deutsch' }).first().click();
-  await expect(guide.getByLabel('Ziel 1 in eigenen Worten')).toHaveValue('<i>Web</i> answers', LONG_TIMEOUT);
-  await guide.getByLabel('Aufgabe', { exact: true }).fill('Reparieren Sie es.');
+  await expect(taskPane.getByLabel('Ziel 1 in eigenen Worten')).toHaveValue(
+    '<i>Web</i> answers',
+    LONG_TIMEOUT,
+  );
+  await taskPane.getByLabel('Aufgabe', { exact: true }).fill('Reparieren Sie es.');
   await press('Übung prüfen');
   await expect(page.locator('.maker-name')).toHaveText('<b>{x}</b>: "a"', LONG_TIMEOUT);
   await expectNoViolations(page, { state: 'shared' });
@@ -58,14 +61,14 @@ test('a run from the sandbox becomes a draft that survives a language switch, an
   await expectNoSidewaysScroll(page);
 
   await page.setViewportSize({ width: 1366, height: 768 });
-  const link = await guide.getByLabel('Link für Teilnehmer').inputValue();
+  const link = await taskPane.getByLabel('Link für Teilnehmer').inputValue();
   await press('Diese Übung ändern');
   await chooseInMenu(page, 'Zurücksetzen');
   await page.getByRole('dialog').getByRole('button', { name: 'Abbrechen' }).click();
-  await expect(guide.getByLabel('Titel', { exact: true })).toHaveValue('<b>{x}</b>: "a"');
+  await expect(taskPane.getByLabel('Titel', { exact: true })).toHaveValue('<b>{x}</b>: "a"');
   await chooseInMenu(page, 'Zurücksetzen');
   await page.getByRole('dialog').getByRole('button', { name: 'Löschen und zurücksetzen' }).click();
-  await expect(guide.getByRole('button', { name: 'Start markieren' })).toBeVisible();
+  await expect(taskPane.getByRole('button', { name: 'Start markieren' })).toBeVisible();
 
   await page.goto(link);
   await expect(page.locator('.guide-goals')).toContainText('<i>Web</i> answers', LONG_TIMEOUT);

@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { measurePowerCut } from '../../../src/course/exercise/facts/power-cut.ts';
 import { type Learner, openLab } from './learner.ts';
 
-const stepOf = ({ guide, view }: Learner) => guide.lab.steps[view().stepIndex]?.id;
+const stepOf = ({ controller, view }: Learner) => controller.lab.steps[view().stepIndex]?.id;
 
 function solveUntil(learner: Learner, id: string | undefined): void {
-  for (const _ of learner.guide.lab.steps) {
-    const step = learner.guide.lab.steps[learner.view().stepIndex];
+  for (const _ of learner.controller.lab.steps) {
+    const step = learner.controller.lab.steps[learner.view().stepIndex];
     if (step?.id === id) return;
     learner.solve();
     if (step.questions.length > 0) learner.answer();
@@ -58,7 +58,7 @@ describe('the first hour', { timeout: 120_000 }, () => {
       solveUntil(learner, step);
       make(learner);
       expect(learner.warnings(), step).toEqual([expect.stringContaining(advice)]);
-      learner.guide.resetStep();
+      learner.controller.resetStep();
       expect(learner.warnings(), step).toEqual([]);
     }
     solveUntil(learner, undefined);
@@ -81,7 +81,7 @@ describe('the first hour', { timeout: 120_000 }, () => {
     expectIncident(learner);
     learner.scene.undo();
     expectIncident(learner);
-    learner.guide.resetStep();
+    learner.controller.resetStep();
     expectIncident(learner);
     learner.type('PMX2', 'cat /var/log/pve/replicate/100-0');
     expect(learner.stage.world.output.map(({ text }) => text).join('')).toContain(

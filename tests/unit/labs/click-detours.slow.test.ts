@@ -10,11 +10,11 @@ const CREATE = { host: 'PMX1', resource: 'datacenter', page: 'cluster', action: 
 async function openUnplugged() {
   const learner = await openClickLab('LAB-10');
   learner.solve();
-  learner.guide.predict('');
+  learner.controller.predict('');
   for (const { name } of learner.stage.world.hardware.hosts.PMX1.nics)
     learner.press({ kind: 'unplug', host: 'PMX1', nic: name });
   expect(learner.follow()).toEqual(['Select “Let time run”.']);
-  learner.guide.predict('');
+  learner.controller.predict('');
   expect(learner.view().stepIndex).toBe(2);
   return learner;
 }
@@ -28,22 +28,22 @@ describe('a node that was unplugged in the picture', () => {
     learner.doIt();
     learner.answer();
     reconnect(learner);
-    expect(learner.guide.lab.steps[3].goals.map(({ isMet }) => isMet(learner.stage.world))).not.toContain(
-      false,
-    );
+    expect(
+      learner.controller.lab.steps[3].goals.map(({ isMet }) => isMet(learner.stage.world)),
+    ).not.toContain(false);
   });
 });
 
 describe('Show me where', () => {
   it('refers to the advice first, until the step is reset', async () => {
-    const { click, clicks, guide, marker, sentence } = await openClickLab('LAB-01');
+    const { click, clicks, controller, marker, sentence } = await openClickLab('LAB-01');
     clicks.showWhere();
     click({ ...CREATE, host: 'PMX2', values: { clustername: 'office' } });
     expect([sentence(), marker.value]).toEqual([
       expect.stringContaining('First follow the advice'),
       undefined,
     ]);
-    guide.resetStep();
+    controller.resetStep();
     expect(sentence()).toBe('Open the browser tab of PMX1.');
   });
 

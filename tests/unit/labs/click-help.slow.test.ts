@@ -19,7 +19,7 @@ describe.each(clusterLabs.map((lab, at) => [lab.id, lab, DO[at % DO.length]] as 
       async (_, take, kind, mode) => {
         const learner = await openClickLab(lab, { mode });
         for (const [index, step] of lab.steps.entries()) {
-          if (step.prediction) learner.guide.predict('');
+          if (step.prediction) learner.controller.predict('');
           take(learner);
           // The next step may ask its questions at once.
           if (step.questions.length > 0) {

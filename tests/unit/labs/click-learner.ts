@@ -10,7 +10,7 @@ import { controlOf, type Gesture } from '../../../src/course/web-interface/brows
 import { makeGesture } from '../../../src/course/web-interface/make-gesture.ts';
 import { nextGesture } from '../../../src/course/web-interface/next-gesture.ts';
 import { withResponses } from '../../../src/course/web-interface/press.ts';
-import { ClickGuide } from '../../../src/widgets/activities/lab/click/click-tracker.ts';
+import { ClickTracker } from '../../../src/widgets/activities/lab/click/click-tracker.ts';
 import { faultControl, WAIT_CONTROL } from '../../../src/widgets/activities/lab/controls.ts';
 import { browserOf } from '../../../src/widgets/workbench/browser.ts';
 import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
@@ -30,12 +30,12 @@ export async function openClickLab(source: Exercise | string, { mode = 'click', 
     (event) => events.push(event),
     goesOn,
   );
-  const { guide, scene, terminals, view, untilPaused } = learner;
+  const { controller, scene, terminals, view, untilPaused } = learner;
   const stage = clickTargetOf(scene, 'en');
   afterTick = () => {
     stage.browser = withResponses(stage.browser, stage.world, stage.text);
   };
-  const clicks = new ClickGuide(guide, scene, terminals, mode);
+  const clicks = new ClickTracker(controller, scene, terminals, mode);
   const leave = clicks.begin(() => () => {});
   const { marker } = browserOf(scene);
   const sentence = () => clicks.instruction.value?.sentence ?? '';
@@ -47,7 +47,7 @@ export async function openClickLab(source: Exercise | string, { mode = 'click', 
 
   function obey(): void {
     const { control, terminal } = clicks.instruction.value ?? {};
-    const button = guide.lab.steps[view().stepIndex].buttons.find(
+    const button = controller.lab.steps[view().stepIndex].buttons.find(
       ({ fault }) => faultControl(fault) === control,
     );
     const line = /`(.*)`/.exec(sentence())?.[1];
@@ -58,10 +58,10 @@ export async function openClickLab(source: Exercise | string, { mode = 'click', 
       else terminals.run(terminal, line ?? '');
       untilPaused();
     } else if (button) {
-      guide.inject(button.fault);
+      controller.inject(button.fault);
       untilPaused();
     } else if (control === WAIT_CONTROL) {
-      guide.clock.wait();
+      controller.clock.wait();
       untilPaused();
     } else {
       expect(control, sentence()).toBeDefined();

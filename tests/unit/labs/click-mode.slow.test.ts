@@ -11,13 +11,13 @@ const LINKS = { link0: '10.10.10.11', link1: '10.10.20.11' };
 /** Types the steps before `stepId`, and skips its prediction. */
 async function openAt(id: string, stepId: string) {
   const learner = await openClickLab(id);
-  const index = learner.guide.lab.steps.findIndex((step) => step.id === stepId);
+  const index = learner.controller.lab.steps.findIndex((step) => step.id === stepId);
   for (let solved = 0; solved < index; solved++) {
     learner.solve();
     learner.answer();
   }
   expect(learner.view().stepIndex).toBe(index);
-  if (learner.guide.isPredicting) learner.guide.predict('');
+  if (learner.controller.isPredicting) learner.controller.predict('');
   return learner;
 }
 
@@ -31,16 +31,16 @@ describe('the active tab', () => {
   it('changes after a prediction, when the learner is in the guide', async () => {
     const learner = await openClickLab('LAB-02');
     learner.make({ kind: 'tab', host: 'PMX1' });
-    learner.guide.predict('refuses');
+    learner.controller.predict('refuses');
     expect(learner.browser().front).toBe('PMX2');
   });
 });
 
 describe('the hints', () => {
   async function firstHints(id: string) {
-    const { guide, scene, clicks } = await openClickLab(id);
-    const [step] = guide.lab.steps;
-    return { written: step.hints, shown: hintsOf(step, { lang: 'en', guide, scene, clicks }) };
+    const { controller, scene, clicks } = await openClickLab(id);
+    const [step] = controller.lab.steps;
+    return { written: step.hints, shown: hintsOf(step, { lang: 'en', controller, scene, clicks }) };
   }
 
   it('end with the full click path instead of the command', async () => {
@@ -65,7 +65,7 @@ describe('a request sent from a dialog', () => {
     const learner = await openClickLab('LAB-01');
     learner.click({ ...CLUSTER, values: { clustername: 'office' } });
     expect(learner.warnings()).toEqual([expect.stringContaining('“Add” provides link 1')]);
-    learner.guide.resetStep();
+    learner.controller.resetStep();
     learner.click({ ...CLUSTER, values: { clustername: 'office', ...LINKS } });
     expect(learner.view().stepIndex).toBe(1);
   });
@@ -86,7 +86,7 @@ describe('a request sent from a dialog', () => {
   it('passes LAB-09 with a job that has another id', async () => {
     const learner = await openClickLab('LAB-09');
     learner.type('PMX1', "pvesr create-local-job 100-1 PMX2 --schedule '*/5'");
-    learner.guide.predict('');
+    learner.controller.predict('');
     learner.follow();
     learner.answer();
     learner.doIt();
@@ -151,7 +151,7 @@ describe('Do it for me', () => {
     learner.clicks.stop();
     expect(learner.sentence()).toContain('Stopped');
     expect(tabOf(learner.browser(), 'PMX1').dialog?.entered).toEqual({ clustername: 'pve-cluster' });
-    expect(learner.guide.inputs).toEqual([]);
+    expect(learner.controller.inputs).toEqual([]);
     learner.doIt();
     expect(learner.view().stepIndex).toBe(1);
   });
@@ -183,8 +183,8 @@ describe('Do it for me', () => {
   it('waits for the prediction, and leaves the questions to the learner', async () => {
     const learner = await openClickLab('L1.4');
     learner.doIt();
-    expect([learner.guide.inputs, learner.help()]).toEqual([[], []]);
-    learner.guide.predict('reads');
+    expect([learner.controller.inputs, learner.help()]).toEqual([[], []]);
+    learner.controller.predict('reads');
     learner.doIt();
     expect(learner.view()).toMatchObject({ stepIndex: 0, settled: [] });
     expect(learner.sentence()).toContain('enter your answer');
@@ -193,7 +193,7 @@ describe('Do it for me', () => {
   it('keeps a lab from counting as unaided, even if it completes only the last step', async () => {
     const learner = await openAt('L7.1', 'storage');
     learner.doIt();
-    const { lab } = learner.guide;
+    const { lab } = learner.controller;
     const record = learner.events.reduce(
       (before, event) => withLabEvent(before, lab, event, 1),
       EMPTY_PROGRESS,

@@ -30,7 +30,7 @@ function hintedCommands({ solution, hints }: Step): readonly Command[] {
 
 function followHint(learner: Learner, step: Step, german: Step): void {
   // A guided lab shows the commands without a hint.
-  const shown = learner.guide.lab.guided ? ({ solution }: Step) => commandsOf(solution) : hintedCommands;
+  const shown = learner.controller.lab.guided ? ({ solution }: Step) => commandsOf(solution) : hintedCommands;
   const commands = shown(step);
   expect(
     shown(german).map(({ text }) => text),
@@ -46,15 +46,15 @@ function followHint(learner: Learner, step: Step, german: Step): void {
   if (step.clock === 'manual') {
     expect(step.task).toMatch(/let time run/i);
     expect(learner.view().questions, `${step.id} ran by itself`).toEqual([]);
-    learner.guide.clock.wait();
+    learner.controller.clock.wait();
     learner.untilPaused();
   }
   for (const { host, text, answers } of commands) learner.type(host, text, answers);
 }
 
 /** True if the guide shows the current state of the goals and has not stayed on a finished step. */
-function isUpToDate({ guide, view, stage }: Learner): boolean {
-  const step = guide.lab.steps[view().stepIndex];
+function isUpToDate({ controller, view, stage }: Learner): boolean {
+  const step = controller.lab.steps[view().stepIndex];
   if (!step) return true;
   const met = step.goals.map(({ isMet }) => isMet(stage.world));
   const isOpen =
@@ -78,8 +78,11 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
       handedIn.push({ work: work(), shown: index + 1 });
     }
     await expectGradedAsShown(lab, handedIn);
-    const { guide } = await openLab(lab, learner.link());
-    expect([guide.history, guide.taken]).toEqual([learner.guide.history, learner.guide.taken]);
+    const { controller } = await openLab(lab, learner.link());
+    expect([controller.history, controller.taken]).toEqual([
+      learner.controller.history,
+      learner.controller.taken,
+    ]);
   });
 });
 

@@ -20,8 +20,8 @@ const stepOf = (id: string) => buildACluster.steps.find((step) => step.id === id
 
 async function openAt(id: string) {
   const learner = await openLab(buildACluster, undefined, undefined, undefined, false);
-  while (learner.guide.step?.id !== id) {
-    if (!learner.guide.step) learner.guide.next();
+  while (learner.controller.step?.id !== id) {
+    if (!learner.controller.step) learner.controller.next();
     else if (learner.view().isReached) learner.answer();
     else learner.solve();
   }
@@ -91,7 +91,7 @@ it('shows no click path for plugging in a disk', async () => {
 describe('a slip in a command', async () => {
   const learner = await openAt('witness');
   const slipAfter = (host: string, line: string) => {
-    learner.guide.resetStep();
+    learner.controller.resetStep();
     learner.type(host, line);
     return learner.view().slip;
   };
@@ -104,10 +104,10 @@ describe('a slip in a command', async () => {
     ['atp install -y corosync-qnetd', 'apt'],
   ])('%s gets the suggestion %s, and no offer to wait', (typed, name) => {
     expect(slipAfter('zeuge', typed)).toMatchObject({ kind: 'name', name, host: 'zeuge', line });
-    const { guide, stage } = learner;
-    expect(stepButtons(guide, guide.step, undefined, { world: stage.world, isPaused: true }).moves).toEqual(
-      [],
-    );
+    const { controller, stage } = learner;
+    expect(
+      stepButtons(controller, controller.step, undefined, { world: stage.world, isPaused: true }).moves,
+    ).toEqual([]);
   });
 
   it('names the right host', () => {
@@ -121,7 +121,7 @@ describe('a slip in a command', async () => {
 
   it('is forgotten when the step is reset', () => {
     slipAfter('zeuge', 'apt install -y corosync-qnet');
-    learner.guide.resetStep();
+    learner.controller.resetStep();
     expect(learner.view().slip).toBeUndefined();
   });
 });
@@ -149,12 +149,12 @@ describe('a command of the guide', () => {
   });
 
   it('is inserted without being run, and keeps a half-typed line for Ctrl-Y', async () => {
-    const { terminals, guide } = await openAt('create');
+    const { terminals, controller } = await openAt('create');
     terminals.insert('PMX2', 'ls -');
     terminals.propose('PMX2', 'uptime');
     expect(terminals.shown).toEqual({ session: 'PMX2', text: 'uptime' });
     expect(terminals.hint.value).toEqual({ kind: 'replaced', line: 'ls -' });
-    expect(guide.inputs).toEqual([]);
+    expect(controller.inputs).toEqual([]);
     terminals.submit('PMX2');
     terminals.press('PMX2', { name: 'y', ctrl: true, alt: false });
     expect(terminals.shown.text).toBe('ls -');
@@ -173,7 +173,7 @@ it('remembers which step was already done when it opened, also in a link', async
   const learner = await openAt('pool');
   learner.type('PMX2', `${commandsOf(stepOf('pool').solution)[0].text} && pvesm set tank --nodes PMX1,PMX2`);
   expect(learner.view().early).toBeUndefined();
-  learner.guide.next();
+  learner.controller.next();
   expect(learner.view().early).toEqual(['storage']);
   expect((await openLab(buildACluster, learner.link())).view().early).toEqual(['storage']);
   learner.scene.undo();

@@ -6,7 +6,7 @@ import { resetSession } from '../../../src/course/script/reset-session.ts';
 import type { Command } from '../../../src/course/script/script.ts';
 import type { Fault } from '../../../src/simulator/hardware/types.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { Guide } from '../../../src/widgets/activities/lab/lab-controller.ts';
+import { LabController } from '../../../src/widgets/activities/lab/lab-controller.ts';
 import type { Fields } from '../../../src/widgets/ui/frame/fragment.ts';
 import { TICK_MS } from '../../../src/widgets/workbench/scene/page-clock.ts';
 import { scriptTargetOf } from '../../../src/widgets/workbench/scene/script-target.ts';
@@ -25,14 +25,14 @@ export async function openLab(
   await (link?.run ? scene.open(link.run) : scene.wake());
   const stage = scriptTargetOf(scene);
   const terminals = new TerminalController(scene, Object.keys(stage.world.hardware.hosts));
-  const guide = new Guide(lab, scene, terminals, report);
-  scene.onTakeBack((kind) => guide.countHelp(kind));
-  guide.begin(() => (scene.source ? link : undefined));
-  await new Promise((resolve) => guide.view.subscribe(({ isReady }) => isReady && resolve(isReady)));
+  const controller = new LabController(lab, scene, terminals, report);
+  scene.onTakeBack((kind) => controller.countHelp(kind));
+  controller.begin(() => (scene.source ? link : undefined));
+  await new Promise((resolve) => controller.view.subscribe(({ isReady }) => isReady && resolve(isReady)));
 
   /** Moves past the result of each finished step, as a learner would after reading it. */
   function goOn(): void {
-    while (goesOn && guide.view.peek().openIndex < guide.view.peek().stepIndex) guide.next();
+    while (goesOn && controller.view.peek().openIndex < controller.view.peek().stepIndex) controller.next();
   }
 
   function untilPaused(): void {
@@ -52,11 +52,11 @@ export async function openLab(
     scene,
     stage,
     terminals,
-    guide,
+    controller,
     untilPaused,
     goOn,
-    view: () => guide.view.value,
-    link: (): Fields => ({ run: scene.save() ?? '', ...guide.fields }),
+    view: () => controller.view.value,
+    link: (): Fields => ({ run: scene.save() ?? '', ...controller.fields }),
     type(on: string, line: string, answers: Command['answers'] = []): void {
       resetSession(stage, on);
       enter(on, line);
@@ -70,24 +70,24 @@ export async function openLab(
       untilPaused();
     },
     answer(): void {
-      for (const { id } of guide.view.value.questions) guide.settle(id);
+      for (const { id } of controller.view.value.questions) controller.settle(id);
       goOn();
     },
     /** Presses the buttons and types the commands of the current step's solution, and waits for its goals. */
     solve(): void {
       goOn();
-      const { stepIndex } = guide.view.value;
+      const { stepIndex } = controller.view.value;
       for (const line of lab.steps[stepIndex].solution) {
         if (line.kind === 'fault') learner.press(line.fault);
         if (line.kind === 'command') learner.type(line.host, line.text, line.answers);
         if (line.kind === 'advance') scene.advance(line.ms);
       }
-      if (guide.view.value.stepIndex > stepIndex || guide.view.value.isReached) return;
-      guide.clock.wait();
+      if (controller.view.value.stepIndex > stepIndex || controller.view.value.isReached) return;
+      controller.clock.wait();
       untilPaused();
     },
     /** Returns each current warning's text or, for a wrong-host warning, the host that was used by mistake. */
-    warnings: () => guide.view.value.warnings.map((warning) => warning.text ?? warning.other),
+    warnings: () => controller.view.value.warnings.map((warning) => warning.text ?? warning.other),
   };
   return learner;
 }

@@ -4,7 +4,7 @@ import { clusterView } from '../../../src/widgets/workbench/picture/model/index.
 import { storyView } from '../../../src/widgets/workbench/timeline/story-view.ts';
 import { type Learner, openLab } from './learner.ts';
 
-const stepOf = ({ guide, view }: Learner) => guide.lab.steps[view().stepIndex];
+const stepOf = ({ controller, view }: Learner) => controller.lab.steps[view().stepIndex];
 
 function typeSolution(learner: Learner): void {
   for (const line of stepOf(learner).solution)
@@ -16,10 +16,10 @@ function pressButtons(learner: Learner): void {
 }
 
 function watchAndAnswer(learner: Learner): void {
-  const { guide } = learner;
-  expect(guide.isPredicting).toBe(true);
+  const { controller } = learner;
+  expect(controller.isPredicting).toBe(true);
   pressButtons(learner);
-  guide.clock.wait();
+  controller.clock.wait();
   learner.untilPaused();
   learner.answer();
 }
@@ -67,11 +67,11 @@ it('L5.2 loses lines even if the loop was interrupted just before the power cut'
 
 it('L1.4 asks for a prediction in a step without goals, then follows the restart of VM 100', async () => {
   const learner = await openLab('L1.4');
-  const { guide, stage, scene } = learner;
+  const { controller, stage, scene } = learner;
   const story = () => storyView(stage.world, 'en', scene.startMs.peek());
-  expect([guide.isPredicting, story()]).toEqual([true, undefined]);
-  guide.predict('both');
-  expect(guide.isPredicting).toBe(false);
+  expect([controller.isPredicting, story()]).toEqual([true, undefined]);
+  controller.predict('both');
+  expect(controller.isPredicting).toBe(false);
   expect(clusterView(stage.world, 'en').nodes[1]?.guests).toMatchObject([{ status: 'running' }]);
   typeSolution(learner);
   learner.answer();

@@ -209,8 +209,8 @@ it.each([
 });
 
 it('asks for the prediction of a step that has only questions', async () => {
-  const { guide } = await openLab('L4.4');
-  expect(guide.isPredicting).toBe(true);
-  guide.predict('failed');
-  expect([guide.isPredicting, guide.view.value.outcome]).toEqual([false, undefined]);
+  const { controller } = await openLab('L4.4');
+  expect(controller.isPredicting).toBe(true);
+  controller.predict('failed');
+  expect([controller.isPredicting, controller.view.value.outcome]).toEqual([false, undefined]);
 });

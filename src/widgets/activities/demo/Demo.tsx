@@ -170,7 +170,7 @@ function Demo(props: DemoProps) {
       link={link}
       isGuided={isPage}
       stage={stage}
-      guide={
+      taskPane={
         onSlide ? <Caption {...player} question={asked} hasTitle={Boolean(props.recorded)} /> : undefined
       }
       player={

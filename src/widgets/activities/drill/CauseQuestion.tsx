@@ -8,7 +8,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
 import { useRequiredChoice } from '../../study/quiz/useRequiredChoice.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { GuideFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
+import { TaskPaneFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
 import { drillTexts } from './texts.ts';
 
 interface Props {
@@ -23,7 +23,7 @@ export function CauseQuestion({ lang, incident, onAnswer }: Props) {
   const form = useId();
   const { onSubmit, radio } = useRequiredChoice('cause', onAnswer);
   return (
-    <GuideFrame
+    <TaskPaneFrame
       class="drill drill-question"
       stepKey="question"
       takesFocus
@@ -44,6 +44,6 @@ export function CauseQuestion({ lang, incident, onAnswer }: Props) {
           ))}
         </div>
       </form>
-    </GuideFrame>
+    </TaskPaneFrame>
   );
 }

@@ -10,7 +10,7 @@ import type { Fields } from '../../ui/frame/fragment.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { StepMenu } from '../../workbench/task-pane/StepMenu.tsx';
-import { GuideFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
+import { TaskPaneFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
 import { EarlierAttempt } from './EarlierAttempt.tsx';
 import { type CaseProps, FurtherReading } from './FurtherReading.tsx';
 import { TicketResult } from './TicketResult.tsx';
@@ -130,7 +130,7 @@ export function DebriefView(props: Props) {
     title: props.incident.exercise.title,
   });
   return (
-    <GuideFrame
+    <TaskPaneFrame
       class="drill drill-debrief"
       stepKey={id}
       takesFocus
@@ -148,6 +148,6 @@ export function DebriefView(props: Props) {
       }
     >
       <Page {...props} />
-    </GuideFrame>
+    </TaskPaneFrame>
   );
 }

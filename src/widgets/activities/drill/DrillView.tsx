@@ -91,7 +91,7 @@ export function TicketWorkbench({
   useEffect(() => closing && showTab(scene, undefined), [scene, Boolean(closing)]);
   const hosts = useMemo(() => incident.start.cluster.hosts.map((host) => host.name), [incident]);
   const exit = useMemo(() => (isDebrief ? next() : undefined), [isDebrief]);
-  const guide = !closing ? (
+  const taskPane = !closing ? (
     <TicketView
       lang={lang}
       incident={incident}
@@ -130,10 +130,10 @@ export function TicketWorkbench({
       hosts={hosts}
       {...heading}
       layout="page"
-      guide={
+      taskPane={
         <>
           {note}
-          {guide}
+          {taskPane}
         </>
       }
       conceal={!isDebrief}

@@ -6,7 +6,7 @@ import { inputMode } from '../../workbench/input-mode.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { HelpButton } from '../../workbench/task-pane/HelpButton.tsx';
 import { reveal } from '../../workbench/task-pane/reveal.ts';
-import { GuideFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
+import { TaskPaneFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
 import { EarlierAttempt } from './EarlierAttempt.tsx';
 import type { CaseProps } from './FurtherReading.tsx';
 import { LookUp } from './LookUp.tsx';
@@ -64,7 +64,7 @@ export function TicketView({ lang, incident, lessons, work, scene, onHint, onClo
     </>
   );
   return (
-    <GuideFrame
+    <TaskPaneFrame
       class="drill drill-ticket"
       stepKey="ticket"
       position={[
@@ -99,6 +99,6 @@ export function TicketView({ lang, incident, lessons, work, scene, onHint, onClo
           </p>
         ) : null}
       </div>
-    </GuideFrame>
+    </TaskPaneFrame>
   );
 }

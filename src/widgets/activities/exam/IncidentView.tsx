@@ -23,7 +23,7 @@ import { onLearnerInput } from '../../workbench/scene/inputs.ts';
 import { asOwner } from '../../workbench/scene/owner.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { quickSave } from '../../workbench/scene/quick-save.ts';
-import { GuideFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
+import { TaskPaneFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
 import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { CauseQuestion } from '../drill/CauseQuestion.tsx';
@@ -100,10 +100,10 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
   const isRestored = met.every(Boolean);
 
   const isPassed = isIncidentPassed(drawn);
-  const guide = !isReady ? (
+  const taskPane = !isReady ? (
     <p role="status">{text('preparing')}</p>
   ) : !debrief ? (
-    <GuideFrame
+    <TaskPaneFrame
       class="drill drill-ticket"
       stepKey="ticket"
       takesFocus
@@ -128,7 +128,7 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
     >
       <TicketBrief lang={lang} incident={incident} met={met} />
       <p class="guide-note">{text('incident.brief')}</p>
-    </GuideFrame>
+    </TaskPaneFrame>
   ) : !result ? (
     <CauseQuestion
       lang={lang}
@@ -157,7 +157,7 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
       name={name}
       scene={scene}
       hosts={hosts}
-      guide={guide}
+      taskPane={taskPane}
       layout="page"
       title={text('incident.title', { number, total: INCIDENTS_TO_PASS })}
       isFinal={!result}

@@ -11,7 +11,7 @@ import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { examPartStore } from './actions.ts';
-import { changePractical, type OpenPractical, PracticalGuide } from './PracticalTaskPane.tsx';
+import { changePractical, type OpenPractical, PracticalTaskPane } from './PracticalTaskPane.tsx';
 import { examTexts } from './texts.ts';
 
 const HOSTS = ['PMX1', 'PMX2', 'zeuge'];
@@ -58,9 +58,9 @@ export function Practical(props: Props) {
       clockLabel={text('simulatedTime')}
       conceal
       offersInputMode
-      guide={
+      taskPane={
         isReady ? (
-          <PracticalGuide {...props} scene={scene} exercise={exercise} />
+          <PracticalTaskPane {...props} scene={scene} exercise={exercise} />
         ) : (
           <p role="status">{text('preparing')}</p>
         )

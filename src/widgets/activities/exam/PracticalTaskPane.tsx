@@ -1,5 +1,5 @@
 /**
- * The guide pane of the practical exam's cluster build. It shows one task at a time, in any order, and then the
+ * The task pane of the practical exam's cluster build. It shows one task at a time, in any order, and then the
  * failover measurements.
  */
 import { useMemo, useState } from 'preact/hooks';
@@ -16,7 +16,7 @@ import { asOwner } from '../../workbench/scene/owner.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { quickSave } from '../../workbench/scene/quick-save.ts';
 import { StepMenu } from '../../workbench/task-pane/StepMenu.tsx';
-import { GuideFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
+import { TaskPaneFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
 import { WaitButton } from '../drill/WaitButton.tsx';
 import { changeAttempt } from './actions.ts';
 import { Measurements } from './Measurements.tsx';
@@ -61,7 +61,7 @@ function failoverStatus(
     : text('gradedNext', { since: String(revealedUntilS) });
 }
 
-export function PracticalGuide(props: Props) {
+export function PracticalTaskPane(props: Props) {
   const { lang, attempt, practical, scene, exercise } = props;
   const { steps } = exercise;
   const text = examTexts(lang);
@@ -130,7 +130,7 @@ export function PracticalGuide(props: Props) {
   );
   const needsAnotherFailover = practical.revealedUntilS !== undefined && !hasFailover;
   return (
-    <GuideFrame
+    <TaskPaneFrame
       class="exam-guide"
       stepKey={String(shown)}
       takesFocus
@@ -169,6 +169,6 @@ export function PracticalGuide(props: Props) {
       )}
       {task ? <Button onClick={() => setShown(steps.length)}>{text('toSubmission')}</Button> : null}
       {earlier ? <p class="guide-note">{text('staysPassed')}</p> : null}
-    </GuideFrame>
+    </TaskPaneFrame>
   );
 }

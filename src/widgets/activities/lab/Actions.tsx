@@ -1,4 +1,4 @@
-/** The buttons of an unfinished lab step: Help, and the moves that the learner can make from the guide. */
+/** The buttons of an unfinished lab step: Help, and the moves that the learner can make from the task pane. */
 import { useComputed } from '@preact/signals';
 import { Hourglass } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
@@ -8,30 +8,30 @@ import { HelpButton } from '../../workbench/task-pane/HelpButton.tsx';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
 import { CheckButton } from './LabQuestion.tsx';
 import { type HelpLevel, type Move, nextHelp, stepButtons } from './next-move.ts';
-import type { GuideProps } from './task-pane-props.ts';
+import type { TaskPaneProps } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 import type { ClickHelp } from './useClickMode.ts';
 
-interface Props extends GuideProps {
+interface Props extends TaskPaneProps {
   readonly step: Step;
   readonly help: ClickHelp;
 }
 
-export function Help({ lang, guide, help, hintCount }: Props & { readonly hintCount: number }) {
+export function Help({ lang, controller, help, hintCount }: Props & { readonly hintCount: number }) {
   const { clicks, doIt } = help;
-  const level = nextHelp(guide, clicks, hintCount);
+  const level = nextHelp(controller, clicks, hintCount);
   const give: Record<HelpLevel, () => void> = {
-    hint: () => guide.showHint(),
+    hint: () => controller.showHint(),
     where: () => clicks?.showWhere(),
     do: doIt,
     redo() {
-      guide.resetStep();
+      controller.resetStep();
       doIt();
     },
     stop: () => clicks?.stop(),
-    answer: () => guide.revealAnswer(),
+    answer: () => controller.revealAnswer(),
   };
-  const values = { number: guide.view.value.hints + 1, hints: hintCount };
+  const values = { number: controller.view.value.hints + 1, hints: hintCount };
   return (
     <HelpButton
       lang={lang}
@@ -40,10 +40,10 @@ export function Help({ lang, guide, help, hintCount }: Props & { readonly hintCo
   );
 }
 
-/** Renders the next move, for the row of actions, or the `others`, for the guide's text. */
+/** Renders the next move, for the row of actions, or the `others`, for the task pane's text. */
 export function Moves({
   lang,
-  guide,
+  controller,
   scene,
   step,
   help,
@@ -56,7 +56,7 @@ export function Moves({
   const marked = browserOf(scene).marker.value?.control;
   const shortcut = help.clicks && help.parts?.shortcutOf(help.clicks, lang);
   const situation = { world: scene.world, isPaused, marked, hasShortcut: shortcut !== undefined };
-  const { moves, primary } = stepButtons(guide, step, help.clicks, situation);
+  const { moves, primary } = stepButtons(controller, step, help.clicks, situation);
   const button = (move: Move, label: string, take: () => void, control?: string) => (
     <Button
       key={control ?? move}
@@ -73,11 +73,16 @@ export function Moves({
   );
   const render = (move: Move) => {
     if (move === 'answer') return <CheckButton key={move} lang={lang} isPrimary={move === primary} />;
-    if (move === 'reset') return button(move, text('reset'), () => guide.resetStep());
+    if (move === 'reset') return button(move, text('reset'), () => controller.resetStep());
     if (move === 'open') return shortcut && button(move, shortcut.label, shortcut.take);
     if (move === 'wait')
-      return button(move, text(isPaused ? 'wait' : 'waiting'), () => isPaused && guide.wait(), WAIT_CONTROL);
-    return button(move, move.label, () => guide.inject(move.fault), faultControl(move.fault));
+      return button(
+        move,
+        text(isPaused ? 'wait' : 'waiting'),
+        () => isPaused && controller.wait(),
+        WAIT_CONTROL,
+      );
+    return button(move, move.label, () => controller.inject(move.fault), faultControl(move.fault));
   };
   if (which === 'next') return moves[0] ? render(moves[0]) : null;
   return moves.length > 1 ? <p class="guide-moves button-row">{moves.slice(1).map(render)}</p> : null;

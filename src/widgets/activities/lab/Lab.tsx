@@ -1,4 +1,4 @@
-/** A lab on its own page: the workbench with the lab's guide. */
+/** A lab on its own page: the workbench with the lab's task pane. */
 
 import { useEffect, useMemo } from 'preact/hooks';
 import { isParsing, whenParsed } from '../../ui/browser/parsing.ts';
@@ -12,7 +12,7 @@ import { applyChosenRelease } from '../../workbench/scene/release.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import type { AskBeforeReset } from '../../workbench/useResetConfirmation.tsx';
 import { Workbench } from '../../workbench/Workbench.tsx';
-import type { Guide } from './lab-controller.ts';
+import type { LabController } from './lab-controller.ts';
 import { moveLessonWork } from './saved-work.ts';
 import { type LabOptions, LabSession } from './session.ts';
 import type { LessonLink, StepLessons } from './task-pane-props.ts';
@@ -21,7 +21,7 @@ import { labTexts } from './texts.ts';
 /** Lets another page run its own exercise in this component. */
 export type LabHost = NonNullable<LabOptions['host']> & {
   /** Returns overrides for the workbench's props. */
-  readonly workbench: (guide: Guide | undefined) => Partial<WorkbenchProps>;
+  readonly workbench: (controller: LabController | undefined) => Partial<WorkbenchProps>;
 };
 
 export interface LabProps extends LabOptions, Pick<WorkbenchProps, 'title' | 'view' | 'firstPicture'> {
@@ -50,8 +50,8 @@ function useSession(props: LabProps) {
     name,
     session: hosts[0] ?? '',
     store: host?.store ?? 'own',
-    fields: () => current.peek()?.guide.fields,
-    onHelp: (kind) => current.peek()?.guide.countHelp(kind),
+    fields: () => current.peek()?.controller.fields,
+    onHelp: (kind) => current.peek()?.controller.countHelp(kind),
   });
   session.onProgress = exercise.save;
   useEffect(() => {
@@ -69,15 +69,15 @@ function useSession(props: LabProps) {
 
 function Lab(props: LabProps) {
   const { lang, name, title, hosts, view, canBeOlder, goal, lesson, lessons, host, started } = props;
-  const { scene, link, guide, parts } = useSession(props);
+  const { scene, link, controller, parts } = useSession(props);
   const text = labTexts(lang);
-  const step = guide?.lab.steps[guide.view.value.openIndex];
+  const step = controller?.lab.steps[controller.view.value.openIndex];
   // A step with a task of its own does not begin with the last step's command, or its error.
   const requestsFrom = useMemo(
-    () => (step?.solution.length && guide?.inputs.length === 0 ? scene.world?.output.length : undefined),
+    () => (step?.solution.length && controller?.inputs.length === 0 ? scene.world?.output.length : undefined),
     [step, scene.generation.value],
   );
-  const front = guide?.paneSwitcher.front.value;
+  const front = controller?.paneSwitcher.front.value;
   return (
     <Workbench
       lang={lang}
@@ -88,7 +88,7 @@ function Lab(props: LabProps) {
       canBeOlder={canBeOlder}
       scene={scene}
       layout="page"
-      firstPicture={started && guide?.view.value.stepIndex === 0 ? props.firstPicture : undefined}
+      firstPicture={started && controller?.view.value.stepIndex === 0 ? props.firstPicture : undefined}
       back={lesson}
       link={link}
       highlight={step?.show}
@@ -105,10 +105,10 @@ function Lab(props: LabProps) {
       }}
       menu={(close: () => void, ask: AskBeforeReset) => (
         <Button
-          disabled={!guide?.step}
+          disabled={!controller?.step}
           onClick={() => {
-            const reset = () => guide?.resetStep();
-            if (guide?.inputs.length === 0) reset();
+            const reset = () => controller?.resetStep();
+            if (controller?.inputs.length === 0) reset();
             else
               ask(reset, {
                 title: text('reset.title'),
@@ -122,10 +122,16 @@ function Lab(props: LabProps) {
         </Button>
       )}
       ownsClock
-      {...host?.workbench(guide)}
-      guide={
-        parts && guide?.view.value.isReady ? (
-          <parts.LabGuide lang={lang} guide={guide} scene={scene} lesson={lesson} lessons={lessons} />
+      {...host?.workbench(controller)}
+      taskPane={
+        parts && controller?.view.value.isReady ? (
+          <parts.LabTaskPane
+            lang={lang}
+            controller={controller}
+            scene={scene}
+            lesson={lesson}
+            lessons={lessons}
+          />
         ) : (
           <>
             <p>

@@ -19,7 +19,7 @@ interface Props {
   /** The prefix of the form's element ids; must be unique on the page. */
   readonly id: string;
   readonly question: LocalQuestion;
-  /** Scrolls the guide to the question when it appears. */
+  /** Scrolls the task pane to the question when it appears. */
   readonly isInView: boolean;
   readonly onRight: (answer: Answer) => void;
   readonly onWrong: () => void;
@@ -28,7 +28,7 @@ interface Props {
 const SEED = 0;
 const FORM_ID = 'lab-question';
 
-/** Submits the question from the guide's row of buttons. */
+/** Submits the question from the task pane's row of buttons. */
 export function CheckButton({ lang, isPrimary }: { readonly lang: Lang; readonly isPrimary: boolean }) {
   return (
     <Button type="submit" form={FORM_ID} isPrimary={isPrimary}>

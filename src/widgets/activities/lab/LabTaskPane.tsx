@@ -1,4 +1,4 @@
-/** The guide pane of an exercise with steps and a cluster. */
+/** The task pane of an exercise with steps and a cluster. */
 import type { ComponentChildren } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
@@ -11,42 +11,42 @@ import { PredictButtons, PredictionResult } from './Prediction.tsx';
 import { RepeatNote } from './RepeatNote.tsx';
 import { isEarlierRevision } from './revision.ts';
 import { Steps } from './Steps.tsx';
-import type { GuideProps, GuideScreen, LessonLink, StepLessons } from './task-pane-props.ts';
+import type { LessonLink, StepLessons, TaskPaneProps, TaskPaneScreen } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 import { useClickMode } from './useClickMode.ts';
 
-interface Props extends GuideProps {
+interface Props extends TaskPaneProps {
   readonly lesson: LessonLink;
   readonly lessons: StepLessons;
   /** A custom screen to show after the last step. */
-  readonly ending?: GuideScreen;
+  readonly ending?: TaskPaneScreen;
   /** Set if the work is also judged for harm, until it has passed. Once all steps are done, it heads each result. */
   readonly openVerdict?: ComponentChildren;
   /** Extra content shown below the text of each unfinished step. */
   readonly extra?: ComponentChildren;
 }
 
-export function LabGuide({ lesson, lessons, ending, openVerdict, extra, ...props }: Props) {
-  const { lang, guide } = props;
+export function LabTaskPane({ lesson, lessons, ending, openVerdict, extra, ...props }: Props) {
+  const { lang, controller } = props;
   const text = labTexts(lang);
   const help = useClickMode(props);
   const { clicks, parts } = help;
-  const { intro, steps, guided } = guide.lab;
-  const { stepIndex, openIndex, predicted, undoesInputs, early } = guide.view.value;
-  const stepScreen = (step: Step): GuideScreen => {
+  const { intro, steps, guided } = controller.lab;
+  const { stepIndex, openIndex, predicted, undoesInputs, early } = controller.view.value;
+  const stepScreen = (step: Step): TaskPaneScreen => {
     const hints = (clicks && parts?.hintsOf(step, { ...props, clicks })) ?? step.hints;
     return {
       content: (
         <>
           <OpenStep key={step.id} {...props} step={step} help={help} hints={hints} />
           {extra}
-          {!ending && isEarlierRevision(guide.lab) ? (
+          {!ending && isEarlierRevision(controller.lab) ? (
             <p class="guide-note">{text('earlierRevision')}</p>
           ) : null}
         </>
       ),
-      actions: guide.isPredicting ? (
-        <PredictButtons lang={lang} onSkip={() => guide.predict('')} />
+      actions: controller.isPredicting ? (
+        <PredictButtons lang={lang} onSkip={() => controller.predict('')} />
       ) : (
         <>
           <Help {...props} step={step} help={help} hintCount={hints.length} />
@@ -57,7 +57,7 @@ export function LabGuide({ lesson, lessons, ending, openVerdict, extra, ...props
   };
   const resultOf = (index: number) => {
     const { id = '', prediction, alreadyDone } = steps[index] ?? {};
-    const { goals = [], questions = [], outcome } = guide.history.finished[index] ?? {};
+    const { goals = [], questions = [], outcome } = controller.history.finished[index] ?? {};
     const isEarly = early?.includes(id);
     return {
       isProvisional: openVerdict !== undefined,
@@ -98,13 +98,15 @@ export function LabGuide({ lesson, lessons, ending, openVerdict, extra, ...props
       resultOf={resultOf}
       preface={
         ending || Object.keys(predicted).length > 0 ? null : (
-          <RepeatNote lang={lang} lesson={lesson} lab={guide.lab} />
+          <RepeatNote lang={lang} lesson={lesson} lab={controller.lab} />
         )
       }
       laterIntro={guided ? undefined : 'folded'}
-      onNext={() => guide.next()}
+      onNext={() => controller.next()}
       screen={
-        openIndex < steps.length ? guide.step && stepScreen(guide.step) : endScreen(props, lesson, ending)
+        openIndex < steps.length
+          ? controller.step && stepScreen(controller.step)
+          : endScreen(props, lesson, ending)
       }
     />
   );

@@ -10,12 +10,12 @@ import { Moves } from './Actions.tsx';
 import { Hints } from './Hints.tsx';
 import { Predict } from './Prediction.tsx';
 import { Questions } from './Questions.tsx';
-import type { GuideProps } from './task-pane-props.ts';
+import type { TaskPaneProps } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 import type { ClickHelp } from './useClickMode.ts';
 import { Warnings } from './Warnings.tsx';
 
-interface Props extends GuideProps {
+interface Props extends TaskPaneProps {
   readonly step: Step;
   readonly help: ClickHelp;
   readonly hints: readonly (string | VNode)[];
@@ -26,7 +26,7 @@ interface Props extends GuideProps {
  */
 function StepDirections({ help: { clicks, parts }, hints: _, ...props }: Props) {
   if (clicks && parts) return <parts.StepLocation {...props} clicks={clicks} />;
-  const { guided, kind } = props.guide.lab;
+  const { guided, kind } = props.controller.lab;
   return (
     <>
       {commandsOf(guided && kind === 'lab' ? props.step.solution : []).map(({ host, text }, index) => (
@@ -37,18 +37,18 @@ function StepDirections({ help: { clicks, parts }, hints: _, ...props }: Props) 
 }
 
 export function OpenStep(props: Props) {
-  const { lang, guide, step, help, hints } = props;
+  const { lang, controller, step, help, hints } = props;
   const text = labTexts(lang);
-  const view = guide.view.value;
-  const { isPredicting } = guide;
+  const view = controller.view.value;
+  const { isPredicting } = controller;
   const { sentence, terminal } = help.clicks?.instruction.value ?? {};
-  const commands = commandsOf(guide.lab.kind === 'lab' ? step.solution : []);
+  const commands = commandsOf(controller.lab.kind === 'lab' ? step.solution : []);
   const withCommands = (markdown: string, host?: string) => (
     <TextWithCommands
       lang={lang}
       text={markdown}
       commands={commands.filter((one) => !host || one.host === host)}
-      inputs={guide.inputs}
+      inputs={controller.inputs}
     />
   );
   const counts = { answered: view.settled.length, questions: step.questions.length };
@@ -62,7 +62,11 @@ export function OpenStep(props: Props) {
         {isPredicting ? null : <StepDirections {...props} />}
       </div>
       {step.prediction && isPredicting ? (
-        <Predict lang={lang} prediction={step.prediction} onPredict={(option) => guide.predict(option)} />
+        <Predict
+          lang={lang}
+          prediction={step.prediction}
+          onPredict={(option) => controller.predict(option)}
+        />
       ) : (
         <>
           <div class="lab-stack" {...announced}>
@@ -79,13 +83,13 @@ export function OpenStep(props: Props) {
           </div>
           <Questions
             lang={lang}
-            id={`${guide.lab.id}-${step.id}`}
+            id={`${controller.lab.id}-${step.id}`}
             questions={view.questions}
             answered={view.settled}
             revealed={view.revealed}
             isInView={step.goals.length > 0}
-            onRight={(question, answer) => guide.settle(question, answer)}
-            onWrong={() => guide.countHelp('retries')}
+            onRight={(question, answer) => controller.settle(question, answer)}
+            onWrong={() => controller.countHelp('retries')}
           />
           <Moves {...props} which="others" />
           <Hints

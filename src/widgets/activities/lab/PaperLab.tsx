@@ -1,4 +1,4 @@
-/** A pen-and-paper lab: the lab guide with questions only, and no simulated cluster. */
+/** A pen-and-paper lab: the lab task pane with questions only, and no simulated cluster. */
 
 import { useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
@@ -15,7 +15,7 @@ import { Hints } from './Hints.tsx';
 import { CheckButton } from './LabQuestion.tsx';
 import { Questions } from './Questions.tsx';
 import { Steps } from './Steps.tsx';
-import type { GuideScreen, LessonLink } from './task-pane-props.ts';
+import type { LessonLink, TaskPaneScreen } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 import { type PaperSteps, type PaperStore, usePaperProgress } from './usePaperProgress.ts';
 
@@ -28,7 +28,7 @@ interface Props extends PaperSteps {
   readonly lesson: LessonLink;
   /** `store` and `ending` let another page save the work and supply the final screen. */
   readonly store?: PaperStore;
-  readonly ending?: GuideScreen;
+  readonly ending?: TaskPaneScreen;
 }
 
 function PaperLab({ name, ...props }: Props) {
@@ -68,7 +68,7 @@ function PaperLab({ name, ...props }: Props) {
       {text('restart')}
     </Button>
   );
-  const screen: GuideScreen = step
+  const screen: TaskPaneScreen = step
     ? {
         content: (
           <>

@@ -7,8 +7,8 @@ import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { StepMenu } from '../../workbench/task-pane/StepMenu.tsx';
-import { GuideFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
-import type { GuideScreen, StepLessons } from './task-pane-props.ts';
+import { TaskPaneFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
+import type { StepLessons, TaskPaneScreen } from './task-pane-props.ts';
 import './lab.css';
 import { announced } from '../../ui/announce/announced.ts';
 import { labTexts } from './texts.ts';
@@ -30,7 +30,7 @@ interface Props {
   readonly openIndex: number;
   readonly onNext: () => void;
   /** The content of the open step, or the ending after the last one. */
-  readonly screen: GuideScreen | undefined;
+  readonly screen: TaskPaneScreen | undefined;
   /** Returns the content shown before and after the explanation of a finished step. */
   readonly resultOf: (index: number) => {
     readonly before?: ComponentChildren;
@@ -106,7 +106,7 @@ export function Steps(props: Props) {
     isLocked: at > openIndex,
   }));
   return (
-    <GuideFrame
+    <TaskPaneFrame
       class="lab"
       stepKey={`${index} ${title}`}
       isDone={isDone}
@@ -140,6 +140,6 @@ export function Steps(props: Props) {
           <Paragraph text={intro} />
         </details>
       ) : null}
-    </GuideFrame>
+    </TaskPaneFrame>
   );
 }

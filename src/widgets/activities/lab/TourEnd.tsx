@@ -5,12 +5,12 @@ import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import { textsFor } from '../../../i18n/texts.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import type { GuideProps } from './task-pane-props.ts';
+import type { TaskPaneProps } from './task-pane-props.ts';
 import './tour-end.css';
 
 const FIGURES = ['downtimeMs', 'lostMs'] as const;
 
-export function TourEnd({ lang, scene, guide }: GuideProps) {
+export function TourEnd({ lang, scene, controller }: TaskPaneProps) {
   const text = textsFor(lang, { de, en });
   const cut = scene.world && measurePowerCut(scene.world);
   if (!cut) return null;
@@ -25,7 +25,7 @@ export function TourEnd({ lang, scene, guide }: GuideProps) {
           </div>
         ))}
       </dl>
-      {guide.lab.id === 'first-hour' ? (
+      {controller.lab.id === 'first-hour' ? (
         <p>
           {text('next')} <a href={pagePath(lang, 'how-to/build-cluster')}>{text('build')}</a>
         </p>

@@ -1,4 +1,4 @@
-/** The `data-control` attribute values of the lab guide's buttons, by which "Show me where" points at them. */
+/** The `data-control` attribute values of the task pane's buttons, by which "Show me where" points at them. */
 import { formatFault } from '../../../course/script/directives.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
 

@@ -9,12 +9,12 @@ import { useModule } from '../../ui/frame/useModule.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import { ContinueButton, Credit } from './Credit.tsx';
-import type { GuideProps, GuideScreen, LessonLink } from './task-pane-props.ts';
+import type { LessonLink, TaskPaneProps, TaskPaneScreen } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 
-function mistakeScreen({ lang, guide }: GuideProps, { step, wayBack }: Mistake): GuideScreen {
+function mistakeScreen({ lang, controller }: TaskPaneProps, { step, wayBack }: Mistake): TaskPaneScreen {
   const text = labTexts(lang);
-  const { aside, hasFailed } = guide.view.value;
+  const { aside, hasFailed } = controller.view.value;
   const { title, task, done } = aside === 'mistake' ? step : wayBack;
   const hasFix = aside === 'mistake' && !hasFailed;
   return {
@@ -31,11 +31,11 @@ function mistakeScreen({ lang, guide }: GuideProps, { step, wayBack }: Mistake):
     ),
     actions: (
       <>
-        <Button isPrimary={!hasFix} onClick={() => guide.restoreLearnerRun()}>
+        <Button isPrimary={!hasFix} onClick={() => controller.restoreLearnerRun()}>
           {text('mine')}
         </Button>
         {hasFix ? (
-          <Button isPrimary onClick={() => guide.showRecovery()}>
+          <Button isPrimary onClick={() => controller.showRecovery()}>
             {text('showWayBack')}
           </Button>
         ) : null}
@@ -44,12 +44,12 @@ function mistakeScreen({ lang, guide }: GuideProps, { step, wayBack }: Mistake):
   };
 }
 
-function Summary({ lesson, ...props }: GuideProps & { readonly lesson: LessonLink }) {
-  const { lang, guide } = props;
-  const { id, guided = false } = guide.lab;
+function Summary({ lesson, ...props }: TaskPaneProps & { readonly lesson: LessonLink }) {
+  const { lang, controller } = props;
+  const { id, guided = false } = controller.lab;
   const tour = useModule(() => import('./TourEnd.tsx'), guided);
   if (guided) return tour ? <tour.TourEnd {...props} /> : null;
-  const { ms, inputs } = guide.taken;
+  const { ms, inputs } = controller.taken;
   return (
     <>
       <Credit lang={lang} id={id} isHowTo={lesson.isHowTo} />
@@ -63,20 +63,20 @@ function Summary({ lesson, ...props }: GuideProps & { readonly lesson: LessonLin
  * outside the course.
  */
 export function endScreen(
-  props: GuideProps,
+  props: TaskPaneProps,
   lesson: LessonLink,
-  custom: GuideScreen | undefined,
-): GuideScreen {
-  const { lang, guide } = props;
+  custom: TaskPaneScreen | undefined,
+): TaskPaneScreen {
+  const { lang, controller } = props;
   const text = labTexts(lang);
-  const { mistake, guided } = guide.lab;
-  if (mistake && guide.view.value.aside) return mistakeScreen(props, mistake);
+  const { mistake, guided } = controller.lab;
+  if (mistake && controller.view.value.aside) return mistakeScreen(props, mistake);
   const showMistake = async (): Promise<void> => {
     await loadAllPrograms();
-    guide.showMistake();
+    controller.showMistake();
   };
   return {
-    title: custom ? custom.title : text(guide.lab.id === 'first-hour' ? 'tourComplete' : 'complete'),
+    title: custom ? custom.title : text(controller.lab.id === 'first-hour' ? 'tourComplete' : 'complete'),
     content: (
       <>
         {custom?.content ?? <Summary {...props} lesson={lesson} />}

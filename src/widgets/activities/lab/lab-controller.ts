@@ -1,5 +1,5 @@
 /**
- * The lab guide's controller: tracks the goals on the page's cluster, and shows each step's result until the learner
+ * The lab's controller: tracks the goals on the page's cluster, and shows each step's result until the learner
  * continues.
  */
 
@@ -39,7 +39,7 @@ import { LabClock } from './clock.ts';
 import { PaneSwitcher, paneOf } from './pane-switcher.ts';
 import { type Demonstration, INITIAL_LAB_VIEW, type LabView } from './view.ts';
 
-export class Guide {
+export class LabController {
   readonly lab: Exercise;
   readonly view: Signal<LabView> = signal(INITIAL_LAB_VIEW);
   readonly paneSwitcher: PaneSwitcher;
@@ -50,7 +50,7 @@ export class Guide {
   readonly #report: (event: LabEvent) => void;
   readonly #verifier = new TaskRunner();
   /**
-   * The learner's run, set aside while the guide demonstrates a common mistake or the recovery from it. `saved` is
+   * The learner's run, set aside while the controller demonstrates a common mistake or the recovery from it. `saved` is
    * the run encoded for a link.
    */
   #own: { readonly run: SavedRun; readonly saved: string } | undefined;
@@ -75,7 +75,7 @@ export class Guide {
   /**
    * Watches the scene until the returned function is called. `linked` returns the link fields that the scene's run
    * was opened with. `handOver` returns true if a new run belongs to another revision of the lab, so that another
-   * guide takes over.
+   * controller takes over.
    */
   begin(linked: () => Fields | undefined = () => undefined, handOver?: () => boolean): () => void {
     const stops = [
@@ -377,7 +377,7 @@ export class Guide {
     });
   }
 
-  /** Updates the view only if its content changes, so that most clock ticks do not re-render the guide. */
+  /** Updates the view only if its content changes, so that most clock ticks do not re-render the task pane. */
   #change(change: Partial<LabView>): void {
     const next = { ...this.view.peek(), ...change };
     if (JSON.stringify(next) !== JSON.stringify(this.view.peek())) this.view.value = next;

@@ -4,9 +4,9 @@ import { formatFault } from '../../../course/script/directives.ts';
 import type { ScriptLine } from '../../../course/script/script.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import type { ClickGuide } from './click/click-tracker.ts';
+import type { ClickTracker } from './click/click-tracker.ts';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
-import type { Guide } from './lab-controller.ts';
+import type { LabController } from './lab-controller.ts';
 import { canWaitingHelp } from './worth-waiting.ts';
 
 /**
@@ -23,19 +23,19 @@ const isCommand = ({ kind }: Input): boolean => kind === 'shell.line' || kind ==
  * tracks the learner's progress through the step's solution, and is undefined until its code has loaded.
  */
 export function nextHelp(
-  guide: Guide,
-  clicks: ClickGuide | undefined,
+  controller: LabController,
+  clicks: ClickTracker | undefined,
   hintCount: number,
 ): HelpLevel | undefined {
-  const { hints, isReached, warnings, revealed } = guide.view.value;
+  const { hints, isReached, warnings, revealed } = controller.view.value;
   const activity = clicks?.activity.value;
   const ending = clicks?.ending.value;
   if (activity === 'doing') return 'stop';
   if (hints < hintCount) return 'hint';
-  if (guide.lab.kind !== 'lab') return undefined;
-  const hasMoves = clicks ? clicks.nextKind.value !== undefined : guide.step?.solution.some(isAction);
+  if (controller.lab.kind !== 'lab') return undefined;
+  const hasMoves = clicks ? clicks.nextKind.value !== undefined : controller.step?.solution.some(isAction);
   if (isReached && (!hasMoves || ending === 'done' || ending === 'stuck'))
-    return revealed === guide.question?.id ? undefined : 'answer';
+    return revealed === controller.question?.id ? undefined : 'answer';
   if (warnings.length > 0 || ending === 'stuck') return 'redo';
   return clicks?.mode === 'click' && !activity && !ending ? 'where' : 'do';
 }
@@ -44,9 +44,9 @@ export function nextHelp(
 export type Move = Step['buttons'][number] | 'wait' | 'open' | 'answer' | 'reset';
 
 export interface StepButtons {
-  /** The moves on offer. The first goes into the guide's row of actions, and any others into its text. */
+  /** The moves on offer. The first goes into the task pane's row of actions, and any others into its text. */
   readonly moves: readonly Move[];
-  /** The highlighted move. Undefined while the next action is outside the guide, or the clock is running. */
+  /** The highlighted move. Undefined while the next action is outside the task pane, or the clock is running. */
   readonly primary: Move | undefined;
 }
 
@@ -76,17 +76,17 @@ function nextSolutionAction(
 }
 
 export function stepButtons(
-  guide: Guide,
+  controller: LabController,
   step: Step,
-  clicks: ClickGuide | undefined,
+  clicks: ClickTracker | undefined,
   { world, isPaused, hasShortcut, marked }: Situation,
 ): StepButtons {
-  const { isReached, warnings, slip } = guide.view.value;
-  const isLab = guide.lab.kind === 'lab';
+  const { isReached, warnings, slip } = controller.view.value;
+  const isLab = controller.lab.kind === 'lab';
   const isDoing = clicks?.activity.value === 'doing';
   // Only guided labs insist on Reset. Elsewhere the warning often suggests a repair, which teaches more.
-  const mustReset = isLab && guide.lab.guided && warnings.length > 0;
-  const inputs = guide.inputs.slice(step.setup?.filter(({ kind }) => kind !== 'advance').length);
+  const mustReset = isLab && controller.lab.guided && warnings.length > 0;
+  const inputs = controller.inputs.slice(step.setup?.filter(({ kind }) => kind !== 'advance').length);
   const injectedFaults = inputs.flatMap((input) =>
     input.kind === 'hardware.fault' ? formatFault(input.fault) : [],
   );
@@ -114,13 +114,13 @@ export function stepButtons(
     return isPaused && shouldSuggestWaiting ? 'wait' : undefined;
   };
   const recommended = recommend();
-  const isCommandDue = guide.lab.guided && tracked !== undefined && kind === 'command';
+  const isCommandDue = controller.lab.guided && tracked !== undefined && kind === 'command';
   // Time does not undo a mistake, and a repair starts the clock by itself.
   const hasMistake = isLab && warnings.length > 0;
   const skipsWait = isDoing || hasMistake || isCommandDue || recommended === 'open' || slip?.hasFailed;
   const offered = [
     (warnings.length > 0 || clicks?.ending.value === 'stuck') && 'reset',
-    guide.question !== undefined && 'answer',
+    controller.question !== undefined && 'answer',
     hasShortcut && 'open',
     ...faults,
     (marked === WAIT_CONTROL || (mayNeedTime && !isReached && !skipsWait)) && 'wait',

@@ -1,5 +1,5 @@
 /**
- * Loads a lab, starts its cluster and connects its guide. It needs no component, so that the build can render a
+ * Loads a lab, starts its cluster and connects its controller. It needs no component, so that the build can render a
  * started lab and the page can start the same one before it hydrates.
  */
 
@@ -18,8 +18,8 @@ import { prerenderedScenes } from '../../workbench/scene/prerendered.ts';
 import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';
 import { loadBrowserView } from '../../workbench/Workbench.tsx';
-import type { Guide } from './lab-controller.ts';
-import { loadClickMode, startClickGuide } from './useClickMode.ts';
+import type { LabController } from './lab-controller.ts';
+import { loadClickMode, startClickTracker } from './useClickMode.ts';
 
 export type LoadedLab = typeof import('./task-pane-parts.ts') & { readonly lab: Exercise };
 
@@ -41,14 +41,15 @@ async function loadLab(id: string, lang: Lang): Promise<LoadedLab> {
 
 export class LabSession {
   readonly scene: ClusterScene;
-  /** The guide's code and the exercise. The scene waits for them, so that both are ready for the first input. */
+  /** The task pane's code and the exercise. The scene waits for them, so that both are ready for the first input. */
   readonly loading: Promise<LoadedLab>;
-  /** The guide's controller and its code; undefined until the lab has started. */
-  readonly current: Signal<{ readonly guide: Guide; readonly parts: LoadedLab } | undefined> = signal();
+  /** The controller and the task pane's code; undefined until the lab has started. */
+  readonly current: Signal<{ readonly controller: LabController; readonly parts: LoadedLab } | undefined> =
+    signal();
   /** Called when the learner's progress has changed. */
   onProgress: (() => void) | undefined;
   readonly #options: LabOptions;
-  #stopGuide: (() => void) | undefined;
+  #stopController: (() => void) | undefined;
   #isStopped = false;
 
   constructor(options: LabOptions, mode = inputMode.peek()) {
@@ -66,11 +67,11 @@ export class LabSession {
     });
   }
 
-  /** Starts the guide once `opening` has given the scene a run. Lines that are entered meanwhile wait for it. */
+  /** Starts the controller once `opening` has given the scene a run. Lines that are entered meanwhile wait for it. */
   async start(opening: Promise<unknown>): Promise<void> {
     const release = terminalControllerOf(this.scene, this.#options.hosts).hold();
     const [parts] = await Promise.all([this.loading, opening]);
-    this.#startGuide(parts, parts.lab);
+    this.#startController(parts, parts.lab);
     release();
   }
 
@@ -82,24 +83,24 @@ export class LabSession {
       mode === 'click' && preloadModule(loadBrowserView),
       this.start(this.scene.wake()),
     ]);
-    const guide = this.current.peek()?.guide;
-    if (!clickMode || !guide) return;
+    const controller = this.current.peek()?.controller;
+    if (!clickMode || !controller) return;
     showTab(this.scene, this.#options.hosts[0]);
-    startClickGuide(clickMode, guide, this.scene);
+    startClickTracker(clickMode, controller, this.scene);
   }
 
   stop(): void {
     this.#isStopped = true;
-    this.#stopGuide?.();
+    this.#stopController?.();
   }
 
-  #startGuide(parts: LoadedLab, lab: Exercise): void {
+  #startController(parts: LoadedLab, lab: Exercise): void {
     if (this.#isStopped) return;
-    this.#stopGuide?.();
+    this.#stopController?.();
     const { scene } = this;
     const { name, hosts, host } = this.#options;
     const record = parts.recordEvents(lab, scene);
-    const guide = new parts.Guide(lab, scene, terminalControllerOf(scene, hosts), (event) => {
+    const controller = new parts.LabController(lab, scene, terminalControllerOf(scene, hosts), (event) => {
       asOwner(scene, () => record(event));
       this.onProgress?.();
     });
@@ -109,11 +110,11 @@ export class LabSession {
     };
     const handOver = (): boolean => {
       const other = parts.loadOtherRevision(lab, linked());
-      void other?.then((exercise) => this.#startGuide(parts, exercise));
+      void other?.then((exercise) => this.#startController(parts, exercise));
       return other !== undefined;
     };
-    this.current.value = { guide, parts };
-    // A page that supplies its own store has already chosen the revision, so the guide never switches to another.
-    this.#stopGuide = guide.begin(linked, host ? undefined : handOver);
+    this.current.value = { controller, parts };
+    // A page that supplies its own store has already chosen the revision, so the controller never switches to another.
+    this.#stopController = controller.begin(linked, host ? undefined : handOver);
   }
 }

@@ -1,17 +1,17 @@
 import type { ComponentChildren } from 'preact';
 import type { Lang } from '../../../i18n/language.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import type { Guide } from './lab-controller.ts';
+import type { LabController } from './lab-controller.ts';
 
-/** Props and types shared by the lab guide's components. */
-export interface GuideProps {
+/** Props and types shared by the task pane's components. */
+export interface TaskPaneProps {
   readonly lang: Lang;
-  readonly guide: Guide;
+  readonly controller: LabController;
   readonly scene: ClusterScene;
 }
 
-/** One screen of the guide pane. */
-export interface GuideScreen {
+/** One screen of the task pane. */
+export interface TaskPaneScreen {
   /** The screen's heading. Defaults to the step's title. */
   readonly title?: string | undefined;
   readonly content: ComponentChildren;

@@ -8,12 +8,12 @@ import { inputMode } from '../../workbench/input-mode.ts';
 import { type ClusterScene, loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
 import type * as ClickMode from './click/ClickMode.tsx';
-import type { Guide } from './lab-controller.ts';
+import type { LabController } from './lab-controller.ts';
 import { paneOf } from './pane-switcher.ts';
-import type { GuideProps } from './task-pane-props.ts';
+import type { TaskPaneProps } from './task-pane-props.ts';
 
 export interface ClickHelp {
-  readonly clicks: ClickMode.ClickGuide | undefined;
+  readonly clicks: ClickMode.ClickTracker | undefined;
   /** The Click mode components; undefined in Type mode. */
   readonly parts: typeof ClickMode | undefined;
   readonly doIt: () => void;
@@ -21,35 +21,47 @@ export interface ClickHelp {
 
 export const loadClickMode = () => import('./click/ClickMode.tsx');
 
-/** The click guides that have begun before their first render, until `useClickMode` takes them over. */
-const begun = new WeakMap<Guide, { readonly clicks: ClickMode.ClickGuide; readonly stop: () => void }>();
+/** The click trackers that have begun before their first render, until `useClickMode` takes them over. */
+const begun = new WeakMap<
+  LabController,
+  { readonly clicks: ClickMode.ClickTracker; readonly stop: () => void }
+>();
 
-export function startClickGuide(parts: typeof ClickMode, guide: Guide, scene: ClusterScene): void {
-  const clicks = new parts.ClickGuide(guide, scene, terminalControllerOf(scene, []));
-  begun.set(guide, { clicks, stop: clicks.begin() });
+export function startClickTracker(
+  parts: typeof ClickMode,
+  controller: LabController,
+  scene: ClusterScene,
+): void {
+  const clicks = new parts.ClickTracker(controller, scene, terminalControllerOf(scene, []));
+  begun.set(controller, { clicks, stop: clicks.begin() });
 }
 
-export function useClickMode({ guide, scene }: GuideProps): ClickHelp {
+export function useClickMode({ controller, scene }: TaskPaneProps): ClickHelp {
   const mode = inputMode.value;
   const [request, setRequest] = useState<{ readonly step: string | undefined }>();
-  const isNeeded = guide.lab.kind === 'lab' && (mode === 'click' || request !== undefined);
+  const isNeeded = controller.lab.kind === 'lab' && (mode === 'click' || request !== undefined);
   const parts = useModule(loadClickMode, isNeeded);
   const clicks = useMemo(
     () =>
-      begun.get(guide)?.clicks ??
-      (parts && new parts.ClickGuide(guide, scene, terminalControllerOf(scene, []), mode)),
-    [parts, guide, mode],
+      begun.get(controller)?.clicks ??
+      (parts && new parts.ClickTracker(controller, scene, terminalControllerOf(scene, []), mode)),
+    [parts, controller, mode],
   );
   useEffect(() => {
-    const stop = begun.get(guide)?.stop ?? clicks?.begin();
-    begun.delete(guide);
+    const stop = begun.get(controller)?.stop ?? clicks?.begin();
+    begun.delete(controller);
     return stop;
   }, [clicks]);
   const previousMode = useRef(mode);
   useEffect(() => {
     // Click mode keeps the picture behind the web interface, where it would hide the terminal of a small work area.
-    if (previousMode.current === 'click' && mode === 'type' && guide.lab.kind === 'lab' && guide.step)
-      guide.paneSwitcher.prepare(paneOf(guide.step));
+    if (
+      previousMode.current === 'click' &&
+      mode === 'type' &&
+      controller.lab.kind === 'lab' &&
+      controller.step
+    )
+      controller.paneSwitcher.prepare(paneOf(controller.step));
     previousMode.current = mode;
   }, [mode]);
   useEffect(() => {
@@ -59,7 +71,7 @@ export function useClickMode({ guide, scene }: GuideProps): ClickHelp {
       if (!isWanted) return;
       setRequest(undefined);
       // The learner may have finished the step during the download.
-      if (request.step === guide.step?.id)
+      if (request.step === controller.step?.id)
         clicks.doIt(matchMedia('(prefers-reduced-motion: reduce)').matches);
     });
     return () => {
@@ -69,6 +81,6 @@ export function useClickMode({ guide, scene }: GuideProps): ClickHelp {
   return {
     clicks,
     parts: mode === 'click' ? parts : undefined,
-    doIt: () => setRequest({ step: guide.step?.id }),
+    doIt: () => setRequest({ step: controller.step?.id }),
   };
 }

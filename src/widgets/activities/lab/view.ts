@@ -1,4 +1,4 @@
-/** The view model of the lab's guide pane. */
+/** The view model of the lab's task pane. */
 import type { StepState } from '../../../course/exercise/attempt.ts';
 import type { Progress } from '../../../course/exercise/progress.ts';
 import type { Slip } from '../../../course/exercise/step-commands.ts';
@@ -7,7 +7,7 @@ import type { Slip } from '../../../course/exercise/step-commands.ts';
 export type Demonstration = 'mistake' | 'way-back';
 
 /**
- * The state that the guide pane renders. `aside` is the demonstration being shown, if any, and `hasFailed` is set if
+ * The state that the task pane renders. `aside` is the demonstration being shown, if any, and `hasFailed` is set if
  * its script failed.
  */
 export interface LabView extends StepState {

@@ -4,7 +4,7 @@ import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import type { WorkbenchProps } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
-import { Guide } from './StagePane.tsx';
+import { StagePane } from './StagePane.tsx';
 import './make-exercise.css';
 import { makeExerciseTexts } from './texts.ts';
 import { MAKE_EXERCISE_SCENE, useDraft } from './useDraft.ts';
@@ -24,7 +24,7 @@ function MakeExercise({ start, ...shared }: Props) {
       name={MAKE_EXERCISE_SCENE}
       scene={scene}
       layout="page"
-      guide={<Guide lang={lang} scene={scene} session={session} />}
+      taskPane={<StagePane lang={lang} scene={scene} session={session} />}
       pane="cluster"
       offersInputMode
       confirmReset={{

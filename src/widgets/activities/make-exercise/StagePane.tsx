@@ -1,5 +1,5 @@
 /**
- * The exercise maker's guide pane, which takes the trainer through the stages from building a cluster to sharing the
+ * The exercise maker's task pane, which takes the trainer through the stages from building a cluster to sharing the
  * exercise.
  */
 import { useEffect, useRef } from 'preact/hooks';
@@ -80,7 +80,7 @@ function Stage({ lang, scene, ...session }: Props & DraftSession) {
   );
 }
 
-export function Guide({ lang, scene, session }: Props & { readonly session: DraftSession }) {
+export function StagePane({ lang, scene, session }: Props & { readonly session: DraftSession }) {
   const text = makeExerciseTexts(lang);
   const { draft, hasLostMark, onOffer } = session;
   const heading = useRef<HTMLHeadingElement>(null);

@@ -1,13 +1,13 @@
 /**
  * Saves and deletes the trainer's validated exercises in this browser, and shares state between the exercise maker's
- * guide pane and the list of saved exercises.
+ * task pane and the list of saved exercises.
  */
 import { signal } from '@preact/signals';
 import { fileNameOf } from '../../../course/files/file-name.ts';
 import { ownExercises } from '../../ui/files/document-store.ts';
 import type { DraftWithRun } from './draft.ts';
 
-/** Passes an imported draft from the list to the guide. */
+/** Passes an imported draft from the list to the task pane. */
 export const importedDraft = signal<DraftWithRun | undefined>(undefined);
 
 /** Incremented whenever an exercise is saved or deleted. */

@@ -73,7 +73,7 @@ export function RowWorkbench({ lang, cluster, row, onClose }: Props) {
       title={heading}
       pane="cluster"
       onReset={play}
-      guide={
+      taskPane={
         <div class="wb-prose">
           <p>
             <b>{title}</b> {detail}

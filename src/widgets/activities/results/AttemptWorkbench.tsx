@@ -68,7 +68,7 @@ export function AttemptWorkbench({ lang, title, task, result, start, journal, on
       onClose={onClose}
       hosts={[]}
       onReset={play}
-      guide={
+      taskPane={
         <div class="wb-prose">
           <Findings lang={lang} text={text} task={task} result={result} />
           <p>{text('bench.hint')}</p>

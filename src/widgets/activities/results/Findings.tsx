@@ -1,4 +1,4 @@
-/** The full grading result of one attempt, for the details dialog and the workbench's guide. */
+/** The full grading result of one attempt, for the details dialog and the workbench's task pane. */
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { GradedItem, TaskResult } from '../../../course/assignment/result.ts';

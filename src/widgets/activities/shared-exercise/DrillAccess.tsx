@@ -12,19 +12,19 @@ import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
-import type { GuideProps } from '../lab/task-pane-props.ts';
+import type { TaskPaneProps } from '../lab/task-pane-props.ts';
 import { sharedTexts } from './texts.ts';
 
-interface Props extends GuideProps {
+interface Props extends TaskPaneProps {
   readonly cluster: ClusterSpec;
 }
 
-function HardwareJobMenu({ lang, guide, scene, cluster }: Props) {
+function HardwareJobMenu({ lang, controller, scene, cluster }: Props) {
   const text = sharedTexts(lang);
   const jobs = useMemo(() => {
     const wording = { lang, sentences: checkSentences(lang) };
-    return otherJobs(guide.lab, cluster).map((fault) => ({ fault, label: faultLabel(fault, wording) }));
-  }, [guide]);
+    return otherJobs(controller.lab, cluster).map((fault) => ({ fault, label: faultLabel(fault, wording) }));
+  }, [controller]);
   const [chosen, setChosen] = useState(0);
   const [report, setReport] = useState('');
   const order = (event: Event) => {

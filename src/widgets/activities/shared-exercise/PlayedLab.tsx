@@ -10,7 +10,7 @@ import type { WorkbenchProps } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { ServerRoom } from '../drill/ServerRoom.tsx';
 import Lab, { type LabHost } from '../lab/Lab.tsx';
-import type { Guide } from '../lab/lab-controller.ts';
+import type { LabController } from '../lab/lab-controller.ts';
 import type { LoadedLab } from '../lab/session.ts';
 import * as parts from '../lab/task-pane-parts.ts';
 import { DrillAccess } from './DrillAccess.tsx';
@@ -37,7 +37,7 @@ function createLabHost({ setting, lab, start }: Props) {
   const cluster = specOf(start.cluster);
   const serverRoomIncident = { start: { cluster }, deadNode: undefined };
   const isDrill = lab.kind !== 'lab';
-  const LabGuide: LoadedLab['LabGuide'] = (props) => {
+  const LabTaskPane: LoadedLab['LabTaskPane'] = (props) => {
     const verdict = useOwnVerdict(lab, start, store.finished);
     const ending = {
       title: verdict?.result === 'harmed' ? sharedTexts(lang)('verdict.harmed') : undefined,
@@ -52,7 +52,7 @@ function createLabHost({ setting, lab, start }: Props) {
     return (
       <>
         <Note setting={setting} />
-        <parts.LabGuide
+        <parts.LabTaskPane
           {...props}
           ending={ending}
           openVerdict={
@@ -63,8 +63,8 @@ function createLabHost({ setting, lab, start }: Props) {
       </>
     );
   };
-  const drillWorkbenchProps = (guide: Guide | undefined): Partial<WorkbenchProps> => {
-    const isUnsolved = guide?.view.value.stepIndex !== lab.steps.length;
+  const drillWorkbenchProps = (controller: LabController | undefined): Partial<WorkbenchProps> => {
+    const isUnsolved = controller?.view.value.stepIndex !== lab.steps.length;
     return {
       conceal: isUnsolved,
       picture: isUnsolved ? (
@@ -75,9 +75,9 @@ function createLabHost({ setting, lab, start }: Props) {
     };
   };
   const host: LabHost = {
-    load: async () => ({ ...parts, lab, LabGuide, recordEvents: () => (event) => store.report(event) }),
+    load: async () => ({ ...parts, lab, LabTaskPane, recordEvents: () => (event) => store.report(event) }),
     store,
-    workbench: (guide) => ({ link, ...(isDrill && drillWorkbenchProps(guide)) }),
+    workbench: (controller) => ({ link, ...(isDrill && drillWorkbenchProps(controller)) }),
   };
   return { name, scene, host, hosts: cluster.hosts.map((one) => one.name) };
 }

@@ -1,4 +1,4 @@
-/** Runs a shared or assigned exercise that needs no cluster, using the guide of the pen-and-paper labs. */
+/** Runs a shared or assigned exercise that needs no cluster, using the task pane of the pen-and-paper labs. */
 import { useMemo } from 'preact/hooks';
 import PaperLab from '../lab/PaperLab.tsx';
 import type { ExercisePageContext } from './page-context.ts';

@@ -1,4 +1,4 @@
-/** The note above the guide of a shared or assigned exercise, and the link at its end. */
+/** The note above the task pane of a shared or assigned exercise, and the link at its end. */
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import type { ExercisePageContext } from './page-context.ts';
 

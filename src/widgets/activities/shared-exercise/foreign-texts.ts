@@ -41,7 +41,7 @@ function mark(node: Node, foreign: ReadonlyMap<string, string>, pageLang: Lang):
 }
 
 /**
- * Watches the DOM and marks untranslated texts. The guides mix these with the page's own texts, and passing a
+ * Watches the DOM and marks untranslated texts. The task panes mix these with the page's own texts, and passing a
  * language with each would add cost to every lab. Returns a function that stops watching.
  */
 export function markForeignTexts(foreign: ReadonlyMap<string, string>, pageLang: Lang): () => void {

@@ -12,7 +12,7 @@ export interface ExercisePageContext {
   readonly lang: Lang;
   readonly attempt: SavedAttempt;
   readonly lessons: LessonLinks;
-  /** A note above the guide that says where the exercise comes from. */
+  /** A note above the task pane that says where the exercise comes from. */
   readonly note: string;
   readonly back: Link;
   /** The closing message, shown with the `next` link. */

@@ -104,7 +104,7 @@ export class Ownership {
 
   /**
    * Makes this tab the owner. If its copy is outdated, reloads the page instead, so that no stale state stays in a
-   * guide or a dialog.
+   * task pane or a dialog.
    */
   takeOver(): void {
     if (this.#refresh() === 'outdated') {

@@ -168,7 +168,7 @@ export function describeMove(move: ClickPathMove, world: ShellWorld, lang: Lang)
 
 /**
  * Describes a whole click path, omitting any step that is identical to the one before it. A fault is listed by its
- * button in the guide, unless the path has nothing else.
+ * button in the task pane, unless the path has nothing else.
  */
 export function describePath(
   moves: readonly ClickPathMove[],

@@ -1,5 +1,5 @@
 /**
- * The layout of every exercise's guide pane: the learner's position in the exercise, the current task and a row of
+ * The layout of every exercise's task pane: the learner's position in the exercise, the current task and a row of
  * buttons.
  */
 import type { ComponentChildren } from 'preact';
@@ -28,7 +28,7 @@ interface Props {
 /** The elements to try, in order, when the focused control disappears. */
 const FOCUS_FALLBACKS = ['.question :is(input, select)', '.guide-actions .button-primary', 'h2'];
 
-export function GuideFrame({
+export function TaskPaneFrame({
   stepKey,
   isDone,
   position,
@@ -53,7 +53,7 @@ export function GuideFrame({
     const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector);
     if (previousStepKey.current !== stepKey) {
       previousStepKey.current = stepKey;
-      // Do not take the focus from a control outside the guide, such as Undo or Reset, which also change the step.
+      // Do not take the focus from a control outside the task pane, such as Undo or Reset, which also change the step.
       if (focused || document.activeElement === document.body) find('h2')?.focus();
     } else if (focused && !focused.isConnected) {
       FOCUS_FALLBACKS.map(find).find(Boolean)?.focus({ preventScroll: true });

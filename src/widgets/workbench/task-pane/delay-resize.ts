@@ -1,10 +1,10 @@
 /**
- * On a narrow screen, a delayed CSS transition resizes the guide pane when the focus moves. If it ended during a
+ * On a narrow screen, a delayed CSS transition resizes the task pane when the focus moves. If it ended during a
  * press, the click would land on another control. This pauses the delay while a pointer is down, and restarts it on
  * release. Returns a cleanup.
  */
-export function delayResizeWhilePressed(guide: HTMLElement | null): () => void {
-  const transitions = () => guide?.closest('[data-pane="guide"]')?.getAnimations() ?? [];
+export function delayResizeWhilePressed(taskPane: HTMLElement | null): () => void {
+  const transitions = () => taskPane?.closest('[data-pane="guide"]')?.getAnimations() ?? [];
   let isPressed = false;
   const update = ({ type }: Event): void => {
     // A mouse moves the focus, and so starts the transition, after `pointerdown`.

@@ -1,9 +1,9 @@
 /**
- * Scrolls the guide pane, but not the page, just far enough to show an element. If the element is too tall, its top
+ * Scrolls the task pane, but not the page, just far enough to show an element. If the element is too tall, its top
  * is shown.
  */
 export function reveal(element: Element | null): void {
-  // As a ref callback this runs before the rest of the guide has its final layout.
+  // As a ref callback this runs before the rest of the task pane has its final layout.
   queueMicrotask(() => {
     const scrollArea = element?.closest('.guide-text');
     if (!element || !scrollArea) return;
@@ -17,7 +17,7 @@ export function reveal(element: Element | null): void {
 }
 
 /**
- * Reveals the open question, or else the task, when the guide gives room to the work area. Also reveals the task when
+ * Reveals the open question, or else the task, when the task pane gives room to the work area. Also reveals the task when
  * the learner clicks in the work area without having scrolled to it. Returns a cleanup.
  */
 export function keepTaskInView(scrollArea: HTMLElement | null): () => void {

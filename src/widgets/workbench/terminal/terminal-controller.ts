@@ -33,7 +33,7 @@ export class TerminalController {
   readonly active: Signal<string>;
   /** True after Escape: the next Tab moves the focus out of the terminal. */
   readonly isLeaving = signal(false);
-  /** True while a guide's next move is a command that must be typed. */
+  /** True while a task pane's next move is a command that must be typed. */
   readonly isExpected = signal(false);
   readonly hint: Signal<Hint | undefined> = signal(undefined);
 
@@ -61,7 +61,7 @@ export class TerminalController {
   }
 
   /**
-   * Queues entered lines until the returned function is called, so that a guide that is not ready yet does not miss
+   * Queues entered lines until the returned function is called, so that a task pane that is not ready yet does not miss
    * them.
    */
   hold(): () => void {
@@ -218,7 +218,7 @@ export class TerminalController {
   }
 
   /**
-   * Puts a guide's command at its host's prompt without running it, unless a program is reading the keyboard there. A
+   * Puts a task pane's command at its host's prompt without running it, unless a program is reading the keyboard there. A
    * half-typed line moves to the cut buffer.
    */
   propose(session: string, text: string): void {

@@ -1,5 +1,5 @@
 /**
- * Highlights the control that a guide or demo points at, with a frame or a mouse pointer. The control may be anywhere
+ * Highlights the control that a task pane or demo points at, with a frame or a mouse pointer. The control may be anywhere
  * in the enclosing workbench.
  */
 import { MousePointer2 } from 'lucide-preact';

@@ -11,7 +11,7 @@ export interface Controls {
   /** Switches the resource tree's view to reveal the `marked` control. This does not count as user input. */
   readonly onView: (view: TreeView) => void;
   /**
-   * The `data-control` value of the control that a guide or demo is pointing at. Lists expand and scroll to show it.
+   * The `data-control` value of the control that a task pane or demo is pointing at. Lists expand and scroll to show it.
    */
   readonly marked: string | undefined;
   readonly takesFocus: boolean;

@@ -14,17 +14,17 @@ import {
   truncateJournal,
 } from './grading.ts';
 
-const isFinished = ({ guide, view }) => view().stepIndex === guide.lab.steps.length;
+const isFinished = ({ controller, view }) => view().stepIndex === controller.lab.steps.length;
 
 /** Hands in after each step, and compares the finished steps with those of the page. */
 async function expectAgreement(learner, takeStep: () => void) {
-  const { lab } = learner.guide;
+  const { lab } = learner.controller;
   const { answer, work } = recorder(learner);
   const handedIn = [{ work: work(), shown: learner.view().stepIndex }];
   for (const [index] of lab.steps.entries()) {
     if (learner.view().stepIndex > index) continue;
     learner.goOn();
-    if (learner.guide.isPredicting) learner.guide.predict('');
+    if (learner.controller.isPredicting) learner.controller.predict('');
     takeStep();
     answer();
     handedIn.push({ work: work(), shown: learner.view().stepIndex });
@@ -35,13 +35,13 @@ async function expectAgreement(learner, takeStep: () => void) {
 
 it('credits a copy that was handed in at once, when zfs send took no time', async () => {
   const learner = await openLab('LAB-11');
-  const { lab } = learner.guide;
+  const { lab } = learner.controller;
   const { answer, work } = recorder(learner);
   const rescue = lab.steps.findIndex(({ id }) => id === 'rescue');
   learner.stage.world.shell.hasInstantStreams = true;
   while (learner.view().stepIndex <= rescue) {
     learner.goOn();
-    if (learner.guide.isPredicting) learner.guide.predict('');
+    if (learner.controller.isPredicting) learner.controller.predict('');
     learner.solve();
     answer();
   }

@@ -127,7 +127,7 @@ describe('the setup of a step', () => {
       if (steps.length > 1) learner.solve();
       const waiting = work();
       learner.type('PMX1', 'true');
-      learner.guide.resetStep();
+      learner.controller.resetStep();
       learner.solve();
       expect(learner.view().stepIndex).toBe(steps.length);
       const { entries, endMs } = work().journal;

@@ -106,7 +106,7 @@ export async function expectGradedAsShown(
 }
 
 /** Records the answers that a learner gives on the lab's page. `work` returns them with the journal. */
-export function recorder({ scene, guide, view }: Learner) {
+export function recorder({ scene, controller, view }: Learner) {
   const answers = {};
   return {
     answer(): void {
@@ -114,11 +114,11 @@ export function recorder({ scene, guide, view }: Learner) {
       const { position, atMs } = scene.mark();
       const at = { position, atMs: atMs - scene.startMs.peek() };
       for (const question of questions) {
-        answers[`${guide.lab.steps[stepIndex].id}/${question.id}`] = {
+        answers[`${controller.lab.steps[stepIndex].id}/${question.id}`] = {
           answer: rightAnswer(question, 'en'),
           at,
         };
-        guide.settle(question.id);
+        controller.settle(question.id);
       }
     },
     work: (): TaskWork => ({ journal: journalOf(scene.run), answers: { ...answers } }),

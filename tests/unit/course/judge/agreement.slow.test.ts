@@ -107,7 +107,7 @@ it.each(['maintenance', 'two-warnings'])(
     const property = fc.property(moves, async (played) => {
       const { visit, work } = fakeBrowser();
       const page = await visit(lab);
-      page.guide.showHint();
+      page.controller.showHint();
       for (const move of played)
         make(move, page.scene, names, () => lab.steps[page.view().stepIndex] && page.solve());
       page.save();

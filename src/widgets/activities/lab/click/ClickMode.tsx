@@ -1,5 +1,5 @@
 /**
- * The parts of a lab's guide for Click mode, in which the learner uses the web interface instead of the shell. They
+ * The parts of a lab's task pane for Click mode, in which the learner uses the web interface instead of the shell. They
  * are loaded on demand.
  */
 import type { VNode } from 'preact';
@@ -8,31 +8,31 @@ import { commandsOf } from '#course/script/script.ts';
 import type { ClickPathMove } from '#course/web-interface/path.ts';
 import { ClickPath } from '../../../workbench/click-path/ClickPath.tsx';
 import { describePath } from '../../../workbench/click-path/describe.ts';
-import type { GuideProps } from '../task-pane-props.ts';
-import type { ClickGuide } from './click-tracker.ts';
+import type { TaskPaneProps } from '../task-pane-props.ts';
+import type { ClickTracker } from './click-tracker.ts';
 import { clickTexts } from './texts.ts';
 
-export { ClickGuide } from './click-tracker.ts';
+export { ClickTracker } from './click-tracker.ts';
 export { shortcutOf } from './shortcut.ts';
 
-interface Props extends GuideProps {
-  readonly clicks: ClickGuide;
+interface Props extends TaskPaneProps {
+  readonly clicks: ClickTracker;
 }
 
-function Path({ lang, guide, scene, clicks, detail }: Props & { readonly detail: 'commands' | 'all' }) {
+function Path({ lang, controller, scene, clicks, detail }: Props & { readonly detail: 'commands' | 'all' }) {
   return scene.world ? (
     <ClickPath
       lang={lang}
       detail={detail}
-      steps={describePath(clicks.moves, scene.world, lang, guide.step?.buttons)}
+      steps={describePath(clicks.moves, scene.world, lang, controller.step?.buttons)}
     />
   ) : null;
 }
 
 /** Whether the full path tells more than the task, which has the places to click and all commands. */
-function hasPathHint({ hidesPath }: Step, { guide, clicks }: Props): boolean {
+function hasPathHint({ hidesPath }: Step, { controller, clicks }: Props): boolean {
   const isWithheld = ({ kind }: ClickPathMove) => kind === 'click' || (kind === 'shell' && hidesPath);
-  return !guide.lab.guided && clicks.moves.some(isWithheld);
+  return !controller.lab.guided && clicks.moves.some(isWithheld);
 }
 
 /**
@@ -53,9 +53,9 @@ export function StepLocation({ step, ...props }: Props & { readonly step: Step }
   const text = clickTexts(props.lang);
   const kinds = props.clicks.moves.map(({ kind }) => kind);
   if (kinds.every((kind) => kind === 'line')) return null;
-  const { guided } = props.guide.lab;
+  const { guided } = props.controller.lab;
   const isPathShownAsHint =
-    hasPathHint(step, props) && props.guide.view.value.hints >= hintsOf(step, props).length;
+    hasPathHint(step, props) && props.controller.view.value.hints >= hintsOf(step, props).length;
   if (isPathShownAsHint) return null;
   return (
     <section class="lab-where" aria-label={text('where')}>

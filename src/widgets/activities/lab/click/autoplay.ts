@@ -16,7 +16,7 @@ import { TICK_MS } from '../../../workbench/scene/page-clock.ts';
 import type { ClusterScene } from '../../../workbench/scene/page-scenes.ts';
 import type { TerminalController } from '../../../workbench/terminal/terminal-controller.ts';
 import { faultControl } from '../controls.ts';
-import type { Guide } from '../lab-controller.ts';
+import type { LabController } from '../lab-controller.ts';
 
 const GESTURE_MS = 900;
 const READING_MS = 2500;
@@ -26,7 +26,7 @@ const CHARACTERS_PER_TICK = 3;
 const WARNING_MS_MAX = 30_000;
 
 export interface AutoplayContext {
-  readonly guide: Guide;
+  readonly controller: LabController;
   readonly scene: ClusterScene;
   readonly terminals: TerminalController;
   readonly stage: ClickTarget;
@@ -74,12 +74,12 @@ function* runMoves(
 
 function* typeLine(
   pause: Pause & { kind: 'typing' },
-  { guide, scene, terminals }: AutoplayContext,
+  { controller, scene, terminals }: AutoplayContext,
   isInstant: boolean,
 ) {
   const { session, line, isSecret } = pause;
   browserOf(scene).marker.value = undefined;
-  guide.paneSwitcher.show('terminal');
+  controller.paneSwitcher.show('terminal');
   try {
     if (isInstant) return;
     for (let length = 0; length < line.length && !isSecret; length += CHARACTERS_PER_TICK) {
@@ -99,17 +99,17 @@ function* pointAt(control: string, { scene }: AutoplayContext) {
 }
 
 /** Advances the clock. Returns false if the learner has paused it meanwhile. */
-function* letTimePass(wait: Wait, { guide, scene, stage }: AutoplayContext, isInstant: boolean) {
+function* letTimePass(wait: Wait, { controller, scene, stage }: AutoplayContext, isInstant: boolean) {
   if (isInstant) {
     scene.advance(timeToPass(wait, stage.world, 'polled'));
     yield 0;
     return true;
   }
   browserOf(scene).marker.value = undefined;
-  guide.clock.wait();
+  controller.clock.wait();
   yield TICK_MS;
   // Once the goals are met, the clock also pauses by itself.
-  return scene.pace.peek() !== 'paused' || guide.view.peek().isReached;
+  return scene.pace.peek() !== 'paused' || controller.view.peek().isReached;
 }
 
 /**
@@ -122,13 +122,13 @@ export function* autoplayMoves(
   context: AutoplayContext,
   isInstant: boolean,
 ): Autoplay {
-  const { guide, scene, stage } = context;
+  const { controller, scene, stage } = context;
   const run = runMoves(moves, step, stage);
   let lastProgressAtMs = scene.nowMs.peek();
   for (let next = run.next(); ; next = run.next()) {
     if (next.done) return next.value ? 'stuck' : 'done';
     const pause = next.value;
-    if (pause.kind !== 'wait' || pause.for !== 'check' || guide.view.peek().warnings.length === 0)
+    if (pause.kind !== 'wait' || pause.for !== 'check' || controller.view.peek().warnings.length === 0)
       lastProgressAtMs = scene.nowMs.peek();
     if (scene.nowMs.peek() - lastProgressAtMs > WARNING_MS_MAX) return 'stuck';
     // Yield so that the caller can stop autoplay if the last input has completed the step.
@@ -138,8 +138,8 @@ export function* autoplayMoves(
       if (!(yield* letTimePass(pause, context, isInstant))) return 'stopped';
     } else if (pause.kind === 'fault') {
       if (!isInstant) yield* pointAt(faultControl(pause.fault), context);
-      guide.prepareFor(pause.fault);
-      guide.paneSwitcher.show('cluster');
+      controller.prepareFor(pause.fault);
+      controller.paneSwitcher.show('cluster');
     } else if (isInstant) continue;
     else if (pause.kind === 'shown') yield READING_MS;
     else yield* pointAt(controlOf(pause.gesture), context);

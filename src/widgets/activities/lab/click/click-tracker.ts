@@ -18,7 +18,7 @@ import { type HasTime, runPageClock } from '../../../workbench/scene/page-clock.
 import type { ClusterScene } from '../../../workbench/scene/page-scenes.ts';
 import type { TerminalController } from '../../../workbench/terminal/terminal-controller.ts';
 import { clickTargetOf } from '../../../workbench/web-interface/click-target.ts';
-import type { Guide } from '../lab-controller.ts';
+import type { LabController } from '../lab-controller.ts';
 import { paneOf } from '../pane-switcher.ts';
 import type { LabView } from '../view.ts';
 import { type Autoplay, type AutoplayContext, type AutoplayOutcome, autoplayMoves } from './autoplay.ts';
@@ -42,7 +42,7 @@ function hostViewOf(move: ClickPathMove): HostView[] {
   ];
 }
 
-export class ClickGuide {
+export class ClickTracker {
   readonly activity: Signal<'showing' | 'doing' | undefined> = signal(undefined);
   /** The next instruction, or the outcome of "Do it for me". */
   readonly instruction: Signal<Instruction | undefined> = signal(undefined);
@@ -67,17 +67,17 @@ export class ClickGuide {
   #passedAdvice: readonly string[] = [];
 
   constructor(
-    guide: Guide,
+    controller: LabController,
     scene: ClusterScene,
     terminalController: TerminalController,
     mode: InputMode = 'click',
   ) {
     this.mode = mode;
     this.#place = {
-      guide,
+      controller,
       scene,
       terminals: terminalController,
-      stage: clickTargetOf(scene, guide.lab.lang),
+      stage: clickTargetOf(scene, controller.lab.lang),
     };
   }
 
@@ -97,27 +97,28 @@ export class ClickGuide {
     const task = this.#step?.task ?? '';
     if (this.moves.some(({ kind }) => kind === 'shell')) return task;
     return (
-      task.split(new RegExp(clickTexts(this.#place.guide.lab.lang)('terminalSentencePattern')))[0] ?? task
+      task.split(new RegExp(clickTexts(this.#place.controller.lab.lang)('terminalSentencePattern')))[0] ??
+      task
     );
   }
 
   /** Tracks the learner's actions until the returned function is called. Tests can replace `runClock`. */
   begin(runClock = runPageClock): () => void {
-    const { guide, scene, terminals: terminalController } = this.#place;
+    const { controller, scene, terminals: terminalController } = this.#place;
     this.#showNextMove();
-    let before = { view: guide.view.peek(), isPredicting: guide.isPredicting };
+    let before = { view: controller.view.peek(), isPredicting: controller.isPredicting };
     const stops = [
-      guide.view.subscribe((view) => {
+      controller.view.subscribe((view) => {
         const { view: earlier, isPredicting } = before;
-        before = { view, isPredicting: guide.isPredicting };
-        if (view.isReady) this.#onView(earlier, view, isPredicting && !guide.isPredicting);
+        before = { view, isPredicting: controller.isPredicting };
+        if (view.isReady) this.#onView(earlier, view, isPredicting && !controller.isPredicting);
       }),
       scene.generation.subscribe(() => this.#forget()),
       effect(() => {
         for (const source of [
           scene.version,
           scene.pace,
-          guide.view,
+          controller.view,
           browserOf(scene).state,
           terminalController.active,
         ])
@@ -138,19 +139,19 @@ export class ClickGuide {
   }
 
   bringToFront({ host, isTerminal }: HostView): void {
-    const { guide, scene, terminals: terminalController } = this.#place;
+    const { controller, scene, terminals: terminalController } = this.#place;
     if (isTerminal) {
       terminalController.choose(host);
-      guide.paneSwitcher.show('terminal');
+      controller.paneSwitcher.show('terminal');
     } else {
-      guide.paneSwitcher.prepare('cluster');
+      controller.paneSwitcher.prepare('cluster');
       showTab(scene, host);
     }
   }
 
   showWhere(): void {
     if (!this.#canHelp || this.activity.peek()) return;
-    this.#place.guide.countHelp('hints');
+    this.#place.controller.countHelp('hints');
     this.activity.value = 'showing';
     const host = this.instruction.peek()?.terminal;
     if (host !== undefined) this.bringToFront({ host, isTerminal: true });
@@ -161,7 +162,7 @@ export class ClickGuide {
    * click path resolves them.
    */
   showAnyway(): void {
-    this.#passedAdvice = this.#place.guide.view.peek().warnings.map(({ id }) => id);
+    this.#passedAdvice = this.#place.controller.view.peek().warnings.map(({ id }) => id);
     this.#follow();
   }
 
@@ -178,10 +179,10 @@ export class ClickGuide {
 
   /** Starts "Do it for me". All shell programs must have loaded. */
   doIt(isInstant: boolean): void {
-    const { guide, scene, terminals: terminalController } = this.#place;
+    const { controller, scene, terminals: terminalController } = this.#place;
     const step = this.#step;
     if (!step || !this.#canHelp || this.#autoplay) return;
-    guide.countHelp('solutions');
+    controller.countHelp('solutions');
     if (scene.isInPast.peek()) scene.returnToPresent();
     this.#end();
     const moves = this.#openMoves().map((move) => this.#adaptMove(move));
@@ -189,7 +190,7 @@ export class ClickGuide {
     this.#dueMs = 0;
     terminalController.onUserInput = () => this.stop();
     browserOf(scene).isScripted.value = true;
-    this.instruction.value = { sentence: clickTexts(guide.lab.lang)('doing') };
+    this.instruction.value = { sentence: clickTexts(controller.lab.lang)('doing') };
     this.activity.value = 'doing';
   }
 
@@ -214,11 +215,11 @@ export class ClickGuide {
   }
 
   get #step(): Step | undefined {
-    return untracked(() => this.#place.guide.step);
+    return untracked(() => this.#place.controller.step);
   }
 
   get #canHelp(): boolean {
-    return !this.#place.guide.isPredicting && this.#step !== undefined;
+    return !this.#place.controller.isPredicting && this.#step !== undefined;
   }
 
   get #hasWindow(): boolean {
@@ -229,10 +230,10 @@ export class ClickGuide {
   }
 
   #openMoves(): ClickPathMove[] {
-    const { guide, stage } = this.#place;
-    const { isReached, goals } = guide.view.peek();
+    const { controller, stage } = this.#place;
+    const { isReached, goals } = controller.view.peek();
     const { world, browser, text } = stage;
-    const soFar = { world, browser, text, inputs: guide.inputs, seen: this.#seen, isAsking: isReached };
+    const soFar = { world, browser, text, inputs: controller.inputs, seen: this.#seen, isAsking: isReached };
     const hasMetFirstGoal = goals[0]?.isMet === true;
     return remainingMoves(this.moves, {
       ...soFar,
@@ -253,10 +254,10 @@ export class ClickGuide {
   }
 
   #end(ending?: AutoplayOutcome): void {
-    const { guide, scene, terminals: terminalController } = this.#place;
+    const { controller, scene, terminals: terminalController } = this.#place;
     const { marker, isScripted } = browserOf(scene);
-    const text = clickTexts(guide.lab.lang);
-    const { isReached, warnings } = guide.view.peek();
+    const text = clickTexts(controller.lab.lang);
+    const { isReached, warnings } = controller.view.peek();
     const sentences = {
       done: text('answer'),
       stopped: text('stopped'),
@@ -296,18 +297,18 @@ export class ClickGuide {
   /** Switches to the view of the next move. A fault and the wait after it are shown in the cluster picture. */
   #showNextMove(): void {
     if (this.mode === 'type' || !this.#step) return;
-    const { guide, stage } = this.#place;
+    const { controller, stage } = this.#place;
     const move = this.#openMoves().find((open) => open.kind !== 'line' || isChange(open));
     const [front] = move ? hostViewOf(move) : [];
     if (front && (front.isTerminal || isWebInterfaceUp(stage.world, front.host))) this.bringToFront(front);
     else if (!front && paneOf(this.#step) === 'cluster' && this.#step.goals.length > 0)
-      guide.paneSwitcher.show('cluster');
+      controller.paneSwitcher.show('cluster');
   }
 
   #follow(): void {
-    const { guide, scene, stage, terminals: terminalController } = this.#place;
+    const { controller, scene, stage, terminals: terminalController } = this.#place;
     if (!this.#autoplay && scene.pace.peek() === 'paused') browserOf(scene).isScripted.value = false;
-    setIfChanged(this.failure, this.#canHelp ? failureAdvice(guide, stage.world) : undefined);
+    setIfChanged(this.failure, this.#canHelp ? failureAdvice(controller, stage.world) : undefined);
     let open = this.#canHelp ? this.#openMoves() : [];
     for (let [move] = open; move?.kind === 'click' && this.#isInView(move); [move] = open) {
       if (move.until && !move.until.isMet(stage.world)) break;
@@ -339,19 +340,22 @@ export class ClickGuide {
   }
 
   #show(previous: ClickPathMove | undefined): void {
-    const { guide, scene, stage } = this.#place;
-    const { lang } = guide.lab;
+    const { controller, scene, stage } = this.#place;
+    const { lang } = controller.lab;
     const step = this.#step;
     if (!step) return;
-    const sinceMs = Math.max(guide.history.marks.at(-1)?.atMs ?? 0, scene.run?.entries.at(-1)?.atMs ?? 0);
+    const sinceMs = Math.max(
+      controller.history.marks.at(-1)?.atMs ?? 0,
+      scene.run?.entries.at(-1)?.atMs ?? 0,
+    );
     const situation = {
       lang,
       stage,
       step,
-      view: guide.view.peek(),
+      view: controller.view.peek(),
       isPaused: scene.pace.peek() === 'paused',
       hasWaited: scene.nowMs.peek() - sinceMs >= step.timeoutMs,
-      hasAdvice: guide.view.peek().warnings.some(({ id }) => !this.#passedAdvice.includes(id)),
+      hasAdvice: controller.view.peek().warnings.some(({ id }) => !this.#passedAdvice.includes(id)),
     };
     const instruction = instructionFor(this.next, situation);
     const { sentence, control, terminal } = instruction;

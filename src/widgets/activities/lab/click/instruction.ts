@@ -22,7 +22,7 @@ import { clickTexts } from './texts.ts';
 
 export interface Instruction {
   readonly sentence: string;
-  /** The `data-control` value of the element to highlight, in the web interface or the guide. */
+  /** The `data-control` value of the element to highlight, in the web interface or the task pane. */
   readonly control?: string;
   /** The host in whose terminal the learner must type. */
   readonly terminal?: string;

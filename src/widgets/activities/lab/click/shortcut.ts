@@ -1,10 +1,10 @@
 /**
- * Describes the lab guide's shortcut button, which opens and focuses the tab, terminal or control that the learner
+ * Describes the task pane's shortcut button, which opens and focuses the tab, terminal or control that the learner
  * needs next.
  */
 import type { Lang } from '#i18n/language.ts';
 import { focusControl, focusTerminal } from '../../../workbench/focus.ts';
-import type { ClickGuide, HostView } from './click-tracker.ts';
+import type { ClickTracker, HostView } from './click-tracker.ts';
 import { clickTexts } from './texts.ts';
 
 export interface Shortcut {
@@ -12,7 +12,7 @@ export interface Shortcut {
   readonly take: () => void;
 }
 
-export function shortcutOf(clicks: ClickGuide, lang: Lang): Shortcut | undefined {
+export function shortcutOf(clicks: ClickTracker, lang: Lang): Shortcut | undefined {
   const text = clickTexts(lang);
   const open = (hostView: HostView): Shortcut => ({
     label: text(hostView.isTerminal ? 'openTerminal' : 'openTab', { host: hostView.host }),

@@ -1,5 +1,5 @@
 /**
- * A dialog window on top of the web interface. The guide and the browser's tabs stay usable, so it is not modal to
+ * A dialog window on top of the web interface. The task pane and the browser's tabs stay usable, so it is not modal to
  * the page.
  */
 import { X } from 'lucide-preact';

@@ -32,7 +32,7 @@ export function Workspace({ picture, tab, shell, isInert }: Props) {
   const hasShell = shell !== undefined;
   const root = useRef<HTMLDivElement>(null);
   const [pane, setPane] = useState<(typeof PANES)[number]>('tree');
-  // Hidden panes are not updated, unless a guide is pointing at a control (`marked`), which may be in one of them.
+  // Hidden panes are not updated, unless a task pane is pointing at a control (`marked`), which may be in one of them.
   const modelIfNeeded = (isShown: boolean) => (isShown || marked !== undefined) && picture;
   const forTree = modelIfNeeded(useIsShown(root, '.pve-side'));
   const forPanel = modelIfNeeded(useIsShown(root, '.pve-panel'));

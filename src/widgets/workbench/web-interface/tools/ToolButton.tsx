@@ -23,7 +23,7 @@ export function ToolButton({ button: { label, gesture, isEnabled }, hasIcon, onP
     <button
       type="button"
       tabIndex={-1}
-      // Only action buttons get a `data-control`, which lets a guide point at them. For a page, the guide points at
+      // Only action buttons get a `data-control`, which lets a task pane point at them. For a page, the task pane points at
       // its menu entry instead.
       data-control={gesture?.kind === 'button' ? controlOf(gesture) : undefined}
       {...rest}

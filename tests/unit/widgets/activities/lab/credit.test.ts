@@ -32,7 +32,7 @@ it('counts a lab that was finished in two sittings, and notes the help', async (
   solve(first, 0, 2);
   expect(status()).toBe('started');
   const second = await open(first.link());
-  second.guide.showHint();
+  second.controller.showHint();
   solve(second, 2);
   expect(status()).toBe('helped');
   solve(await open(), 0);
@@ -45,13 +45,21 @@ it.each([
   [
     'unaided',
     'a prediction and a look at the past',
-    ({ guide, scene }) => [guide.predict('x'), scene.rewindTo(scene.startMs.value), scene.returnToPresent()],
+    ({ controller, scene }) => [
+      controller.predict('x'),
+      scene.rewindTo(scene.startMs.value),
+      scene.returnToPresent(),
+    ],
   ],
   ['unaided', 'an undo', ({ scene }) => scene.undo()],
-  ['unaided', 'a reset of the step', ({ guide }) => guide.resetStep()],
+  ['unaided', 'a reset of the step', ({ controller }) => controller.resetStep()],
   ['unaided', 'a reset of the lab', ({ scene }) => scene.reset()],
-  ['unaided', 'a wrong answer', ({ guide }) => guide.countHelp('retries')],
-  ['helped', 'a shown answer and a reset', ({ guide, scene }) => [guide.revealAnswer(), scene.reset()][1]],
+  ['unaided', 'a wrong answer', ({ controller }) => controller.countHelp('retries')],
+  [
+    'helped',
+    'a shown answer and a reset',
+    ({ controller, scene }) => [controller.revealAnswer(), scene.reset()][1],
+  ],
   [
     'unaided',
     'continuing from the past',

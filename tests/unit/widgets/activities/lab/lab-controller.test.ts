@@ -36,7 +36,7 @@ describe('the guide of a lab', () => {
     const learner = await openLab(joinCluster);
     learner.type('PMX1', 'pvecm create mein-cluster');
     expect(learner.warnings()).toEqual([expect.stringContaining('does not have these two links')]);
-    learner.guide.resetStep();
+    learner.controller.resetStep();
     expect(missing(learner)).toEqual(['cluster', 'links']);
     learner.type('PMX1', CREATE);
     expect(learner.view().stepIndex).toBe(1);
@@ -44,24 +44,24 @@ describe('the guide of a lab', () => {
 
   it('shows the mistake without losing the attempt', async () => {
     const learner = await withCluster();
-    const { scene, guide, view, link } = learner;
+    const { scene, controller, view, link } = learner;
     learner.type('PMX1', 'touch /root/mine');
     const before = [JSON.stringify(scene.world), link()];
-    guide.showMistake();
+    controller.showMistake();
     expect([view().aside, view().stepIndex]).toEqual(['mistake', 1]);
     expect(link()).toEqual(before[1]);
-    await guide.restoreLearnerRun();
+    await controller.restoreLearnerRun();
     expect([view().aside, view().stepIndex]).toEqual([undefined, 1]);
     expect([JSON.stringify(scene.world), link()]).toEqual(before);
   });
 
   it('shows the common mistake and its fix, also after a reload', async () => {
-    const { guide, view, stage } = await openLab(joinCluster, (await withCluster()).link());
-    guide.showMistake();
+    const { controller, view, stage } = await openLab(joinCluster, (await withCluster()).link());
+    controller.showMistake();
     expect(memberCount(stage.world, 'PMX1')).toBe(1);
-    guide.showRecovery();
+    controller.showRecovery();
     expect(memberCount(stage.world, 'PMX1')).toBe(2);
-    await guide.restoreLearnerRun();
+    await controller.restoreLearnerRun();
     expect([view().stepIndex, view().hasFailed]).toEqual([1, undefined]);
   });
 
@@ -90,8 +90,8 @@ describe('the guide of a lab', () => {
   });
 
   it('starts over when the scene is reset', async () => {
-    const { scene, guide, view } = await openLab(joinCluster, (await withCluster()).link());
-    guide.showHint();
+    const { scene, controller, view } = await openLab(joinCluster, (await withCluster()).link());
+    controller.showHint();
     await scene.reset();
     expect(view()).toMatchObject({ isReady: true, stepIndex: 0, hints: 0 });
   });
@@ -134,15 +134,15 @@ describe('the clock of a lab', () => {
 
 describe('a saved attempt', () => {
   it('opens from its uncompressed form with the same cluster and step', async () => {
-    const { scene, guide } = await withCluster();
-    const reopened = await openLab(joinCluster, { run: quickSave(scene) ?? '', ...guide.fields });
+    const { scene, controller } = await withCluster();
+    const reopened = await openLab(joinCluster, { run: quickSave(scene) ?? '', ...controller.fields });
     expect([reopened.scene.save(), reopened.view().stepIndex]).toEqual([scene.save(), 1]);
   });
 
   it('keeps the answers and hints of an unfinished step', async () => {
-    const { guide, link } = await openLab(askOtherNode);
-    guide.settle('hit');
-    guide.showHint();
+    const { controller, link } = await openLab(askOtherNode);
+    controller.settle('hit');
+    controller.showHint();
     expect((await openLab(askOtherNode, link())).view()).toMatchObject({ settled: ['hit'], hints: 1 });
   });
 
@@ -155,9 +155,9 @@ describe('a saved attempt', () => {
     const old = await openLab({ ...healBitRot, start: { cluster: healBitRot.start.cluster } });
     runAtOnce(healBitRot.setups[healBitRot.revision], old.stage);
     old.type('PMX1', 'zpool destroy ztest');
-    const { guide, view, type } = await openLab(healBitRot, { run: old.scene.save() ?? '', step: '0' });
-    guide.resetStep();
+    const { controller, view, type } = await openLab(healBitRot, { run: old.scene.save() ?? '', step: '0' });
+    controller.resetStep();
     type('PMX1', WRITE);
-    expect([view().stepIndex, guide.taken.inputs]).toEqual([1, 1]);
+    expect([view().stepIndex, controller.taken.inputs]).toEqual([1, 1]);
   });
 });

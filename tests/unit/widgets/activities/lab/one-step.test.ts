@@ -5,16 +5,16 @@ import { openClickLab } from '../../../labs/click-learner.ts';
 import { openLab } from '../../../labs/learner.ts';
 
 const open = (id, mode = 'click') => openClickLab(id, { mode, goesOn: false });
-const reopen = (learner) => openLab(learner.guide.lab, learner.link(), undefined, undefined, false);
+const reopen = (learner) => openLab(learner.controller.lab, learner.link(), undefined, undefined, false);
 const position = ({ view }) => [view().openIndex, view().stepIndex];
 
 /** Solves the lab up to step `id` and stops at its result. */
 function finish(learner, id) {
-  for (const step of learner.guide.lab.steps) {
+  for (const step of learner.controller.lab.steps) {
     learner.solve();
-    if (learner.guide.question) learner.answer();
+    if (learner.controller.question) learner.answer();
     if (step.id === id) return;
-    learner.guide.next();
+    learner.controller.next();
   }
 }
 
@@ -22,10 +22,10 @@ describe('a result', () => {
   it('stays until Next, also after a reload', async () => {
     const learner = await open('LAB-01');
     learner.solve();
-    expect([position(learner), learner.guide.step]).toEqual([[0, 1], undefined]);
+    expect([position(learner), learner.controller.step]).toEqual([[0, 1], undefined]);
     expect(position(await reopen(learner))).toEqual([0, 1]);
-    learner.guide.next();
-    learner.guide.next();
+    learner.controller.next();
+    learner.controller.next();
     expect(position(await reopen(learner))).toEqual([1, 1]);
   });
 
@@ -40,20 +40,20 @@ describe('a result', () => {
     const learner = await open('LAB-01');
     learner.solve();
     learner.solve();
-    learner.guide.next();
+    learner.controller.next();
     expect(position(learner)).toEqual([1, 2]);
   });
 
   it('holds back the next fault, whatever is typed meanwhile', async () => {
     const learner = await open('first-hour');
     finish(learner, 'power-on');
-    const sshRuns = ({ stage, guide }) => guide.lab.steps.at(-1).goals[0].isMet(stage.world);
+    const sshRuns = ({ stage, controller }) => controller.lab.steps.at(-1).goals[0].isMet(stage.world);
     expect(learner.view().undoesInputs).toBe(false);
     for (const line of ['hostname', 'uptime', 'date']) learner.type('PMX1', line);
     for (const one of [learner, await reopen(learner)]) {
       expect([sshRuns(one), one.view().undoesInputs]).toEqual([true, true]);
-      one.guide.next();
-      expect([sshRuns(one), one.guide.step.id]).toEqual([false, 'find']);
+      one.controller.next();
+      expect([sshRuns(one), one.controller.step.id]).toEqual([false, 'find']);
     }
   });
 });
@@ -62,54 +62,54 @@ describe('the view', () => {
   it('stays on the task viewer until Next, and then switches to where the next step happens', async () => {
     const learner = await open('LAB-01');
     finish(learner, 'create');
-    learner.guide.next();
+    learner.controller.next();
     learner.follow();
     expect(learner.browser().front).toBe('PMX2');
     expect(tabOf(learner.browser(), 'PMX2').task).toContain('clusterjoin');
-    learner.guide.next();
+    learner.controller.next();
     expect([learner.browser().front, learner.terminals.active.value]).toEqual([undefined, 'PMX1']);
     expect(tabOf(learner.browser(), 'PMX2').task).toBeUndefined();
   });
 
   it.each(['click', 'type'])('shows the picture for a step that is watched, in mode %s', async (mode) => {
     const learner = await open('LAB-10', mode);
-    const { guide, clicks, stage } = learner;
-    const front = () => learner.browser().front ?? guide.paneSwitcher.front.value.pane;
+    const { controller, clicks, stage } = learner;
+    const front = () => learner.browser().front ?? controller.paneSwitcher.front.value.pane;
     const primary = () =>
-      stepButtons(guide, guide.step, clicks, { world: stage.world, isPaused: true }).primary;
+      stepButtons(controller, controller.step, clicks, { world: stage.world, isPaused: true }).primary;
     finish(learner, 'arm');
-    guide.next();
-    guide.predict('');
-    expect([front(), primary()]).toEqual(['cluster', guide.step.buttons[0]]);
-    guide.inject(guide.step.buttons[0].fault);
+    controller.next();
+    controller.predict('');
+    expect([front(), primary()]).toEqual(['cluster', controller.step.buttons[0]]);
+    controller.inject(controller.step.buttons[0].fault);
     expect(primary()).toBe('wait');
     learner.make({ kind: 'tab', host: 'PMX2' });
-    guide.wait();
+    controller.wait();
     learner.untilPaused();
     expect([front(), position(learner)]).toEqual(['cluster', [1, 2]]);
   });
 });
 
 describe('the moves on offer', () => {
-  const buttons = ({ guide, clicks, stage }, situation = {}) =>
-    stepButtons(guide, guide.step, clicks, { world: stage.world, isPaused: true, ...situation });
+  const buttons = ({ controller, clicks, stage }, situation = {}) =>
+    stepButtons(controller, controller.step, clicks, { world: stage.world, isPaused: true, ...situation });
 
   async function openAfter(lab, id, mode = 'click') {
     const learner = await open(lab, mode);
     finish(learner, id);
-    learner.guide.next();
+    learner.controller.next();
     return learner;
   }
 
   it('are only Reset after a mistake in the first hour, and then the fault again', async () => {
     const learner = await openAfter('first-hour', 'join');
-    const { guide } = learner;
-    const [fault] = guide.step.buttons;
-    guide.predict('');
-    guide.inject({ ...fault.fault, host: 'PMX1' });
+    const { controller } = learner;
+    const [fault] = controller.step.buttons;
+    controller.predict('');
+    controller.inject({ ...fault.fault, host: 'PMX1' });
     learner.untilPaused();
     expect(buttons(learner)).toEqual({ primary: 'reset', moves: ['reset'] });
-    guide.resetStep();
+    controller.resetStep();
     expect(buttons(learner)).toEqual({ primary: fault, moves: [fault] });
   });
 
@@ -145,10 +145,10 @@ describe('the moves on offer', () => {
 
   it('begin with the fault that is due', async () => {
     const learner = await openAfter('L9.1', 'patience');
-    const [first, second] = learner.guide.step.buttons;
-    learner.guide.predict('');
+    const [first, second] = learner.controller.step.buttons;
+    learner.controller.predict('');
     expect(buttons(learner).moves).toEqual([first, second]);
-    learner.guide.inject(first.fault);
+    learner.controller.inject(first.fault);
     expect(buttons(learner).moves).toEqual([second, 'wait']);
   });
 
@@ -162,16 +162,16 @@ describe('the moves on offer', () => {
 
 describe('Help', () => {
   it('goes from the hints to showing where, and then to doing it', async () => {
-    const { guide, clicks } = await open('LAB-01');
+    const { controller, clicks } = await open('LAB-01');
     const offers = [
       () => {},
-      () => guide.showHint(),
+      () => controller.showHint(),
       () => clicks.showWhere(),
       () => clicks.doIt(false),
       () => clicks.stop(),
     ].map((take) => {
       take();
-      return nextHelp(guide, clicks, 1);
+      return nextHelp(controller, clicks, 1);
     });
     expect(offers).toEqual(['hint', 'where', 'do', 'stop', 'do']);
   });
@@ -185,19 +185,19 @@ describe('Help', () => {
   });
 
   it('redoes a step that went wrong', async () => {
-    const { guide, type } = await open('LAB-01', 'type');
-    expect(nextHelp(guide, undefined, 0)).toBe('do');
+    const { controller, type } = await open('LAB-01', 'type');
+    expect(nextHelp(controller, undefined, 0)).toBe('do');
     type('PMX1', 'pvecm create demo');
-    expect(nextHelp(guide, undefined, 0)).toBe('redo');
+    expect(nextHelp(controller, undefined, 0)).toBe('redo');
   });
 
   it('ends by revealing the answer, which counts as a solution and must still be entered', async () => {
-    const { guide, clicks, doIt, help, view } = await open('L1.4', 'type');
-    guide.predict('');
+    const { controller, clicks, doIt, help, view } = await open('L1.4', 'type');
+    controller.predict('');
     doIt();
-    expect(nextHelp(guide, clicks, 0)).toBe('answer');
-    guide.revealAnswer();
-    expect([nextHelp(guide, clicks, 0), help(), view().settled]).toEqual([
+    expect(nextHelp(controller, clicks, 0)).toBe('answer');
+    controller.revealAnswer();
+    expect([nextHelp(controller, clicks, 0), help(), view().settled]).toEqual([
       undefined,
       ['solutions', 'solutions'],
       [],

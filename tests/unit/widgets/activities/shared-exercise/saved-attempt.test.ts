@@ -45,8 +45,8 @@ describe('the work on a lab', { timeout: 120_000 }, () => {
     const { visit, fields, work } = fakeBrowser();
     const page = await visit(lab);
     while (Object.keys(fields() ? work().answers : {}).length === 0) page.finishStep();
-    page.guide.showHint();
-    page.guide.countHelp('retries');
+    page.controller.showHint();
+    page.controller.countHelp('retries');
     await page.scene.reset();
     page.save();
     expect(work()).toMatchObject({ help: { ...NO_HELP, hints: 1, retries: 1, resets: 1 } });

@@ -26,12 +26,12 @@ export function fakeBrowser() {
   async function visit(lab) {
     let steps: StepsStore;
     const learner = await openLab(lab, attempt.saved(), undefined, (event) => steps.report(event));
-    const { scene, guide, view } = learner;
+    const { scene, controller, view } = learner;
     steps = new StepsStore(attempt, lab, scene);
-    const save = () => steps.write({ run: quickSave(scene), ...guide.fields });
+    const save = () => steps.write({ run: quickSave(scene), ...controller.fields });
     const finishStep = () => {
       learner.solve();
-      for (const question of view().questions) guide.settle(question.id, rightAnswer(question, 'de'));
+      for (const question of view().questions) controller.settle(question.id, rightAnswer(question, 'de'));
       save();
     };
     return { ...learner, steps, save, finishStep };

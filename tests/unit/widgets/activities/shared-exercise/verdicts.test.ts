@@ -25,7 +25,7 @@ async function open(steps: readonly object[], more: object = {}) {
     ...page,
     answer(id: string) {
       const question = page.view().questions.find((one) => one.id === id);
-      page.guide.settle(id, rightAnswer(question, 'en'));
+      page.controller.settle(id, rightAnswer(question, 'en'));
     },
     async handIn() {
       page.save();
@@ -79,7 +79,7 @@ describe('a step', () => {
     const page = await open([powerOffStep, up]);
     page.solve();
     page.type('PMX1', 'poweroff');
-    page.guide.resetStep();
+    page.controller.resetStep();
     page.scene.advance(2000);
     page.type('PMX1', 'poweroff');
     page.scene.rewindTo(page.scene.startMs.peek() + 1000);
@@ -91,7 +91,7 @@ describe('a step', () => {
     const wait = { id: 'wait', solution: '@ advance 1m', goals: [{ id: 'lost', not: { quorate: 'PMX1' } }] };
     const page = await open([wait], { start: { cluster: 'pair', setup: POWER_OFF_SCRIPT } });
     expect(page.view().stepIndex).toBe(0);
-    page.guide.clock.wait();
+    page.controller.clock.wait();
     page.untilPaused();
     expect(await page.handIn()).toMatchObject(PASSED);
   });
@@ -135,7 +135,7 @@ it.each([
   const page = await open([fix], { kind: 'drill', start });
   page.type(host, line);
   const result = await page.handIn();
-  const { lab } = page.guide;
+  const { lab } = page.controller;
   expect(result).toMatchObject({ shown: 'done', status: count ? 'not-passed' : 'passed' });
   expect(result.harms).toHaveLength(count);
   const { status, harms } = await runAsync(gradeOwnWork(lab, lab.start, page.steps.finished));
