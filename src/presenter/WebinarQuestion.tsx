@@ -4,7 +4,7 @@ import { useRef } from 'preact/hooks';
 import type { PictureQuestion } from '../course/quiz/local-question.ts';
 import type { Lang } from '../i18n/language.ts';
 import { type Choices, LetteredPicture } from '../widgets/study/pictures/LetteredPicture.tsx';
-import { loadScene } from '../widgets/study/pictures/load-drawing.ts';
+import { loadDrawing } from '../widgets/study/pictures/load-drawing.ts';
 import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { useEventState } from './useEventState.ts';
@@ -28,6 +28,6 @@ function WebinarQuestion({ lang, picture, explanation, ...choices }: Props): JSX
 }
 
 export default withErrorBoundary(WebinarQuestion, async ({ picture }) => {
-  await importWithRetry(() => loadScene(picture.family));
+  await importWithRetry(() => loadDrawing(picture.family));
   return {};
 });

@@ -147,9 +147,9 @@ function withPreloads(
   return withHeadAndEnd(html, HOLD_PAINT, end.join(''));
 }
 
-const SCENE_MODULE = /\/pictures\/drawings\/([a-z-]+)\.tsx$/;
+const DRAWING_MODULE = /\/pictures\/drawings\/([a-z-]+)\.tsx$/;
 /** Activates the preload links of the family that a puzzle's link names, or else those of a newcomer's round. */
-const PRELOAD_SCENE =
+const PRELOAD_DRAWING =
   "document.head.append(document.getElementById('scene-'+(/~([a-z-]+)-ey/.exec(location.hash)?.[1]??'first'))?.content??'')";
 
 function withPracticePreloads(html: string, lang: Lang, base: string, client: ClientFiles): string {
@@ -165,7 +165,7 @@ function withPracticePreloads(html: string, lang: Lang, base: string, client: Cl
     .map((file) => `<link rel="preload" as="style" crossorigin href="${base}${file}">`);
   const links = linksTo((html.match(EAGER_ISLAND) ?? []).flatMap((tag) => tag.match(ISLAND_SCRIPT) ?? []));
   const scenes = [...client.scriptOf].flatMap(([id, file]) => {
-    const family = SCENE_MODULE.exec(id)?.[1];
+    const family = DRAWING_MODULE.exec(id)?.[1];
     if (!family) return [];
     const own = linksTo([file])
       .filter((link) => !links.includes(link))
@@ -174,7 +174,7 @@ function withPracticePreloads(html: string, lang: Lang, base: string, client: Cl
     return [`<template id="scene-${family}">${own}</template>`, family === TOUR_FAMILIES[0] ? first : ''];
   });
   const always = [...links, ...styles, dataLink('pictures')].join('');
-  const end = `${scenes.join('')}<template id="page-scripts">${always}</template><script>${ACTIVATE_PRELOADS};${PRELOAD_SCENE}</script>`;
+  const end = `${scenes.join('')}<template id="page-scripts">${always}</template><script>${ACTIVATE_PRELOADS};${PRELOAD_DRAWING}</script>`;
   return withHeadAndEnd(html, HOLD_PAINT, end);
 }
 

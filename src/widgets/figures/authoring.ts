@@ -71,7 +71,7 @@ export {
   timeOf,
 } from '../ui/live-figure/time.ts';
 
-// The usual scene, and the failover that all figures show.
+// The usual drawing, and the failover that all figures show.
 
 export { type FailoverCase, failoverCase } from './failover-case.ts';
 export {

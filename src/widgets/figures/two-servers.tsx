@@ -1,4 +1,4 @@
-/** The scene that most figures start from: PMX1 and PMX2 side by side, each with a place for the shop. */
+/** The drawing that most figures start from: PMX1 and PMX2 side by side, each with a place for the shop. */
 import type { ComponentChildren } from 'preact';
 import type { Lang } from '../../i18n/language.ts';
 import type { Box, Point, Route } from '../ui/drawings/cast/geometry.ts';

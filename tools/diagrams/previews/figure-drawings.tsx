@@ -46,7 +46,7 @@ export const FIGURE_PREVIEWS = {
 export type FigurePreview = keyof typeof FIGURE_PREVIEWS;
 
 /** The frame's picture, and its sentence. */
-export function figureScene(preview: FigurePreview, lang: Lang) {
+export function figureDrawing(preview: FigurePreview, lang: Lang) {
   const [figures, view, still] = FIGURE_PREVIEWS[preview];
   const figure = figureNamed(figures, view);
   const moment = figure.stills[still - 1];

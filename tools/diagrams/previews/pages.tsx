@@ -9,7 +9,7 @@ import { type Preview, previewPath, previewTexts } from '../../../src/site/page/
 import { Picture } from '../../../src/widgets/ui/drawings/cast/Picture.tsx';
 import { readPage } from '../../content/lesson-page.ts';
 import { Audience, CutCable, DualNode, Failover, Puzzle, Report } from './cluster-drawings.tsx';
-import { FIGURE_PREVIEWS, type FigurePreview, figureScene } from './figure-drawings.tsx';
+import { FIGURE_PREVIEWS, type FigurePreview, figureDrawing } from './figure-drawings.tsx';
 import { Architectures, Downtimes, Expansion, Layouts } from './tool-drawings.tsx';
 
 export interface PreviewPage {
@@ -35,7 +35,7 @@ interface Content {
   readonly drawing: VNode;
 }
 
-function scenesOf(lang: Lang): Record<DrawnPreview, readonly [string, FunctionComponent<{ lang: Lang }>]> {
+function drawingsOf(lang: Lang): Record<DrawnPreview, readonly [string, FunctionComponent<{ lang: Lang }>]> {
   const text = previewTexts(lang);
   const name = navigationTexts(lang);
   return {
@@ -54,12 +54,12 @@ function scenesOf(lang: Lang): Record<DrawnPreview, readonly [string, FunctionCo
 
 function contentsOf(lang: Lang): readonly Content[] {
   const text = previewTexts(lang);
-  const scenes = scenesOf(lang);
-  const drawn = (Object.keys(scenes) as DrawnPreview[]).map((preview) => {
-    const [title, Scene] = scenes[preview];
+  const drawings = drawingsOf(lang);
+  const drawn = (Object.keys(drawings) as DrawnPreview[]).map((preview) => {
+    const [title, Drawing] = drawings[preview];
     const drawing = (
       <Picture width={320} height={320}>
-        <Scene lang={lang} />
+        <Drawing lang={lang} />
       </Picture>
     );
     return { preview, title, line: text(`${preview}.line`), drawing };
@@ -67,7 +67,7 @@ function contentsOf(lang: Lang): readonly Content[] {
   const fromFigures = (Object.keys(FIGURE_PREVIEWS) as FigurePreview[]).map((preview) => ({
     preview,
     title: preview === 'tour' ? text('tour.title') : String(readPage(lang, preview).frontMatter.title),
-    ...figureScene(preview, lang),
+    ...figureDrawing(preview, lang),
   }));
   return [...drawn, ...fromFigures];
 }

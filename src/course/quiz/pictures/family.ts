@@ -32,7 +32,7 @@ export type CaseLevel = (typeof CASE_LEVELS)[number];
 export const NONE = 'none';
 
 export interface Target {
-  /** Names the box that the scene gives this option, such as `PMX2`. */
+  /** Names the box that the drawing gives this option, such as `PMX2`. */
   readonly id: string;
   /** The accessible name. It does not hint at the answer. */
   readonly text: string;

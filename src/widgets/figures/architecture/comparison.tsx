@@ -97,7 +97,7 @@ function Repair({
   );
 }
 
-function ComparisonScene({ input, age }: { readonly input: FrameInput; readonly age: number }) {
+function ComparisonDrawing({ input, age }: { readonly input: FrameInput; readonly age: number }) {
   const { lang, layout } = input;
   const seconds = realSeconds(input, age);
   const ruleAbove = (at: number) =>
@@ -144,7 +144,7 @@ function frame(input: FrameInput): Frame {
     labelSide: 'right',
   } as const;
   return {
-    picture: <ComparisonScene input={input} age={age} />,
+    picture: <ComparisonDrawing input={input} age={age} />,
     result: text(`${phase}.result`, times),
     detail: text(`${phase}.detail`, times),
     handles: phase === 'running' ? [handle] : [],

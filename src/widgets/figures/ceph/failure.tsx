@@ -53,7 +53,7 @@ interface Props {
   readonly age: number;
 }
 
-function FailureScene({ input: { lang, layout }, ceph, age }: Props) {
+function FailureDrawing({ input: { lang, layout }, ceph, age }: Props) {
   const text = cephTexts(lang);
   const row = ROWS[layout];
   const stage = ceph.failed.length;
@@ -126,7 +126,7 @@ function frame(input: FrameInput): Frame {
     label: liveFigureTexts(lang)('switchOff'),
   };
   return {
-    picture: <FailureScene input={input} ceph={ceph} age={age} />,
+    picture: <FailureDrawing input={input} ceph={ceph} age={age} />,
     result: text(`failure.${phase}.result`, values),
     detail: text(`failure.${phase}.detail`, values),
     handles: powerSwitch && isOver ? [powerSwitch] : [],

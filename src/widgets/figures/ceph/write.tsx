@@ -139,7 +139,7 @@ function StorageRow({
   );
 }
 
-function WriteScene(story: Story) {
+function WriteDrawing(story: Story) {
   const { input, failed } = story;
   const text = cephTexts(input.lang);
   const { zfs, middle, ceph, network } = LAYOUTS[input.layout];
@@ -184,7 +184,7 @@ function frame(input: FrameInput): Frame {
   };
   const values = { number: ORDER.number, copies: holders.length };
   return {
-    picture: <WriteScene input={input} ordered={time - order} failed={time - failure} />,
+    picture: <WriteDrawing input={input} ordered={time - order} failed={time - failure} />,
     result: text(`write.${phase}.result`, values),
     detail: text(`write.${phase}.detail`, values),
     handles: phase === 'ready' || phase === 'ceph' ? [handle] : [],

@@ -1,4 +1,4 @@
-/** The scene of both figures: the shop on PMX1, an empty PMX2, and the Corosync cable on which entries travel. */
+/** The drawing of both figures: the shop on PMX1, an empty PMX2, and the Corosync cable on which entries travel. */
 import {
   along,
   Customers,

@@ -146,7 +146,7 @@ function Folders({ input, added }: Props) {
   );
 }
 
-function ConfigurationScene(props: Props) {
+function ConfigurationDrawing(props: Props) {
   const { input, added } = props;
   const { lang, layout, time } = input;
   const servers = layoutOf(layout);
@@ -210,7 +210,7 @@ function frame({ input, added }: Props): Frame {
   const story =
     isUser || phase === 'failed' ? (`configuration.${phase}` as const) : (`bridge.${phase}` as const);
   return {
-    picture: <ConfigurationScene input={input} added={added} />,
+    picture: <ConfigurationDrawing input={input} added={added} />,
     result: text(`${story}.result`),
     detail: text(`${story}.detail`),
     handles,

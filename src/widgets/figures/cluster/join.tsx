@@ -97,7 +97,7 @@ function Entry({ name, hasShop, isNew, ...place }: EntryProps) {
   );
 }
 
-function JoinScene({ input, age }: { readonly input: FrameInput; readonly age: number }) {
+function JoinDrawing({ input, age }: { readonly input: FrameInput; readonly age: number }) {
   const { lang, layout } = input;
   const servers = layoutOf(layout);
   const { cable, cableLabel } = servers;
@@ -151,7 +151,7 @@ function frame(input: FrameInput): Frame {
     labelSide: layout === 'wide' ? 'below' : 'above',
   };
   return {
-    picture: <JoinScene input={input} age={time - join} />,
+    picture: <JoinDrawing input={input} age={time - join} />,
     result: text(`join.${phase}.result`),
     detail: text(`join.${phase}.detail`),
     handles: phase === 'apart' ? [plug] : [],

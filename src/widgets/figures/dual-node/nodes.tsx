@@ -132,7 +132,7 @@ function ThirdVote({ input: { lang, layout }, age }: { readonly input: FrameInpu
   );
 }
 
-function NodesScene({ input, age }: { readonly input: FrameInput; readonly age: number }) {
+function NodesDrawing({ input, age }: { readonly input: FrameInput; readonly age: number }) {
   const { lang, layout, timeouts } = input;
   const [text, common] = [dualNodeTexts(lang), liveFigureTexts(lang)];
   const { left, right, cableAt, lotsOf, namesY, stopwatch } = layoutOf(layout);
@@ -251,7 +251,7 @@ function frame(input: FrameInput): Frame {
   return {
     picture: (
       <>
-        <NodesScene input={input} age={time - failure} />
+        <NodesDrawing input={input} age={time - failure} />
         <SliderTrack {...slider} />
       </>
     ),

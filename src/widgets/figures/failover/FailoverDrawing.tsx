@@ -176,7 +176,7 @@ function Crowd({ input: { lang, layout }, story: { nowS, axisS } }: Props) {
 }
 
 /** The children stand below the servers. */
-export function FailoverScene({ children, ...props }: Props & { readonly children: ComponentChildren }) {
+export function FailoverDrawing({ children, ...props }: Props & { readonly children: ComponentChildren }) {
   const { nowS, openS } = props.story;
   const { stopwatch } = layoutOf(props.input.layout);
   return (

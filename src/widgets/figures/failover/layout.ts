@@ -1,5 +1,5 @@
 /**
- * The positions in the failover's scene. PMX1 and PMX2 stand side by side, joined by the LAN and by a direct cable.
+ * The positions in the failover's drawing. PMX1 and PMX2 stand side by side, joined by the LAN and by a direct cable.
  * The QDevice branches off the LAN near PMX2. Below the servers are two rows of time bars and the time slider.
  */
 import { BELOW_SHOP, type Layout, twoServers, WIDTHS } from '../authoring.ts';

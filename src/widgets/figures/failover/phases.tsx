@@ -17,7 +17,7 @@ import {
   secondsText,
   textsOfFigure,
 } from '../authoring.ts';
-import { FailoverScene } from './FailoverDrawing.tsx';
+import { FailoverDrawing } from './FailoverDrawing.tsx';
 import { layoutOf } from './layout.ts';
 import { afterCut, MOVE_S, SPEED, type Story, storyOf } from './story.ts';
 import { Timeline } from './Timeline.tsx';
@@ -73,9 +73,9 @@ function frame(input: FrameInput): Frame {
   };
   const shown = {
     picture: (
-      <FailoverScene input={input} story={story}>
+      <FailoverDrawing input={input} story={story}>
         <Timeline input={input} story={story} />
-      </FailoverScene>
+      </FailoverDrawing>
     ),
     result: text(`${key}.result`, values),
     detail: text(`${key}.detail`, values),

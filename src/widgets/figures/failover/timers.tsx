@@ -11,7 +11,7 @@ import {
   textsOfFigure,
   textWidth,
 } from '../authoring.ts';
-import { FailoverScene } from './FailoverDrawing.tsx';
+import { FailoverDrawing } from './FailoverDrawing.tsx';
 import { layoutOf } from './layout.ts';
 import { afterCut, MOVE_S, type Story, storyOf } from './story.ts';
 import { failoverTexts } from './texts.ts';
@@ -87,9 +87,9 @@ function frame(input: FrameInput): Frame {
   };
   return {
     picture: (
-      <FailoverScene input={input} story={story}>
+      <FailoverDrawing input={input} story={story}>
         <Bars input={input} story={story} />
-      </FailoverScene>
+      </FailoverDrawing>
     ),
     result: text(`timers.${verdict}.result`, values),
     detail: text(`timers.${verdict}.detail`, values),

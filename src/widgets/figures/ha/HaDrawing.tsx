@@ -137,7 +137,7 @@ function MovingShop({ input: { lang, layout }, places: { left, right, list }, cl
   );
 }
 
-export function HaScene(props: Props) {
+export function HaDrawing(props: Props) {
   const { input, places, cluster, handleAt, children } = props;
   const { lang, layout } = input;
   const [text, common] = [haTexts(lang), liveFigureTexts(lang)];

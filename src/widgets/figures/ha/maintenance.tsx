@@ -14,7 +14,7 @@ import {
   shopFrontOf,
 } from '../authoring.ts';
 import { MIGRATION, migration, RUNNING } from './cluster.ts';
-import { HaScene, haFigure, haLayout } from './HaDrawing.tsx';
+import { HaDrawing, haFigure, haLayout } from './HaDrawing.tsx';
 import { haTexts } from './texts.ts';
 
 const LAYOUTS = { wide: haLayout('wide', GUEST_SIZE.height), narrow: haLayout('narrow', 88) };
@@ -71,14 +71,14 @@ function frame(input: FrameInput): Frame {
   };
   return {
     picture: (
-      <HaScene
+      <HaDrawing
         input={input}
         places={places}
         cluster={{ ...shop, first: isOn ? 'maintenance' : 'on' }}
         handleAt={time < end ? undefined : 'server'}
       >
         <TestVm {...input} isLeftBehind={phase === 'enabled'} />
-      </HaScene>
+      </HaDrawing>
     ),
     result: text(`maintenance.${phase}.result`, { node: isOn ? 'PMX2' : 'PMX1' }),
     detail: text(`maintenance.${phase}.detail`),

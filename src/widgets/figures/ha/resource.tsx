@@ -14,7 +14,7 @@ import {
 } from '../authoring.ts';
 import { LAPSE } from '../pulled-plug.tsx';
 import { type Cluster, failover, powerCut, RUNNING } from './cluster.ts';
-import { HaScene, haFigure, haLayout, powerHandle } from './HaDrawing.tsx';
+import { HaDrawing, haFigure, haLayout, powerHandle } from './HaDrawing.tsx';
 import { rowStartOf } from './ResourceList.tsx';
 import { haTexts } from './texts.ts';
 
@@ -79,7 +79,7 @@ function frame(input: FrameInput): Frame {
   const offered = time >= end ? next : undefined;
   return {
     picture: (
-      <HaScene
+      <HaDrawing
         input={input}
         places={places}
         cluster={cluster}
@@ -95,7 +95,7 @@ function frame(input: FrameInput): Frame {
             label={text(at === 0 || phase === 'recovered' ? 'disk' : 'replica')}
           />
         ))}
-      </HaScene>
+      </HaDrawing>
     ),
     result: text(`resource.${phase}.result`),
     detail: text(`resource.${phase}.detail`),

@@ -16,7 +16,7 @@ import {
 import { LAPSE } from '../pulled-plug.tsx';
 import { LAST_CONFIRMED, LAST_COPIED, LastOrders, STRANDED } from '../replication/LastOrders.tsx';
 import { failover, MIGRATION, migration, RUNNING } from './cluster.ts';
-import { HaScene, haFigure, haLayout, powerHandle } from './HaDrawing.tsx';
+import { HaDrawing, haFigure, haLayout, powerHandle } from './HaDrawing.tsx';
 import { haTexts } from './texts.ts';
 
 /** The rule's sign stands above the disk. */
@@ -88,7 +88,7 @@ function frame(input: FrameInput): Frame {
   const orders = { first: LAST_COPIED + 1, last: LAST_CONFIRMED };
   return {
     picture: (
-      <HaScene
+      <HaDrawing
         input={input}
         places={places}
         cluster={time >= on ? back : untilReturn}
@@ -101,7 +101,7 @@ function frame(input: FrameInput): Frame {
           isOff={time >= plug && time < on}
         />
         <Shelf input={input} node="second" lost={linear(time, plug + LAPSE.open, 1)} />
-      </HaScene>
+      </HaDrawing>
     ),
     result: text(`rule.${phase}.result`, orders),
     detail: text(`rule.${phase}.detail`, orders),

@@ -100,7 +100,7 @@ function MovingShop({ input: { lang, layout }, story, elapsedS }: Props) {
   );
 }
 
-export function MigrationScene(props: Props) {
+export function MigrationDrawing(props: Props) {
   const { input, story, elapsedS } = props;
   const { lang, layout } = input;
   const { left, right, cable, barsY } = layoutOf(layout);
@@ -175,7 +175,7 @@ function frame(input: FrameInput): Frame {
   return {
     picture: (
       <>
-        <MigrationScene input={input} story={STORY} elapsedS={elapsedS} />
+        <MigrationDrawing input={input} story={STORY} elapsedS={elapsedS} />
         <Label x={middle} y={cable[0].y - (isWide ? 30 : 46)} isBold>
           {`${STORY.gigabits}${isWide ? '\u00a0' : '\n'}Gbit/s`}
         </Label>

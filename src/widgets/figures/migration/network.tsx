@@ -7,7 +7,7 @@ import {
   SliderTrack,
   sliderValue,
 } from '../authoring.ts';
-import { FAST_GIGABITS, layoutOf, MigrationScene } from './migration.tsx';
+import { FAST_GIGABITS, layoutOf, MigrationDrawing } from './migration.tsx';
 import { amountText, timeText } from './RoundBars.tsx';
 import { storyOf } from './story.ts';
 import { migrationTexts } from './texts.ts';
@@ -43,7 +43,7 @@ function frame(input: FrameInput): Frame {
   return {
     picture: (
       <>
-        <MigrationScene input={input} story={story} elapsedS={story.end} />
+        <MigrationDrawing input={input} story={story} elapsedS={story.end} />
         <SliderTrack {...slider} />
       </>
     ),

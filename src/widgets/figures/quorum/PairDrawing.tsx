@@ -91,7 +91,7 @@ function QDeviceAbove({ input: { lang, layout }, headroom, change }: Props) {
   );
 }
 
-export function PairScene(props: Props) {
+export function PairDrawing(props: Props) {
   const { input, headroom, change, shops } = props;
   const { lang, layout } = input;
   const { left, right, cable, qdevice } = pairLayout(layout, headroom);

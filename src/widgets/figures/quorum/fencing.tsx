@@ -70,7 +70,7 @@ function storyOf({ timeouts }: FrameInput) {
   return { reset: resetS / SPEED, started: startedS / SPEED, open: openS / SPEED };
 }
 
-function FencingScene({ input, change }: { readonly input: FrameInput; readonly change: Change }) {
+function FencingDrawing({ input, change }: { readonly input: FrameInput; readonly change: Change }) {
   const { lang, layout } = input;
   const [text, common] = [quorumTexts(lang), liveFigureTexts(lang)];
   const { first, second, third, cable, others, fork, stopwatch } = layoutOf(layout);
@@ -181,7 +181,7 @@ function frame(input: FrameInput): Frame {
     labelSide: 'above',
   } as const;
   return {
-    picture: <FencingScene input={input} change={change} />,
+    picture: <FencingDrawing input={input} change={change} />,
     ...(phase === 'counting'
       ? { result: text('votes.counting'), detail: '' }
       : { result: text(`fencing.${phase}.result`), detail: text(`fencing.${phase}.detail`, votes) }),

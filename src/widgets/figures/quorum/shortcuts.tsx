@@ -1,7 +1,7 @@
 /** Two stills on what forums suggest instead of a QDevice, each in the failure that defeats it. HA is on. */
 import { type Figure, type Frame, type FrameInput, Label, liveFigureTexts, momentAt } from '../authoring.ts';
 import { countOf, type Situation } from './count.ts';
-import { PairScene, pairLayout, type ShopLook } from './PairDrawing.tsx';
+import { PairDrawing, pairLayout, type ShopLook } from './PairDrawing.tsx';
 import { settled } from './Recount.tsx';
 import { quorumTexts } from './texts.ts';
 
@@ -30,7 +30,12 @@ function frame(input: FrameInput): Frame {
         <Label x={pairLayout(layout, HEADROOM).middle} y={17} size={16} isBold>
           {text(`${name}.label`)}
         </Label>
-        <PairScene input={input} headroom={HEADROOM} change={settled(count)} shops={[shopOn(1), shopOn(2)]} />
+        <PairDrawing
+          input={input}
+          headroom={HEADROOM}
+          change={settled(count)}
+          shops={[shopOn(1), shopOn(2)]}
+        />
       </>
     ),
     result: text(`${name}.result`),

@@ -124,7 +124,7 @@ function Sale({ input: { lang, layout }, server, customer, diskLabel, age }: Sid
   );
 }
 
-function SilenceScene({ input, canStart }: { readonly input: FrameInput; readonly canStart: boolean }) {
+function SilenceDrawing({ input, canStart }: { readonly input: FrameInput; readonly canStart: boolean }) {
   const { lang, layout, time } = input;
   const [text, common] = [quorumTexts(lang), liveFigureTexts(lang)];
   const { left, right, middle, cable, labelY } = layoutOf(layout);
@@ -223,7 +223,7 @@ function frame(input: FrameInput): Frame {
       labelSide: layout === 'wide' ? 'right' : 'below',
     });
   return {
-    picture: <SilenceScene input={input} canStart={canStart} />,
+    picture: <SilenceDrawing input={input} canStart={canStart} />,
     result: text(`silence.${phase}.result`),
     detail: text(`silence.${phase}.detail`),
     handles,

@@ -17,7 +17,7 @@ import {
   textsOfFigure,
 } from '../authoring.ts';
 import { type Count, countOf, nodeName, type Situation } from './count.ts';
-import { PairScene, pairLayout } from './PairDrawing.tsx';
+import { PairDrawing, pairLayout } from './PairDrawing.tsx';
 import { type Change, currentCount, recountDuration } from './Recount.tsx';
 import { quorumTexts } from './texts.ts';
 
@@ -133,7 +133,7 @@ function votesFrame({ start, switches }: Variant, headroom: number, input: Frame
   const end = changedAt + counted + SHUTTER_S;
   const handles = handlesFor(input, headroom, after.count.situation);
   return {
-    picture: <PairScene input={input} headroom={headroom} change={change} shops={[home, standby]} />,
+    picture: <PairDrawing input={input} headroom={headroom} change={change} shops={[home, standby]} />,
     ...(time < end ? { result: text('votes.counting'), detail: '' } : sentenceFor(lang, after.count)),
     handles: switches.map((name) => handles[name]),
     nextStop: nextOf(time, [end]),

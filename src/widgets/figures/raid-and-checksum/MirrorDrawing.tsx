@@ -232,7 +232,7 @@ interface Props {
   readonly children?: ComponentChildren;
 }
 
-export function MirrorScene({ input, name, disks, paid, sales, children }: Props) {
+export function MirrorDrawing({ input, name, disks, paid, sales, children }: Props) {
   const { lang, layout } = input;
   const { tally, shop, middle, cables } = PLACES[layout];
   const count = sales.filter((price) => price !== WRITTEN).length;

@@ -17,7 +17,7 @@ import {
   bitHandles,
   MIRROR_HEIGHTS,
   type MirrorDisk,
-  MirrorScene,
+  MirrorDrawing,
   stateOf,
   TRIP_S,
   Trip,
@@ -79,7 +79,7 @@ function frame(input: FrameInput): Frame {
   return {
     picture: (
       <>
-        <MirrorScene
+        <MirrorDrawing
           input={input}
           name={text('zfs')}
           disks={[{ ...first, canFlip }, { content: WRITTEN }]}
@@ -87,7 +87,7 @@ function frame(input: FrameInput): Frame {
           sales={served.flatMap((flip) => zfsRead(flip.content).content ?? [])}
         >
           <Comparison lang={lang} checked={checked && { first: damaged, second: content }[checked]} />
-        </MirrorScene>
+        </MirrorDrawing>
         <Trip input={input} cable={0} start={at + FIRST_READ_S} state={stateOf(damaged)}>
           {values.wrong}
         </Trip>

@@ -13,7 +13,15 @@ import {
   timeOf,
 } from '../authoring.ts';
 import { failHandle } from './fail-handle.ts';
-import { bitHandles, MIRROR_HEIGHTS, MirrorScene, PLACES, stateOf, TRIP_S, Trip } from './MirrorDrawing.tsx';
+import {
+  bitHandles,
+  MIRROR_HEIGHTS,
+  MirrorDrawing,
+  PLACES,
+  stateOf,
+  TRIP_S,
+  Trip,
+} from './MirrorDrawing.tsx';
 import { EXAMPLE_FLIP, flipsIn, NO_FLIP, priceText, WRITTEN } from './price.ts';
 import { mirrorTexts } from './texts.ts';
 
@@ -43,7 +51,7 @@ function readErrorFrame(input: FrameInput): Frame {
   return {
     picture: (
       <>
-        <MirrorScene
+        <MirrorDrawing
           input={input}
           name={text('controller')}
           disks={[first, { content: WRITTEN }]}
@@ -53,7 +61,7 @@ function readErrorFrame(input: FrameInput): Frame {
           <Label x={0} y={5} colour="degraded" opacity={time >= failedAt + TRIP_S ? 1 : 0} isBold>
             {text('seesError')}
           </Label>
-        </MirrorScene>
+        </MirrorDrawing>
         <Trip input={input} cable={0} start={failedAt} state="damaged">
           {text('error')}
         </Trip>
@@ -102,7 +110,7 @@ function flippedBitFrame(input: FrameInput): Frame {
   return {
     picture: (
       <>
-        <MirrorScene
+        <MirrorDrawing
           input={input}
           name={text('controller')}
           disks={[{ content: flip.content, status, canFlip: phase === 'healthy' }, { content: WRITTEN }]}
@@ -117,7 +125,7 @@ function flippedBitFrame(input: FrameInput): Frame {
           >
             {text(phase === 'compared' ? 'either' : 'seesNoError', prices)}
           </Label>
-        </MirrorScene>
+        </MirrorDrawing>
         {trips.map(([cable, start], at) => (
           <Trip key={at} input={input} cable={cable} start={start} state={stateOf(read)}>
             {prices.wrong}

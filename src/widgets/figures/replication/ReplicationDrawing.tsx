@@ -81,7 +81,7 @@ function Target({ input, situation: { job, crashAge } }: Props) {
   );
 }
 
-export function ReplicationScene(props: Props) {
+export function ReplicationDrawing(props: Props) {
   const { input, situation } = props;
   const { lang, layout } = input;
   const { crashAge, cut } = situation;

@@ -97,7 +97,7 @@ function Job({ input: { lang, layout }, job, aside, sent }: Props) {
   );
 }
 
-export function ReturnScene(props: Props) {
+export function ReturnDrawing(props: Props) {
   const { input, isOn, job, aside } = props;
   const { lang, layout } = input;
   const [text, common] = [replicationTexts(lang), liveFigureTexts(lang)];

@@ -17,7 +17,7 @@ import {
 import { LAPSE } from '../pulled-plug.tsx';
 import { INTERVAL_S, type Job, jobAt, MINUTE_S, OPENING_S, type Situation, timeOfDay } from './job.ts';
 import { PLACES } from './layout.ts';
-import { ReplicationScene } from './ReplicationDrawing.tsx';
+import { ReplicationDrawing } from './ReplicationDrawing.tsx';
 import { TIMELINE_HEIGHT } from './Timeline.tsx';
 import { replicationTexts } from './texts.ts';
 
@@ -57,7 +57,7 @@ function afterCrash(input: FrameInput, situation: Situation): Frame {
   const rest = timeOf(input, 'plug') + LAPSE.rest;
   const isOpen = input.time >= rest;
   return {
-    picture: <ReplicationScene input={input} situation={situation} />,
+    picture: <ReplicationDrawing input={input} situation={situation} />,
     result: isOpen ? text.plural('lost', job.confirmed - job.copied) : text('down.result'),
     detail: text(isOpen ? `lost.${momentOf(job)}` : 'down.detail', values),
     nextStop: nextOf(input.time, [rest]),
@@ -82,7 +82,7 @@ function crashFrame(input: FrameInput): Frame {
     Object.values(STEPS_S).map((seconds) => steadyTime(startS + seconds)),
   );
   return {
-    picture: <ReplicationScene input={input} situation={situation} />,
+    picture: <ReplicationDrawing input={input} situation={situation} />,
     result: text('steady.result', { interval: durationText(INTERVAL_S) }),
     detail: text.plural('steady.detail', job.confirmed - job.copied),
     handles: [plugHandle(input, job)],
@@ -140,7 +140,7 @@ function failingFrame(input: FrameInput): Frame {
   );
   const situation = { ...FAILING, job, crashAge: time - timeOf(input, 'plug'), cut: eased(time, cut, 0.45) };
   if (situation.crashAge >= 0) return afterCrash(input, situation);
-  const picture = <ReplicationScene input={input} situation={situation} />;
+  const picture = <ReplicationDrawing input={input} situation={situation} />;
   if (!isCut)
     return {
       picture,

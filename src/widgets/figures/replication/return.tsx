@@ -16,7 +16,7 @@ import {
 } from '../authoring.ts';
 import { LAST_CONFIRMED, LAST_COPIED } from './LastOrders.tsx';
 import { PLACES } from './layout.ts';
-import { ReturnScene } from './ReturnDrawing.tsx';
+import { ReturnDrawing } from './ReturnDrawing.tsx';
 import { replicationTexts } from './texts.ts';
 
 /** Seconds of playback after each choice. `seen` lets a reader who steps see the first sentence. */
@@ -60,7 +60,7 @@ function frame(input: FrameInput): Frame {
   const orders = { first: LAST_COPIED + 1, last: LAST_CONFIRMED };
   return {
     picture: (
-      <ReturnScene
+      <ReturnDrawing
         input={input}
         isOn={phase !== 'off' && phase !== 'paused'}
         job={JOB[phase]}

@@ -131,7 +131,7 @@ interface Props extends StateProps {
   readonly copying?: { readonly to: NodeName; readonly share: number } | undefined;
 }
 
-export function GameScene({ time, ordering, copying, ...state }: Props) {
+export function GameDrawing({ time, ordering, copying, ...state }: Props) {
   const { layout, game, snapshot } = state;
   const broken = brokenParts(game);
   const whole = partsIn(game).filter((id) => !broken.includes(id));

@@ -18,7 +18,7 @@ import {
   type Snapshot,
 } from '../../../course/models/shop-game/rounds.ts';
 import { durationText, type Frame, type Handle, type Lang, type Layout, linear } from '../authoring.ts';
-import { GameScene } from './GameDrawing.tsx';
+import { GameDrawing } from './GameDrawing.tsx';
 import { handlePlaceOf } from './layout.ts';
 import { gameTexts } from './texts.ts';
 
@@ -132,7 +132,7 @@ export function gameFrame({ lang, layout, game, round, time, startedAt }: Input)
   const copying = copyingAt(snapshots, position);
   return {
     picture: (
-      <GameScene
+      <GameDrawing
         lang={lang}
         layout={layout}
         game={game}

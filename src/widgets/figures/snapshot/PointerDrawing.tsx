@@ -68,7 +68,7 @@ function List({ input: { lang, layout }, row, title, targetOf }: ListProps) {
 const slotOf = (entry: number, births: readonly number[] | undefined): number =>
   SLOTS.findIndex((slot) => slot.entry === entry && isIn(slot, births));
 
-export function PointerScene({ input, story }: { readonly input: FrameInput; readonly story: Story }) {
+export function PointerDrawing({ input, story }: { readonly input: FrameInput; readonly story: Story }) {
   const { lang, layout, time } = input;
   const text = snapshotTexts(lang);
   const { before, after, pool, written, switched, isCutOff } = story;

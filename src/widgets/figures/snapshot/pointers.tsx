@@ -11,7 +11,7 @@ import {
   phaseAt,
   textsOfFigure,
 } from '../authoring.ts';
-import { entryX, PointerScene } from './PointerDrawing.tsx';
+import { entryX, PointerDrawing } from './PointerDrawing.tsx';
 import { NEW_ORDER, SWITCHING_S, storyAt, WRITING_S } from './story.ts';
 import { snapshotTexts } from './texts.ts';
 
@@ -54,7 +54,7 @@ function frame(input: FrameInput, first: 'order' | 'snapshot'): Frame {
   return {
     picture: (
       <>
-        <PointerScene input={input} story={story} />
+        <PointerDrawing input={input} story={story} />
         <Badge x={entryX(layout, 1.75)} y={40} tone="degraded" opacity={Number(isCutOff)}>
           {text('choice.cut')}
         </Badge>

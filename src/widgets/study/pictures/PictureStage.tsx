@@ -9,9 +9,9 @@ import { Picture } from '../../ui/drawings/cast/Picture.tsx';
 import type { Frame, Moment } from '../../ui/live-figure/figure.ts';
 import { nextOf } from '../../ui/live-figure/time.ts';
 import { usePlayback } from '../../ui/live-figure/usePlayback.ts';
-import { loadedScene } from './load-drawing.ts';
+import { loadedDrawing } from './load-drawing.ts';
 import './picture.css';
-import { EVENT_S, SCENE_WIDTH } from './drawing.ts';
+import { DRAWING_WIDTH, EVENT_S } from './drawing.ts';
 
 /** `over` shows the last frame at once, as for an answer that was given earlier. */
 export type EventState = 'waiting' | 'playing' | 'over';
@@ -45,16 +45,16 @@ function useEventTime(event: EventState, stage: RefObject<Element>): number {
 export function PictureStage({ lang, question, event, chosen = [], children }: Props): JSX.Element {
   const stage = useRef<HTMLDivElement>(null);
   const time = useEventTime(event, stage);
-  const { picture, height, targets } = loadedScene(question.family).draw({
+  const { picture, height, targets } = loadedDrawing(question.family).draw({
     facts: question.facts,
     lang,
     time,
     chosen,
   });
   const styleOf = (box: Box): JSX.CSSProperties => ({
-    left: `${(100 * box.x) / SCENE_WIDTH}%`,
+    left: `${(100 * box.x) / DRAWING_WIDTH}%`,
     top: `${(100 * box.y) / height}%`,
-    width: `${(100 * box.width) / SCENE_WIDTH}%`,
+    width: `${(100 * box.width) / DRAWING_WIDTH}%`,
     height: `${(100 * box.height) / height}%`,
   });
   const options = question.options.map((option, at) => ({ option, at, box: targets[option.id] }));
@@ -62,11 +62,11 @@ export function PictureStage({ lang, question, event, chosen = [], children }: P
     <div
       class="picture-stage"
       data-event={event === 'playing' && time >= EVENT_S ? 'over' : event}
-      style={{ '--ratio': SCENE_WIDTH / height }}
+      style={{ '--ratio': DRAWING_WIDTH / height }}
     >
       <div class="picture-ground" ref={stage}>
         <div class="picture-drawing">
-          <Picture width={SCENE_WIDTH} height={height} description={question.description}>
+          <Picture width={DRAWING_WIDTH} height={height} description={question.description}>
             {picture}
           </Picture>
           {options.map(

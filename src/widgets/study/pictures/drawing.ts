@@ -5,11 +5,11 @@ import type { Lang } from '../../../i18n/language.ts';
 import type { Box } from '../../ui/drawings/cast/geometry.ts';
 import { WIDTHS } from '../../ui/live-figure/figure.ts';
 
-export const SCENE_WIDTH = WIDTHS.narrow;
+export const DRAWING_WIDTH = WIDTHS.narrow;
 /** Every event plays for so many seconds, and then rests at the deciding moment. */
 export const EVENT_S = 3;
 
-export interface SceneInput<Facts> {
+export interface DrawingInput<Facts> {
   readonly facts: Facts;
   readonly lang: Lang;
   /** 0 until the answer is given. It then rises to `EVENT_S`. */
@@ -19,7 +19,7 @@ export interface SceneInput<Facts> {
 }
 
 export interface Drawing {
-  /** Parts of the cast, `SCENE_WIDTH` units wide. */
+  /** Parts of the cast, `DRAWING_WIDTH` units wide. */
   readonly picture: ComponentChildren;
   /** At most 320 units, so that the question fits a phone's screen. It does not change with the time. */
   readonly height: number;
@@ -28,7 +28,7 @@ export interface Drawing {
 }
 
 /** The default export of `drawings/<family id>.tsx`. */
-export interface Scene<Facts = unknown> {
+export interface FamilyDrawing<Facts = unknown> {
   readonly family: Family<Facts>;
-  draw(input: SceneInput<Facts>): Drawing;
+  draw(input: DrawingInput<Facts>): Drawing;
 }

@@ -9,7 +9,7 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { progressStore } from '../../ui/progress/store.ts';
-import { loadedScene, loadScene } from '../pictures/load-drawing.ts';
+import { loadDrawing, loadedDrawing } from '../pictures/load-drawing.ts';
 import { pictureTexts } from '../pictures/texts.ts';
 import { saveCheckAnswer } from './lesson-answer.ts';
 import { QuestionForm } from './QuestionForm.tsx';
@@ -31,7 +31,7 @@ function storedAnswer({ id, example }: Entry): Answer | undefined {
 
 function LessonPicture({ lang, entry }: Props): JSX.Element {
   const question = useMemo(
-    () => pictureQuestion(entry.example, entry, loadedScene(entry.family).family, lang),
+    () => pictureQuestion(entry.example, entry, loadedDrawing(entry.family).family, lang),
     [entry, lang],
   );
   if (!question) throw new Error(`The example of ${entry.id} is no case of its family.`);
@@ -68,6 +68,6 @@ function LessonPicture({ lang, entry }: Props): JSX.Element {
 }
 
 export default withErrorBoundary(LessonPicture, async ({ entry }) => {
-  await importWithRetry(() => loadScene(entry.family));
+  await importWithRetry(() => loadDrawing(entry.family));
   return {};
 });

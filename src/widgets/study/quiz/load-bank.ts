@@ -15,7 +15,7 @@ import type { FamilyId } from '../../../course/quiz/pictures/family.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { loadScene } from '../pictures/load-drawing.ts';
+import { loadDrawing } from '../pictures/load-drawing.ts';
 
 const cache = new Map<string, Promise<unknown>>();
 
@@ -53,9 +53,9 @@ export const loadCases = (lang: Lang, family: FamilyId): Promise<FamilyCases> =>
 async function loadPicture(lang: Lang, key: string): Promise<LocalQuestion | undefined> {
   const family = familyOfKey(key);
   if (!family) return undefined;
-  const [entries, scene] = await Promise.all([loadPictureEntries(lang), loadScene(family)]);
+  const [entries, drawing] = await Promise.all([loadPictureEntries(lang), loadDrawing(family)]);
   const entry = entries.find((one) => one.id === idOfKey(key) && one.family === family);
-  const question = entry && pictureQuestion(key, entry, scene.family, lang);
+  const question = entry && pictureQuestion(key, entry, drawing.family, lang);
   const other = entries.find(({ id }) => id === question?.explainedWith);
   return question && other?.place ? { ...question, place: other.place, anchor: other.anchor } : question;
 }

@@ -5,7 +5,7 @@
 import type { Frame, Moment, Slider } from './figure.ts';
 import { sliderValue } from './time.ts';
 
-/** A new scene stands still this long, so that the audience sees it before anything happens. */
+/** A new drawing stands still this long, so that the audience sees it before anything happens. */
 const LEAD_IN_S = 0.8;
 /** A longer story plays faster, to end while the presenter still speaks about it. */
 const LONGEST_S = 7;
@@ -48,7 +48,7 @@ function sliderAnimation(sliders: readonly Slider[], target: Moment): Animation 
 
 /** Runs the clock up to the target's time, from `resumed` or else from the beginning. */
 function storyAnimation(target: Moment, resumed: Moment | undefined): Animation {
-  // Values, such as a measured time, set up the scene and hold from the beginning. Presses do not.
+  // Values, such as a measured time, set up the drawing and hold from the beginning. Presses do not.
   const first = resumed ?? { time: 0, actions: target.actions.filter(({ value }) => value) };
   const spanS = target.time - first.time;
   const momentAt = (progress: number): Moment => {

@@ -27,8 +27,8 @@ const shortName = (name: string): string =>
   name.length > 7 ? `…${name.replace(/-part\d+$/, '').slice(-5)}` : name;
 
 export function Board({ tool }: { readonly tool: Tool }): JSX.Element {
-  const { lang, linked, scene, setInput } = tool;
-  const { position, draft, failed, before, attempts } = scene;
+  const { lang, linked, view, setInput } = tool;
+  const { position, draft, failed, before, attempts } = view;
   const { pool } = position;
   const root = useRef<HTMLDivElement>(null);
   const [isDragged, setDragged] = useState(false);
@@ -51,7 +51,7 @@ export function Board({ tool }: { readonly tool: Tool }): JSX.Element {
   const onPick = (part: Part): void => {
     const { kind, name } = part;
     setDragged(false);
-    if (failed && kind === 'disk' && vdevAt(scene.pool, part))
+    if (failed && kind === 'disk' && vdevAt(view.pool, part))
       setInput({
         draft,
         failed: failed.includes(name) ? failed.filter((one) => one !== name) : [...failed, name],
@@ -69,14 +69,14 @@ export function Board({ tool }: { readonly tool: Tool }): JSX.Element {
     onDrop: (part: Part, target: Part | undefined) => plan(drop(pool, grab(pool, draft, part), part, target)),
   };
 
-  const canMove = !scene.change && linked.settings.question !== 'plan' && !obstructionOf(linked.settings);
+  const canMove = !view.change && linked.settings.question !== 'plan' && !obstructionOf(linked.settings);
   // Without its metadata, no block of the pool can be found.
   const unreadable =
-    scene.lost?.purpose === 'special' ? allDisks(scene.pool).map(({ name }) => name) : (failed ?? []);
+    view.lost?.purpose === 'special' ? allDisks(view.pool).map(({ name }) => name) : (failed ?? []);
   const isNotOwned = ({ disks: [first] }: DrawnGroup): boolean =>
     !position.goal && SLOT_NAMES.indexOf(first?.name ?? '') >= linked.settings.setup.rack.length;
-  const groups = groupsOf(lang, scene)
-    .filter(({ kind }) => canMove || kind === 'vdev' || scene.change)
+  const groups = groupsOf(lang, view)
+    .filter(({ kind }) => canMove || kind === 'vdev' || view.change)
     .map((group) => ({
       ...group,
       title:
@@ -104,7 +104,7 @@ export function Board({ tool }: { readonly tool: Tool }): JSX.Element {
         label={tool.named(toolTexts(lang)('pool', { name: POOL }))}
         groups={groups}
         scale={pool.scale}
-        lostBlocks={failed ? lostBlocks(contentsOf(scene.pool).flat(), unreadable) : []}
+        lostBlocks={failed ? lostBlocks(contentsOf(view.pool).flat(), unreadable) : []}
         selected={draft.selected}
         actionAt={actionAt}
         {...((canMove || failed) && { onPick })}

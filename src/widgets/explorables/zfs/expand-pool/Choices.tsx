@@ -21,9 +21,9 @@ import type { Question } from './settings.ts';
 import { toolTexts } from './texts.ts';
 import type { Tool } from './tool.ts';
 
-function titleOf({ lang, scene }: Tool, { kind, vdev, incoming }: Way): string {
+function titleOf({ lang, view }: Tool, { kind, vdev, incoming }: Way): string {
   const text = toolTexts(lang);
-  const hasSeveral = scene.position.pool.vdevs.filter(isData).length > 1;
+  const hasSeveral = view.position.pool.vdevs.filter(isData).length > 1;
   const { layout } = vdev;
   const type = 'parity' in layout ? `${layout.type === 'raidz' ? 'RAIDZ' : 'dRAID'}${layout.parity}` : '';
   if (kind === 'protect') return text.plural('way.protect', incoming.length);
@@ -58,7 +58,7 @@ function WayCard({ tool, way, isOnSlide }: { tool: Tool; way: Way; isOnSlide: bo
       ? [text('costsNothing'), ...(tool.isBootPool ? [] : [text('claimCommand')])]
       : [buyText(lang, way.bought), bays > 0 ? text.plural('bays', bays) : text('noBay')]),
     text(
-      wayBack(way.attempts, tool.scene.position.conditions).ok
+      wayBack(way.attempts, tool.view.position.conditions).ok
         ? kind === 'add'
           ? 'hasWayBack.space'
           : 'hasWayBack'
@@ -115,11 +115,11 @@ export function UsageField({ tool: { lang, linked } }: { readonly tool: Tool }):
 
 /** The two things that decide a removal besides the layout: which vdev it is, and how full the pool is. */
 function RemovalFields({ tool }: { readonly tool: Tool }): JSX.Element {
-  const { lang, linked, scene } = tool;
+  const { lang, linked, view } = tool;
   const text = toolTexts(lang);
-  const move = scene.attempt?.move;
+  const move = view.attempt?.move;
   const target = move && 'target' in move ? move.target : '';
-  const names = new Set([...scene.position.pool.vdevs.map(vdevName), target]);
+  const names = new Set([...view.position.pool.vdevs.map(vdevName), target]);
   return (
     <div class="widget-stack">
       <Select

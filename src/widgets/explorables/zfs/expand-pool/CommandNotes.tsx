@@ -15,14 +15,14 @@ export function CommandNotes({
   readonly tool: Tool;
   readonly steps: readonly Step[];
 }): JSX.Element | null {
-  const { lang, linked, scene, wish } = tool;
+  const { lang, linked, view, wish } = tool;
   const text = toolTexts(lang);
-  if (wish && ['parity', 'raidz', 'fewer'].includes(wish.kind) && !scene.isPreview)
+  if (wish && ['parity', 'raidz', 'fewer'].includes(wish.kind) && !view.isPreview)
     return <a href={pagePath(lang, 'how-to/move-to-new-pool')}>{text('moveGuide')}</a>;
-  if (steps.length === 0 || scene.position.goal) return null;
+  if (steps.length === 0 || view.position.goal) return null;
   const { names } = linked.settings;
   const script = tool.named(steps.map(({ command }) => command).join());
-  const attempts = [...scene.position.history, ...scene.attempts];
+  const attempts = [...view.position.history, ...view.attempts];
   const replacesOnlyCopy = attempts.some(
     ({ before, move }) => move.verb === 'replace' && vdevOfDisk(before, move.target)?.layout.type === 'disk',
   );
@@ -30,7 +30,7 @@ export function CommandNotes({
     <p class="widget-note">
       {tool.named(requirementNotes(lang, linked.settings.setup, attempts).join(' '))}{' '}
       {script.includes('-o ashift') && `${text('keepsAshift')} `}
-      {scene.position.history.length > 0 && `${text('allSteps')} `}
+      {view.position.history.length > 0 && `${text('allSteps')} `}
       {names && isAnonymised(names) && `${text('anonymised')} `}
       {names ? script.includes(NEW) && text('newNames') : text('exampleNames')}{' '}
       {steps.some(({ kind }) => kind === 'replace') && (

@@ -47,9 +47,9 @@ function diskText(lang: Lang, disk: DrawnDisk): string {
 const EXPLAINED_RULES = ['raidz-present', 'not-mirrored', 'too-small', 'no-space'] as const;
 
 /** Explains the result's usable space, which disks may fail, and whether the change can be undone. */
-function resultNotes({ lang, scene, isBootPool }: Tool): string[] {
-  const { attempts, before, position } = scene;
-  const { vdevs } = scene.pool;
+function resultNotes({ lang, view, isBootPool }: Tool): string[] {
+  const { attempts, before, position } = view;
+  const { vdevs } = view.pool;
   const { facts } = position.conditions;
   const text = extraTexts(lang);
   const size = (bytes: number): string => diskSizeText(lang, bytes);
@@ -103,9 +103,9 @@ export function Details({ tool }: { readonly tool: Tool }): JSX.Element {
   const {
     lang,
     linked: { settings },
-    scene,
+    view,
   } = tool;
-  const groups = groupsOf(lang, scene).filter(({ disks }) => disks.length > 0);
+  const groups = groupsOf(lang, view).filter(({ disks }) => disks.length > 0);
   return (
     <>
       {resultNotes(tool).map((note) => (
@@ -124,7 +124,7 @@ export function Details({ tool }: { readonly tool: Tool }): JSX.Element {
         <p class="copy-row">
           <TryInTerminal
             lang={lang}
-            {...terminalLink(lang, sandboxStart(scene.change?.next ?? settings))}
+            {...terminalLink(lang, sandboxStart(view.change?.next ?? settings))}
             lines={[]}
           />
         </p>

@@ -75,7 +75,7 @@ export function ExpandPool({ lang, codec, extras: given, hasSteps, guess }: Prop
   const [panel, setPanel] = useState<'form' | 'paste'>();
   const tool = useTool(lang, codec, given);
   const paste = useModule(loadPaste, panel === 'paste');
-  const { linked, scene, extras } = tool;
+  const { linked, view, extras } = tool;
   const { settings } = linked;
   const isPuzzle = settings.level !== 'free';
   const isPlanning = !isPuzzle && settings.question === 'plan';
@@ -90,14 +90,14 @@ export function ExpandPool({ lang, codec, extras: given, hasSteps, guess }: Prop
   });
 
   const feedback = feedbackOf(tool);
-  const facts = factsOf(lang, scene);
+  const facts = factsOf(lang, view);
   const summary = [
-    ...(isPuzzle && !scene.position.last && scene.draft.selected.length === 0 && !scene.draft.move
+    ...(isPuzzle && !view.position.last && view.draft.selected.length === 0 && !view.draft.move
       ? briefingOf(tool)
       : []),
     feedback.title,
     feedback.body,
-    ...(scene.draft.selected.length > 0 || scene.failed
+    ...(view.draft.selected.length > 0 || view.failed
       ? []
       : facts.map(({ label, value }) => `${label}: ${value}.`)),
   ];

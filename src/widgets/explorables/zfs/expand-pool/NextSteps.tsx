@@ -20,7 +20,7 @@ interface Props {
 }
 
 /** A wish is not advisable if ZFS refuses it, or if fewer disks may fail afterwards. */
-function isAdvisable({ wish, scene: { before, pool } }: ToolWithExtras): boolean {
+function isAdvisable({ wish, view: { before, pool } }: ToolWithExtras): boolean {
   if (!wish) return true;
   const hasLostDisk = wish.kind === 'fewer';
   return (
@@ -40,7 +40,7 @@ function stepsTo({ position, change, attempts, draft: { move } }: GameView): Ste
 
 /** The buttons use `aria-disabled`, so that they keep the focus. */
 function PuzzleButtons({ tool }: Props): JSX.Element {
-  const { position, draft, canRun, hasHint } = tool.scene;
+  const { position, draft, canRun, hasHint } = tool.view;
   const { hint, status } = position;
   const text = toolTexts(tool.lang);
   const next = LEVEL_IDS.find((_, at) => LEVEL_IDS[at - 1] === tool.linked.settings.level);
@@ -68,12 +68,12 @@ function PuzzleButtons({ tool }: Props): JSX.Element {
 }
 
 function Buttons({ tool }: Props): JSX.Element {
-  const { scene } = tool;
-  const { position, draft, failed, change, canRun } = scene;
+  const { view } = tool;
+  const { position, draft, failed, change, canRun } = view;
   const text = toolTexts(tool.lang);
   const isPending = draft.move !== undefined || draft.selected.length > 0;
   const canUndo = position.accepted.length > 0 && !change;
-  const canBreak = position.goal || scene.isPreview || failed || !(isPending || change);
+  const canBreak = position.goal || view.isPreview || failed || !(isPending || change);
   return (
     <div class="button-row">
       {position.goal && <PuzzleButtons tool={tool} />}
@@ -94,7 +94,7 @@ function Buttons({ tool }: Props): JSX.Element {
         <button
           type="button"
           class="button-link"
-          onClick={() => tool.setInput(failed ? { draft } : failureTestInput(scene))}
+          onClick={() => tool.setInput(failed ? { draft } : failureTestInput(view))}
         >
           {text(failed ? 'endTest' : 'test')}
         </button>
@@ -104,8 +104,8 @@ function Buttons({ tool }: Props): JSX.Element {
 }
 
 export function NextSteps({ tool }: Props): JSX.Element {
-  const { lang, linked, scene, extras, wish } = tool;
-  const { position, draft, attempt, change } = scene;
+  const { lang, linked, view, extras, wish } = tool;
+  const { position, draft, attempt, change } = view;
   const text = toolTexts(lang);
   const { facts } = position.conditions;
   const isRefused = attempt?.result.ok === false || wish?.warning !== undefined;
@@ -113,8 +113,8 @@ export function NextSteps({ tool }: Props): JSX.Element {
   // A feature that the pool is known to lack is enabled in plain view.
   const isShown = ({ kind, command }: Step): boolean =>
     kind !== 'enable' || Boolean(facts?.disabled.some((feature) => command.includes(feature)));
-  const hasCommands = !tool.isBootPool && isAdvisable(tool) && (!change || scene.isPreview);
-  const steps = hasCommands ? stepsTo(scene) : [];
+  const hasCommands = !tool.isBootPool && isAdvisable(tool) && (!change || view.isPreview);
+  const steps = hasCommands ? stepsTo(view) : [];
   const script = (some: readonly Step[]): string[] =>
     planScript({ pool: POOL, version: linked.settings.version }, some).map(tool.named);
   const plan = change === tool.plan ? change?.plan : undefined;

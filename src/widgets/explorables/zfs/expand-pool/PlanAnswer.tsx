@@ -70,7 +70,7 @@ export function PlanAnswer({
   const text = extraTexts(lang);
   if (!answer.ok) {
     const bytes = listedBytes(answer.rebuild.vdevs);
-    const { conditions } = tool.scene.position;
+    const { conditions } = tool.view.position;
     const fits = bytes >= leastUsedBytes(conditions);
     return (
       <>

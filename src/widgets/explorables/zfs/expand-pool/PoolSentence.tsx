@@ -70,9 +70,9 @@ interface Props {
 }
 
 export function PoolSentence({ tool, isFormOpen, onPanel }: Props): JSX.Element {
-  const { lang, linked, extras, scene } = tool;
+  const { lang, linked, extras, view } = tool;
   const { setup, names } = linked.settings;
-  const { pool, conditions, accepted } = scene.position;
+  const { pool, conditions, accepted } = view.position;
   const text = toolTexts(lang);
   const simple = accepted.length === 0 && !names ? simplePoolOf(setup) : undefined;
   const notes = accepted.length === 0 ? poolNotes(lang, setup) : [];

@@ -8,13 +8,8 @@ import { groupsOf } from './groups.ts';
 import type { Tool } from './tool.ts';
 
 export function PrintedWay({ tool, way, label }: { tool: Tool; way: Way; label: string }): JSX.Element {
-  const scene = gameViewOf(tool.scene.position, { draft: EMPTY_DRAFT }, way);
+  const view = gameViewOf(tool.view.position, { draft: EMPTY_DRAFT }, way);
   return (
-    <PoolDrawing
-      lang={tool.lang}
-      label={label}
-      groups={groupsOf(tool.lang, scene)}
-      scale={scene.pool.scale}
-    />
+    <PoolDrawing lang={tool.lang} label={label} groups={groupsOf(tool.lang, view)} scale={view.pool.scale} />
   );
 }

@@ -16,7 +16,7 @@ function requirementText(lang: Lang, { kind, value }: Requirement): string {
   return text(`goal.${kind}`, { size: decimalText(value, lang, 2) });
 }
 
-const requirementsIn = ({ scene: { position } }: Tool): Requirement[] =>
+const requirementsIn = ({ view: { position } }: Tool): Requirement[] =>
   position.goal ? requirementsOf(position.goal, position.pool) : [];
 
 /** The task, followed by one sentence for each requirement. */
@@ -27,8 +27,8 @@ export function briefingOf(tool: Tool): string[] {
 }
 
 export function Puzzle({ tool }: { readonly tool: Tool }): JSX.Element {
-  const { lang, linked, scene } = tool;
-  const { accepted, par = '–' } = scene.position;
+  const { lang, linked, view } = tool;
+  const { accepted, par = '–' } = view.position;
   const text = toolTexts(lang);
   return (
     <>
@@ -44,7 +44,7 @@ export function Puzzle({ tool }: { readonly tool: Tool }): JSX.Element {
       <p>{briefingOf(tool)[0]}</p>
       <ul class="plain-list pool-goal" aria-label={text('goal')}>
         {requirementsIn(tool).map((requirement) => {
-          const isMet = requirement.isMet && !scene.lost;
+          const isMet = requirement.isMet && !view.lost;
           return (
             <li key={requirement.kind}>
               <StatusIcon tone={isMet ? 'healthy' : 'unknown'} /> {requirementText(lang, requirement)}

@@ -51,7 +51,7 @@ export function Result({ tool, facts, feedback: { tone, title, body } }: Props):
       <p class="pool-feedback">
         {tone && <StatusIcon tone={tone} />} <strong>{tool.named(title)}</strong> {tool.named(body)}
       </p>
-      {tool.isBootPool && tool.scene.attempt && <BootNote tool={tool} />}
+      {tool.isBootPool && tool.view.attempt && <BootNote tool={tool} />}
     </div>
   );
 }

@@ -43,9 +43,9 @@ function reversalFact(lang: Lang, { attempts, before, position, failed }: GameVi
   return { label, value: text('yes', { verb: verbs.join(', ') }), tone: 'healthy' };
 }
 
-export function factsOf(lang: Lang, scene: GameView): Fact[] {
+export function factsOf(lang: Lang, view: GameView): Fact[] {
   const text = toolTexts(lang);
-  if (!scene.lost) return [capacityFact(lang, scene), survivalFact(lang, scene), reversalFact(lang, scene)];
+  if (!view.lost) return [capacityFact(lang, view), survivalFact(lang, view), reversalFact(lang, view)];
   return [
     { label: text('capacity'), value: text('capacity.lost'), tone: 'failed' },
     { label: text('state'), value: text('state.lost'), tone: 'failed' },

@@ -191,10 +191,10 @@ function moveFeedback(
 }
 
 export function feedbackOf(tool: ToolWithExtras): Feedback {
-  const { lang, scene, way, wish, extras } = tool;
-  const { position, failed, hasHint, draft, attempt } = scene;
+  const { lang, view, way, wish, extras } = tool;
+  const { position, failed, hasHint, draft, attempt } = view;
   const text = toolTexts(lang);
-  if (failed) return testFeedback(tool, { ...position, pool: scene.pool }, failed, scene.lost);
+  if (failed) return testFeedback(tool, { ...position, pool: view.pool }, failed, view.lost);
   if (hasHint && position.hint && position.hint.verb !== 'online')
     return { title: `${text('hint')}:`, body: text(`hint.${position.hint.verb}`) };
   if (way) return wayFeedback(lang, way, position.pool);
@@ -205,5 +205,5 @@ export function feedbackOf(tool: ToolWithExtras): Feedback {
       ? extras.planFeedback(lang, tool.plan)
       : { title: '', body: text('searching') };
   const rest = position.goal || draft.move ? undefined : restFeedback(tool);
-  return selectionFeedback(lang, scene) ?? rest ?? moveFeedback(lang, scene);
+  return selectionFeedback(lang, view) ?? rest ?? moveFeedback(lang, view);
 }

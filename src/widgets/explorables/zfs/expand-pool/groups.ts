@@ -45,8 +45,8 @@ function titleOf(lang: Lang, vdev: PoolVdev): string {
   return isSingle ? purposeOf(vdev) : `${purposeOf(vdev)} ${vdevName(vdev)}`;
 }
 
-export function groupsOf(lang: Lang, scene: GameView): DrawnGroup[] {
-  const { position, pool, change, attempts, draft, failed = [], isPreview } = scene;
+export function groupsOf(lang: Lang, view: GameView): DrawnGroup[] {
+  const { position, pool, change, attempts, draft, failed = [], isPreview } = view;
   const { move } = draft;
   const text = toolTexts(lang);
   const moves = move ? [move] : isPreview ? attempts.map((attempt) => attempt.move) : [];

@@ -31,9 +31,9 @@ import type { Feedback, Tool } from './tool.ts';
 
 const joined = (...sentences: (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ');
 
-export function restFeedback({ lang, scene, ways, isBootPool }: Tool): Feedback {
+export function restFeedback({ lang, view, ways, isBootPool }: Tool): Feedback {
   const text = toolTexts(lang);
-  const { vdevs } = scene.pool;
+  const { vdevs } = view.pool;
   const title = ways.length > 0 ? text('rest') : '';
   if (isBootPool) return { tone: 'degraded', title: text('rest.boot'), body: '' };
   if (ways.some(({ kind }) => kind === 'claim'))

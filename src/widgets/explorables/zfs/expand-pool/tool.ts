@@ -16,7 +16,7 @@ export interface Tool {
   readonly sharing: NameSharing | undefined;
   /** A message about the pool that a link has handed over. */
   readonly notice: string | undefined;
-  readonly scene: GameView;
+  readonly view: GameView;
   readonly ways: readonly Way[];
   readonly wishes: readonly Wish[];
   /** The answer to the open question is one of these three. `plan` is undefined until its search has finished. */

@@ -95,7 +95,7 @@ export function useTool(
   const input = entered?.settings === settings ? entered.input : undefined;
   const draft = input?.draft ?? EMPTY_DRAFT;
   const position = useMemo(() => positionOf(withDisksFor(settings, draft, 1)), [settings, draft.move]);
-  const scene = gameViewOf(position, input ?? (change ? { draft } : initialInput(position)), change);
+  const view = gameViewOf(position, input ?? (change ? { draft } : initialInput(position)), change);
 
   const beforePuzzles = useRef<Settings | undefined>(undefined);
   const marks = settings.marks?.filter(({ moves }) => moves < position.accepted.length) ?? [];
@@ -105,7 +105,7 @@ export function useTool(
     linked,
     sharing,
     notice,
-    scene,
+    view,
     extras,
     isBootPool: mayBoot(settings),
     loadExtras: () => setNeedsExtras(true),
@@ -113,9 +113,9 @@ export function useTool(
     setInput: (next) => setEntered({ settings, input: next }),
     ask: (question) => linked.update({ ...AT_REST, question, moves: position.accepted }),
     goOn() {
-      const { move } = scene.draft;
+      const { move } = view.draft;
       const moved = move && {
-        ...withDisksFor(settings, scene.draft, 0),
+        ...withDisksFor(settings, view.draft, 0),
         moves: [...position.accepted, move],
       };
       const next = change?.next ?? moved;

@@ -20,7 +20,7 @@ import { Label } from '../../../ui/drawings/cast/Label.tsx';
 import { NetworkSwitch, Server } from '../../../ui/drawings/cast/Server.tsx';
 import { Shop } from '../../../ui/drawings/cast/Shop.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
-import type { Drawing, Scene, SceneInput } from '../drawing.ts';
+import type { Drawing, DrawingInput, FamilyDrawing } from '../drawing.ts';
 
 const ROW = { x: 6, top: 25, width: 308, height: 63, pitch: 73 } as const;
 const BAR = { x: 72, y: 44, width: 232, height: 9 } as const;
@@ -68,7 +68,7 @@ function outageMarks(row: Row, width: number, joined: number): JSX.Element {
   );
 }
 
-function draw({ facts, lang, time }: SceneInput<AvailabilityFacts>): Drawing {
+function draw({ facts, lang, time }: DrawingInput<AvailabilityFacts>): Drawing {
   const text = availabilityTexts(lang);
   const rows = facts.rows.map((row, at) => ({ row, at, y: ROW.top + at * ROW.pitch }));
   const budget = facts.form === 'promise' ? budgetOf(facts.percent) : 0;
@@ -125,4 +125,4 @@ function draw({ facts, lang, time }: SceneInput<AvailabilityFacts>): Drawing {
   return { picture, height, targets: Object.fromEntries(targets) };
 }
 
-export default { family: availability, draw } satisfies Scene<AvailabilityFacts>;
+export default { family: availability, draw } satisfies FamilyDrawing<AvailabilityFacts>;

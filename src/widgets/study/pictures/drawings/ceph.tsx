@@ -17,15 +17,15 @@ import type { Box } from '../../../ui/drawings/cast/geometry.ts';
 import { Label } from '../../../ui/drawings/cast/Label.tsx';
 import { Server } from '../../../ui/drawings/cast/Server.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
-import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../drawing.ts';
+import { DRAWING_WIDTH, type Drawing, type DrawingInput, type FamilyDrawing } from '../drawing.ts';
 
-const CENTRE = SCENE_WIDTH / 2;
+const CENTRE = DRAWING_WIDTH / 2;
 const WIDTH = 96;
 const TOP = 26;
 const GAP = 16;
 const OFF_AT = 1.3;
 
-function draw({ facts, lang, time, chosen }: SceneInput<CephFacts>): Drawing {
+function draw({ facts, lang, time, chosen }: DrawingInput<CephFacts>): Drawing {
   const [text, wording, nodes] = [cephTexts(lang), wordingOf(facts), cephNodesOf(facts)];
   const [rule = '', ...notes] = cephNotes(facts, lang);
   const [columns, height] = [nodes.length === 4 ? 2 : 3, wording === 'full' ? 107 : 92];
@@ -98,4 +98,4 @@ function draw({ facts, lang, time, chosen }: SceneInput<CephFacts>): Drawing {
   return { picture, height: foot + 48, targets };
 }
 
-export default { family: ceph, draw } satisfies Scene<CephFacts>;
+export default { family: ceph, draw } satisfies FamilyDrawing<CephFacts>;

@@ -11,7 +11,7 @@ import { mix } from '../../../ui/drawings/cast/geometry.ts';
 import { Label, ToneSign } from '../../../ui/drawings/cast/Label.tsx';
 import { Server } from '../../../ui/drawings/cast/Server.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
-import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../drawing.ts';
+import { DRAWING_WIDTH, type Drawing, type DrawingInput, type FamilyDrawing } from '../drawing.ts';
 
 const ROW = { x: 12, y: 38, width: 288, height: 50 } as const;
 const [RUNS_Y, REPLICA_Y] = [118, 188];
@@ -20,7 +20,7 @@ const REACH = 53;
 const END_X = 310;
 const TONES = { finished: 'healthy', failed: 'failed', running: 'degraded' } as const;
 
-function draw({ facts, lang, time }: SceneInput<DataLossFacts>): Drawing {
+function draw({ facts, lang, time }: DrawingInput<DataLossFacts>): Drawing {
   const text = dataLossTexts(lang);
   const { runs, copy } = timelineOf(facts);
   const last = copy?.start ?? 0;
@@ -31,7 +31,7 @@ function draw({ facts, lang, time }: SceneInput<DataLossFacts>): Drawing {
   const labelX = (at: number): number =>
     Math.min(
       Math.max(xAfter(runs[at]?.start ?? 0), at > 0 ? labelX(at - 1) + 2 * REACH : REACH),
-      SCENE_WIDTH - (2 * (runs.length - at) - 1) * REACH,
+      DRAWING_WIDTH - (2 * (runs.length - at) - 1) * REACH,
     );
   const [snapshot, verdict] = [eased(time, 0, 0.4), eased(time, 2.3, 0.5)];
   const server = { x: 2, width: 316 };
@@ -97,4 +97,4 @@ function draw({ facts, lang, time }: SceneInput<DataLossFacts>): Drawing {
   return { picture, height: REPLICA_Y + 87, targets: Object.fromEntries(targets) };
 }
 
-export default { family: dataLoss, draw } satisfies Scene<DataLossFacts>;
+export default { family: dataLoss, draw } satisfies FamilyDrawing<DataLossFacts>;

@@ -10,17 +10,17 @@ import { Disk } from '../../../ui/drawings/cast/Disk.tsx';
 import { type Box, between, type Point } from '../../../ui/drawings/cast/geometry.ts';
 import { Label } from '../../../ui/drawings/cast/Label.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
-import { type Drawing, EVENT_S, SCENE_WIDTH, type Scene, type SceneInput } from '../drawing.ts';
+import { DRAWING_WIDTH, type Drawing, type DrawingInput, EVENT_S, type FamilyDrawing } from '../drawing.ts';
 import { VdevFrame } from '../parts/Vdevs.tsx';
 
-const rowAt = (row: number): Box => ({ x: 1, y: 50 + row * 67, width: SCENE_WIDTH - 2, height: 65 });
+const rowAt = (row: number): Box => ({ x: 1, y: 50 + row * 67, width: DRAWING_WIDTH - 2, height: 65 });
 /** The upper left corner of a disk. Row -1 holds the new disks. */
 const slotAt = (row: number, slot: number): Point => ({
   x: 130 + slot * 36,
   y: row < 0 ? 2 : rowAt(row).y + 10,
 });
 
-function draw({ facts, lang, time }: SceneInput<ExpansionFacts>): Drawing {
+function draw({ facts, lang, time }: DrawingInput<ExpansionFacts>): Drawing {
   const text = expansionTexts(lang);
   const places = placesOf(facts, lang);
   const turnS = EVENT_S / places.length;
@@ -84,4 +84,4 @@ function draw({ facts, lang, time }: SceneInput<ExpansionFacts>): Drawing {
   return { picture, height: rowAt(places.length).y, targets };
 }
 
-export default { family: expansion, draw } satisfies Scene<ExpansionFacts>;
+export default { family: expansion, draw } satisfies FamilyDrawing<ExpansionFacts>;

@@ -25,11 +25,11 @@ import { NetworkSwitch } from '../../../ui/drawings/cast/Server.tsx';
 import { Stopwatch } from '../../../ui/drawings/cast/Timer.tsx';
 import { Vote } from '../../../ui/drawings/cast/Vote.tsx';
 import { eased, timeLapse } from '../../../ui/live-figure/time.ts';
-import { type Drawing, EVENT_S, type Scene, type SceneInput } from '../drawing.ts';
+import { type Drawing, type DrawingInput, EVENT_S, type FamilyDrawing } from '../drawing.ts';
 import { FaultMark, MarkedCable, routeOf } from '../parts/MarkedCable.tsx';
 import { around, PHASES, ShopNode, STATE_COLOURS, stateAt } from '../parts/ShopNode.tsx';
 
-type Input = SceneInput<Failover>;
+type Input = DrawingInput<Failover>;
 
 const TOP = 112;
 const DEVICE = { x: 268, y: 44 } as const;
@@ -171,4 +171,4 @@ function draw(input: Input): Drawing {
   };
 }
 
-export default { family: failover, draw } satisfies Scene<Failover>;
+export default { family: failover, draw } satisfies FamilyDrawing<Failover>;

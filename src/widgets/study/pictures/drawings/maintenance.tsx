@@ -1,5 +1,5 @@
 /** A node's guests migrate away as far as they can, and then it reboots. */
 import { MAINTENANCE } from '../../../../course/quiz/pictures/families/maintenance.ts';
-import { guestScene } from '../parts/guest-nodes.tsx';
+import { guestDrawing } from '../parts/guest-nodes.tsx';
 
-export default guestScene(MAINTENANCE);
+export default guestDrawing(MAINTENANCE);

@@ -17,7 +17,7 @@ import { Server } from '../../../ui/drawings/cast/Server.tsx';
 import { Guest } from '../../../ui/drawings/cast/Shop.tsx';
 import { Vote } from '../../../ui/drawings/cast/Vote.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
-import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../drawing.ts';
+import { DRAWING_WIDTH, type Drawing, type DrawingInput, type FamilyDrawing } from '../drawing.ts';
 import { Vdevs } from '../parts/Vdevs.tsx';
 
 const HEIGHT = 320;
@@ -121,7 +121,7 @@ const VIEWS: Readonly<Record<OutputFacts['command'], View>> = {
   ),
 };
 
-function draw({ facts, lang, time, chosen }: SceneInput<OutputFacts>): Drawing {
+function draw({ facts, lang, time, chosen }: DrawingInput<OutputFacts>): Drawing {
   const text = outputTexts(lang);
   const lines = tappableLines(facts.lines);
   const marked = [decidingLine(facts)?.id, ...chosen];
@@ -136,7 +136,7 @@ function draw({ facts, lang, time, chosen }: SceneInput<OutputFacts>): Drawing {
     const box = {
       x: 4,
       y: mix(before, y, folded),
-      width: SCENE_WIDTH - 8,
+      width: DRAWING_WIDTH - 8,
       height: mix(tall - 2, height, folded),
     };
     before += tall;
@@ -145,7 +145,7 @@ function draw({ facts, lang, time, chosen }: SceneInput<OutputFacts>): Drawing {
   });
   const picture = (
     <g class="picture-terminal">
-      <rect width={SCENE_WIDTH} height={HEIGHT} rx={12} fill="var(--paper)" />
+      <rect width={DRAWING_WIDTH} height={HEIGHT} rx={12} fill="var(--paper)" />
       <Label x={311} y={19} anchor="end" size={13} colour="muted">
         {text('excerpt')}
       </Label>
@@ -172,4 +172,4 @@ function draw({ facts, lang, time, chosen }: SceneInput<OutputFacts>): Drawing {
   return { picture, height: HEIGHT, targets: Object.fromEntries(targets) };
 }
 
-export default { family: output, draw } satisfies Scene<OutputFacts>;
+export default { family: output, draw } satisfies FamilyDrawing<OutputFacts>;

@@ -12,12 +12,12 @@ import {
 import { isHelper } from '../../../../course/quiz/pictures/vdev-kinds.ts';
 import { Badge, Label, LINE_HEIGHT } from '../../../ui/drawings/cast/Label.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
-import { type Drawing, EVENT_S, SCENE_WIDTH, type Scene, type SceneInput } from '../drawing.ts';
+import { DRAWING_WIDTH, type Drawing, type DrawingInput, EVENT_S, type FamilyDrawing } from '../drawing.ts';
 import { placeVdevs, type VdevLook, Vdevs } from '../parts/Vdevs.tsx';
 
 const TOP = 34;
 
-function draw({ facts, lang, time, chosen }: SceneInput<PoolFacts>): Drawing {
+function draw({ facts, lang, time, chosen }: DrawingInput<PoolFacts>): Drawing {
   const text = poolTexts(lang);
   const vdevs = vdevsOf(facts);
   const places = placeVdevs(
@@ -56,7 +56,7 @@ function draw({ facts, lang, time, chosen }: SceneInput<PoolFacts>): Drawing {
       </Label>
       {victim && (
         <Badge
-          x={SCENE_WIDTH / 2 + 40}
+          x={DRAWING_WIDTH / 2 + 40}
           y={16}
           tone={isLost ? 'failed' : 'healthy'}
           scale={0.8 + 0.2 * eased(time, turn * turnS, 0.2)}
@@ -65,7 +65,7 @@ function draw({ facts, lang, time, chosen }: SceneInput<PoolFacts>): Drawing {
         </Badge>
       )}
       <Vdevs vdevs={vdevs.map(lookOf)} top={TOP} />
-      <Label x={SCENE_WIDTH / 2} y={places.bottom + 15}>
+      <Label x={DRAWING_WIDTH / 2} y={places.bottom + 15}>
         {troubles.join('\n')}
       </Label>
     </>
@@ -77,4 +77,4 @@ function draw({ facts, lang, time, chosen }: SceneInput<PoolFacts>): Drawing {
   };
 }
 
-export default { family: pool, draw } satisfies Scene<PoolFacts>;
+export default { family: pool, draw } satisfies FamilyDrawing<PoolFacts>;

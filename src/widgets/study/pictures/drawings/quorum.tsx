@@ -19,7 +19,7 @@ import { QDevice } from '../../../ui/drawings/cast/QDevice.tsx';
 import { NetworkSwitch, Server } from '../../../ui/drawings/cast/Server.tsx';
 import { Vote } from '../../../ui/drawings/cast/Vote.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
-import type { Drawing, Scene, SceneInput } from '../drawing.ts';
+import type { Drawing, DrawingInput, FamilyDrawing } from '../drawing.ts';
 import { MarkedCable, routeOf } from '../parts/MarkedCable.tsx';
 import { around, STATE_COLOURS } from '../parts/ShopNode.tsx';
 
@@ -39,7 +39,7 @@ function boxOf(facts: Quorum, id: number): Box {
   return { x: 111 + place * 106, y: ROWS[row].top, width: 98, height: 68 };
 }
 
-function Node({ facts, lang, time, id }: SceneInput<Quorum> & { readonly id: number }): ComponentChildren {
+function Node({ facts, lang, time, id }: DrawingInput<Quorum> & { readonly id: number }): ComponentChildren {
   const network = networkOf(facts);
   const box = boxOf(facts, id);
   const { port, elbow, socket } = ROWS[rowOf(facts, id)];
@@ -64,7 +64,7 @@ function Node({ facts, lang, time, id }: SceneInput<Quorum> & { readonly id: num
   );
 }
 
-function Votes({ facts, time }: SceneInput<Quorum>): ComponentChildren {
+function Votes({ facts, time }: DrawingInput<Quorum>): ComponentChildren {
   const network = networkOf(facts);
   const flight = flightAt(time);
   const scale = Math.min(0.9, 8 * flight * (1 - flight));
@@ -80,7 +80,7 @@ function Votes({ facts, time }: SceneInput<Quorum>): ComponentChildren {
   );
 }
 
-function draw(input: SceneInput<Quorum>): Drawing {
+function draw(input: DrawingInput<Quorum>): Drawing {
   const { facts, lang, time } = input;
   const text = quorumTexts(lang);
   const ids = [...facts.upper, ...facts.lower];
@@ -122,4 +122,4 @@ function draw(input: SceneInput<Quorum>): Drawing {
   };
 }
 
-export default { family: quorum, draw } satisfies Scene<Quorum>;
+export default { family: quorum, draw } satisfies FamilyDrawing<Quorum>;

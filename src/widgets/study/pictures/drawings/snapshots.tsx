@@ -11,14 +11,14 @@ import { Block } from '../../../ui/drawings/cast/Block.tsx';
 import type { Box } from '../../../ui/drawings/cast/geometry.ts';
 import { Label, ToneSign } from '../../../ui/drawings/cast/Label.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
-import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../drawing.ts';
+import { DRAWING_WIDTH, type Drawing, type DrawingInput, type FamilyDrawing } from '../drawing.ts';
 
 const ROW = 60;
 const topOf = (row: number): number => 28 + row * ROW;
 /** A gap separates the two files. */
 const leftOf = (column: number): number => 74 + column * 59 + (column < 2 ? 0 : 8);
 
-function draw({ facts, lang, time }: SceneInput<SnapshotsFacts>): Drawing {
+function draw({ facts, lang, time }: DrawingInput<SnapshotsFacts>): Drawing {
   const text = snapshotsTexts(lang);
   const rows = [...snapshotsOf(facts), 'dataset' as const];
   const gone = eased(time, 0.2, 1.2);
@@ -43,7 +43,7 @@ function draw({ facts, lang, time }: SceneInput<SnapshotsFacts>): Drawing {
     <>
       {rows.map((name, row) => (
         <g key={name}>
-          <rect x={0} y={topOf(row)} width={SCENE_WIDTH} height={ROW - 6} rx={6} fill="var(--panel)" />
+          <rect x={0} y={topOf(row)} width={DRAWING_WIDTH} height={ROW - 6} rx={6} fill="var(--panel)" />
           {heading(name, 37, topOf(row) + 24)}
         </g>
       ))}
@@ -73,7 +73,7 @@ function draw({ facts, lang, time }: SceneInput<SnapshotsFacts>): Drawing {
           </g>
         );
       })}
-      <Label x={SCENE_WIDTH / 2} y={topOf(rows.length) + 20} colour="muted">
+      <Label x={DRAWING_WIDTH / 2} y={topOf(rows.length) + 20} colour="muted">
         {text('legend')}
       </Label>
     </>
@@ -85,4 +85,4 @@ function draw({ facts, lang, time }: SceneInput<SnapshotsFacts>): Drawing {
   };
 }
 
-export default { family: snapshots, draw } satisfies Scene<SnapshotsFacts>;
+export default { family: snapshots, draw } satisfies FamilyDrawing<SnapshotsFacts>;

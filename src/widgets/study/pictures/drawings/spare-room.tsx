@@ -1,5 +1,5 @@
 /** A node loses power, and its guests restart wherever they find room. */
 import { SPARE_ROOM } from '../../../../course/quiz/pictures/families/spare-room.ts';
-import { guestScene } from '../parts/guest-nodes.tsx';
+import { guestDrawing } from '../parts/guest-nodes.tsx';
 
-export default guestScene(SPARE_ROOM);
+export default guestDrawing(SPARE_ROOM);

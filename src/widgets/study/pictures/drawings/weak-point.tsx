@@ -19,17 +19,17 @@ import { Label } from '../../../ui/drawings/cast/Label.tsx';
 import { QDevice } from '../../../ui/drawings/cast/QDevice.tsx';
 import { NetworkSwitch } from '../../../ui/drawings/cast/Server.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
-import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../drawing.ts';
+import { DRAWING_WIDTH, type Drawing, type DrawingInput, type FamilyDrawing } from '../drawing.ts';
 import { MarkedCable, routeOf } from '../parts/MarkedCable.tsx';
 import { around, PHASES, ShopNode, stateAt } from '../parts/ShopNode.tsx';
 
-interface Props extends SceneInput<WeakPoint> {
+interface Props extends DrawingInput<WeakPoint> {
   /** The part that fails in the event. */
   readonly failing: Part | undefined;
 }
 
 /** The picture is symmetric, so positions are given for the side of PMX1. */
-const sideX = (node: number, x: number): number => (node === 1 ? x : SCENE_WIDTH - x);
+const sideX = (node: number, x: number): number => (node === 1 ? x : DRAWING_WIDTH - x);
 const switchX = ({ lan }: WeakPoint, node: number): number => (lan === 'switches' ? sideX(node, 108) : 160);
 const upsX = ({ ups }: WeakPoint, node: number): number => (ups === 'own' ? sideX(node, 134) : 160);
 
@@ -141,7 +141,7 @@ function Side(props: Props & { readonly node: number }): ComponentChildren {
   );
 }
 
-function draw(input: SceneInput<WeakPoint>): Drawing {
+function draw(input: DrawingInput<WeakPoint>): Drawing {
   const { facts, lang, time, chosen } = input;
   const text = weakPointTexts(lang);
   const weak = weakPointOf(facts);
@@ -187,4 +187,4 @@ function draw(input: SceneInput<WeakPoint>): Drawing {
   };
 }
 
-export default { family: weakPoint, draw } satisfies Scene<WeakPoint>;
+export default { family: weakPoint, draw } satisfies FamilyDrawing<WeakPoint>;

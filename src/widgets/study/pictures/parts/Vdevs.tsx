@@ -4,7 +4,7 @@ import { Disk } from '../../../ui/drawings/cast/Disk.tsx';
 import type { Box } from '../../../ui/drawings/cast/geometry.ts';
 import { Label, ToneSign } from '../../../ui/drawings/cast/Label.tsx';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
-import { SCENE_WIDTH } from '../drawing.ts';
+import { DRAWING_WIDTH } from '../drawing.ts';
 
 interface DiskLook {
   /** Up to four letters, such as `sda`. */
@@ -32,7 +32,7 @@ export function placeVdevs(counts: readonly number[], top: number) {
   for (const count of counts) {
     const width = Math.max(count, 2) * CELL.width + 2 * PADDING;
     const row = rows.at(-1);
-    if (row && row.width + GAP + width <= SCENE_WIDTH) {
+    if (row && row.width + GAP + width <= DRAWING_WIDTH) {
       row.vdevs.push({ x: row.width + GAP, width, count });
       row.width += GAP + width;
     } else rows.push({ width, vdevs: [{ x: 0, width, count }] });
@@ -40,7 +40,7 @@ export function placeVdevs(counts: readonly number[], top: number) {
   const vdevs = rows.flatMap((row, line) =>
     row.vdevs.map(({ x, width, count }) => {
       const y = top + line * (ROW_HEIGHT + GAP);
-      const box: Box = { x: x + (SCENE_WIDTH - row.width) / 2, y, width, height: ROW_HEIGHT };
+      const box: Box = { x: x + (DRAWING_WIDTH - row.width) / 2, y, width, height: ROW_HEIGHT };
       const left = box.x + (width - count * CELL.width) / 2;
       const cell = (at: number): Box => ({ ...CELL, x: left + at * CELL.width, y: y + 27 });
       return { box, disks: Array.from({ length: count }, (_, at) => cell(at)) };

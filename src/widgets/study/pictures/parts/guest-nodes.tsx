@@ -22,7 +22,7 @@ import { Badge, Label } from '../../../ui/drawings/cast/Label.tsx';
 import { QDevice } from '../../../ui/drawings/cast/QDevice.tsx';
 import { FACEPLATE_HEIGHT, Server } from '../../../ui/drawings/cast/Server.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
-import { type Drawing, SCENE_WIDTH, type Scene, type SceneInput } from '../drawing.ts';
+import { DRAWING_WIDTH, type Drawing, type DrawingInput, type FamilyDrawing } from '../drawing.ts';
 
 const UNITS_PER_GIB = 2.7;
 /** The room below the guests, which the player's tag covers. */
@@ -31,7 +31,7 @@ const FOOT = 12;
 const heightOf = ({ guests, free, isOff }: GuestNode): number =>
   FACEPLATE_HEIGHT + 3 + (isOff ? 16 : gibOf(guests) + free) * UNITS_PER_GIB + FOOT;
 
-function draw({ facts, lang, time, chosen }: SceneInput<GuestFacts>, rules: GuestRules): Drawing {
+function draw({ facts, lang, time, chosen }: DrawingInput<GuestFacts>, rules: GuestRules): Drawing {
   const [text, nodes, all] = [guestTexts(lang), nodesOf(facts), evacuationsOf(facts)];
   const { isQuorate, ...tally } = votesOf(facts);
   const hasVotes = showsVotes(facts);
@@ -39,7 +39,7 @@ function draw({ facts, lang, time, chosen }: SceneInput<GuestFacts>, rules: Gues
   // Four nodes need smaller letters.
   const [width, size, scale] = nodes.length > 3 ? [72, 13, 0.87] : [93, 14, 1];
   const xOf = ({ name }: GuestNode): number =>
-    ((nodes.findIndex((one) => one.name === name) + 0.5) * SCENE_WIDTH) / nodes.length;
+    ((nodes.findIndex((one) => one.name === name) + 0.5) * DRAWING_WIDTH) / nodes.length;
   const boxOf = (node: GuestNode, margin = 0): Box => ({
     x: xOf(node) - width / 2 - margin,
     y: floor - heightOf(node) - margin,
@@ -120,7 +120,7 @@ function draw({ facts, lang, time, chosen }: SceneInput<GuestFacts>, rules: Gues
       </At>
       {servers}
       {guests}
-      <Label x={SCENE_WIDTH / 2} y={floor + 30} colour="muted" opacity={1 - eased(time, 2.1, 0.4)}>
+      <Label x={DRAWING_WIDTH / 2} y={floor + 30} colour="muted" opacity={1 - eased(time, 2.1, 0.4)}>
         {[text(`${rules.id}.note`), ...legend].join('\n')}
       </Label>
       {verdicts}
@@ -130,6 +130,6 @@ function draw({ facts, lang, time, chosen }: SceneInput<GuestFacts>, rules: Gues
   return { picture, height: floor + 54, targets };
 }
 
-export function guestScene(rules: GuestRules): Scene<GuestFacts> {
+export function guestDrawing(rules: GuestRules): FamilyDrawing<GuestFacts> {
   return { family: guestFamily(rules), draw: (input) => draw(input, rules) };
 }

@@ -17,7 +17,7 @@ function open(level: string, moves = '', zfs = '2.4'): Game {
   return game;
 }
 
-const sceneAfter = (game: Game) => gameViewOf(positionOf(game), initialInput(positionOf(game)));
+const viewAfter = (game: Game) => gameViewOf(positionOf(game), initialInput(positionOf(game)));
 
 describe('the expansion game', () => {
   it.each(LEVEL_IDS)('solves %s in par by following the hints', (level) => {
@@ -35,10 +35,10 @@ describe('the expansion game', () => {
     let game = open(level);
     for (let { hint } = positionOf(game); hint; { hint } = positionOf(game)) {
       game = { ...game, moves: [...game.moves, hint] };
-      const groups = groupsOf('en', sceneAfter(game));
+      const groups = groupsOf('en', viewAfter(game));
       expect(groups.filter(({ tone, disks }) => tone || disks.some(({ state }) => state))).toEqual([]);
     }
-    expect(feedbackOn('en', sceneAfter(game))).toMatchObject({ tone: 'healthy' });
+    expect(feedbackOn('en', viewAfter(game))).toMatchObject({ tone: 'healthy' });
   });
 
   it('keeps the released number of moves for each level', () => {
@@ -97,7 +97,7 @@ describe('the expansion game', () => {
       const [moves, disk, wayBack] = MISTAKES[level];
       const position = positionOf(open(level, moves));
       expect(position.status).not.toBe('solved');
-      const feedback = feedbackOn('en', sceneAfter(open(level, moves)));
+      const feedback = feedbackOn('en', viewAfter(open(level, moves)));
       expect(feedback).toMatchObject({
         tone: 'failed',
         title: `Test: ${disk} fails, and the whole pool is lost.`,

@@ -13,8 +13,8 @@ import { testSeed } from '../../../../seed.ts';
 import { feedbackOn } from '../../../widgets/explorables/zfs/expand-pool/opened-tool.ts';
 import { games, gestures, playGestures } from './random-play.ts';
 
-const drawnDisks = (scene) =>
-  groupsOf('en', scene).flatMap(({ disks }) => disks.map((disk) => ({ sectors: [], ...disk })));
+const drawnDisks = (view) =>
+  groupsOf('en', view).flatMap(({ disks }) => disks.map((disk) => ({ sectors: [], ...disk })));
 const namesOf = (disks) => disks.map(({ name }) => name).sort();
 const storedSectors = (disks) => new Set(disks.flatMap(({ sectors }) => sectors.map(({ label }) => label)));
 const subsets = ([first, ...rest]) =>
@@ -24,12 +24,12 @@ it('draws every disk once, loses no block, and survives exactly the failures tha
   await fc.assert(
     fc.property(games, gestures, (game, played) => {
       const start = replayGame(game).pool;
-      for (const { scene } of playGestures(game, played)) {
-        const disks = drawnDisks(scene);
+      for (const { view } of playGestures(game, played)) {
+        const disks = drawnDisks(view);
         expect(namesOf(disks)).toEqual(namesOf(allDisks(start)));
         expect(storedSectors(disks)).toEqual(storedSectors(contentsOf(start).flat()));
 
-        const vdevs = scene.pool.vdevs.filter(isData);
+        const vdevs = view.pool.vdevs.filter(isData);
         const failures = [
           ...vdevs.flatMap((vdev) => subsets(namesOf(vdev.disks))),
           vdevs.map((vdev) => vdev.disks[0].name),
@@ -46,10 +46,8 @@ it('draws every disk once, loses no block, and survives exactly the failures tha
           poolSurvival(vdevs).guaranteed + 1,
         );
 
-        expect(feedbackOn('de', scene).body).toMatch(/^[^{]+\.$/);
-        expect(factsOf('de', scene).filter(({ value }) => value !== '–')).toHaveLength(
-          scene.isPreview ? 3 : 2,
-        );
+        expect(feedbackOn('de', view).body).toMatch(/^[^{]+\.$/);
+        expect(factsOf('de', view).filter(({ value }) => value !== '–')).toHaveLength(view.isPreview ? 3 : 2);
       }
     }),
     { seed: testSeed(63), numRuns: 100 },

@@ -89,8 +89,8 @@ export function* playGestures(game: Game, played) {
       role && { purpose: role, type: suggestType(pool, { purpose: role }, disks.length) };
     const move =
       draft.move.verb === 'add' ? { ...draft.move, ...options, ...typeFor(draft.move.disks) } : draft.move;
-    const scene = gameViewOf(position, { draft: { selected: [], move } });
-    yield { ...scene.attempt, scene };
+    const view = gameViewOf(position, { draft: { selected: [], move } });
+    yield { ...view.attempt, view };
     draft = EMPTY_DRAFT;
     position = { ...replayGame({ ...game, moves: [...position.accepted, move] }), status: 'free' };
   }

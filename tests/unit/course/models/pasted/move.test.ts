@@ -43,8 +43,8 @@ function withNewStorage(ha: boolean): WorkingCluster {
 }
 
 function pageOf(request: PlanRequest, lang: (typeof LANGUAGES)[number] = 'en'): string {
-  const scene = { position: positionOf(gameOfRequest(request)) };
-  return render(h(PlanAnswer, { tool: { lang, named: String, scene }, plan: viewOf(request) }));
+  const view = { position: positionOf(gameOfRequest(request)) };
+  return render(h(PlanAnswer, { tool: { lang, named: String, view }, plan: viewOf(request) }));
 }
 
 describe.each([true, false])('moving to a new pool, HA: %s', (ha) => {

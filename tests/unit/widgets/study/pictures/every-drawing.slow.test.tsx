@@ -3,11 +3,11 @@ import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { NONE } from '../../../../../src/course/quiz/pictures/family.ts';
 import { LANGUAGES } from '../../../../../src/i18n/language.ts';
-import { EVENT_S, SCENE_WIDTH } from '../../../../../src/widgets/study/pictures/drawing.ts';
+import { DRAWING_WIDTH, EVENT_S } from '../../../../../src/widgets/study/pictures/drawing.ts';
 import { bankCases } from '../../../course/quiz/pictures/cases.ts';
 
 const MODULES = import.meta.glob('../../../../../src/widgets/study/pictures/drawings/*.tsx', { eager: true });
-const SCENES = Object.entries(MODULES).map(([path, module]) => [
+const DRAWINGS = Object.entries(MODULES).map(([path, module]) => [
   /([\w-]+)\.tsx$/.exec(path)[1],
   module.default,
 ]);
@@ -18,7 +18,7 @@ const HEIGHT_MAX = 320;
 const overlap = (a, b) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
-describe.each(SCENES)('%s', (id, { family, draw }) => {
+describe.each(DRAWINGS)('%s', (id, { family, draw }) => {
   const withTwins = () => bankCases(id).flatMap(({ facts }) => [facts, family.twin(facts, 'en').facts]);
 
   it('gives each option a large target of its own within the picture', () => {
@@ -28,7 +28,7 @@ describe.each(SCENES)('%s', (id, { family, draw }) => {
       const boxes = Object.values(targets);
       const isFaulty = (box) =>
         Math.min(box.width, box.height) < TARGET_MIN ||
-        Math.min(box.x, box.y, SCENE_WIDTH - box.x - box.width, height - box.y - box.height) < 0 ||
+        Math.min(box.x, box.y, DRAWING_WIDTH - box.x - box.width, height - box.y - box.height) < 0 ||
         boxes.some((other) => other !== box && overlap(box, other));
       expect(Object.keys(targets).toSorted()).toEqual(ids.filter((one) => one !== NONE).toSorted());
       expect(boxes.filter(isFaulty), JSON.stringify(facts)).toEqual([]);

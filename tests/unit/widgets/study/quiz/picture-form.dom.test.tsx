@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { builtPictureQuestion } from '../../../../../src/site/quizzes/pictures.ts';
 import { EVENT_S } from '../../../../../src/widgets/study/pictures/drawing.ts';
-import { loadScene } from '../../../../../src/widgets/study/pictures/load-drawing.ts';
+import { loadDrawing } from '../../../../../src/widgets/study/pictures/load-drawing.ts';
 import { QuestionForm } from '../../../../../src/widgets/study/quiz/QuestionForm.tsx';
 import { Button } from '../../../../../src/widgets/ui/controls/Button.tsx';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
@@ -14,7 +14,7 @@ import { button, press } from '../../explorables/widget-page.ts';
 const POOL = builtPictureQuestion('M5-P1', 'en');
 const [FIRST, RIGHT, NONE] = [0, 2, 5];
 
-beforeAll(() => loadScene('pool'));
+beforeAll(() => loadDrawing('pool'));
 
 function Asked({ given, onSettle, onNext }) {
   const [settled, setSettled] = useState(given);

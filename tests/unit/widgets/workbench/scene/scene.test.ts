@@ -3,7 +3,7 @@ import { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
 import { type ToyWorld, toyDefinition } from '../../../simulator/kernel/toy-subsystem.ts';
 import { toyRuntime, toyScene } from './toy-scene.ts';
 
-async function loadedScene() {
+async function loadedDrawing() {
   const scene = toyScene();
   await scene.wake();
   return scene;
@@ -37,7 +37,7 @@ describe('a scene', () => {
   });
 
   it('reports a failed load; a retry opens the same link and lets waiting callers continue', async () => {
-    const original = await loadedScene();
+    const original = await loadedDrawing();
     original.apply({ kind: 'toy.count', name: 'a' });
     let isOnline = false;
     const scene = toyScene(undefined, {
@@ -56,7 +56,7 @@ describe('a scene', () => {
   });
 
   it('increments its version when the World changes, but not when only time passes', async () => {
-    const scene = await loadedScene();
+    const scene = await loadedDrawing();
     const before = scene.version.value;
     scene.tick(50);
     expect(scene.version.value).toBe(before);
@@ -67,7 +67,7 @@ describe('a scene', () => {
   });
 
   it('runs at the chosen speed', async () => {
-    const scene = await loadedScene();
+    const scene = await loadedDrawing();
     scene.setPace('60');
     scene.tick(100);
     expect(scene.nowMs.value).toBe(6_000);
@@ -77,7 +77,7 @@ describe('a scene', () => {
   });
 
   it('stays within its time budget, and later catches up on a limited backlog', async () => {
-    const scene = await loadedScene();
+    const scene = await loadedDrawing();
     const noTimeLeft = () => false;
     scene.setPace('60');
     expect(scene.tick(50, noTimeLeft)).toBe(true);
@@ -102,7 +102,7 @@ describe('a scene', () => {
   });
 
   it('returns to a mark and discards everything after it', async () => {
-    const scene = await loadedScene();
+    const scene = await loadedDrawing();
     scene.apply({ kind: 'toy.count', name: 'a' });
     scene.advance(500);
     const mark = scene.mark();
@@ -114,7 +114,7 @@ describe('a scene', () => {
   });
 
   it('returns to the present at its previous speed', async () => {
-    const scene = await loadedScene();
+    const scene = await loadedDrawing();
     scene.setPace('10');
     scene.advance(60_000);
     scene.rewindTo(1_000);
@@ -124,7 +124,7 @@ describe('a scene', () => {
   });
 
   it('runs until the next noteworthy event, then pauses', async () => {
-    const scene = await loadedScene();
+    const scene = await loadedDrawing();
     scene.apply({ kind: 'toy.start', name: 'a', times: 5 });
     scene.setPace('event');
     scene.tick(50);
@@ -133,7 +133,7 @@ describe('a scene', () => {
   });
 
   it('stops searching for an event after 24 simulated hours', async () => {
-    const scene = await loadedScene();
+    const scene = await loadedDrawing();
     scene.setPace('event');
     for (let i = 0; i < 30; i++) scene.tick(50);
     expect(scene.pace.value).toBe('paused');
@@ -142,7 +142,7 @@ describe('a scene', () => {
   });
 
   it('rewinds, replays, and discards the later history at the next input', async () => {
-    const scene = await loadedScene();
+    const scene = await loadedDrawing();
     scene.setPace('10');
     scene.apply({ kind: 'toy.count', name: 'a' });
     scene.tick(100);
@@ -161,7 +161,7 @@ describe('a scene', () => {
   });
 
   it("undoes the user's last input together with the housekeeping inputs after it", async () => {
-    const scene = await loadedScene();
+    const scene = await loadedDrawing();
     scene.apply({ kind: 'toy.count', name: 'a' });
     scene.apply({ kind: 'toy.count', name: 'b' });
     scene.apply({ kind: 'toy.stop', name: 'x' });
@@ -174,7 +174,7 @@ describe('a scene', () => {
   });
 
   it('is the same after save and open', async () => {
-    const scene = await loadedScene();
+    const scene = await loadedDrawing();
     scene.apply({ kind: 'toy.start', name: 'a', times: 4 });
     scene.advance(60_000);
     const copy = toyScene();
@@ -203,7 +203,7 @@ describe('a scene', () => {
   });
 
   it('opens the run of another scenario if the reader may choose one, and resets to that scenario', async () => {
-    const scene = await loadedScene();
+    const scene = await loadedDrawing();
     await scene.begin({ cluster: 'other' });
     scene.apply({ kind: 'toy.count', name: 'a' });
     const copy = toyScene();

@@ -13,7 +13,7 @@ const POWER_CUT = { kind: 'hardware.fault', fault: { kind: 'power-off', host: 'P
 const worldOf = (scene: ClusterScene) => scene.world ?? expect.unreachable();
 const runOf = (scene: ClusterScene) => scene.run ?? expect.unreachable();
 
-async function loadedScene(scenario: string | Start) {
+async function loadedDrawing(scenario: string | Start) {
   const scene = openScene('test', { scenario, lang: 'de' });
   await scene.wake();
   return scene;
@@ -26,7 +26,7 @@ function skip(scene: ClusterScene): void {
 
 describe('a scene with a Start', { timeout: 30_000 }, () => {
   it('begins after the setup, in the language of the page, and resets synchronously', async () => {
-    const scene = await loadedScene(DUAL_NODE);
+    const scene = await loadedDrawing(DUAL_NODE);
     const initial = structuredClone(worldOf(scene));
     expect([scene.canUndo.value, initial.shell.sessions.PMX1?.readerLang]).toEqual([false, 'de']);
     scene.apply(POWER_CUT);
@@ -37,18 +37,18 @@ describe('a scene with a Start', { timeout: 30_000 }, () => {
   });
 
   it('restores a seven-node run from a link and in a second window', async () => {
-    const scene = await loadedScene(SEVEN_NODES);
+    const scene = await loadedDrawing(SEVEN_NODES);
     scene.apply({ kind: 'shell.line', session: 'hv-muc-g', text: 'reboot' });
     scene.advance(20_000);
     expect((await openRun(scene.save() ?? '')).world).toEqual(scene.world);
-    const follower = await loadedScene('pair');
+    const follower = await loadedDrawing('pair');
     follower.follow(JSON.parse(JSON.stringify(scene.shown)));
     await follower.wake();
     expect(follower.world).toEqual(scene.world);
   });
 
   it('opens a link from before the page had a setup, and resets to the page', async () => {
-    const scene = await loadedScene(DUAL_NODE);
+    const scene = await loadedDrawing(DUAL_NODE);
     expect(
       await scene.open(encodeRun({ scenario: 'pair-qdevice-8.4', seed: 1, entries: [], endMs: 5 })),
     ).toBe(true);
@@ -58,7 +58,7 @@ describe('a scene with a Start', { timeout: 30_000 }, () => {
   });
 
   it('keeps the current run when a setup fails', async () => {
-    const scene = await loadedScene('pair');
+    const scene = await loadedDrawing('pair');
     await scene.begin({ cluster: 'trio', setup: ['PMX3# false'] });
     expect(scene.notice.value).toEqual({
       code: 'setup-failed',
@@ -72,7 +72,7 @@ describe('a scene with a Start', { timeout: 30_000 }, () => {
     ['true', { code: 'changed' }],
     ['touch note; systemctl stop corosync', { code: 'changed' }],
   ])('reports a change only if the outcome differs: %s', async (line, notice) => {
-    const scene = await loadedScene({ cluster: 'pair', setup: ['PMX1# echo words > note'] });
+    const scene = await loadedDrawing({ cluster: 'pair', setup: ['PMX1# echo words > note'] });
     scene.apply({ kind: 'shell.line', session: 'PMX1', text: 'cat note' });
     const scenario = { cluster: 'pair', setup: [`PMX1# ${line}`] };
     await scene.open(
@@ -82,7 +82,7 @@ describe('a scene with a Start', { timeout: 30_000 }, () => {
   });
 
   it('answers "what if" for a fault right after the setup', async () => {
-    const scene = await loadedScene(DUAL_NODE);
+    const scene = await loadedDrawing(DUAL_NODE);
     scene.apply(POWER_CUT);
     scene.advance(300_000);
     expect(answersOn(worldOf(scene), 'PMX2', '100')).toBe(true);
@@ -102,7 +102,7 @@ describe('a scene with a Start', { timeout: 30_000 }, () => {
 
 describe('skipping to the next event', { timeout: 30_000 }, () => {
   it('stops at the recovery and reaches the running VM within five presses', async () => {
-    const scene = await loadedScene(DUAL_NODE);
+    const scene = await loadedDrawing(DUAL_NODE);
     scene.apply(POWER_CUT);
     const stops: number[] = [];
     while (stops.length < 5 && !answersOn(worldOf(scene), 'PMX2', '100')) {
@@ -117,7 +117,7 @@ describe('skipping to the next event', { timeout: 30_000 }, () => {
   });
 
   it('stops at the next replication of a healthy cluster', async () => {
-    const scene = await loadedScene(DUAL_NODE);
+    const scene = await loadedDrawing(DUAL_NODE);
     skip(scene);
     expect(worldOf(scene).events.findLast(({ type }) => type === 'replication.ended')?.atMs).toBe(
       scene.nowMs.value,
@@ -125,7 +125,7 @@ describe('skipping to the next event', { timeout: 30_000 }, () => {
   });
 
   it('stops when the health of Ceph changes', async () => {
-    const scene = await loadedScene('trio-ceph');
+    const scene = await loadedDrawing('trio-ceph');
     scene.apply({ kind: 'hardware.fault', fault: { kind: 'pull-disk', host: 'PMX1', disk: 'nvme0n1' } });
     skip(scene);
     expect(worldOf(scene).events.findLast(({ type }) => type === 'ceph.health')?.atMs).toBe(

@@ -14,21 +14,21 @@ import {
 import { groupsOf } from '../../../../../../src/widgets/explorables/zfs/expand-pool/groups.ts';
 import { detailsOn, feedbackOn, gameCodec } from './opened-tool.ts';
 
-const drawnDisks = (scene) =>
-  groupsOf('en', scene).flatMap(({ disks }) => disks.map((disk) => ({ sectors: [], ...disk })));
+const drawnDisks = (view) =>
+  groupsOf('en', view).flatMap(({ disks }) => disks.map((disk) => ({ sectors: [], ...disk })));
 const MIRROR = { disks: '4*hdd4~2*hdd8', vdevs: 'mirror.0-1' };
 
 function plan(command, fields = {}) {
   const game = gameCodec('game', 'free').decode({ level: 'free', ...fields });
-  const scene = gameViewOf(positionOf(game), {
+  const view = gameViewOf(positionOf(game), {
     draft: { selected: [], move: parseMove(`zpool ${command}`) },
   });
-  const disks = Object.fromEntries(drawnDisks(scene).map((disk) => [disk.name, disk]));
+  const disks = Object.fromEntries(drawnDisks(view).map((disk) => [disk.name, disk]));
   return {
-    scene,
+    view,
     disks,
     on: (name) => disks[name].sectors.map(({ label }) => label).join(', '),
-    facts: factsOf('en', scene).map(({ value }) => value.replace(/\s/g, ' ')),
+    facts: factsOf('en', view).map(({ value }) => value.replace(/\s/g, ' ')),
   };
 }
 
@@ -44,10 +44,10 @@ describe('a preview', () => {
   });
 
   it('reflows a RAIDZ, and promises the better ratio only for new blocks', () => {
-    const { on, facts, scene } = plan('attach tank raidz1-0 sdd');
+    const { on, facts, view } = plan('attach tank raidz1-0 sdd');
     expect(['sda', 'sdb', 'sdc', 'sdd'].map(on)).toEqual(['P A, B2, C1', 'A1, P B', 'A2, C2', 'B1, P C']);
     expect(facts).toEqual(['7.85 → 10.9 TB', 'Any one disk', 'None']);
-    expect(feedbackOn('en', scene).body).toMatch(/\(2:1\).*3:1/);
+    expect(feedbackOn('en', view).body).toMatch(/\(2:1\).*3:1/);
   });
 
   it('uses larger disks only after the last one', () => {
@@ -73,7 +73,7 @@ describe('a preview', () => {
     const {
       position: { pool },
       draft,
-    } = plan('attach tank raidz1-0 sdd').scene;
+    } = plan('attach tank raidz1-0 sdd').view;
     const [sdd, sde] = ['sdd', 'sde'].map((name) => ({ kind: 'disk', name }));
     const dragged = (disk, target) => drop(pool, grab(pool, draft, disk), disk, target);
     expect(grab(pool, draft, sde).move).toBe(draft.move);
@@ -83,44 +83,44 @@ describe('a preview', () => {
   });
 
   it('can be tested with a failure', () => {
-    const { scene } = plan('add -f tank sdd');
-    expect(feedbackOn('en', gameViewOf(scene.position, failureTestInput(scene))).title).toBe(
+    const { view } = plan('add -f tank sdd');
+    expect(feedbackOn('en', gameViewOf(view.position, failureTestInput(view))).title).toBe(
       'Test: sdd fails, and the whole pool is lost.',
     );
   });
 
   it('refuses to widen a RAIDZ on OpenZFS 2.1', () => {
-    const { scene, on } = plan('attach tank raidz1-0 sdd', { zfs: '2.1' });
-    expect(scene).toMatchObject({ canRun: false, attempt: { result: { rule: 'no-expansion' } } });
+    const { view, on } = plan('attach tank raidz1-0 sdd', { zfs: '2.1' });
+    expect(view).toMatchObject({ canRun: false, attempt: { result: { rule: 'no-expansion' } } });
     expect(on('sdd')).toBe('');
   });
 
   it.each(['attach tank raidz1-0 sdd', 'add tank sdd'])('of %s is not shown in a level', (command) => {
-    const { scene, on, facts } = plan(command, { level: 'widen' });
-    expect(scene).toMatchObject({ canRun: true, attempt: undefined });
+    const { view, on, facts } = plan(command, { level: 'widen' });
+    expect(view).toMatchObject({ canRun: true, attempt: undefined });
     expect([on('sdd'), ...facts]).toEqual(['', '7.85 TB', 'Any one disk', '–']);
   });
 });
 
 function failing(moves, failed, fields = {}) {
   const game = gameCodec('game', 'free').decode({ level: 'free', moves, ...fields });
-  const scene = gameViewOf(positionOf(game), { draft: { selected: [] }, failed });
-  return { scene, facts: factsOf('en', scene), feedback: feedbackOn('en', scene) };
+  const view = gameViewOf(positionOf(game), { draft: { selected: [] }, failed });
+  return { view, facts: factsOf('en', view), feedback: feedbackOn('en', view) };
 }
 
 describe('special, log, cache and spare', () => {
   it.each([{}, { level: 'second-raidz' }])(
     'warn of a special vdev beside RAIDZ before it is added',
     (fields) => {
-      const { body } = feedbackOn('en', plan('add tank special mirror sdd sde', fields).scene);
+      const { body } = feedbackOn('en', plan('add tank special mirror sdd sde', fields).view);
       expect(body).toMatch(/destroys the pool.*never be removed/);
     },
   );
 
   it('keep that warning when zpool refuses too little redundancy', () => {
-    const { scene } = plan('add tank special sdd');
-    expect(scene.attempt.result.message).toContain('pool uses raidz and new vdev is disk');
-    expect(feedbackOn('en', scene).body).toContain('never be removed');
+    const { view } = plan('add tank special sdd');
+    expect(view.attempt.result.message).toContain('pool uses raidz and new vdev is disk');
+    expect(feedbackOn('en', view).body).toContain('never be removed');
   });
 
   it.each([
@@ -136,7 +136,7 @@ describe('special, log, cache and spare', () => {
   const ALL = 'add.tank.cache.sdg.sdi~add.tank.special.mirror.sdd.sde~add.tank.log.sdf~add.tank.spare.sdh';
 
   it('are drawn by role, without data', () => {
-    const groups = groupsOf('en', failing(ALL).scene).slice(1, -1);
+    const groups = groupsOf('en', failing(ALL).view).slice(1, -1);
     expect(groups.map(({ title, disks }) => `${title}: ${disks.map(({ name }) => name)}`)).toEqual([
       'special mirror-1: sdd,sde',
       'log: sdf',
@@ -167,8 +167,8 @@ describe('special, log, cache and spare', () => {
 
 describe('the figures', () => {
   it('quote zfs list in its own notation', () => {
-    const { scene } = plan('attach tank raidz1-0 sdd', { disks: '4*3000000000000' });
-    expect(detailsOn('de', scene)).toMatch(/zfs list zeigt 7\.14T/);
+    const { view } = plan('attach tank raidz1-0 sdd', { disks: '4*3000000000000' });
+    expect(detailsOn('de', view)).toMatch(/zfs list zeigt 7\.14T/);
   });
 
   it.each([
@@ -188,7 +188,7 @@ describe('the figures', () => {
   });
 
   it('come with the command that makes a default pool grow', () => {
-    const { attempt } = plan('replace tank sdb sdf', { ...MIRROR, moves: 'replace.tank.sda.sde' }).scene;
+    const { attempt } = plan('replace tank sdb sdf', { ...MIRROR, moves: 'replace.tank.sda.sde' }).view;
     expect(planScript({ pool: 'tank', version: '2.4' }, stepsOf(attempt))).toEqual([
       'zpool replace -w tank sdb sdf &&',
       'zpool online -e tank sdf',

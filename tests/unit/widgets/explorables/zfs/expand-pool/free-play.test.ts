@@ -22,7 +22,7 @@ it('has enough large disks to grow the RAIDZ after the opening move', () => {
 
 it('offers a free disk to drag when the pool has none', () => {
   const game = gameCodec('game', 'free').decode({ level: 'free', disks: '2*hdd4', vdevs: 'mirror.0-1' });
-  expect(toolOf('en', game).scene.pool.free).toEqual([{ name: 'sdc', sizeBytes: game.setup.rack[0] }]);
+  expect(toolOf('en', game).view.pool.free).toEqual([{ name: 'sdc', sizeBytes: game.setup.rack[0] }]);
 });
 
 it.each([

@@ -32,10 +32,10 @@ export function toolOf(lang: Lang, settings: Settings): Tool {
 }
 
 /** The parts of a tool that its texts need, while the reader works in the picture and no question is open. */
-const showing = (lang: Lang, scene: GameView) =>
-  ({ lang, scene, ways: [], linked: { settings: {} }, named: String }) as Tool;
+const showing = (lang: Lang, view: GameView) =>
+  ({ lang, view, ways: [], linked: { settings: {} }, named: String }) as Tool;
 
-export const feedbackOn = (lang: Lang, scene: GameView): Feedback => feedbackOf(showing(lang, scene));
+export const feedbackOn = (lang: Lang, view: GameView): Feedback => feedbackOf(showing(lang, view));
 
-export const detailsOn = (lang: Lang, scene: GameView): string =>
-  render(h(Details, { tool: showing(lang, scene) }));
+export const detailsOn = (lang: Lang, view: GameView): string =>
+  render(h(Details, { tool: showing(lang, view) }));

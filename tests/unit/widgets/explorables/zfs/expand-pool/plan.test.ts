@@ -32,7 +32,7 @@ const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 function summary(lang: Lang, request: PlanRequest): string[] {
   const tool = toolOf(lang, settingsOf(request));
   const { title, body } = feedbackOf(tool);
-  return [`${title} ${body}`.trim(), ...factsOf(lang, tool.scene).map(({ value }) => value)].map(plain);
+  return [`${title} ${body}`.trim(), ...factsOf(lang, tool.view).map(({ value }) => value)].map(plain);
 }
 
 /** Returns the plan's commands, or the rules that make it impossible. */

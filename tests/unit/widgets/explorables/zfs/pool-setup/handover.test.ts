@@ -106,10 +106,10 @@ it.each(LEVEL_IDS)('passes on the pool of the level %s', (level) => {
 
 it('passes on no disk that the tool only offers', () => {
   const pool = poolOf('2*hdd4', 'mirror.0-1');
-  const { scene, linked } = toolOf('en', { ...take(gameAdapter, pool), question: 'add' });
-  expect(scene.change.bought).toHaveLength(2);
+  const { view, linked } = toolOf('en', { ...take(gameAdapter, pool), question: 'add' });
+  expect(view.change.bought).toHaveLength(2);
   expect(currentPool(gameAdapter, linked.settings, pool).rack).toHaveLength(2);
-  expect(currentPool(gameAdapter, scene.change.next, pool).rack).toHaveLength(4);
+  expect(currentPool(gameAdapter, view.change.next, pool).rack).toHaveLength(4);
 });
 
 it('passes on the pool after the moves', () => {
@@ -168,8 +168,8 @@ const removing = (pool: SharedPool, removed?: string) =>
 
 it('checks a removal with the real disk sizes', () => {
   const pool = poolOf('2*hdd8~2*ssd960', 'mirror.0-1~mirror.2-3');
-  expect(removing(pool).scene.attempt).toMatchObject({ move: { target: 'mirror-1' }, result: { ok: true } });
-  expect(removing(pool, 'mirror-0').scene.attempt.result).toMatchObject({ rule: 'no-space' });
+  expect(removing(pool).view.attempt).toMatchObject({ move: { target: 'mirror-1' }, result: { ok: true } });
+  expect(removing(pool, 'mirror-0').view.attempt.result).toMatchObject({ rule: 'no-space' });
 });
 
 it.each(Object.values(diskSizeRange))('handles disks of %i bytes', (bytes) => {
