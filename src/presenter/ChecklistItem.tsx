@@ -13,7 +13,7 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-export function Check({ text, mark, children }: Props) {
+export function ChecklistItem({ text, mark, children }: Props) {
   return (
     <li class="prep-check" data-mark={mark}>
       <span class="prep-mark" role="img" aria-label={text(`prep.${mark}`)}>

@@ -22,7 +22,7 @@ import { ownRoot } from '../widgets/ui/frame/public-address.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
 import type { InputMode } from '../widgets/workbench/input-mode.ts';
 import { checkPublicUrl } from './audience-address.ts';
-import { Check } from './ChecklistItem.tsx';
+import { ChecklistItem } from './ChecklistItem.tsx';
 import { useCustomDecks } from './custom/useCustomDecks.ts';
 import type { View } from './place-slides.ts';
 import { toDeckChoice } from './slides.ts';
@@ -43,17 +43,17 @@ interface Props {
   readonly lengths: Readonly<Record<string, number>>;
 }
 
-interface CheckProps {
+interface PreflightProps {
   readonly lang: Lang;
   readonly text: Texts<PresenterText>;
 }
 
-function DemoCheck({
+function DemoPreflight({
   lang,
   text,
   form,
   deck,
-}: CheckProps & { readonly form: InputMode; readonly deck: string }) {
+}: PreflightProps & { readonly form: InputMode; readonly deck: string }) {
   const [dryRun, setDryRun] = useState<DryRunStatus | undefined>(undefined);
   const startDryRun = async () => {
     const { dryRunDemo } = await importWithRetry(() => import('./dry-run-demo.ts'));
@@ -67,29 +67,29 @@ function DemoCheck({
   };
   const mark = dryRun?.kind === 'passed' ? 'yes' : dryRun?.kind === 'failed' ? 'no' : 'open';
   return (
-    <Check text={text} mark={mark}>
+    <ChecklistItem text={text} mark={mark}>
       <span role="status">{sentence()}</span>{' '}
       {mark === 'yes' ? null : (
         <button type="button" class="button" disabled={dryRun?.kind === 'running'} onClick={startDryRun}>
           {text('prep.demo.try')}
         </button>
       )}
-    </Check>
+    </ChecklistItem>
   );
 }
 
-function OfflineCheck({ lang, text }: CheckProps) {
+function OfflinePreflight({ lang, text }: PreflightProps) {
   const copy = useOffline()(lang);
   const isImpossible = copy.status === 'insecure' || copy.status === 'unsupported';
   const isSaved = copy.status === 'saved' || copy.status === 'outdated';
   return (
-    <Check text={text} mark={isSaved ? 'yes' : isImpossible ? 'no' : 'open'}>
+    <ChecklistItem text={text} mark={isSaved ? 'yes' : isImpossible ? 'no' : 'open'}>
       <CopyControls lang={lang} of={lang} copy={copy} isSecondary />
-    </Check>
+    </ChecklistItem>
   );
 }
 
-const loadDeckCheck = () => import('./custom/DeckPreflight.tsx');
+const loadDeckPreflight = () => import('./custom/DeckPreflight.tsx');
 
 function Preparation({ lang, pages, modules, lengths }: Props) {
   const text = presenterTexts(lang);
@@ -116,7 +116,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
     value,
     label: text('choice.length', { deck, length: clockText((lengths[value] ?? 0) * 1000) }),
   });
-  const own = useModule(loadDeckCheck, choice === 'own');
+  const own = useModule(loadDeckPreflight, choice === 'own');
   const address = root ? checkPublicUrl(presenter.address, root, lang) : undefined;
   const isModule = modules.some((module) => module.id === choice);
   const urlOf = (view: View) =>
@@ -201,18 +201,20 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
       <h2>{text('prep.checks')}</h2>
       <ul class="prep-checks">
         {address ? (
-          <Check text={text} mark={address.mark}>
+          <ChecklistItem text={text} mark={address.mark}>
             {address.sentence}
-          </Check>
+          </ChecklistItem>
         ) : null}
         {missing.map((ability) => (
-          <Check key={ability} text={text} mark="no">
+          <ChecklistItem key={ability} text={text} mark="no">
             {text(`prep.${ability}.no`)}
-          </Check>
+          </ChecklistItem>
         ))}
-        {own && choice === 'own' ? <own.DeckCheck key={ownDecks.id} lang={lang} id={ownDecks.id} /> : null}
-        <DemoCheck key={`${form} ${choice}`} lang={lang} text={text} form={form} deck={choice} />
-        <OfflineCheck lang={lang} text={text} />
+        {own && choice === 'own' ? (
+          <own.DeckPreflight key={ownDecks.id} lang={lang} id={ownDecks.id} />
+        ) : null}
+        <DemoPreflight key={`${form} ${choice}`} lang={lang} text={text} form={form} deck={choice} />
+        <OfflinePreflight lang={lang} text={text} />
       </ul>
     </section>
   );

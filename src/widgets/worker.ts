@@ -3,7 +3,7 @@
  * its own copy of the simulator.
  */
 import type { GradeRequest } from '../course/assignment/grade/material.ts';
-import { type CheckRequest, checkFiles } from '../course/make-exercise/validate-file.ts';
+import { type ValidationRequest, validateFiles } from '../course/make-exercise/validate-file.ts';
 import type { Game } from '../course/models/shop-game/game.ts';
 import { playGame } from '../course/models/shop-game/play.ts';
 import type { Cluster } from '../my-cluster/assumptions.ts';
@@ -18,7 +18,7 @@ import type { JobMessage, JobRequest } from './ui/job/messages.ts';
 
 type AnyRequest =
   | JobRequest<'arena', ComparisonRequest>
-  | JobRequest<'exercise-check', CheckRequest>
+  | JobRequest<'exercise-check', ValidationRequest>
   | JobRequest<'grade', GradeRequest>
   | JobRequest<'lab-check', LabRequest>
   | JobRequest<'shop-game', Game>
@@ -26,7 +26,7 @@ type AnyRequest =
   | JobRequest<'my-cluster', Cluster>;
 
 function jobResults(job: AnyRequest): Iterable<unknown> | AsyncIterable<unknown> {
-  if (job.name === 'exercise-check') return checkFiles(job.request);
+  if (job.name === 'exercise-check') return validateFiles(job.request);
   if (job.name === 'grade') return gradeHandIns(job.request);
   if (job.name === 'my-cluster') return simulateFailures(job.request);
   if (job.name === 'lab-check') return [judgeLab(job.request)];

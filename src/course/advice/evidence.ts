@@ -79,7 +79,7 @@ function withLessons(findings: readonly Finding[], lessons: Readonly<Record<stri
  * Collects the answers to questions within lessons. These can be retried until they are right, so a corrected answer
  * counts half.
  */
-function checkAnswers(record: SavedProgress): readonly Finding[] {
+function lessonAnswers(record: SavedProgress): readonly Finding[] {
   return [...readSection(record, 'answers')].map(([id, { isRight, wasMissed }]) => {
     const found = answer('check', id, isRight, writtenAt(record, 'answers', id));
     return isRight && wasMissed ? { ...found, score: 0.5, isDone: false } : found;
@@ -185,7 +185,7 @@ export function evidenceOf(record: SavedProgress, course: CourseOutline): readon
   const { lessonOf } = course;
   const exams = examResults(record);
   const quizzes = latest(quizAnswers(record));
-  const answers = [...checkAnswers(record), ...placementAnswers(record), ...quizzes, ...exams.answers];
+  const answers = [...lessonAnswers(record), ...placementAnswers(record), ...quizzes, ...exams.answers];
   return [
     ...withLessons(latest(answers), lessonOf.question),
     ...quizScores(record, course, withLessons(quizzes, lessonOf.question)),

@@ -85,7 +85,7 @@ function lacksHighlight({ highlight }: RecordedStep, lines: readonly string[]): 
   return !lines.some((line) => pattern.test(line));
 }
 
-export function* checkRecording(
+export function* verifyRecording(
   simulation: Simulation<ShellWorld>,
   steps: readonly RecordedStep[],
 ): Task<ChangedStep[]> {

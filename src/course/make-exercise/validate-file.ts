@@ -11,7 +11,7 @@ import type { ExerciseFile } from '../exercise/schema.ts';
 import type { Wording } from '../exercise/sentence.ts';
 import { readStandaloneExercise, type StandaloneProblem } from './standalone-exercise.ts';
 
-export interface CheckRequest extends Wording {
+export interface ValidationRequest extends Wording {
   /** The texts of exercise files. */
   readonly files: readonly string[];
 }
@@ -29,7 +29,7 @@ export interface PlayProblem {
  * The result for one file: why it could not be read, or the problems found by playing it. It has passed if `problems`
  * is empty.
  */
-export type CheckResult =
+export type ValidationResult =
   { readonly refusal: StandaloneProblem } | { readonly problems: readonly PlayProblem[] };
 
 export async function playExercise(
@@ -51,11 +51,11 @@ function causeOf({ path: [top, , field], isTooEasy }: Problem): PlayProblem['cau
   return field === 'solution' ? 'solution' : 'other';
 }
 
-export async function checkFile(
+export async function validateFile(
   text: string,
   lang: Lang,
   sentences: Wording['sentences'],
-): Promise<CheckResult> {
+): Promise<ValidationResult> {
   const read = readStandaloneExercise(text);
   if ('problem' in read) return { refusal: read };
   const problems = await playExercise(read.file, compileExercise(read.file, lang, { sentences }));
@@ -71,6 +71,10 @@ export async function checkFile(
 }
 
 /** Checks the files in order and yields one result for each. */
-export async function* checkFiles({ files, lang, sentences }: CheckRequest): AsyncGenerator<CheckResult> {
-  for (const text of files) yield await checkFile(text, lang, sentences);
+export async function* validateFiles({
+  files,
+  lang,
+  sentences,
+}: ValidationRequest): AsyncGenerator<ValidationResult> {
+  for (const text of files) yield await validateFile(text, lang, sentences);
 }

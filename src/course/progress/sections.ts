@@ -143,10 +143,10 @@ const isFlag = (value: unknown) => typeof value === 'boolean';
 const isAmount = (value: unknown) => typeof value === 'number' && value >= 0 && value < 1e9;
 const isPercent = (value: unknown) => typeof value === 'number' && value >= 0 && value <= 100;
 
-type Check = (value: unknown) => boolean;
+type Validator = (value: unknown) => boolean;
 
 const shape =
-  (fields: Readonly<Record<string, Check>>): Check =>
+  (fields: Readonly<Record<string, Validator>>): Validator =>
   (value) =>
     isObject(value) && Object.entries(fields).every(([name, check]) => check(value[name]));
 
@@ -157,7 +157,7 @@ const isScore = (value: unknown): value is Score =>
   value.total > 0 &&
   value.right <= value.total;
 
-const CHECKS: Readonly<Record<Section, Check>> = {
+const VALIDATORS: Readonly<Record<Section, Validator>> = {
   lessons: (value) => value === true,
   required: (value) => value === true,
   tour: (value) => value === true,
@@ -195,10 +195,10 @@ const CHECKS: Readonly<Record<Section, Check>> = {
   }),
 };
 
-const isSection = (name: string): name is Section => Object.hasOwn(CHECKS, name);
+const isSection = (name: string): name is Section => Object.hasOwn(VALIDATORS, name);
 
 export function isSectionValue<S extends Section>(section: S, value: unknown): value is Values[S] {
-  return CHECKS[section](value);
+  return VALIDATORS[section](value);
 }
 
 /**

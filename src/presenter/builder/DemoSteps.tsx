@@ -118,7 +118,7 @@ export function DemoSteps({ editing, slide }: Props & { readonly slide: SlideOf<
         <button
           type="button"
           class="button"
-          onClick={() => task.run(({ checkDemo }) => checkDemo(slide, lang), setChanged)}
+          onClick={() => task.run(({ verifyDemo }) => verifyDemo(slide, lang), setChanged)}
         >
           {text('demo.check')}
         </button>

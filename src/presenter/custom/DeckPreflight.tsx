@@ -1,7 +1,7 @@
 /** The pre-flight check of a custom deck: replays each recorded demo. */
 import { useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/language.ts';
-import { Check } from '../ChecklistItem.tsx';
+import { ChecklistItem } from '../ChecklistItem.tsx';
 import { presenterTexts } from '../texts.ts';
 import { describeChangedSteps } from './changed-text.ts';
 import { deckProblemText } from './problem-text.ts';
@@ -10,7 +10,7 @@ import { TaskStatus } from './TaskStatus.tsx';
 import { deckTexts } from './texts.ts';
 import { useDemoTask } from './useDemoTask.ts';
 
-export function DeckCheck({ lang, id }: { readonly lang: Lang; readonly id: string }) {
+export function DeckPreflight({ lang, id }: { readonly lang: Lang; readonly id: string }) {
   const text = deckTexts(lang);
   const task = useDemoTask();
   const [problems, setProblems] = useState<string>();
@@ -18,17 +18,17 @@ export function DeckCheck({ lang, id }: { readonly lang: Lang; readonly id: stri
   const shared = { text: presenterTexts(lang) };
   if ('problem' in deck || deck.slides.length === 0)
     return (
-      <Check {...shared} mark="no">
+      <ChecklistItem {...shared} mark="no">
         {'problem' in deck ? deckProblemText(lang, deck) : text('none.body')}
-      </Check>
+      </ChecklistItem>
     );
   const demos = deck.slides.filter((slide) => slide.kind === 'demo');
   if (demos.length === 0) return null;
   const check = () =>
-    task.run(function* ({ checkDemo }) {
+    task.run(function* ({ verifyDemo }) {
       const found: string[] = [];
       for (const demo of demos) {
-        const changed = yield* checkDemo(demo, lang);
+        const changed = yield* verifyDemo(demo, lang);
         if (changed.length > 0)
           found.push(`${demo.title}: ${describeChangedSteps(lang, demo.steps, changed)}`);
       }
@@ -36,13 +36,13 @@ export function DeckCheck({ lang, id }: { readonly lang: Lang; readonly id: stri
     }, setProblems);
   const hasFailed = Boolean(problems) || task.error !== undefined;
   return (
-    <Check {...shared} mark={hasFailed ? 'no' : problems === undefined ? 'open' : 'yes'}>
+    <ChecklistItem {...shared} mark={hasFailed ? 'no' : problems === undefined ? 'open' : 'yes'}>
       <TaskStatus text={text} task={task}>
         {problems === undefined ? text('demo.unchecked') : problems || text('demo.unchanged')}
       </TaskStatus>
       <button type="button" class="button" onClick={check}>
         {text('demo.checkAll')}
       </button>
-    </Check>
+    </ChecklistItem>
   );
 }

@@ -4,9 +4,9 @@ import type { Task } from '../../course/base/task.ts';
 import { recordSteps } from '../../course/demo/record-steps.ts';
 import {
   type ChangedStep,
-  checkRecording,
   type ReplayedStep,
   replayRecording,
+  verifyRecording,
 } from '../../course/demo/verify-recording.ts';
 import { checkEntries } from '../../course/run/replay.ts';
 import { readRun } from '../../course/run/saved-run.ts';
@@ -60,8 +60,8 @@ export function* recordDemo(saved: string, lang: Lang): Task<Demo | string> {
   };
 }
 
-export function* checkDemo({ start, steps }: Demo, lang: Lang): Task<ChangedStep[]> {
-  return yield* checkRecording(yield* startSimulation(start, lang), steps);
+export function* verifyDemo({ start, steps }: Demo, lang: Lang): Task<ChangedStep[]> {
+  return yield* verifyRecording(yield* startSimulation(start, lang), steps);
 }
 
 export function* replayDemo({ start, steps }: Demo, lang: Lang): Task<ReplayedStep[]> {

@@ -7,7 +7,7 @@ import { idOfKey } from '../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { toLang } from '../../i18n/language.ts';
 import { type AnswerState, optionState } from '../../widgets/study/quiz/answer-state.ts';
-import { saveCheckAnswer } from '../../widgets/study/quiz/lesson-answer.ts';
+import { saveLessonAnswer } from '../../widgets/study/quiz/lesson-answer.ts';
 import { addMissedCard } from '../../widgets/study/quiz/missed.ts';
 import { announceChanges } from '../../widgets/ui/announce/announced.ts';
 import { answerNote } from '../../widgets/ui/controls/reading-note.ts';
@@ -17,11 +17,11 @@ import { mapCode, plain } from '../../widgets/ui/text/backticks.ts';
 type Reason = Extract<Grade, { verdict: 'unclear' }>['reason'];
 
 /** The texts that the page passes in, so that the script contains none. */
-export interface CheckMessages extends Record<Reason | 'right' | 'wrong' | 'tooHigh' | 'tooLow', string> {
+export interface QuestionMessages extends Record<Reason | 'right' | 'wrong' | 'tooHigh' | 'tooLow', string> {
   readonly marks: Record<AnswerState, string>;
 }
 
-class CheckQuestion extends HTMLElement {
+class LessonQuestion extends HTMLElement {
   connectedCallback() {
     const form = this.querySelector('form');
     const place = this.querySelector<HTMLElement>('.question-verdict');
@@ -29,7 +29,7 @@ class CheckQuestion extends HTMLElement {
     if (!form || !place || !data) return;
     const question: LocalQuestion = JSON.parse(data);
     const id = idOfKey(question.id);
-    const messages: CheckMessages = JSON.parse(this.dataset.messages ?? '');
+    const messages: QuestionMessages = JSON.parse(this.dataset.messages ?? '');
     const show = () => {
       const lang = toLang(this.lang);
       const answer = answerOf(question, form);
@@ -59,7 +59,7 @@ class CheckQuestion extends HTMLElement {
       const { answer, verdict } = show();
       place.scrollIntoView({ block: 'nearest' });
       if (verdict === 'unclear') return;
-      saveCheckAnswer(question.id, answer, verdict === 'right');
+      saveLessonAnswer(question.id, answer, verdict === 'right');
       if (verdict === 'wrong') addMissedCard(question.id);
     });
     form.addEventListener('input', () => {
@@ -106,7 +106,7 @@ const element = (tag: string, textContent: string, className = '') =>
   Object.assign(document.createElement(tag), { textContent, className });
 
 /** Sets the state of each answer card and shows its reason. Without a verdict, it clears them. */
-function markCards(form: HTMLFormElement, graded: Grade | undefined, { marks }: CheckMessages): void {
+function markCards(form: HTMLFormElement, graded: Grade | undefined, { marks }: QuestionMessages): void {
   const settled = graded?.verdict === 'unclear' ? undefined : graded;
   const show = (parent: Element, selector: string, isShown: unknown) =>
     parent.querySelector(selector)?.toggleAttribute('hidden', !isShown);
@@ -123,4 +123,4 @@ function markCards(form: HTMLFormElement, graded: Grade | undefined, { marks }: 
   }
 }
 
-customElements.define('quorate-check', CheckQuestion);
+customElements.define('quorate-check', LessonQuestion);

@@ -11,7 +11,7 @@ import { LANGUAGES, languageFolder } from '../../i18n/language.ts';
 import { LESSON_LABS, minutesOf } from '../labs/catalog.ts';
 import type { siteTexts } from '../lang.ts';
 import { LESSON_PAGES, SHORT_COURSE_LESSONS } from './course-map.ts';
-import { MINUTES_PER_CHECK, readingMinutes } from './reading-minutes.ts';
+import { MINUTES_PER_QUESTION, readingMinutes } from './reading-minutes.ts';
 
 const sources = new Map((await getCollection('docs')).map(({ id, body }) => [id, body ?? '']));
 
@@ -32,7 +32,7 @@ export const lessonMinutes = (id: string): number => reading.get(id) ?? 0;
 /** The durations of the core's lessons and of its closing quiz. Labs are not part of the short course. */
 export const SHORT_COURSE_OUTLINE: ShortCourseOutline = {
   lessons: SHORT_COURSE_LESSONS.map(({ id }) => ({ id, minutes: lessonMinutes(id) })),
-  quizMinutes: Math.ceil(SHORT_COURSE_QUIZ_SIZE * MINUTES_PER_CHECK),
+  quizMinutes: Math.ceil(SHORT_COURSE_QUIZ_SIZE * MINUTES_PER_QUESTION),
 };
 
 /** The duration of the whole short course, including its quiz. */

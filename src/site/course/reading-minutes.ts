@@ -1,7 +1,7 @@
 /** Estimates the time for a lesson from its MDX source. Slides, folds and the lab are not included. */
 
 const WORDS_PER_MINUTE = 150;
-export const MINUTES_PER_CHECK = 0.75;
+export const MINUTES_PER_QUESTION = 0.75;
 const MINUTES_PER_WIDGET = 2;
 const MINUTES_PER_SMALL_FIGURE = 0.5;
 const MINUTES_PER_COMMAND = 0.25;
@@ -28,7 +28,7 @@ export function readingMinutes(source: string): number {
   return Math.ceil(
     words / WORDS_PER_MINUTE +
       commands * MINUTES_PER_COMMAND +
-      names.filter((name) => name === 'Check').length * MINUTES_PER_CHECK +
+      names.filter((name) => name === 'Check').length * MINUTES_PER_QUESTION +
       names.filter((name) => SMALL_FIGURE.test(name)).length * MINUTES_PER_SMALL_FIGURE +
       names.filter((name) => !NOT_WIDGETS.test(name) && !SMALL_FIGURE.test(name)).length * MINUTES_PER_WIDGET,
   );

@@ -20,7 +20,7 @@ import { placementOf } from './placement.ts';
 import { noteLaunch } from './presenter-keys.ts';
 import { type Course, shortCourseState } from './result.ts';
 import { findApiWindow, ScormSession } from './scorm.ts';
-import { createServerCheck } from './server-probe.ts';
+import { createServerProbe } from './server-probe.ts';
 
 const RETRY_MS = 30_000;
 
@@ -32,13 +32,13 @@ const isPage = (path: string) => pages.split(' ').includes(path);
 const scored = JSON.parse(course) as Course;
 window.quorateIsModulePackage = scored.module !== undefined;
 const apiWindow = findApiWindow(window);
-const checkServer = createServerCheck(location.href);
+const probeServer = createServerProbe(location.href);
 const mayUseBeacon = () => document.hidden || apiWindow?.mod_scorm_useBeaconAPI === true;
 const session =
   apiWindow?.API &&
-  ScormSession.start(apiWindow.API, { course: scored, now: Date.now, checkServer, mayUseBeacon });
+  ScormSession.start(apiWindow.API, { course: scored, now: Date.now, probeServer, mayUseBeacon });
 // Check once while the server is known to be up, so that a later failure counts as an outage.
-if (session) void checkServer();
+if (session) void probeServer();
 const suspendData = session?.get('cmi.suspend_data') ?? '';
 let page = session && isPage(session.lastPage) ? session.lastPage : home;
 

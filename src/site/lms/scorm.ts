@@ -11,7 +11,7 @@ import { summarize } from '../../course/progress/summary.ts';
 import type { AttemptState } from './attempts.ts';
 import { interimValue, respell } from './resend.ts';
 import { type CmiValues, type Course, improvedResultValues } from './result.ts';
-import type { ServerCheck, ServerState } from './server-probe.ts';
+import type { ServerProbe, ServerState } from './server-probe.ts';
 
 export interface ScormApi {
   LMSInitialize(empty: ''): string;
@@ -73,7 +73,7 @@ const OPTIONAL: readonly string[] = ['cmi.core.score.min', 'cmi.core.score.max',
 export interface SessionOptions {
   readonly course: Course;
   readonly now: () => number;
-  readonly checkServer: ServerCheck;
+  readonly probeServer: ServerProbe;
   /** Whether the page is hidden or closing, so that the API cannot wait for the server's answer. */
   readonly mayUseBeacon: () => boolean;
 }
@@ -162,7 +162,7 @@ export class ScormSession {
     const all = () => ({ ...this.#progress(), ...this.#result() });
     if (wasSaved && this.#unconfirmed.size === 0 && this.#changes(all()).length === 0) return true;
     // A commit blocks the page until its request fails, so do not repeat it during an outage.
-    if (!wasSaved && (await this.#options.checkServer()) === 'unreachable') return false;
+    if (!wasSaved && (await this.#options.probeServer()) === 'unreachable') return false;
     // Commit the progress at once, because browsers block requests while a page closes. The result waits for its check.
     const server = await this.#commit(this.#respelled(this.#progress()));
     if (server === 'unreachable') return false;
@@ -208,7 +208,7 @@ export class ScormSession {
     const accepted = this.#set(values);
     const isUnanswered = this.#options.mayUseBeacon();
     if (!this.#flush('LMSCommit')) return 'unreachable';
-    const checked = await this.#options.checkServer();
+    const checked = await this.#options.probeServer();
     // A server that can be reached may still have rejected the beacon, as Moodle does after a new login.
     const server = isUnanswered && checked === 'reachable' ? 'unknown' : checked;
     if (this.#isFinished) return 'unreachable';
@@ -231,7 +231,7 @@ export class ScormSession {
       this.#accepted.set(element, interim);
     }
     // Moodle may send a commit as a beacon. The check also keeps the next one from overtaking it.
-    return this.#flush('LMSCommit') && (await this.#options.checkServer()) === 'reachable';
+    return this.#flush('LMSCommit') && (await this.#options.probeServer()) === 'reachable';
   }
 
   /** Passes new values to the API, and returns the elements that it accepted. */

@@ -3,7 +3,7 @@
 /** `unknown`: the check has never worked in this launch, so its failure may say nothing about the server. */
 export type ServerState = 'reachable' | 'unreachable' | 'unknown';
 
-export type ServerCheck = () => Promise<ServerState>;
+export type ServerProbe = () => Promise<ServerState>;
 
 const TIME_LIMIT_MS = 10_000;
 
@@ -22,7 +22,7 @@ async function request(url: URL): Promise<'served' | 'refused' | 'failed'> {
   }
 }
 
-export function createServerCheck(launchPage: string): ServerCheck {
+export function createServerProbe(launchPage: string): ServerProbe {
   let acceptsQuery = false;
   let hasWorked = false;
   let count = 0;

@@ -84,7 +84,7 @@ function Cards({ lang, name, question }: Props) {
   );
 }
 
-export function CheckCards(props: Props) {
+export function LessonAnswerCards(props: Props) {
   return (
     <div class="answer-cards">
       <Cards {...props} />

@@ -62,7 +62,7 @@ export function questionOf(id: string): Question {
 }
 
 /** The ids of the questions that lessons ask with `<Check>`. */
-export const LESSON_CHECKS: ReadonlySet<string> = new Set(
+export const QUESTIONS_IN_LESSONS: ReadonlySet<string> = new Set(
   readdirSync(`${CONTENT}/docs`, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.mdx'))
     .flatMap((name) => [...readFileSync(`${CONTENT}/docs/${name}`, 'utf8').matchAll(/<Check id="([^"]+)"/g)])
@@ -78,7 +78,7 @@ function toLocal(entry: BankEntry, lang: Lang): BankQuestion {
     type: first.type,
     level,
     topics,
-    isInLesson: LESSON_CHECKS.has(id),
+    isInLesson: QUESTIONS_IN_LESSONS.has(id),
     variants: [localQuestion(first, lang), ...others.map((variant) => localQuestion(variant, lang))],
   };
 }

@@ -67,7 +67,7 @@ export function untilSettled(scene: ClusterScene, line: string): () => boolean {
 }
 
 /** Returns a function that reports whether the input still needs time, or undefined if it needs none. */
-function busyCheckFor(scene: ClusterScene, input: Input): (() => boolean) | undefined {
+function busyTestFor(scene: ClusterScene, input: Input): (() => boolean) | undefined {
   if (input.kind === 'shell.request') return untilSettled(scene, input.line);
   if (input.kind !== 'shell.line' || isEndlessCommand(input.text)) return undefined;
   const isBusy = () => scene.world?.shell.sessions[input.session]?.mode === 'busy';
@@ -76,27 +76,27 @@ function busyCheckFor(scene: ClusterScene, input: Input): (() => boolean) | unde
 
 /** Runs a paused clock until the commands have ended or ask for input. Returns a function that stops watching. */
 export function runClockForCommands(scene: ClusterScene): () => void {
-  let busyChecks: readonly (() => boolean)[] = [];
+  let busyTests: readonly (() => boolean)[] = [];
   let position = 0;
   const pauseWhenDone = () => {
-    if (busyChecks.length === 0) return;
+    if (busyTests.length === 0) return;
     const isUndone = scene.mark().position < position;
-    busyChecks = isUndone ? [] : busyChecks.filter((needsTime) => needsTime());
-    if (busyChecks.length === 0) scene.setPace('paused');
+    busyTests = isUndone ? [] : busyTests.filter((needsTime) => needsTime());
+    if (busyTests.length === 0) scene.setPace('paused');
   };
   const stops = [
     onLearnerInput(scene, (input) => {
       const isPaused = scene.pace.peek() === 'paused';
-      const busyCheck = isPaused || busyChecks.length > 0 ? busyCheckFor(scene, input) : undefined;
-      if (!busyCheck) return;
+      const busyTest = isPaused || busyTests.length > 0 ? busyTestFor(scene, input) : undefined;
+      if (!busyTest) return;
       if (isPaused) scene.setPace('10');
-      busyChecks = [...busyChecks, busyCheck];
+      busyTests = [...busyTests, busyTest];
       position = scene.mark().position;
     }),
     scene.version.subscribe(pauseWhenDone),
     scene.nowMs.subscribe(pauseWhenDone),
     scene.pace.subscribe((pace) => {
-      if (pace === 'paused') busyChecks = [];
+      if (pace === 'paused') busyTests = [];
     }),
   ];
   return () => {

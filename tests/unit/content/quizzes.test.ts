@@ -7,7 +7,7 @@ import { rightAnswer } from '../../../src/course/quiz/right-answer.ts';
 import { topics } from '../../../src/course/quiz/tags.ts';
 import { TEMPLATES } from '../../../src/course/quiz/templates/index.ts';
 import { COURSE } from '../../../src/site/course/course-map.ts';
-import { BANK, LESSON_CHECKS, localBank, retiredBank } from '../../../src/site/quizzes/bank.ts';
+import { BANK, localBank, QUESTIONS_IN_LESSONS, retiredBank } from '../../../src/site/quizzes/bank.ts';
 import { checkQuizFiles, readQuiz } from '../../../src/site/quizzes/quiz-files.ts';
 import { bankProblems } from '../../../tools/content/quiz-rules.ts';
 import { testSeeds } from '../../seed.ts';
@@ -83,7 +83,9 @@ it.each(COURSE.map(({ id }) => id))(
     const draws = SEEDS.map((seed) => drawQuiz(bank, seed, MODULE_QUIZ_SIZE).map(idOfKey));
     for (const ids of draws) {
       expect(new Set(ids).size).toBe(MODULE_QUIZ_SIZE);
-      expect(ids.filter((id) => LESSON_CHECKS.has(id)).length).toBeLessThanOrEqual(MODULE_QUIZ_SIZE / 3);
+      expect(ids.filter((id) => QUESTIONS_IN_LESSONS.has(id)).length).toBeLessThanOrEqual(
+        MODULE_QUIZ_SIZE / 3,
+      );
     }
     expect(new Set(draws.flat()).size).toBe(bank.length);
   },

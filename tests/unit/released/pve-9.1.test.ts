@@ -5,7 +5,7 @@ import { assignmentId, readAssignment } from '../../../src/course/assignment/ass
 import { fingerprintOf } from '../../../src/course/base/fingerprint.ts';
 import { runSync } from '../../../src/course/base/task.ts';
 import { highlightPattern } from '../../../src/course/demo/highlight.ts';
-import { checkRecording } from '../../../src/course/demo/verify-recording.ts';
+import { verifyRecording } from '../../../src/course/demo/verify-recording.ts';
 import { practicalStart } from '../../../src/course/exam/tasks.ts';
 import { readStandaloneExercise } from '../../../src/course/make-exercise/standalone-exercise.ts';
 import { outcomeOf } from '../../../src/course/run/outcome.ts';
@@ -89,7 +89,7 @@ test('the demo of a deck plays as it was recorded', () => {
   const deck = parseDeck(JSON.stringify(written));
   const demo = 'problem' in deck ? undefined : deck.slides.at(-1);
   if (demo?.kind !== 'demo') throw new Error('The demo does not open.');
-  expect(runSync(checkRecording(simulationOf(demo.start), demo.steps))).toEqual([]);
+  expect(runSync(verifyRecording(simulationOf(demo.start), demo.steps))).toEqual([]);
 });
 
 test.each([

@@ -7,7 +7,7 @@ import { checkExercise } from '../../../src/cli/exercise/check.ts';
 import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../src/course/assignment/assignment.ts';
 import { assignmentDraftFile } from '../../../src/course/assignment/draft.ts';
 import { runSync } from '../../../src/course/base/task.ts';
-import { checkRecording } from '../../../src/course/demo/verify-recording.ts';
+import { verifyRecording } from '../../../src/course/demo/verify-recording.ts';
 import { unpackFile } from '../../../src/course/files/packed.ts';
 import type { FileProblem } from '../../../src/course/files/problem.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
@@ -65,7 +65,7 @@ test.each(OPENED.classes)('$name holds the files that `hand-ins.slow.test.ts` gr
 const demoProblems = ({ slides }: CustomDeck) =>
   slides
     .filter((slide) => slide.kind === 'demo')
-    .map(({ start, steps }) => runSync(checkRecording(simulationOf(start), steps)));
+    .map(({ start, steps }) => runSync(verifyRecording(simulationOf(start), steps)));
 
 test('the demo in the deck plays as it was recorded', () => {
   expect(demoProblems(opened(parseDeck(readTrainerFile('deck.json'))))).toEqual([[]]);

@@ -6,7 +6,7 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { browserOf } from '../../workbench/browser.ts';
 import { HelpButton } from '../../workbench/task-pane/HelpButton.tsx';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
-import { CheckButton } from './LabQuestion.tsx';
+import { SubmitButton } from './LabQuestion.tsx';
 import { type HelpLevel, type Move, nextHelp, stepButtons } from './next-move.ts';
 import type { TaskPaneProps } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
@@ -72,7 +72,7 @@ export function Moves({
     </Button>
   );
   const render = (move: Move) => {
-    if (move === 'answer') return <CheckButton key={move} lang={lang} isPrimary={move === primary} />;
+    if (move === 'answer') return <SubmitButton key={move} lang={lang} isPrimary={move === primary} />;
     if (move === 'reset') return button(move, text('reset'), () => controller.resetStep());
     if (move === 'open') return shortcut && button(move, shortcut.label, shortcut.take);
     if (move === 'wait')

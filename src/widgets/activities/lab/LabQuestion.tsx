@@ -29,7 +29,7 @@ const SEED = 0;
 const FORM_ID = 'lab-question';
 
 /** Submits the question from the task pane's row of buttons. */
-export function CheckButton({ lang, isPrimary }: { readonly lang: Lang; readonly isPrimary: boolean }) {
+export function SubmitButton({ lang, isPrimary }: { readonly lang: Lang; readonly isPrimary: boolean }) {
   return (
     <Button type="submit" form={FORM_ID} isPrimary={isPrimary}>
       {quizTexts(lang)('submit')}

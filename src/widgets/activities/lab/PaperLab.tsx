@@ -12,7 +12,7 @@ import { workbenchTexts } from '../../workbench/texts.ts';
 import { Answered } from './Answered.tsx';
 import { ContinueButton, Credit } from './Credit.tsx';
 import { Hints } from './Hints.tsx';
-import { CheckButton } from './LabQuestion.tsx';
+import { SubmitButton } from './LabQuestion.tsx';
 import { Questions } from './Questions.tsx';
 import { Steps } from './Steps.tsx';
 import type { LessonLink, TaskPaneScreen } from './task-pane-props.ts';
@@ -89,7 +89,7 @@ function PaperLab({ name, ...props }: Props) {
         actions: (
           <>
             <HelpButton lang={lang} offer={progress.hints < hints.length ? hint : solution} />
-            <CheckButton lang={lang} isPrimary />
+            <SubmitButton lang={lang} isPrimary />
           </>
         ),
       }

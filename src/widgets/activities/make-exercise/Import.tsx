@@ -4,7 +4,7 @@
  */
 import { useState } from 'preact/hooks';
 import { DRAFT_BYTES_MAX } from '../../../course/files/draft-file.ts';
-import type { CheckResult } from '../../../course/make-exercise/validate-file.ts';
+import type { ValidationResult } from '../../../course/make-exercise/validate-file.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
@@ -16,13 +16,13 @@ import { exerciseWarningTexts } from '../shared-exercise/link-and-messages.ts';
 import { exerciseDraftFile } from './draft.ts';
 import { importedDraft, saveExercise } from './saved-exercises.ts';
 import { makeExerciseTexts } from './texts.ts';
-import { Check, hasPassed, Problems } from './Validation.tsx';
+import { hasPassed, Problems, Validation } from './Validation.tsx';
 
 type FilesModule = typeof import('./files.ts');
 
 interface Outcome {
   readonly name: string;
-  readonly result: CheckResult | 'added' | 'known' | 'renamed';
+  readonly result: ValidationResult | 'added' | 'known' | 'renamed';
   readonly warnings?: readonly string[];
 }
 
@@ -77,7 +77,7 @@ export function Import({ lang }: { readonly lang: Lang }) {
   };
   const onResult =
     ({ tools, names, files }: Batch) =>
-    (checked: CheckResult, index: number) => {
+    (checked: ValidationResult, index: number) => {
       const result = hasPassed(checked) ? saveImportedExercise(tools, files[index] ?? '') : checked;
       const found = 'refusal' in checked ? [] : tools.readYaml(files[index] ?? '').warnings();
       const warnings = exerciseWarningTexts(lang, found);
@@ -86,7 +86,7 @@ export function Import({ lang }: { readonly lang: Lang }) {
   return (
     <>
       <FileDrop lang={lang} label={text('import')} accept=".yaml,.yml,.json" isMultiple onFiles={onFiles} />
-      {batch?.files.length ? <Check lang={lang} files={batch.files} onResult={onResult(batch)} /> : null}
+      {batch?.files.length ? <Validation lang={lang} files={batch.files} onResult={onResult(batch)} /> : null}
       <div class="maker-stack maker-notice" {...announced}>
         {outcomes.map(({ name, result, warnings }, index) => (
           <div key={index}>

@@ -1,7 +1,7 @@
 /** Lists the exercises saved in this browser, with actions to share, edit, delete and import them. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
-import type { CheckResult } from '../../../course/make-exercise/validate-file.ts';
+import type { ValidationResult } from '../../../course/make-exercise/validate-file.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
@@ -13,7 +13,7 @@ import { useModule } from '../../ui/frame/useModule.ts';
 import { exerciseProblemText } from '../shared-exercise/link-and-messages.ts';
 import { Import } from './Import.tsx';
 import { deleteExercise, savedExercisesVersion, saveExercise } from './saved-exercises.ts';
-import { Check, hasPassed, Problems } from './Validation.tsx';
+import { hasPassed, Problems, Validation } from './Validation.tsx';
 import './make-exercise.css';
 import { ExerciseTextsForm } from './ExerciseTextsForm.tsx';
 import { Share } from './Share.tsx';
@@ -46,8 +46,8 @@ function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps
     (step.goals ?? []).map((check) => ({ check, sentence: tools.goalText(check, lang) })),
   );
   const [files, setFiles] = useState<readonly [string]>();
-  const [failed, setFailed] = useState<CheckResult>();
-  const onResult = (result: CheckResult) => {
+  const [failed, setFailed] = useState<ValidationResult>();
+  const onResult = (result: ValidationResult) => {
     if (files && hasPassed(result)) {
       saveExercise(id, files[0]);
       setEdits(undefined);
@@ -67,7 +67,7 @@ function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps
             {text('list.save')}
           </Button>
         </div>
-        {files ? <Check lang={lang} files={files} onResult={onResult} /> : null}
+        {files ? <Validation lang={lang} files={files} onResult={onResult} /> : null}
         <div role="alert" class="maker-notice">
           {failed ? <Problems lang={lang} result={failed} /> : null}
         </div>

@@ -16,7 +16,7 @@ import type { Recording } from './recorder.ts';
 import { makeExerciseTexts } from './texts.ts';
 import type { DraftSession } from './useDraft.ts';
 import { useRecording } from './useRecording.ts';
-import { CheckStage, GoalStage, ShareStage, TextStage } from './WriteStages.tsx';
+import { GoalStage, ShareStage, TextStage, ValidationStage } from './WriteStages.tsx';
 
 const STAGES: readonly Draft['stage'][] = ['build', 'solve', 'goals', 'texts', 'check', 'share'];
 
@@ -76,7 +76,7 @@ function Stage({ lang, scene, ...session }: Props & DraftSession) {
   return stage === 'goals' ? (
     <GoalStage {...shared} recorded={recorded} recorder={recorder} onBack={reopenLastStep} />
   ) : (
-    <CheckStage {...shared} recorded={recorded} />
+    <ValidationStage {...shared} recorded={recorded} />
   );
 }
 

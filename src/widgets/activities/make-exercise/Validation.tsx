@@ -1,6 +1,6 @@
 /** Validates exercise files in a web worker, and shows the progress and the problems found. */
 import { useEffect, useRef } from 'preact/hooks';
-import type { CheckRequest, CheckResult } from '../../../course/make-exercise/validate-file.ts';
+import type { ValidationRequest, ValidationResult } from '../../../course/make-exercise/validate-file.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
@@ -8,19 +8,19 @@ import { useJob } from '../../ui/job/useJob.ts';
 import { exerciseProblemText } from '../shared-exercise/link-and-messages.ts';
 import { makeExerciseTexts } from './texts.ts';
 
-export const hasPassed = (result: CheckResult) => 'problems' in result && result.problems.length === 0;
+export const hasPassed = (result: ValidationResult) => 'problems' in result && result.problems.length === 0;
 
-interface CheckProps {
+interface Props {
   readonly lang: Lang;
   /** The contents of the exercise files to check. Passing a new array restarts the check. */
   readonly files: readonly string[];
   /** Called for each file as soon as it is checked. */
-  readonly onResult: (result: CheckResult, index: number) => void;
+  readonly onResult: (result: ValidationResult, index: number) => void;
 }
 
-export function Check({ lang, files, onResult }: CheckProps) {
+export function Validation({ lang, files, onResult }: Props) {
   const text = makeExerciseTexts(lang);
-  const job = useJob<CheckRequest, CheckResult>('exercise-check');
+  const job = useJob<ValidationRequest, ValidationResult>('exercise-check');
   const reported = useRef(0);
   const run = async () => {
     const { checkSentences } = await importWithRetry(() => import('./files.ts'));
@@ -53,7 +53,7 @@ export function Check({ lang, files, onResult }: CheckProps) {
 
 interface ProblemsProps {
   readonly lang: Lang;
-  readonly result: CheckResult;
+  readonly result: ValidationResult;
   /**
    * Whether the exercise was recorded in the maker. The advice then refers to the recording instead of lines in a
    * file.

@@ -1,7 +1,7 @@
 /** The exercise maker's stages after recording: choosing goals, writing texts, checking and sharing. */
 import { useMemo, useState } from 'preact/hooks';
 import type { RecordedExercise } from '../../../course/make-exercise/record.ts';
-import type { CheckResult } from '../../../course/make-exercise/validate-file.ts';
+import type { ValidationResult } from '../../../course/make-exercise/validate-file.ts';
 import type { FormTexts } from '../../../course/make-exercise/write-file.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -18,7 +18,7 @@ import { savedExercisesVersion, saveExercise } from './saved-exercises.ts';
 import { makeExerciseTexts } from './texts.ts';
 import type { DraftSession } from './useDraft.ts';
 import type { Recorder } from './useRecording.ts';
-import { Check, hasPassed, Problems } from './Validation.tsx';
+import { hasPassed, Problems, Validation } from './Validation.tsx';
 
 const KINDS = ['lab', 'drill'] as const;
 
@@ -104,10 +104,10 @@ export function TextStage({ lang, recorded, recorder, draft, update }: TextProps
   );
 }
 
-export function CheckStage({ lang, recorded, draft, update }: Props) {
+export function ValidationStage({ lang, recorded, draft, update }: Props) {
   const text = makeExerciseTexts(lang);
   const tools = useModule(() => import('./files.ts'), true);
-  const [failed, setFailed] = useState<CheckResult>();
+  const [failed, setFailed] = useState<ValidationResult>();
   const written = useMemo(() => {
     if (!tools) return undefined;
     const id = draft.id ?? tools.uniqueExerciseId(draft.words.title, ownExercises.ids());
@@ -117,7 +117,7 @@ export function CheckStage({ lang, recorded, draft, update }: Props) {
     ] as const;
     return { id, files };
   }, [tools]);
-  const onResult = (result: CheckResult) => {
+  const onResult = (result: ValidationResult) => {
     if (written && hasPassed(result)) {
       saveExercise(written.id, written.files[0]);
       update({ stage: 'share', id: written.id });
@@ -126,7 +126,7 @@ export function CheckStage({ lang, recorded, draft, update }: Props) {
   return (
     <>
       <p>{text('check.how')}</p>
-      {written ? <Check lang={lang} files={written.files} onResult={onResult} /> : null}
+      {written ? <Validation lang={lang} files={written.files} onResult={onResult} /> : null}
       <div class="maker-stack" role="alert">
         {failed ? <Problems lang={lang} result={failed} isRecorded /> : null}
       </div>

@@ -11,7 +11,7 @@ import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import { loadDrawing, loadedDrawing } from '../pictures/load-drawing.ts';
 import { pictureTexts } from '../pictures/texts.ts';
-import { saveCheckAnswer } from './lesson-answer.ts';
+import { saveLessonAnswer } from './lesson-answer.ts';
 import { QuestionForm } from './QuestionForm.tsx';
 
 type Entry = Omit<PictureEntry, 'levels' | 'only'>;
@@ -44,7 +44,7 @@ function LessonPicture({ lang, entry }: Props): JSX.Element {
     else if (attempt > 0 && !answer) box.current?.querySelector('legend')?.focus();
   }, [attempt]);
   const settle = (given: Answer): void => {
-    saveCheckAnswer(question.id, given, isRightAnswer(question, given));
+    saveLessonAnswer(question.id, given, isRightAnswer(question, given));
     setState({ attempt, answer: given });
   };
   return (

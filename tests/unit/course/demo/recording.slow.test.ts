@@ -4,7 +4,7 @@ import { highlightPattern, markableLines } from '../../../../src/course/demo/hig
 import { DemoPlayer } from '../../../../src/course/demo/player.ts';
 import { recordSteps } from '../../../../src/course/demo/record-steps.ts';
 import { commandOf, playableSteps } from '../../../../src/course/demo/recording.ts';
-import { checkRecording, replayRecording } from '../../../../src/course/demo/verify-recording.ts';
+import { replayRecording, verifyRecording } from '../../../../src/course/demo/verify-recording.ts';
 import { simulationTarget } from '../../../../src/course/script/target.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
@@ -40,7 +40,7 @@ function play(steps) {
   return { player, simulation, world, screen: world.output.map(({ text }) => text).join('') };
 }
 
-const check = (steps) => runSync(checkRecording(fresh(), steps));
+const check = (steps) => runSync(verifyRecording(fresh(), steps));
 
 describe('a recorded failover', () => {
   const steps = record(

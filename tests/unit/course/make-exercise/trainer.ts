@@ -4,7 +4,7 @@ import { runAsync } from '../../../../src/course/base/task.ts';
 import { readCheck } from '../../../../src/course/exercise/check.ts';
 import { sentenceOf } from '../../../../src/course/exercise/sentence.ts';
 import { recordExercise } from '../../../../src/course/make-exercise/record.ts';
-import { checkFile } from '../../../../src/course/make-exercise/validate-file.ts';
+import { validateFile } from '../../../../src/course/make-exercise/validate-file.ts';
 import { writeExercise } from '../../../../src/course/make-exercise/write-file.ts';
 import { parseFault } from '../../../../src/course/script/directives.ts';
 import { buildStart } from '../../../../src/course/start/build.ts';
@@ -56,4 +56,4 @@ export function fileOf(recorded, choices = {}) {
   });
 }
 
-export const check = (text) => checkFile(text, 'en', en);
+export const check = (text) => validateFile(text, 'en', en);

@@ -7,7 +7,7 @@ import { idOfKey } from '../../../../src/course/quiz/key.ts';
 import '../../../../src/site/client/lesson-question.ts';
 import { trackReadingProgress } from '../../../../src/site/client/reading-progress.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
-import { CheckCards } from '../../../../src/site/quizzes/LessonAnswerCards.tsx';
+import { LessonAnswerCards } from '../../../../src/site/quizzes/LessonAnswerCards.tsx';
 import { ungradableAnswerMessages } from '../../../../src/widgets/study/quiz/model.ts';
 import { progressStore } from '../../../../src/widgets/ui/progress/store.ts';
 import { setInView } from '../../support/dom.ts';
@@ -102,7 +102,7 @@ describe('a lesson’s question', () => {
     element.dataset.question = idOfKey(question.id);
     element.dataset.messages = JSON.stringify({ ...ungradableAnswerMessages(question, 'de'), ...verdicts });
     element.innerHTML = `<script type="application/json">${JSON.stringify(question)}</script>
-      <form><p class="question-verdict"></p>${renderToString(<CheckCards lang="de" name="check" question={question} />)}</form>`;
+      <form><p class="question-verdict"></p>${renderToString(<LessonAnswerCards lang="de" name="check" question={question} />)}</form>`;
     return element;
   }
 

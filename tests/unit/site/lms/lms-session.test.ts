@@ -110,7 +110,7 @@ it('works with the scorm-again runtime, and finishes with the time spent', async
   const session = ScormSession.start(api, {
     course: { completion: 'exam', lessons: [] },
     now: () => now,
-    checkServer: async () => 'reachable',
+    probeServer: async () => 'reachable',
     mayUseBeacon: () => false,
   });
   expect(await session.report(graded(80, true), 'index.html')).toBe(true);

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { createServerCheck } from '../../../../src/site/lms/server-probe.ts';
+import { createServerProbe } from '../../../../src/site/lms/server-probe.ts';
 import { scormPackage } from '../../../../tools/package/scorm.ts';
 
 const ADDRESS = 'http://localhost/content/1/launch.html';
@@ -24,7 +24,7 @@ afterEach(() => {
 
 it('asks for a new address each time, without the cache and without following a redirect', async () => {
   const fetch = answerWith(launchPage);
-  const check = createServerCheck(ADDRESS);
+  const check = createServerProbe(ADDRESS);
   expect([await check(), await check()]).toEqual(['reachable', 'reachable']);
   expect(new Set(fetch.mock.calls.map(([url]) => url.href)).size).toBe(2);
   expect(fetch.mock.calls[0][1]).toMatchObject({ cache: 'no-store', redirect: 'manual' });
@@ -38,7 +38,7 @@ it.each<[string, Answer]>([
   ['a cached copy of the usual address', (url) => (url.search ? networkError() : launchPage())],
 ])('takes %s for an outage', async (_name, answer) => {
   answerWith(launchPage);
-  const check = createServerCheck(ADDRESS);
+  const check = createServerProbe(ADDRESS);
   await check();
   answerWith(answer);
   expect(await check()).toBe('unreachable');
@@ -46,7 +46,7 @@ it.each<[string, Answer]>([
 
 it('gives up on a server that does not answer', async () => {
   answerWith(launchPage);
-  const check = createServerCheck(ADDRESS);
+  const check = createServerProbe(ADDRESS);
   await check();
   const timer = new AbortController();
   vi.spyOn(AbortSignal, 'timeout').mockReturnValue(timer.signal);
@@ -62,7 +62,7 @@ it.each([status(403), status(500), networkError])(
   'leaves out a query that the server rejects (%#)',
   async (reject) => {
     answerWith((url) => (url.search ? reject() : launchPage()));
-    const check = createServerCheck(ADDRESS);
+    const check = createServerProbe(ADDRESS);
     expect(await check()).toBe('reachable');
     answerWith(networkError);
     expect(await check()).toBe('unreachable');
@@ -71,10 +71,10 @@ it.each([status(403), status(500), networkError])(
 
 it('relies on the SCORM API if the server refuses every check', async () => {
   answerWith(status(403));
-  expect(await createServerCheck(ADDRESS)()).toBe('reachable');
+  expect(await createServerProbe(ADDRESS)()).toBe('reachable');
 });
 
 it('draws no conclusion from a check that has never worked', async () => {
   answerWith(networkError);
-  expect(await createServerCheck(ADDRESS)()).toBe('unknown');
+  expect(await createServerProbe(ADDRESS)()).toBe('unknown');
 });

@@ -56,7 +56,7 @@ export function lms(completion = 'exam', stored = {}) {
     ScormSession.start(api, {
       course,
       now: () => 0,
-      checkServer: () => server.check(),
+      probeServer: () => server.check(),
       mayUseBeacon: isHidden,
     });
   const resultOf = async (record) => {

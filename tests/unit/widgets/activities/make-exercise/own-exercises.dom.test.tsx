@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { checkFiles } from '../../../../../src/course/make-exercise/validate-file.ts';
+import { validateFiles } from '../../../../../src/course/make-exercise/validate-file.ts';
 import OwnExercises from '../../../../../src/widgets/activities/make-exercise/OwnExercises.tsx';
 import { ownExercises } from '../../../../../src/widgets/ui/files/document-store.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../../../course/exercise/shared-files.ts';
@@ -10,7 +10,7 @@ import { fieldOf, fill, find, openPage, press, textsOf, until, untilText } from 
 class PageWorker extends EventTarget {
   async postMessage({ request }) {
     const send = (data) => this.dispatchEvent(new MessageEvent('message', { data }));
-    for await (const part of checkFiles(request)) send({ isDone: false, part });
+    for await (const part of validateFiles(request)) send({ isDone: false, part });
     send({ isDone: true });
   }
 

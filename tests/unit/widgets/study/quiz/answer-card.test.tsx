@@ -4,7 +4,7 @@ import type { Answer } from '../../../../../src/course/quiz/grade.ts';
 import { byKey } from '../../../../../src/course/quiz/local-bank.ts';
 import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
 import { retiredBank } from '../../../../../src/site/quizzes/bank.ts';
-import { CheckCards } from '../../../../../src/site/quizzes/LessonAnswerCards.tsx';
+import { LessonAnswerCards } from '../../../../../src/site/quizzes/LessonAnswerCards.tsx';
 import { Entry } from '../../../../../src/widgets/study/quiz/Entry.tsx';
 import { QuestionFields } from '../../../../../src/widgets/study/quiz/QuestionFields.tsx';
 import { QuestionReview } from '../../../../../src/widgets/study/quiz/QuestionReview.tsx';
@@ -38,7 +38,7 @@ describe.each(['single', 'multiple', 'numeric', 'order', 'match'])('a question o
   });
 
   it('starts with its reasons hidden in a lesson', () => {
-    const html = render(<CheckCards lang="en" name="q" question={question} />);
+    const html = render(<LessonAnswerCards lang="en" name="q" question={question} />);
     expect(html).toContain('answer-why');
     expect(shownReasonsIn(html)).toBe(0);
   });
