@@ -128,7 +128,7 @@ export class Reader {
       case 'warning':
         return 'continue';
       case 'repeat':
-        return isInStop || this.#isInDoneStep ? 'continue' : this.#goOnWithNext(instruction.line);
+        return isInStop || this.#isInDoneStep ? 'continue' : this.#continueWithNext(instruction.line);
       case 'play':
         this.#play(instruction);
         return 'continue';
@@ -217,7 +217,7 @@ export class Reader {
   }
 
   /** The button for the next guest leads to the same guide, for a run of this guide that follows it. */
-  #goOnWithNext(line: number): Next {
+  #continueWithNext(line: number): Next {
     const [link] = this.#journey.links;
     const isOwn = link && this.#guide.variants?.some(({ follow }) => follow?.includes(link));
     return isOwn ? this.#follow({ kind: 'link', line, guide: this.#guide.lab.id }, false) : 'continue';

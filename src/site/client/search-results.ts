@@ -70,17 +70,17 @@ function statusSentence(
 export function handleSearchInput(host: HTMLElement, field: HTMLInputElement): void {
   const indexUrl = new URL(host.dataset.index ?? '', location.href);
   const labels: Labels = JSON.parse(host.dataset.kinds ?? '{}');
-  const wayOn = Object.assign(element('div'), { className: 'search-hand-on' });
+  const furtherLinks = Object.assign(element('div'), { className: 'search-hand-on' });
   let loading: ReturnType<typeof fetchSearch> | undefined;
   let timer: number | undefined;
 
-  function show(hits: readonly Hit[], sentence: string, handOn: readonly HTMLElement[] = []): void {
+  function show(hits: readonly Hit[], sentence: string, links: readonly HTMLElement[] = []): void {
     const items = hits.slice(0, MAX_HITS).map((hit) => hitElement(hit, indexUrl, labels));
     const list = host.querySelector('.search-results');
     list?.replaceChildren(...items);
-    wayOn.replaceChildren(...handOn);
+    furtherLinks.replaceChildren(...links);
     // A reader without an answer must see the way on without scrolling past the near misses.
-    list?.[hits[0]?.isWeak ? 'before' : 'after'](wayOn);
+    list?.[hits[0]?.isWeak ? 'before' : 'after'](furtherLinks);
     host.querySelector('.search-status')?.replaceChildren(sentence);
   }
 

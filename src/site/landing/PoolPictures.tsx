@@ -4,7 +4,7 @@ import { capacityOf, effectiveBytes } from '../../course/models/capacity-calcula
 import { presetDesigns } from '../../course/models/capacity-calculator/presets.ts';
 import { gainOf } from '../../course/models/expand-pool/change.ts';
 import { type Game, replayGame } from '../../course/models/expand-pool/game.ts';
-import { wayOf } from '../../course/models/expand-pool/options.ts';
+import { expansionOptionOf } from '../../course/models/expand-pool/options.ts';
 import { EXAMPLE } from '../../course/models/expand-pool/own-pool.ts';
 import type { Lang } from '../../i18n/language.ts';
 import type { Layout } from '../../simulator/zfs/vdev/layout.ts';
@@ -50,14 +50,14 @@ export function CapacityPicture({ lang }: { readonly lang: Lang }) {
 export function ExpansionPicture({ lang }: { readonly lang: Lang }) {
   const game: Game = { level: 'free', setup: EXAMPLE, version: '2.4', moves: [] };
   const { vdevs } = replayGame(game).pool;
-  const ways = (['widen', 'add', 'larger'] as const).map((way, at) => (
-    <g key={way} transform={`translate(178 ${25 + at * 53})`}>
+  const options = (['widen', 'add', 'larger'] as const).map((option, at) => (
+    <g key={option} transform={`translate(178 ${25 + at * 53})`}>
       <rect x={-12} y={-19} width={150} height={46} rx={6} fill="var(--panel)" stroke="var(--line)" />
-      <text>{landingTexts(lang)(`pool.${way}`)}</text>
+      <text>{landingTexts(lang)(`pool.${option}`)}</text>
       <text class="figure-strong" y={18} style={{ fill: 'var(--healthy)' }}>
-        +{decimalText(gainOf(wayOf(game, way)?.attempts ?? []), lang, 2)}
+        +{decimalText(gainOf(expansionOptionOf(game, option)?.attempts ?? []), lang, 2)}
       </text>
     </g>
   ));
-  return <g>{[...vdevs.map((vdev) => drawRaidz(vdev, 4, 9, 5)), ways]}</g>;
+  return <g>{[...vdevs.map((vdev) => drawRaidz(vdev, 4, 9, 5)), options]}</g>;
 }

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { reportedBytes } from '../../../src/course/models/expand-pool/capacity.ts';
 import { replayGame } from '../../../src/course/models/expand-pool/game.ts';
-import { waysOf } from '../../../src/course/models/expand-pool/options.ts';
+import { expansionOptionsOf } from '../../../src/course/models/expand-pool/options.ts';
 import { startOf } from '../../../src/course/models/expand-pool/own-pool.ts';
 import { parseSize } from '../../../src/my-cluster/parse/context.ts';
 import { readPools } from '../../../src/my-cluster/pasted-pools.ts';
@@ -111,9 +111,9 @@ it('offers the space that zpool online -e then gave, and all that ZFS reported a
   let claimed = 0;
   for (const [at, moment] of HEALTHY.entries()) {
     const { setup } = read(moment.status, moment.verbose);
-    const [way] = waysOf({ level: 'free', version: '2.4', setup, moves: [] });
+    const [option] = expansionOptionsOf({ level: 'free', version: '2.4', setup, moves: [] });
     const expandBytes = parseSize(moment.verbose.split('\n')[2].split(/ +/)[5]);
-    if (expandBytes) expect.soft(way?.kind, moment.name).toBe('claim');
+    if (expandBytes) expect.soft(option?.kind, moment.name).toBe('claim');
     const next = HEALTHY[at + 1];
     // `zpool list` does not show that a partition has grown.
     if (
@@ -123,10 +123,10 @@ it('offers the space that zpool online -e then gave, and all that ZFS reported a
     )
       continue;
     const hasGrown = sizeIn(next.verbose) !== sizeIn(moment.verbose);
-    expect.soft(way?.kind === 'claim', moment.name).toBe(hasGrown);
+    expect.soft(option?.kind === 'claim', moment.name).toBe(hasGrown);
     if (!hasGrown) continue;
     claimed++;
-    const bytes = reportedBytes(replayGame(way.next).pool.vdevs);
+    const bytes = reportedBytes(replayGame(option.next).pool.vdevs);
     expect.soft(errorOf(bytes, printedBy(next).size), moment.name).toBeLessThan(ROUNDING);
   }
   expect(claimed).toBeGreaterThanOrEqual(2);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { reportedBytes } from '../../../src/course/models/expand-pool/capacity.ts';
 import { stepsOf } from '../../../src/course/models/expand-pool/commands.ts';
 import { replayGame, withSetup } from '../../../src/course/models/expand-pool/game.ts';
-import { wayOf } from '../../../src/course/models/expand-pool/options.ts';
+import { expansionOptionOf } from '../../../src/course/models/expand-pool/options.ts';
 import { startOf } from '../../../src/course/models/expand-pool/own-pool.ts';
 import { planScript } from '../../../src/course/models/expand-pool/plan-script.ts';
 import { withRealNames } from '../../../src/course/models/expand-pool/real-names.ts';
@@ -81,9 +81,9 @@ describe('space that a vdev has not claimed', () => {
     const swaps = ['sda sde', 'sdb sdf', 'sdc sdg', 'sdd sdh'].map((pair) => `zpool replace -w vm ${pair}`);
     expect(shell.run('PMX1', [`zpool create -o ashift=12 vm ${vdevs}`, ...swaps]).text).toBe('');
     const [{ setup, names }] = readPools(shell.run('PMX1', 'zpool status vm; zpool list -v vm').text);
-    const way = wayOf({ level: 'free', version: '2.4', setup, moves: [] }, kind);
+    const option = expansionOptionOf({ level: 'free', version: '2.4', setup, moves: [] }, kind);
     const bought = kind === 'widen' ? ['sdm'] : ['sdi', 'sdj', 'sdk', 'sdl'];
-    const steps = way.plan?.answer.steps ?? way.attempts.flatMap(stepsOf);
+    const steps = option.plan?.answer.steps ?? option.attempts.flatMap(stepsOf);
     for (const line of planScript({ pool: 'tank', version: '2.4' }, steps)) {
       const command = withRealNames(line.replace(' &&', ''), {
         ...names,
@@ -92,7 +92,7 @@ describe('space that a vdev has not claimed', () => {
       expect(shell.run('PMX1', command).text).toBe('');
     }
     const [used, available] = shell.run('PMX1', 'zfs list -Hp -o used,avail vm').text.split('\t').map(Number);
-    expect(reportedBytes(replayGame(way.next).pool.vdevs) / (used + available)).toBeCloseTo(1, 2);
+    expect(reportedBytes(replayGame(option.next).pool.vdevs) / (used + available)).toBeCloseTo(1, 2);
   });
 
   it('is found on a single disk, whose SIZE is that of the device', () => {

@@ -1,6 +1,6 @@
 /**
- * The pool tool's pool: a puzzle level or the reader's own (`free`), an OpenZFS version and a list of moves.
- * Everything else is computed by replaying the moves.
+ * The state of "Expand a ZFS pool". A `Game` is an initial pool (a puzzle's, or with the level `free` the reader's own),
+ * an OpenZFS version and a list of moves, which are `zpool` commands. Everything else is computed by replaying them.
  */
 import { poolKey } from '../../../simulator/zfs/planner/state.ts';
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';

@@ -1,6 +1,6 @@
 /**
- * The ways in which a pool can grow. This module only proposes target layouts. The planner decides which of them
- * ZFS allows, and supplies the commands.
+ * The options for expanding a pool, which "Expand a ZFS pool" lists as "Ways to get more space". This module only
+ * proposes target layouts. The planner decides which of them ZFS allows, and supplies the commands.
  */
 import { isLarger } from '../../../simulator/zfs/planner/disk-choice.ts';
 import { usedDiskBytes } from '../../../simulator/zfs/planner/space.ts';
@@ -16,8 +16,8 @@ import { largerSize } from './disk-sizes.ts';
 import { type Game, replayGame } from './game.ts';
 import type { Move } from './move.ts';
 
-export const WAY_KINDS = ['claim', 'protect', 'widen', 'add', 'larger', 'all-larger'] as const;
-export type WayKind = (typeof WAY_KINDS)[number];
+export const OPTION_KINDS = ['claim', 'protect', 'widen', 'add', 'larger', 'all-larger'] as const;
+export type OptionKind = (typeof OPTION_KINDS)[number];
 
 interface Proposal {
   /** The vdev that changes, or that the new one resembles. */
@@ -31,8 +31,8 @@ interface Proposal {
   readonly sizeFloor?: number;
 }
 
-export interface Way extends Change, Proposal {
-  readonly kind: WayKind;
+export interface ExpansionOption extends Change, Proposal {
+  readonly kind: OptionKind;
 }
 
 /** Proposes a target for these vdevs, with new disks of the chosen size if there is one. */
@@ -89,7 +89,7 @@ function largerDisks(
   return vdev && { vdev, wanted, incoming, bays, sizeFloor };
 }
 
-const PROPOSERS: Readonly<Record<Exclude<WayKind, 'claim'>, Proposer>> = {
+const PROPOSERS: Readonly<Record<Exclude<OptionKind, 'claim'>, Proposer>> = {
   protect: (vdevs) =>
     oneDiskMore(
       vdevs,
@@ -131,7 +131,7 @@ export function obstructionOf({
 }
 
 /** Claims the space that the disks already have. That changes no layout, so it needs no planner. */
-function claimOf(game: Game, vdevs: readonly PlanVdev[]): Way | undefined {
+function claimOf(game: Game, vdevs: readonly PlanVdev[]): ExpansionOption | undefined {
   const unclaimed = vdevs.filter((vdev) => isLarger(smallestDiskBytes(vdev), usedDiskBytes(vdev)));
   const moves = unclaimed.map(({ disks }): Move => ({ verb: 'online', target: disks[0]?.name ?? '' }));
   const [vdev] = unclaimed;
@@ -147,8 +147,8 @@ function claimOf(game: Game, vdevs: readonly PlanVdev[]): Way | undefined {
   );
 }
 
-/** One way for the game's current pool. Undefined if it does not apply, or if ZFS refuses it without `-f`. */
-export function wayOf(game: Game, kind: WayKind, size?: number): Way | undefined {
+/** One option for the current pool. Undefined if it does not apply, or if ZFS refuses it without `-f`. */
+export function expansionOptionOf(game: Game, kind: OptionKind, size?: number): ExpansionOption | undefined {
   const { pool } = replayGame(game);
   if (obstructionOf(game)) return undefined;
   if (kind === 'claim') return claimOf(game, pool.vdevs);
@@ -171,4 +171,5 @@ export function wayOf(game: Game, kind: WayKind, size?: number): Way | undefined
   return isAccepted && change.attempts.length > 0 ? { ...proposal, ...change, kind } : undefined;
 }
 
-export const waysOf = (game: Game): Way[] => WAY_KINDS.flatMap((kind) => wayOf(game, kind) ?? []);
+export const expansionOptionsOf = (game: Game): ExpansionOption[] =>
+  OPTION_KINDS.flatMap((kind) => expansionOptionOf(game, kind) ?? []);

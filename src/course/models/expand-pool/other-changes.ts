@@ -1,4 +1,7 @@
-/** The changes that people wish for, most of which ZFS refuses or punishes. Each is tried on the reader's pool. */
+/**
+ * The changes that "Expand a ZFS pool" lists under "What about …", such as more parity or one disk fewer. Each is tried
+ * on the reader's pool. ZFS refuses most of them, or they leave the pool less safe.
+ */
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
 import { hasParity } from '../../../simulator/zfs/planner/goal.ts';
@@ -14,11 +17,11 @@ import { type Game, replayGame } from './game.ts';
 import type { Move } from './move.ts';
 import { asWanted, lowest, obstructionOf } from './options.ts';
 
-export const WISH_KINDS = ['single', 'wider', 'copy', 'parity', 'raidz', 'fewer', 'remove'] as const;
-export type WishKind = (typeof WISH_KINDS)[number];
+export const OTHER_CHANGE_KINDS = ['single', 'wider', 'copy', 'parity', 'raidz', 'fewer', 'remove'] as const;
+export type OtherChangeKind = (typeof OTHER_CHANGE_KINDS)[number];
 
-export interface Wish extends Change {
-  readonly kind: WishKind;
+export interface OtherChange extends Change {
+  readonly kind: OtherChangeKind;
   /** What `zpool` answers without `-f`, if the change shows the result with it. */
   readonly warning?: string | undefined;
 }
@@ -47,8 +50,10 @@ function convert({ game, vdevs, vdev, size }: Situation, layout: Layout): Change
   return runSync(plannedChange(game, taskOf(withDisks(game, [size]), wanted), [size]));
 }
 
-/** Tries each wish, or returns `false` if it does not apply to this pool. */
-const TRIALS: Readonly<Record<Exclude<WishKind, 'remove'>, (at: Situation) => Omit<Wish, 'kind'> | false>> = {
+/** Tries each change, or returns `false` if it does not apply to this pool. */
+const TRIALS: Readonly<
+  Record<Exclude<OtherChangeKind, 'remove'>, (at: Situation) => Omit<OtherChange, 'kind'> | false>
+> = {
   // Adds a single disk as a vdev to a pool with redundancy.
   single({ game, vdevs, disk, size }) {
     if (poolSurvival(vdevs).guaranteed <= 0) return false;
@@ -57,7 +62,7 @@ const TRIALS: Readonly<Record<Exclude<WishKind, 'remove'>, (at: Situation) => Om
     const warning = result?.ok === false ? result.message : undefined;
     return { ...changeOf(game, [{ ...move, isForced: true }], [size]), warning };
   },
-  // Attaches a disk to a RAIDZ or dRAID. If ZFS accepts that, the tool lists it among the ways to grow instead.
+  // Attaches a disk to a RAIDZ or dRAID. If ZFS accepts that, the tool lists it as an expansion option instead.
   wider: (at) => hasParity(at.vdev) && isRefused(attach(at)) && attach(at),
   copy: (at) => at.vdev.layout.type === 'mirror' && attach(at),
   // Adds a parity level, of which ZFS offers at most three.
@@ -78,17 +83,17 @@ export function removalOf(game: Game, removed?: string): Change {
   return changeOf(game, [{ verb: 'remove', target }]);
 }
 
-/** The wishes that apply to the game's current pool. A pool in trouble, or with a full rack, gets only the removal. */
-export function wishesOf(game: Game, removed?: string): Wish[] {
+/** The changes that apply to the current pool. An unhealthy pool, or one with a full rack, gets only the removal. */
+export function otherChangesOf(game: Game, removed?: string): OtherChange[] {
   const { vdevs } = replayGame(game).pool;
   const { rack } = game.setup;
-  const removal: Wish = { kind: 'remove', ...removalOf(game, removed) };
+  const removal: OtherChange = { kind: 'remove', ...removalOf(game, removed) };
   const singleDisksLast = ({ disks }: PlanVdev): number =>
     disks.length > 1 ? disks.length : Number.MAX_VALUE;
   const vdev = lowest(vdevs.filter(isData), singleDisksLast);
   if (!vdev || obstructionOf(game) || rack.length >= maxRackSlots) return [removal];
   const situation = { game, vdevs, vdev, disk: diskName(rack.length), size: smallestDiskBytes(vdev) };
-  return WISH_KINDS.flatMap((kind) => {
+  return OTHER_CHANGE_KINDS.flatMap((kind) => {
     const change = kind === 'remove' ? removal : TRIALS[kind](situation);
     return change ? { ...change, kind } : [];
   });

@@ -66,6 +66,7 @@ export const puzzles: Readonly<Record<PuzzleName, PlanRequest>> = {
   },
 };
 
+/** The request's starting pool as the reader's own pool, before any move. The target is left out. */
 export function gameOfRequest({ start, free, places, ashift, used, version }: PlanRequest): Game {
   const setup = { ...fromRows({ vdevs: start, free, places }), ashift, used };
   return { level: 'free', setup, version, moves: [] };

@@ -43,27 +43,27 @@ const SECOND = 'sdf';
 const BENCH_Y = BELOW_SHOP + POOL_HEIGHT + 14;
 const WRITING_S = 1.8;
 
-const WAYS = {
+const OPTIONS = {
   add: [{ verb: 'add', type: 'stripe', disks: [SPARE], isForced: false }],
   force: [{ verb: 'add', type: 'stripe', disks: [SPARE], isForced: true }],
   pair: [{ verb: 'add', type: 'mirror', disks: [SPARE, SECOND], isForced: false }],
   attach: [{ verb: 'attach', target: 'sdd', disk: SPARE }],
-  // Only a slide shows this way, which takes two disks of twice the size.
+  // Only a slide shows this option, which takes two disks of twice the size.
   replace: [
     { verb: 'replace', target: 'sdc', disk: SPARE },
     { verb: 'replace', target: 'sdd', disk: SECOND },
   ],
 } as const satisfies Record<string, readonly Move[]>;
-type Way = keyof typeof WAYS;
+type ExpansionOption = keyof typeof OPTIONS;
 
-const isWay = (name: string): name is Way => Object.hasOwn(WAYS, name);
+const isOption = (name: string): name is ExpansionOption => Object.hasOwn(OPTIONS, name);
 const ICONS = { add: Plus, attach: Link, force: TriangleAlert, pair: Copy } as const;
 const NEXT_BLOCK = blockName(TANK.vdevs.flatMap(({ blocks }) => blocks).length);
 
-/** The pool after the commands of a way, or undefined if ZFS refuses one. */
-function poolAfter(way: Way): Pool | undefined {
-  let pool: Pool = { ...TANK, free: disksOf([SPARE, SECOND], way === 'replace' ? 4 : 2) };
-  for (const move of WAYS[way]) {
+/** The pool after the commands of an option, or undefined if ZFS refuses one. */
+function poolAfter(option: ExpansionOption): Pool | undefined {
+  let pool: Pool = { ...TANK, free: disksOf([SPARE, SECOND], option === 'replace' ? 4 : 2) };
+  for (const move of OPTIONS[option]) {
     const result = tryMove(pool, move);
     if (!result.ok) return undefined;
     pool = result.pool;
@@ -80,11 +80,11 @@ function poolAfter(way: Way): Pool | undefined {
 function frame(input: FrameInput): Frame {
   const { lang, layout, time, actions } = input;
   const text = poolTexts(lang);
-  const way = actions.map(({ name }) => name).findLast(isWay);
-  const grown = way && poolAfter(way);
+  const option = actions.map(({ name }) => name).findLast(isOption);
+  const grown = option && poolAfter(option);
   const { vdevs } = grown ?? TANK;
   const plan = planPool(vdevs, layout, BELOW_SHOP);
-  const [grownAt, failedAt] = [way ? timeOf(input, way) : 0, timeOf(input, SPARE)];
+  const [grownAt, failedAt] = [option ? timeOf(input, option) : 0, timeOf(input, SPARE)];
   const failed = time >= failedAt ? [SPARE] : [];
   const written = grown ? eased(time, grownAt, WRITING_S) : 1;
   const newDisks = plan.vdevs
@@ -96,11 +96,11 @@ function frame(input: FrameInput): Frame {
     lost: listText(lostBlocksIn(plan, failed), lang),
   };
   const afterFailure = poolTone(plan, failed) === 'failed' ? 'lost' : 'survived';
-  const phase = failed.length > 0 ? afterFailure : (way ?? 'before');
+  const phase = failed.length > 0 ? afterFailure : (option ?? 'before');
 
   const middle = WIDTHS[layout] / 2;
   const pitch = layout === 'wide' ? 130 : 106;
-  const offered = way ? (['force', 'pair'] as const) : (['add', 'attach'] as const);
+  const offered = option ? (['force', 'pair'] as const) : (['add', 'attach'] as const);
   const choices = offered.map(
     (action, at): Handle => ({
       id: `choice-${at}`,
@@ -152,15 +152,15 @@ function frame(input: FrameInput): Frame {
               {NEXT_BLOCK}
             </Block>
           ))}
-        {way && grown ? (
+        {option && grown ? (
           <Label x={middle} y={BENCH_Y + LABEL_ROOM + 8} colour="muted">
-            {WAYS[way].map(formatMove).join('\n')}
+            {OPTIONS[option].map(formatMove).join('\n')}
           </Label>
         ) : (
           <>
             <Disk x={middle - pitch - 28} y={BENCH_Y} width={56} height={50} label={SPARE} />
-            <Badge x={middle - pitch} y={BENCH_Y + 60} tone={way ? 'failed' : 'unknown'}>
-              {text(way ? 'refused' : 'spare')}
+            <Badge x={middle - pitch} y={BENCH_Y + 60} tone={option ? 'failed' : 'unknown'}>
+              {text(option ? 'refused' : 'spare')}
             </Badge>
           </>
         )}

@@ -1,9 +1,9 @@
-/** The ways to more space for the reader's pool, side by side, and the changes that people wish for. */
+/** The choices of "Expand a ZFS pool": a card for each expansion option, and the buttons under "What about …". */
 import type { JSX } from 'preact';
 import { gainOf } from '#course/models/expand-pool/change.ts';
 import { sizesAround } from '#course/models/expand-pool/disk-sizes.ts';
 import { withSetup } from '#course/models/expand-pool/game.ts';
-import { obstructionOf, type Way } from '#course/models/expand-pool/options.ts';
+import { type ExpansionOption, obstructionOf } from '#course/models/expand-pool/options.ts';
 import { wayBack } from '#course/models/expand-pool/reversal.ts';
 import { isData } from '#course/models/pool-setup/purpose.ts';
 import { MAX_USED } from '#course/models/pool-setup/rows.ts';
@@ -15,13 +15,13 @@ import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
-import { PrintedWay } from './PrintedExpansion.tsx';
+import { PrintedExpansion } from './PrintedExpansion.tsx';
 import { buyText } from './pool-text.ts';
 import type { Question } from './settings.ts';
 import { toolTexts } from './texts.ts';
 import type { Tool } from './tool.ts';
 
-function titleOf({ lang, view }: Tool, { kind, vdev, incoming }: Way): string {
+function titleOf({ lang, view }: Tool, { kind, vdev, incoming }: ExpansionOption): string {
   const text = toolTexts(lang);
   const hasSeveral = view.position.pool.vdevs.filter(isData).length > 1;
   const { layout } = vdev;
@@ -43,22 +43,30 @@ const toggle =
     requestAnimationFrame(() => target?.scrollIntoView({ block: 'nearest' }));
   };
 
-function WayCard({ tool, way, isOnSlide }: { tool: Tool; way: Way; isOnSlide: boolean }): JSX.Element {
+function OptionCard({
+  tool,
+  option,
+  isOnSlide,
+}: {
+  tool: Tool;
+  option: ExpansionOption;
+  isOnSlide: boolean;
+}): JSX.Element {
   const { lang, linked } = tool;
   const {
     kind,
     bays,
     sizeFloor,
     incoming: [size = 0],
-  } = way;
+  } = option;
   const text = toolTexts(lang);
-  const isChosen = way === tool.way;
+  const isChosen = option === tool.option;
   const traits = [
     ...(kind === 'claim'
       ? [text('costsNothing'), ...(tool.isBootPool ? [] : [text('claimCommand')])]
-      : [buyText(lang, way.bought), bays > 0 ? text.plural('bays', bays) : text('noBay')]),
+      : [buyText(lang, option.bought), bays > 0 ? text.plural('bays', bays) : text('noBay')]),
     text(
-      wayBack(way.attempts, tool.view.position.conditions).ok
+      wayBack(option.attempts, tool.view.position.conditions).ok
         ? kind === 'add'
           ? 'hasWayBack.space'
           : 'hasWayBack'
@@ -68,11 +76,11 @@ function WayCard({ tool, way, isOnSlide }: { tool: Tool; way: Way; isOnSlide: bo
   return (
     <li>
       <button type="button" class="pool-way" aria-pressed={isChosen} onClick={toggle(tool, kind)}>
-        <b>{tool.named(titleOf(tool, way))}</b>{' '}
-        <b>{kind === 'protect' ? text('safer') : `+${decimalText(gainOf(way.attempts), lang, 2)}`}</b>{' '}
+        <b>{tool.named(titleOf(tool, option))}</b>{' '}
+        <b>{kind === 'protect' ? text('safer') : `+${decimalText(gainOf(option.attempts), lang, 2)}`}</b>{' '}
         <small>{traits.map((trait, at) => [at > 0 && ' · ', <span key={trait}>{trait}</span>])}</small>
       </button>
-      {isOnSlide && <PrintedWay tool={tool} way={way} label={titleOf(tool, way)} />}
+      {isOnSlide && <PrintedExpansion tool={tool} option={option} label={titleOf(tool, option)} />}
       {isChosen && sizeFloor !== undefined && (
         <Select
           {...linked.field('size')}
@@ -87,7 +95,7 @@ function WayCard({ tool, way, isOnSlide }: { tool: Tool; way: Way; isOnSlide: bo
   );
 }
 
-export const BackToWays = ({ tool }: { readonly tool: Tool }): JSX.Element => (
+export const BackToOptions = ({ tool }: { readonly tool: Tool }): JSX.Element => (
   <button type="button" class="button-link" onClick={() => tool.ask()}>
     {toolTexts(tool.lang)('toWays')}
   </button>
@@ -129,23 +137,23 @@ function RemovalFields({ tool }: { readonly tool: Tool }): JSX.Element {
         value={target}
       />
       <UsageField tool={tool} />
-      <BackToWays tool={tool} />
+      <BackToOptions tool={tool} />
     </div>
   );
 }
 
 interface Props {
   readonly tool: Tool;
-  /** Overrides the order of the ways. */
+  /** Overrides the order of the expansion options. */
   readonly order: readonly (Question | undefined)[];
 }
 
 export function Choices({ tool, order }: Props): JSX.Element {
-  const { lang, linked, wish } = tool;
+  const { lang, linked, otherChange } = tool;
   const text = toolTexts(lang);
   const obstruction = obstructionOf(linked.settings);
-  const isRemoving = wish?.kind === 'remove';
-  const ways = tool.ways.toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+  const isRemoving = otherChange?.kind === 'remove';
+  const options = tool.options.toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
   return (
     <>
       <fieldset class="choice">
@@ -158,8 +166,8 @@ export function Choices({ tool, order }: Props): JSX.Element {
         )}
         {!isRemoving && !obstruction && (
           <ul class="plain-list widget-stack">
-            {ways.map((way) => (
-              <WayCard key={way.kind} tool={tool} way={way} isOnSlide={order.length > 0} />
+            {options.map((option) => (
+              <OptionCard key={option.kind} tool={tool} option={option} isOnSlide={order.length > 0} />
             ))}
           </ul>
         )}
@@ -167,8 +175,8 @@ export function Choices({ tool, order }: Props): JSX.Element {
       <fieldset class="choice pool-wishes">
         <legend class="field-label">{text('wishes')}</legend>
         <div class="button-row">
-          {tool.wishes.map(({ kind }) => (
-            <Button key={kind} aria-pressed={kind === wish?.kind} onClick={toggle(tool, kind)}>
+          {tool.otherChanges.map(({ kind }) => (
+            <Button key={kind} aria-pressed={kind === otherChange?.kind} onClick={toggle(tool, kind)}>
               {text(`wish.${kind}`)}
             </Button>
           ))}

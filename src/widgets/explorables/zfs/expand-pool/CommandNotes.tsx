@@ -1,4 +1,4 @@
-/** What the reader must know before copying the commands, and the guide for a wish that needs a new pool. */
+/** What the reader must know before copying the commands, and a link to the guide if a change needs a new pool. */
 import type { JSX } from 'preact';
 import type { Step } from '#course/models/expand-pool/plan-script.ts';
 import { vdevOfDisk } from '#course/models/expand-pool/pool.ts';
@@ -15,9 +15,9 @@ export function CommandNotes({
   readonly tool: Tool;
   readonly steps: readonly Step[];
 }): JSX.Element | null {
-  const { lang, linked, view, wish } = tool;
+  const { lang, linked, view, otherChange } = tool;
   const text = toolTexts(lang);
-  if (wish && ['parity', 'raidz', 'fewer'].includes(wish.kind) && !view.isPreview)
+  if (otherChange && ['parity', 'raidz', 'fewer'].includes(otherChange.kind) && !view.isPreview)
     return <a href={pagePath(lang, 'how-to/move-to-new-pool')}>{text('moveGuide')}</a>;
   if (steps.length === 0 || view.position.goal) return null;
   const { names } = linked.settings;

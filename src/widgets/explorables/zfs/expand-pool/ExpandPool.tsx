@@ -1,6 +1,6 @@
 /**
- * The one tool for changing a ZFS pool. It lists the ways to more space for the reader's pool and what ZFS refuses,
- * plans any layout, and has twelve puzzles.
+ * The tool "Expand a ZFS pool", or pool tool. It lists the options for expanding the reader's pool and the changes that
+ * ZFS refuses, plans any layout, and has twelve puzzles. `ExpansionGame`, `FromAToB` and `RemoveCheck` open it.
  */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
@@ -12,7 +12,7 @@ import type { GuessProps } from '../../../ui/frame/Guess.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { useModule } from '../../../ui/frame/useModule.ts';
-import { BackToWays, Choices, UsageField } from './Choices.tsx';
+import { BackToOptions, Choices, UsageField } from './Choices.tsx';
 import type { Extras } from './extras.ts';
 import { factsOf } from './facts.ts';
 import { feedbackOf } from './feedback.ts';
@@ -31,16 +31,16 @@ import './board.css';
 interface Props {
   readonly lang: Lang;
   readonly codec: SettingsCodec<Settings>;
-  /** Given by a page that needs them at once. Otherwise they load on demand. */
+  /** The forms and the planner, from a page that needs them at once. Otherwise they load on demand. */
   readonly extras?: Extras;
-  /** Lets a presenter's clicker step through the ways. */
-  readonly hasSteps?: boolean;
+  /** Lets a presenter's clicker step through the expansion options. */
+  readonly hasClickerSteps?: boolean;
   readonly guess?: (settings: Settings) => GuessProps;
 }
 
 const loadPaste = () => import('./PastePanel.tsx');
 
-/** The order on a slide: first the two ways that every version has, and then the exception. */
+/** The order on a slide: no choice, the two options that every OpenZFS has, and then RAIDZ expansion. */
 const STEPS = [undefined, 'add', 'larger', 'widen'] as const;
 
 /** The OpenZFS of the talk cannot widen a RAIDZ. */
@@ -70,7 +70,7 @@ function Links({ tool }: { readonly tool: Tool }): JSX.Element {
   );
 }
 
-export function ExpandPool({ lang, codec, extras: given, hasSteps, guess }: Props): JSX.Element {
+export function ExpandPool({ lang, codec, extras: given, hasClickerSteps, guess }: Props): JSX.Element {
   const text = toolTexts(lang);
   const [panel, setPanel] = useState<'form' | 'paste'>();
   const tool = useTool(lang, codec, given);
@@ -81,7 +81,7 @@ export function ExpandPool({ lang, codec, extras: given, hasSteps, guess }: Prop
   const isPlanning = !isPuzzle && settings.question === 'plan';
   const isPasting = !isPuzzle && panel === 'paste';
 
-  // A button that leads on disappears with its screen. The focus then moves to the start of the new one.
+  // A button that opens another screen disappears with its own. The focus then moves to the start of the new one.
   const start = useRef<HTMLDivElement>(null);
   const focused =
     globalThis.document?.activeElement?.closest(`[id="${linked.id}"]`) && document.activeElement;
@@ -106,14 +106,14 @@ export function ExpandPool({ lang, codec, extras: given, hasSteps, guess }: Prop
       {isPuzzle && <Puzzle tool={tool} />}
       {isPlanning && extras && <extras.TargetForm tool={tool} target={extras.targetOf(settings)} />}
       {isPlanning && settings.setup.facts && <UsageField tool={tool} />}
-      {isPlanning && <BackToWays tool={tool} />}
-      {!isPuzzle && !isPlanning && <Choices tool={tool} order={hasSteps ? STEPS : []} />}
-      {hasSteps && (
+      {isPlanning && <BackToOptions tool={tool} />}
+      {!isPuzzle && !isPlanning && <Choices tool={tool} order={hasClickerSteps ? STEPS : []} />}
+      {hasClickerSteps && (
         <ClickerSteps<Settings['question']> values={STEPS} current={settings.question} onChange={tool.ask} />
       )}
     </div>
   );
-  // On a phone, the page is scrolled to the panel's button, where the pinned result would cover the first way.
+  // On a phone, the page is scrolled to the panel's button, where the pinned result would cover the first option.
   const closePaste = (): void => {
     setPanel(undefined);
     requestAnimationFrame(() =>
@@ -128,7 +128,7 @@ export function ExpandPool({ lang, codec, extras: given, hasSteps, guess }: Prop
   ) : (
     <PoolSentence tool={tool} isFormOpen={panel === 'form'} onPanel={setPanel} />
   );
-  // While the reader pastes a pool, the ways of the previous one would look like advice for it.
+  // While the reader pastes a pool, the options of the previous one would look like advice for it.
   const body = !isPasting && {
     controls: choices,
     headline: <Result tool={tool} facts={facts} feedback={feedback} />,

@@ -1,4 +1,4 @@
-/** The pool tool, opened on a puzzle or, with the level `free`, at rest on an example pool. */
+/** The tag `<ExpansionGame>`: opens "Expand a ZFS pool" on a puzzle or, with the level `free`, on an example pool. */
 import type { JSX } from 'preact';
 import type { Game } from '#course/models/expand-pool/game.ts';
 import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
@@ -11,7 +11,7 @@ interface Props {
   readonly lang: Lang;
   readonly level?: Game['level'];
   readonly id?: string;
-  /** For a slide: a clicker steps through the ways to more space. */
+  /** For a slide: the presenter's clicker steps through the expansion options. The manual fixes the attribute's name. */
   readonly hasWays?: boolean;
 }
 
@@ -22,7 +22,7 @@ function ExpansionGame({
   id = 'expansion-game',
 }: Props): JSX.Element {
   const codec = toolCodec(id, { level, setup: EXAMPLE, version: '2.4', moves: [] });
-  return <ExpandPool lang={lang} codec={codec} hasSteps={hasWays} />;
+  return <ExpandPool lang={lang} codec={codec} hasClickerSteps={hasWays} />;
 }
 
 export default withErrorBoundary(ExpansionGame);

@@ -1,4 +1,4 @@
-/** The pool tool, opened on "Plan any layout". */
+/** The tag `<FromAToB>`: opens "Expand a ZFS pool" on "Plan any layout", with an example pool and target. */
 import type { JSX } from 'preact';
 import { type PuzzleName, puzzles } from '#course/models/expand-pool/plan-request.ts';
 import type { Lang } from '#i18n/language.ts';

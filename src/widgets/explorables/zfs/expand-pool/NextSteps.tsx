@@ -1,4 +1,4 @@
-/** What follows the result: the commands, the buttons that lead on, and the folded details. */
+/** The part of the pool tool below the result: the commands, the buttons to apply or undo, and the collapsed details. */
 import type { JSX } from 'preact';
 import { stepOf, stepsOf, withFacts } from '#course/models/expand-pool/commands.ts';
 import { poolSurvival } from '#course/models/expand-pool/failure.ts';
@@ -19,10 +19,10 @@ interface Props {
   readonly tool: ToolWithExtras;
 }
 
-/** A wish is not advisable if ZFS refuses it, or if fewer disks may fail afterwards. */
-function isAdvisable({ wish, view: { before, pool } }: ToolWithExtras): boolean {
-  if (!wish) return true;
-  const hasLostDisk = wish.kind === 'fewer';
+/** A change under "What about …" is not advisable if ZFS refuses it, or if fewer disks may fail afterwards. */
+function isAdvisable({ otherChange, view: { before, pool } }: ToolWithExtras): boolean {
+  if (!otherChange) return true;
+  const hasLostDisk = otherChange.kind === 'fewer';
   return (
     !!before && !hasLostDisk && poolSurvival(pool.vdevs).guaranteed >= poolSurvival(before.vdevs).guaranteed
   );
@@ -55,7 +55,7 @@ function PuzzleButtons({ tool }: Props): JSX.Element {
         aria-disabled={!isSolved && !canRun}
         // Ignore the second click of a double click on Run, which would open the next level before the result is seen.
         onClick={({ detail }) =>
-          isSolved ? detail < 2 && tool.openLevel(next ?? 'free') : canRun && tool.goOn()
+          isSolved ? detail < 2 && tool.openLevel(next ?? 'free') : canRun && tool.applyChange()
         }
       >
         {text(isSolved ? (next ? 'next' : 'toOwnPool') : 'run')}
@@ -78,7 +78,7 @@ function Buttons({ tool }: Props): JSX.Element {
     <div class="button-row">
       {position.goal && <PuzzleButtons tool={tool} />}
       {!position.goal && canRun && isAdvisable(tool) && (
-        <Button isPrimary data-run onClick={tool.goOn}>
+        <Button isPrimary data-run onClick={tool.applyChange}>
           {text('goOn')}
         </Button>
       )}
@@ -104,12 +104,12 @@ function Buttons({ tool }: Props): JSX.Element {
 }
 
 export function NextSteps({ tool }: Props): JSX.Element {
-  const { lang, linked, view, extras, wish } = tool;
+  const { lang, linked, view, extras, otherChange } = tool;
   const { position, draft, attempt, change } = view;
   const text = toolTexts(lang);
   const { facts } = position.conditions;
-  const isRefused = attempt?.result.ok === false || wish?.warning !== undefined;
-  const refusal = wish?.warning ?? (attempt && certainRefusal(attempt, facts));
+  const isRefused = attempt?.result.ok === false || otherChange?.warning !== undefined;
+  const refusal = otherChange?.warning ?? (attempt && certainRefusal(attempt, facts));
   // A feature that the pool is known to lack is enabled in plain view.
   const isShown = ({ kind, command }: Step): boolean =>
     kind !== 'enable' || Boolean(facts?.disabled.some((feature) => command.includes(feature)));

@@ -1,4 +1,4 @@
-/** What "Plan any layout" adds to the result: a plan's warnings and steps, or the way to a new pool instead. */
+/** What "Plan any layout" adds to the result: a plan's warnings and steps, or how to move to a new pool instead. */
 import type { JSX } from 'preact';
 import { leastUsedBytes } from '#course/models/expand-pool/apply.ts';
 import type { Plan } from '#course/models/expand-pool/change.ts';

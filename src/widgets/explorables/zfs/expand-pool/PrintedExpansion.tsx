@@ -1,14 +1,25 @@
-/** The pool after a way. Paper has no clicker, so a printed slide shows one below each way. */
+/**
+ * Draws the pool as it is after an expansion option. `Choices` puts one below each option's card on a slide. It is
+ * visible only in print, where the slide cannot be stepped through.
+ */
 import type { JSX } from 'preact';
-import type { Way } from '#course/models/expand-pool/options.ts';
+import type { ExpansionOption } from '#course/models/expand-pool/options.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import { EMPTY_DRAFT } from './draft.ts';
 import { gameViewOf } from './game-view.ts';
 import { groupsOf } from './groups.ts';
 import type { Tool } from './tool.ts';
 
-export function PrintedWay({ tool, way, label }: { tool: Tool; way: Way; label: string }): JSX.Element {
-  const view = gameViewOf(tool.view.position, { draft: EMPTY_DRAFT }, way);
+export function PrintedExpansion({
+  tool,
+  option,
+  label,
+}: {
+  tool: Tool;
+  option: ExpansionOption;
+  label: string;
+}): JSX.Element {
+  const view = gameViewOf(tool.view.position, { draft: EMPTY_DRAFT }, option);
   return (
     <PoolDrawing lang={tool.lang} label={label} groups={groupsOf(tool.lang, view)} scale={view.pool.scale} />
   );

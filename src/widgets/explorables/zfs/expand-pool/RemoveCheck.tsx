@@ -1,4 +1,7 @@
-/** The pool tool, opened on the removal of a vdev. With two mirrors, a lesson first asks for a prediction. */
+/**
+ * The tag `<RemoveCheck>`: opens "Expand a ZFS pool" on the removal of a vdev. With two mirrors, a lesson first asks
+ * for a prediction.
+ */
 import type { JSX } from 'preact';
 import { isRefused, removalOf } from '#course/models/expand-pool/other-changes.ts';
 import type { Lang } from '#i18n/language.ts';

@@ -18,8 +18,8 @@ interface Props {
 const PINNED_SHARE = 0.56;
 
 /** Claiming space changes no disk, so the warning about the boot loader would not apply. */
-const BootNote = ({ tool: { lang, way } }: { readonly tool: Tool }): JSX.Element =>
-  way?.kind === 'claim' ? (
+const BootNote = ({ tool: { lang, option } }: { readonly tool: Tool }): JSX.Element =>
+  option?.kind === 'claim' ? (
     <p class="widget-note">{toolTexts(lang)('rest.boot')}</p>
   ) : (
     <BootWarning lang={lang} />

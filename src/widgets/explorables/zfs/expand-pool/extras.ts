@@ -1,6 +1,6 @@
 /** The parts of the pool tool that load when they are first needed: the forms, the planner and the folded details. */
 import { replayGame } from '#course/models/expand-pool/game.ts';
-import { wayOf } from '#course/models/expand-pool/options.ts';
+import { expansionOptionOf } from '#course/models/expand-pool/options.ts';
 import { setupOf } from '#course/models/expand-pool/own-pool.ts';
 import { planLayout } from '#course/models/expand-pool/plan.ts';
 import { toRows, type VdevRow } from '#course/models/pool-setup/rows.ts';
@@ -10,12 +10,14 @@ import { PoolForm, TargetForm } from './PoolForm.tsx';
 import { planFeedback } from './plan-text.ts';
 import type { Settings } from './settings.ts';
 
-/** Until the reader enters a target, it is the result of a way, preferably of one that needs no new disks. */
+/** Until the reader enters a target, it is the result of an expansion option, preferably one without new disks. */
 function targetOf(settings: Settings): readonly VdevRow[] {
   if (settings.wanted) return settings.wanted;
-  const ways = (['protect', 'add', 'widen'] as const).flatMap((kind) => wayOf(settings, kind) ?? []);
-  const way = ways.find(({ bought }) => bought.length === 0) ?? ways[0];
-  const { pool, conditions } = replayGame(way?.next ?? settings);
+  const options = (['protect', 'add', 'widen'] as const).flatMap(
+    (kind) => expansionOptionOf(settings, kind) ?? [],
+  );
+  const option = options.find(({ bought }) => bought.length === 0) ?? options[0];
+  const { pool, conditions } = replayGame(option?.next ?? settings);
   return toRows(setupOf(pool, conditions.usedBytes)).vdevs;
 }
 

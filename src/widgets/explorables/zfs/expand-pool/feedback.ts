@@ -24,7 +24,12 @@ import { deflateRatio } from '#simulator/zfs/space/allocation.ts';
 import { purposeRule } from '../pool-setup/purpose-text.ts';
 import { vdevAt } from './draft.ts';
 import type { GameView } from './game-view.ts';
-import { doubtFeedback, restFeedback, wayFeedback, wishFeedback } from './question-feedback.ts';
+import {
+  doubtFeedback,
+  noQuestionFeedback,
+  optionFeedback,
+  otherChangeFeedback,
+} from './question-feedback.ts';
 import { toolTexts } from './texts.ts';
 import type { Feedback } from './tool.ts';
 import type { ToolWithExtras } from './useTool.ts';
@@ -191,19 +196,24 @@ function moveFeedback(
 }
 
 export function feedbackOf(tool: ToolWithExtras): Feedback {
-  const { lang, view, way, wish, extras } = tool;
+  const { lang, view, option, otherChange, extras } = tool;
   const { position, failed, hasHint, draft, attempt } = view;
   const text = toolTexts(lang);
   if (failed) return testFeedback(tool, { ...position, pool: view.pool }, failed, view.lost);
   if (hasHint && position.hint && position.hint.verb !== 'online')
     return { title: `${text('hint')}:`, body: text(`hint.${position.hint.verb}`) };
-  if (way) return wayFeedback(lang, way, position.pool);
-  if (wish)
-    return wishFeedback(lang, wish, attempt ? effectText(lang, attempt) : '', tool.linked.settings.setup);
+  if (option) return optionFeedback(lang, option, position.pool);
+  if (otherChange)
+    return otherChangeFeedback(
+      lang,
+      otherChange,
+      attempt ? effectText(lang, attempt) : '',
+      tool.linked.settings.setup,
+    );
   if (!position.goal && tool.linked.settings.question === 'plan')
     return tool.plan && extras
       ? extras.planFeedback(lang, tool.plan)
       : { title: '', body: text('searching') };
-  const rest = position.goal || draft.move ? undefined : restFeedback(tool);
+  const rest = position.goal || draft.move ? undefined : noQuestionFeedback(tool);
   return selectionFeedback(lang, view) ?? rest ?? moveFeedback(lang, view);
 }

@@ -20,7 +20,7 @@ export interface Input {
 
 export interface GameView extends Input {
   readonly position: Position;
-  /** The way, wish or plan that the reader has chosen. */
+  /** The expansion option, other change or plan that the reader has chosen. */
   readonly change: Change | undefined;
   /** The moves whose result is displayed, and the last of them. */
   readonly attempts: readonly Attempt[];

@@ -1,15 +1,24 @@
-/** Opens the pool tool on a pool with a target: `start:mirror.2.hdd4,wanted:mirror.3.hdd4,free:1.hdd4,zfs:2.4,used:60`. */
-
+/**
+ * The link codec of `<FromAToB>`. Besides the pool tool's links, it reads this tag's legacy format, a pool and a target
+ * layout: `start:mirror.2.hdd4,wanted:mirror.3.hdd4,free:1.hdd4,zfs:2.4,used:60`.
+ */
 import { gameOfRequest, type PlanRequest } from '#course/models/expand-pool/plan-request.ts';
 import { maxRackSlots, versions } from '#course/models/pool-setup/design.ts';
 import { MAX_USED } from '#course/models/pool-setup/rows.ts';
 import { linkCodec, list, oneOf, optional, row, whole } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { diskColumns, placesFormat, vdevsFormat } from './row-formats.ts';
-import { ashiftFormat, type Settings, withEarlierLinks } from './settings.ts';
+import { ashiftFormat, type Settings, withLegacyLinks } from './settings.ts';
+
+/** The tool's settings for a request: its pool, with "Plan any layout" open on its target. */
+const settingsOf = (request: PlanRequest): Settings => ({
+  ...gameOfRequest(request),
+  question: 'plan',
+  wanted: request.wanted,
+});
 
 export function planCodec(id: string, initial: PlanRequest): SettingsCodec<Settings> {
-  const codec = linkCodec(id, initial, {
+  const legacy = linkCodec(id, initial, {
     start: vdevsFormat,
     wanted: vdevsFormat,
     free: list(row('.', diskColumns), '~', maxRackSlots),
@@ -18,9 +27,5 @@ export function planCodec(id: string, initial: PlanRequest): SettingsCodec<Setti
     ashift: optional(ashiftFormat),
     places: placesFormat,
   });
-  return withEarlierLinks(codec, { pool: 'start', required: 'wanted' }, (request) => ({
-    ...gameOfRequest(request),
-    question: 'plan',
-    wanted: request.wanted,
-  }));
+  return withLegacyLinks(legacy, { pool: 'start', required: 'wanted' }, settingsOf);
 }

@@ -1,10 +1,10 @@
-/** The sentence below the pool's picture at rest, and for a chosen way or wish. */
+/** The sentence below the pool's picture for the chosen expansion option or other change, or while none is chosen. */
 import { usageLimit } from '#course/models/expand-pool/capacity.ts';
 import { claimedBy, gainOf } from '#course/models/expand-pool/change.ts';
 import { poolSurvival, worstDisks } from '#course/models/expand-pool/failure.ts';
 import type { Attempt } from '#course/models/expand-pool/game.ts';
-import type { Way } from '#course/models/expand-pool/options.ts';
-import type { Wish } from '#course/models/expand-pool/other-changes.ts';
+import type { ExpansionOption } from '#course/models/expand-pool/options.ts';
+import type { OtherChange } from '#course/models/expand-pool/other-changes.ts';
 import type { OwnPool } from '#course/models/expand-pool/own-pool.ts';
 import type { Pool } from '#course/models/expand-pool/pool.ts';
 import {
@@ -31,21 +31,21 @@ import type { Feedback, Tool } from './tool.ts';
 
 const joined = (...sentences: (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ');
 
-export function restFeedback({ lang, view, ways, isBootPool }: Tool): Feedback {
+export function noQuestionFeedback({ lang, view, options, isBootPool }: Tool): Feedback {
   const text = toolTexts(lang);
   const { vdevs } = view.pool;
-  const title = ways.length > 0 ? text('rest') : '';
+  const title = options.length > 0 ? text('rest') : '';
   if (isBootPool) return { tone: 'degraded', title: text('rest.boot'), body: '' };
-  if (ways.some(({ kind }) => kind === 'claim'))
+  if (options.some(({ kind }) => kind === 'claim'))
     return { title: text('rest.claim'), body: text('rest.claim.body') };
   if (poolSurvival(vdevs).guaranteed === 0)
     return { title, body: text('rest.unprotected', { name: worstDisks(vdevs, 1).join() }) };
   return { title, body: text(vdevs.some(hasParity) ? 'rest.parity' : 'rest.mirror') };
 }
 
-export function wayFeedback(
+export function optionFeedback(
   lang: Lang,
-  { kind, vdev, bays, attempts, incoming: [size = 0] }: Way,
+  { kind, vdev, bays, attempts, incoming: [size = 0] }: ExpansionOption,
   { vdevs }: Pool,
 ): Feedback {
   const text = toolTexts(lang);
@@ -87,10 +87,10 @@ export function doubtFeedback(lang: Lang, attempt: Attempt, facts?: PoolFacts): 
   return assumption && { tone: 'degraded', title: text('doubt'), body: text(`doubt.${assumption}`) };
 }
 
-/** `effect` says what the wish's move does if ZFS accepts it. */
-export function wishFeedback(
+/** `effect` says what the change's command does if ZFS accepts it. */
+export function otherChangeFeedback(
   lang: Lang,
-  { kind, attempts: [attempt], warning }: Wish,
+  { kind, attempts: [attempt], warning }: OtherChange,
   effect: string,
   setup: OwnPool,
 ): Feedback {

@@ -1,4 +1,7 @@
-/** Opens the pool tool on the removal of a vdev: `rows:data.mirror.2.12~log.stripe.1.12,zfs:2.4,used:30,vdev:sdc`. */
+/**
+ * The presets and the link codec of `<RemoveCheck>`. Besides the pool tool's links, it reads this tag's legacy format:
+ * `rows:data.mirror.2.12~log.stripe.1.12,zfs:2.4,used:30,vdev:sdc`.
+ */
 import { TROUBLES } from '#course/models/expand-pool/apply.ts';
 import type { Game } from '#course/models/expand-pool/game.ts';
 import { ASHIFT } from '#course/models/expand-pool/levels.ts';
@@ -24,7 +27,7 @@ import {
 } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { diskColumns, placesFormat } from './row-formats.ts';
-import { ashiftFormat, type Settings, withEarlierLinks } from './settings.ts';
+import { ashiftFormat, type Settings, withLegacyLinks } from './settings.ts';
 
 type Row = Omit<VdevRow, 'draid'> & { readonly purpose: Purpose; readonly ashift: number };
 
@@ -111,5 +114,5 @@ export function removalCodec(id: string, initial: Removal): SettingsCodec<Settin
         read.rows.some((one) => one.purpose === 'log' && one.kind.startsWith('raidz')) ? null : read,
     },
   );
-  return withEarlierLinks(codec, { pool: 'rows', required: 'vdev' }, settingsOf);
+  return withLegacyLinks(codec, { pool: 'rows', required: 'vdev' }, settingsOf);
 }

@@ -8,8 +8,8 @@ import { isBootPool } from '#course/models/expand-pool/boot-pool.ts';
 import { type Game, replayGame } from '#course/models/expand-pool/game.ts';
 import { LEVEL_IDS } from '#course/models/expand-pool/levels.ts';
 import { formatMove, type Move, parseMove } from '#course/models/expand-pool/move.ts';
-import { WAY_KINDS } from '#course/models/expand-pool/options.ts';
-import { WISH_KINDS } from '#course/models/expand-pool/other-changes.ts';
+import { OPTION_KINDS } from '#course/models/expand-pool/options.ts';
+import { OTHER_CHANGE_KINDS } from '#course/models/expand-pool/other-changes.ts';
 import { EXAMPLE, MAX_DISKS, type OwnPool } from '#course/models/expand-pool/own-pool.ts';
 import { isPlainName, type RealNames } from '#course/models/expand-pool/real-names.ts';
 import { ashiftRange, diskCatalogue, maxRackSlots, versions } from '#course/models/pool-setup/design.ts';
@@ -24,7 +24,7 @@ import { checksummed } from '../pool-setup/checksum.ts';
 import { withLinkedFacts, writeFacts } from './facts-link.ts';
 import { sizeFormat, vdevsFormat } from './row-formats.ts';
 
-const QUESTIONS = [...WAY_KINDS, ...WISH_KINDS, 'plan'] as const;
+const QUESTIONS = [...OPTION_KINDS, ...OTHER_CHANGE_KINDS, 'plan'] as const;
 export type Question = (typeof QUESTIONS)[number];
 
 interface Mark {
@@ -33,9 +33,9 @@ interface Mark {
 }
 
 export interface Settings extends Game {
-  /** Undefined while the tool is at rest. */
+  /** What the reader has chosen to see: an expansion option, another change or "Plan any layout". Undefined for none. */
   readonly question?: Question | undefined;
-  /** The size of the disks to buy for the chosen way, unless it is the proposed one. */
+  /** The size of the disks to buy for the chosen option, unless it is the proposed one. */
   readonly size?: number | undefined;
   /** The vdev or disk of the question `remove`. */
   readonly removed?: string | undefined;
@@ -54,7 +54,8 @@ export function mayBoot({ names, setup }: Settings): boolean {
   return names !== undefined && isBootPool(names, dataSlots);
 }
 
-export const AT_REST = {
+/** Clears the chosen question and its parameters. */
+export const NO_QUESTION = {
   question: undefined,
   size: undefined,
   removed: undefined,
@@ -173,10 +174,10 @@ export function toolCodec(id: string, initial: Settings): SettingsCodec<Settings
 }
 
 /**
- * The codec for a component that had a link format of its own. Links in today's format begin with a checksum or a level.
- * In the earlier one, `required` followed `pool`, so a link that has only `pool` was cut short.
+ * A codec that writes the tool's link format, and also reads a tag's legacy format, which `convert` turns into settings.
+ * Current links have a checksum or a level. A legacy link with the field `pool` but without `required` was cut short.
  */
-export function withEarlierLinks<Earlier>(
+export function withLegacyLinks<Earlier>(
   earlier: SettingsCodec<Earlier>,
   { pool, required }: { readonly pool: string; readonly required: string },
   convert: (value: Earlier) => Settings,

@@ -1,7 +1,7 @@
-/** What the parts of the pool tool are given: its state, everything that follows from it, and its actions. */
+/** The object that `useTool` passes to the components of "Expand a ZFS pool": the state, derived values and actions. */
 import type { Change } from '#course/models/expand-pool/change.ts';
-import type { Way } from '#course/models/expand-pool/options.ts';
-import type { Wish } from '#course/models/expand-pool/other-changes.ts';
+import type { ExpansionOption } from '#course/models/expand-pool/options.ts';
+import type { OtherChange } from '#course/models/expand-pool/other-changes.ts';
 import type { TargetProblem } from '#course/models/expand-pool/plan.ts';
 import type { Lang } from '#i18n/language.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
@@ -16,22 +16,23 @@ export interface Tool {
   readonly sharing: NameSharing | undefined;
   /** A message about the pool that a link has handed over. */
   readonly notice: string | undefined;
+  /** What the picture shows: the pool, with a preview of the chosen change. */
   readonly view: GameView;
-  readonly ways: readonly Way[];
-  readonly wishes: readonly Wish[];
+  readonly options: readonly ExpansionOption[];
+  readonly otherChanges: readonly OtherChange[];
   /** The answer to the open question is one of these three. `plan` is undefined until its search has finished. */
-  readonly way: Way | undefined;
-  readonly wish: Wish | undefined;
+  readonly option: ExpansionOption | undefined;
+  readonly otherChange: OtherChange | undefined;
   readonly plan: Change | TargetProblem | undefined;
   readonly isBootPool: boolean;
   /** Puts the names of a pasted pool into a text, quoted within commands. */
   named(text: string): string;
   loadExtras(): void;
   setInput(input: Input): void;
-  /** Opens a question, or returns to rest without one. */
+  /** Shows the answer to a question. Without one, it clears the choice. */
   ask(question?: Question): void;
-  /** Makes the displayed change or the planned move. */
-  goOn(): void;
+  /** Applies the previewed change or the planned move to the pool. */
+  applyChange(): void;
   undo(): void;
   openLevel(level: Settings['level']): void;
 }

@@ -3,8 +3,12 @@ import { useMemo, useRef, useState } from 'preact/hooks';
 import { gameAdapter } from '#course/models/expand-pool/adapter.ts';
 import { withDisks } from '#course/models/expand-pool/change.ts';
 import { positionOf, replayGame } from '#course/models/expand-pool/game.ts';
-import { type Way, wayOf, waysOf } from '#course/models/expand-pool/options.ts';
-import { type Wish, wishesOf } from '#course/models/expand-pool/other-changes.ts';
+import {
+  type ExpansionOption,
+  expansionOptionOf,
+  expansionOptionsOf,
+} from '#course/models/expand-pool/options.ts';
+import { type OtherChange, otherChangesOf } from '#course/models/expand-pool/other-changes.ts';
 import { SLOT_NAMES } from '#course/models/expand-pool/own-pool.ts';
 import { anonymised, withRealNames } from '#course/models/expand-pool/real-names.ts';
 import type { PoolAdapter } from '#course/models/pool-setup/handover.ts';
@@ -17,7 +21,7 @@ import { type Draft, EMPTY_DRAFT, incomingDisksOf } from './draft.ts';
 import type { Extras } from './extras.ts';
 import { gameViewOf, type Input, initialInput } from './game-view.ts';
 import { usePrivateNames } from './private-names.ts';
-import { AT_REST, mayBoot, type Settings } from './settings.ts';
+import { mayBoot, NO_QUESTION, type Settings } from './settings.ts';
 import type { Tool } from './tool.ts';
 import { usePlan } from './usePlan.ts';
 
@@ -55,21 +59,24 @@ const adapterFor = ({ question }: Settings): PoolAdapter<Settings> => ({
 function useAnswers(settings: Settings, extras: Extras | undefined) {
   const { level, question, size, removed } = settings;
   const lists = useMemo(() => {
-    if (level !== 'free') return { ways: [], wishes: [] };
-    const resized = (way: Way): Way =>
-      (size && way.kind === question && wayOf(settings, way.kind, size)) || way;
-    return { ways: waysOf(settings).map(resized), wishes: wishesOf(settings, removed) };
+    if (level !== 'free') return { options: [], otherChanges: [] };
+    const resized = (option: ExpansionOption): ExpansionOption =>
+      (size && option.kind === question && expansionOptionOf(settings, option.kind, size)) || option;
+    return {
+      options: expansionOptionsOf(settings).map(resized),
+      otherChanges: otherChangesOf(settings, removed),
+    };
   }, [settings]);
   const isPlanning = level === 'free' && question === 'plan';
   const search = useMemo(
     () => (isPlanning ? extras?.planLayout(settings, extras.targetOf(settings)) : undefined),
     [settings, extras],
   );
-  const isChosen = ({ kind }: Way | Wish): boolean => kind === question;
+  const isChosen = ({ kind }: ExpansionOption | OtherChange): boolean => kind === question;
   return {
     ...lists,
-    way: lists.ways.find(isChosen),
-    wish: lists.wishes.find(isChosen),
+    option: lists.options.find(isChosen),
+    otherChange: lists.otherChanges.find(isChosen),
     plan: usePlan(search),
   };
 }
@@ -87,8 +94,8 @@ export function useTool(
   const loaded = useModule(importExtras, !given && (needsExtras || settings.question === 'plan'));
   const extras = given ?? loaded?.EXTRAS;
   const answers = useAnswers(settings, extras);
-  const { way, wish, plan } = answers;
-  const change = way ?? wish ?? (plan && 'next' in plan ? plan : undefined);
+  const { option, otherChange, plan } = answers;
+  const change = option ?? otherChange ?? (plan && 'next' in plan ? plan : undefined);
 
   // The input applies to one state. It is discarded when a question, a move, Undo or a link changes that.
   const [entered, setEntered] = useState<{ readonly settings: Settings; readonly input: Input }>();
@@ -111,8 +118,8 @@ export function useTool(
     loadExtras: () => setNeedsExtras(true),
     named: (text) => withRealNames(text, names),
     setInput: (next) => setEntered({ settings, input: next }),
-    ask: (question) => linked.update({ ...AT_REST, question, moves: position.accepted }),
-    goOn() {
+    ask: (question) => linked.update({ ...NO_QUESTION, question, moves: position.accepted }),
+    applyChange() {
       const { move } = view.draft;
       const moved = move && {
         ...withDisksFor(settings, view.draft, 0),
@@ -121,7 +128,7 @@ export function useTool(
       const next = change?.next ?? moved;
       if (!next) return;
       const mark = { moves: position.accepted.length, slots: setup.rack.length };
-      linked.update({ ...next, ...AT_REST, marks: position.goal ? undefined : [...marks, mark] });
+      linked.update({ ...next, ...NO_QUESTION, marks: position.goal ? undefined : [...marks, mark] });
     },
     undo() {
       const { moves, slots } = marks.at(-1) ?? {
@@ -130,7 +137,7 @@ export function useTool(
       };
       const before = { ...setup, rack: setup.rack.slice(0, slots) };
       const left = marks.length > 1 ? marks.slice(0, -1) : undefined;
-      linked.update({ ...AT_REST, setup: before, moves: position.accepted.slice(0, moves), marks: left });
+      linked.update({ ...NO_QUESTION, setup: before, moves: position.accepted.slice(0, moves), marks: left });
     },
     openLevel(level) {
       if (settings.level === 'free') beforePuzzles.current = settings;

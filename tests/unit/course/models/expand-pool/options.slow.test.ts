@@ -6,8 +6,8 @@ import { stepsOf } from '../../../../../src/course/models/expand-pool/commands.t
 import { poolSurvival, worstDisks } from '../../../../../src/course/models/expand-pool/failure.ts';
 import { type Game, replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
 import { formatMove } from '../../../../../src/course/models/expand-pool/move.ts';
-import { WAY_KINDS, waysOf } from '../../../../../src/course/models/expand-pool/options.ts';
-import { wishesOf } from '../../../../../src/course/models/expand-pool/other-changes.ts';
+import { expansionOptionsOf, OPTION_KINDS } from '../../../../../src/course/models/expand-pool/options.ts';
+import { otherChangesOf } from '../../../../../src/course/models/expand-pool/other-changes.ts';
 import { planScript } from '../../../../../src/course/models/expand-pool/plan-script.ts';
 import { isWidened } from '../../../../../src/course/models/expand-pool/pool.ts';
 import { wayBack } from '../../../../../src/course/models/expand-pool/reversal.ts';
@@ -88,12 +88,12 @@ function stateWithout(shell: Console, disks: readonly string[]): string {
   return /state: (\w+)/.exec(shell.run(HOST, 'zpool status tank').text)?.[1];
 }
 
-function expectWay(game: Game, way): void {
+function expectOption(game: Game, option): void {
   const { pool: before, conditions } = replayGame(game);
-  const { vdevs } = replayGame(way.next).pool;
-  const script = planScript(way.plan.task, way.plan.answer.steps);
+  const { vdevs } = replayGame(option.next).pool;
+  const script = planScript(option.plan.task, option.plan.answer.steps);
   const run = (): Console => {
-    const shell = shellWith(game, way.next);
+    const shell = shellWith(game, option.next);
     expect(shell.run(HOST, script), script.join('\n')).toMatchObject({ text: '', exitCode: 0 });
     shell.advance(10_000);
     return shell;
@@ -104,10 +104,10 @@ function expectWay(game: Game, way): void {
   // For a widened RAIDZ, zfs list shows less than fits.
   if (vdevs.some(isWidened)) expect(usableBytes(vdevs)).toBeGreaterThanOrEqual(spaceIn(shell));
   else expect(usableBytes(vdevs)).toBe(spaceIn(shell));
-  if (way.kind !== 'protect') expect(usableBytes(vdevs)).toBeGreaterThan(usableBytes(before.vdevs));
+  if (option.kind !== 'protect') expect(usableBytes(vdevs)).toBeGreaterThan(usableBytes(before.vdevs));
 
   const { guaranteed } = poolSurvival(vdevs);
-  for (const { result } of way.attempts)
+  for (const { result } of option.attempts)
     expect(poolSurvival(result.pool.vdevs).guaranteed).toBeGreaterThanOrEqual(
       poolSurvival(before.vdevs).guaranteed,
     );
@@ -116,7 +116,7 @@ function expectWay(game: Game, way): void {
   // This starts afresh, because a dRAID's distributed spare may have stepped in by now.
   expect(stateWithout(run(), worst)).toBe('SUSPENDED');
 
-  const back = wayBack(way.attempts, conditions);
+  const back = wayBack(option.attempts, conditions);
   if (!back.ok) return;
   const undone = run();
   expect(
@@ -133,12 +133,12 @@ it('gives the stated space, fault tolerance and way back for every way, also aft
   const seen = new Set<string>();
   await fc.assert(
     fc.property(games, fc.option(fc.nat(), { freq: 2 }), (start, earlier) => {
-      const first = waysOf(start);
+      const first = expansionOptionsOf(start);
       const game = earlier === null ? start : first[earlier % first.length].next;
-      const ways = waysOf(game);
-      expect(ways.map(({ kind }) => kind)).toContain('larger');
-      for (const way of ways) {
-        const { kind, vdev } = way;
+      const options = expansionOptionsOf(game);
+      expect(options.map(({ kind }) => kind)).toContain('larger');
+      for (const option of options) {
+        const { kind, vdev } = option;
         const traits = [
           game.version,
           vdev.layout.type,
@@ -147,7 +147,7 @@ it('gives the stated space, fault tolerance and way back for every way, also aft
           earlier === null,
         ].map((trait) => `${kind} ${trait}`);
         if (!isNeeded(traits)) continue;
-        expectWay(game, way);
+        expectOption(game, option);
         for (const trait of traits) seen.add(trait);
       }
     }),
@@ -155,7 +155,7 @@ it('gives the stated space, fault tolerance and way back for every way, also aft
   );
   const wanted = [
     // Only a pasted pool has space to claim, which `pool-facts.test.ts` plays.
-    ...WAY_KINDS.filter((kind) => kind !== 'claim').flatMap((kind) => [
+    ...OPTION_KINDS.filter((kind) => kind !== 'claim').flatMap((kind) => [
       `${kind} 2.4`,
       ...(kind === 'widen' ? [] : [`${kind} 2.1`]),
     ]),
@@ -170,7 +170,7 @@ it('quotes the simulator for every wish', async () => {
   const seen = new Set<string>();
   await fc.assert(
     fc.property(games, (game) => {
-      for (const { kind, next, attempts, plan, warning } of wishesOf(game)) {
+      for (const { kind, next, attempts, plan, warning } of otherChangesOf(game)) {
         const [attempt] = attempts;
         seen.add(`${kind} ${attempt?.result.ok ? 'runs' : 'refused'}`);
         if (plan) {

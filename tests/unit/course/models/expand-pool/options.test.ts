@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest';
 import { largerSize } from '../../../../../src/course/models/expand-pool/disk-sizes.ts';
 import { formatMove } from '../../../../../src/course/models/expand-pool/move.ts';
-import { wayOf, waysOf } from '../../../../../src/course/models/expand-pool/options.ts';
-import { wishesOf } from '../../../../../src/course/models/expand-pool/other-changes.ts';
+import {
+  expansionOptionOf,
+  expansionOptionsOf,
+} from '../../../../../src/course/models/expand-pool/options.ts';
+import { otherChangesOf } from '../../../../../src/course/models/expand-pool/other-changes.ts';
 import {
   countsOf,
   disksOfSimple,
@@ -20,7 +23,7 @@ function gameOf(disks: string, vdevs: string, others = {}) {
 
 const terabytes = (sizes) => sizes.map((bytes) => Math.round(bytes / 1e12)).join('+');
 const listed = (game) =>
-  waysOf(game).map(({ kind, bought, bays }) => `${kind}: ${terabytes(bought)}, ${bays} bays`);
+  expansionOptionsOf(game).map(({ kind, bought, bays }) => `${kind}: ${terabytes(bought)}, ${bays} bays`);
 
 it.each([
   ['2*hdd4', 'mirror.0-1', ['add: 4+4, 2 bays', 'larger: 8+8, 0 bays']],
@@ -47,16 +50,16 @@ it.each([
 
 it('turns widening from a way into a refused wish on OpenZFS 2.1', () => {
   const [now, then] = ['2.4', '2.1'].map((version) => gameOf('3*hdd4', 'raidz1.0-2', { version }));
-  expect(wishesOf(now).map(({ kind }) => kind)).toEqual(['single', 'parity', 'fewer', 'remove']);
-  expect(waysOf(then).map(({ kind }) => kind)).toEqual(['add', 'larger']);
-  expect(wishesOf(then)[1]).toMatchObject({
+  expect(otherChangesOf(now).map(({ kind }) => kind)).toEqual(['single', 'parity', 'fewer', 'remove']);
+  expect(expansionOptionsOf(then).map(({ kind }) => kind)).toEqual(['add', 'larger']);
+  expect(otherChangesOf(then)[1]).toMatchObject({
     kind: 'wider',
     attempts: [{ result: { rule: 'no-expansion' } }],
   });
 });
 
 it('swaps the disks of a three-way mirror, although adding and removing a vdev takes fewer commands', () => {
-  const { attempts } = wayOf(gameOf('3*hdd4', 'mirror.0-2'), 'larger', 12e12);
+  const { attempts } = expansionOptionOf(gameOf('3*hdd4', 'mirror.0-2'), 'larger', 12e12);
   expect(attempts.map(({ move }) => formatMove(move))).toEqual(
     ['sda sdd', 'sdb sde', 'sdc sdf'].map((disks) => `zpool replace tank ${disks}`),
   );
@@ -66,15 +69,15 @@ it.each([{ trouble: 'missing-disk' }, { trouble: 'checkpoint' }, { trouble: 'rem
   'gives no advice for a pool with %o',
   (state) => {
     const game = gameOf('4*hdd4', 'draid1_2_1.0-3', state);
-    expect(waysOf(game)).toEqual([]);
-    expect(wishesOf(game).map(({ kind }) => kind)).toEqual(['remove']);
+    expect(expansionOptionsOf(game)).toEqual([]);
+    expect(otherChangesOf(game).map(({ kind }) => kind)).toEqual(['remove']);
   },
 );
 
 it('finds every way for the largest pools', () => {
   for (const kind of ['raid10', 'raidz2', 'stripe']) {
     const setup = { ...disksOfSimple({ kind, count: 48, size: 4e12 }), ashift: 12, used: 75 };
-    expect(waysOf({ level: 'free', version: '2.4', moves: [], setup })).toHaveLength(3);
+    expect(expansionOptionsOf({ level: 'free', version: '2.4', moves: [], setup })).toHaveLength(3);
   }
 });
 

@@ -2,7 +2,7 @@
 import { stepsOf } from '../../../../../src/course/models/expand-pool/commands.ts';
 import { type Game, replayGame } from '../../../../../src/course/models/expand-pool/game.ts';
 import { initialPool, LEVEL_IDS, LEVELS, POOL } from '../../../../../src/course/models/expand-pool/levels.ts';
-import { wayOf } from '../../../../../src/course/models/expand-pool/options.ts';
+import { expansionOptionOf } from '../../../../../src/course/models/expand-pool/options.ts';
 import { EXAMPLE } from '../../../../../src/course/models/expand-pool/own-pool.ts';
 import { planScript } from '../../../../../src/course/models/expand-pool/plan-script.ts';
 import { solve } from '../../../../../src/course/models/expand-pool/solver.ts';
@@ -17,7 +17,7 @@ type Solution = readonly [name: string, game: Game, lines: readonly string[]];
 
 export const SOLUTIONS: readonly Solution[] = [
   ...(['add', 'larger', 'widen'] as const).map((kind): Solution => {
-    const { next, plan } = wayOf(AT_START, kind);
+    const { next, plan } = expansionOptionOf(AT_START, kind);
     return [`the way ${kind}`, next, planScript(plan.task, plan.answer.steps)];
   }),
   ...LEVEL_IDS.map((level): Solution => {

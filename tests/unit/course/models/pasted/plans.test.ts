@@ -3,7 +3,7 @@
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
-import { wayOf } from '../../../../../src/course/models/expand-pool/options.ts';
+import { expansionOptionOf } from '../../../../../src/course/models/expand-pool/options.ts';
 import { gameOfRequest, puzzles } from '../../../../../src/course/models/expand-pool/plan-request.ts';
 import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
 import FromAToB from '../../../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
@@ -30,7 +30,7 @@ it('no step follows one that has failed', () => {
 });
 
 it('the stopgap for a disk beside a RAIDZ lets the pool survive that disk', () => {
-  const { next, plan } = wayOf(gameOfRequest(puzzles['undo-raidz']), 'protect');
+  const { next, plan } = expansionOptionOf(gameOfRequest(puzzles['undo-raidz']), 'protect');
   const cluster = new WorkingCluster(sandboxStart(next), true);
   expect(copiedLines(plan)).toEqual(['zpool attach -w tank sdd sde']);
   expect(cluster.paste(copiedLines(plan))).toBe('');

@@ -2,7 +2,7 @@ import { deflateRawSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { presetDesigns } from '../../../../../src/course/models/capacity-calculator/presets.ts';
 import { gameAdapter } from '../../../../../src/course/models/expand-pool/adapter.ts';
-import { waysOf } from '../../../../../src/course/models/expand-pool/options.ts';
+import { expansionOptionsOf } from '../../../../../src/course/models/expand-pool/options.ts';
 import { toRows } from '../../../../../src/course/models/pool-setup/rows.ts';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../../src/course/start/simulation.ts';
@@ -111,7 +111,7 @@ it('opens a lone zpool status in the vdev tools', () => {
 it('plans a mirror for each single disk', () => {
   const [pool] = clusterOf('tank ONLINE 0 0 0\n sda ONLINE 0 0 0\n sdb ONLINE 0 0 0\n').inventory.pools;
   if (!pool) throw new Error('The pool was not read.');
-  expect(waysOf(inExpandPool(pool))[0]).toMatchObject({
+  expect(expansionOptionsOf(inExpandPool(pool))[0]).toMatchObject({
     wanted: Array(2).fill({ layout: { type: 'mirror' }, sizes: [4e12, 4e12] }),
     bought: [4e12, 4e12],
   });

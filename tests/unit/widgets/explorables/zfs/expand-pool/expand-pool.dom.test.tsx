@@ -40,7 +40,7 @@ it.each([
 
 it('goes on from a way, keeps its commands, and takes the whole way back', () => {
   open();
-  const ways = textsOf('.pool-way');
+  const options = textsOf('.pool-way');
   press(/^Swap in larger/);
   const swap = commands();
   press('Go on from here');
@@ -54,7 +54,7 @@ it('goes on from a way, keeps its commands, and takes the whole way back', () =>
   adoptParts(link);
   render(<ExpansionGame lang="en" level="free" />);
   press('Undo');
-  expect(textsOf('.pool-way')).toEqual(ways);
+  expect(textsOf('.pool-way')).toEqual(options);
 });
 
 it.each([
@@ -62,9 +62,9 @@ it.each([
   ['disks:3*hdd4,vdevs:raidz1.0-2', /more parity/, 'You need a new pool'],
   ['disks:3*hdd4,vdevs:raidz1.0-2', /one disk fewer/, 'only applicable to mirror'],
   ['disks:2*hdd4,vdevs:mirror.0-1', /one disk fewer/, 'the next failure can destroy the pool'],
-])('gives no command for the wish on %s about %s', (pool, wish, answer) => {
+])('gives no command for the wish on %s about %s', (pool, otherChange, answer) => {
   open(pool);
-  press(wish);
+  press(otherChange);
   expect(textsOf('.widget-result').join()).toContain(answer);
   expect(commands()).toBe('');
   expect(screen().queryByRole('button', { name: /Go on|Copy$/ })).toBeNull();

@@ -33,7 +33,7 @@ export function toolOf(lang: Lang, settings: Settings): Tool {
 
 /** The parts of a tool that its texts need, while the reader works in the picture and no question is open. */
 const showing = (lang: Lang, view: GameView) =>
-  ({ lang, view, ways: [], linked: { settings: {} }, named: String }) as Tool;
+  ({ lang, view, options: [], linked: { settings: {} }, named: String }) as Tool;
 
 export const feedbackOn = (lang: Lang, view: GameView): Feedback => feedbackOf(showing(lang, view));
 

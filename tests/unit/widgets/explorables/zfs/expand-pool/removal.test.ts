@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TROUBLES } from '../../../../../../src/course/models/expand-pool/apply.ts';
 import { obstructionOf } from '../../../../../../src/course/models/expand-pool/options.ts';
-import { wishesOf } from '../../../../../../src/course/models/expand-pool/other-changes.ts';
+import { otherChangesOf } from '../../../../../../src/course/models/expand-pool/other-changes.ts';
 import { diskCatalogue, versions } from '../../../../../../src/course/models/pool-setup/design.ts';
 import { purposes } from '../../../../../../src/course/models/pool-setup/purpose.ts';
 import { KINDS_WITHOUT_DRAID, MAX_USED } from '../../../../../../src/course/models/pool-setup/rows.ts';
@@ -26,7 +26,7 @@ const settingsOf = (preset: Preset, change = {}): Settings =>
 /** Returns the rule that forbids the removal, or else its effect. */
 function verdict(preset: Preset, change = {}): string {
   const settings = settingsOf(preset, change);
-  const [{ result }] = wishesOf(settings, settings.removed).at(-1).attempts;
+  const [{ result }] = otherChangesOf(settings, settings.removed).at(-1).attempts;
   return result.ok ? result.effect : result.rule;
 }
 
