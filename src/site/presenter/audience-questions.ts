@@ -5,7 +5,7 @@ import { answerOf } from '../../course/quiz/pictures/family.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { downtimeAnswers } from '../../widgets/study/bet/downtime-ranges.ts';
 import { optionLetter } from '../../widgets/study/pictures/LetteredAnswers.tsx';
-import { loadScene } from '../../widgets/study/pictures/load-drawing.ts';
+import { loadDrawing } from '../../widgets/study/pictures/load-drawing.ts';
 import { builtPictureQuestion, pictureEntries } from '../quizzes/pictures.ts';
 import { demoPowerCut } from '../worlds/bet-rows.ts';
 import { audienceTexts, QUESTIONS_FILE, readQuestions, type WrittenQuestion } from './question-file.ts';
@@ -44,7 +44,7 @@ export async function audienceQuestion(id: string, lang: Lang) {
     return { ...asked, ...bet, picture: undefined, explanation: explanation?.[lang] ?? '' };
   }
   const answered = pictureAnswers(written, lang);
-  await loadScene(answered.picture.family);
+  await loadDrawing(answered.picture.family);
   return { ...asked, ...answered };
 }
 
