@@ -42,7 +42,7 @@ const GRADED_WORK_KEY = /^(assignment|exercise):/;
 
 export const loadBrowserView = () => import('./browser-view/index.ts');
 
-function TaskPane({ lang, taskPane }: Pick<WorkbenchProps, 'lang' | 'guide'>) {
+function TaskPane({ lang, taskPane }: Pick<WorkbenchProps, 'lang' | 'taskPane'>) {
   const text = workbenchTexts(lang);
   const { ref, tabIndex } = useScrollStop<HTMLElement>();
   return (
