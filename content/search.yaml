@@ -129,6 +129,9 @@ pages:
   course/:
     en: [webinar, talk, two hours, course overview, short route]
     de: [Webinar, Vortrag, zwei Stunden, Kursübersicht, kurzer Weg]
+  first-hour/:
+    en: [quick start, quickstart]
+    de: [Schnellstart]
   practice/:
     en: [flash cards, flashcards, quiz, quizzes, daily puzzle, practice questions, ready for the exam]
     de: [Karteikarten, Lernkarten, Quiz, Rätsel des Tages, Übungsfragen, Prüfungsvorbereitung]

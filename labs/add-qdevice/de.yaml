@@ -1,6 +1,6 @@
 title: QDevice anbinden und prüfen
 intro: Zwei Nodes brauchen eine Stimme von außen, um einen Ausfall zu überstehen. Sie geben ihnen ein QDevice und testen dann, was bei dessen Ausfall passiert.
-afterFirstHour: Im Schnellstart haben Sie schon auf dieselbe Weise ein QDevice eingerichtet. Neu ist hier der Test, was passiert, wenn das QDevice selbst ausfällt.
+afterFirstHour: In „Cluster aufbauen“ haben Sie schon auf dieselbe Weise ein QDevice eingerichtet. Neu ist hier der Test, was passiert, wenn das QDevice selbst ausfällt.
 onHardware: "Das QDevice gehört auf eine Maschine außerhalb des Clusters, nie in eine VM darauf. Öffnen Sie TCP-Port 5403. Ein frisches Debian lehnt das root-Passwort per SSH ab. Setzen Sie dort für die Einrichtung `PermitRootLogin yes`, oder hinterlegen Sie den SSH-Schlüssel des Nodes. Bevor ein dritter Node beitritt: `pvecm qdevice remove`."
 steps:
   witness:

@@ -1,6 +1,6 @@
 title: Attach and test the QDevice
 intro: Two nodes need a vote from outside to survive a failure. Give them a QDevice, and then test what happens when the QDevice itself fails.
-afterFirstHour: In the quick start, you set up a QDevice in the same way. This lab adds a test of what happens when the QDevice itself fails.
+afterFirstHour: In “Build a cluster”, you set up a QDevice in the same way. This lab adds a test of what happens when the QDevice itself fails.
 onHardware: "The QDevice belongs on a machine outside the cluster, never in a VM on it. Open TCP port 5403. A fresh Debian refuses root’s password over SSH, so set `PermitRootLogin yes` there during the setup, or install the node’s SSH key. Before a third node joins: `pvecm qdevice remove`."
 steps:
   witness:

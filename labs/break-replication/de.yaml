@@ -1,6 +1,6 @@
 title: Replikation einrichten und kaputtmachen
 intro: Ein Replikat ist nur so aktuell wie der letzte erfolgreiche Lauf. Sie replizieren den Shop (VM 100, hier W2016-BCST genannt) nach PMX2, lassen den Job an einem vollen Pool fehlschlagen und reparieren ihn.
-afterFirstHour: "Im Schnellstart haben Sie denselben Replikationsjob schon angelegt und nach einem SSH-Ausfall repariert. Neu ist hier eine andere Störung: ein voller Ziel-Pool."
+afterFirstHour: "In „Cluster aufbauen“ haben Sie denselben Replikationsjob schon angelegt und nach einem SSH-Ausfall repariert. Neu ist hier eine andere Störung: ein voller Ziel-Pool."
 onHardware: "Die Befehle sind dieselben. Für die Replikation lohnt sich ein eigenes Netz: Die Migrationseinstellungen unter Rechenzentrum → Optionen gelten auch für sie."
 steps:
   job:

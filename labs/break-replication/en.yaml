@@ -1,6 +1,6 @@
 title: Set up and break replication
 intro: A replica is only as recent as the last successful run. Replicate the shop (VM 100, here named W2016-BCST) to PMX2, make the runs fail with a full pool, and then repair the job.
-afterFirstHour: "In the quick start, you created the same replication job and repaired it after SSH had been stopped. This lab adds a different fault: a full target pool."
+afterFirstHour: "In “Build a cluster”, you created the same replication job and repaired it after SSH had been stopped. This lab adds a different fault: a full target pool."
 onHardware: "The commands are the same. A dedicated network is worthwhile: Datacenter → Options → Migration Settings also applies to replication."
 steps:
   job:

@@ -1,6 +1,6 @@
 title: Einen Dual-Node-Cluster aufbauen
 intro: "Jetzt richten Sie alles selbst ein: Aus zwei neuen Nodes und einem kleinen Debian-Host bauen Sie einen Cluster, der einen Stromausfall übersteht. Im Simulator lautet das root-Passwort „proxmox“."
-afterFirstHour: Im Schnellstart haben Sie einen solchen Cluster schon mit Anleitung aufgebaut. Hier arbeiten Sie selbstständig und legen zusätzlich einen zweiten Corosync-Link, den ersten Pool, den Storage und die VM an.
+afterFirstHour: In „Cluster aufbauen“ wurden Sie schon durch diese Einrichtung geführt. Hier arbeiten Sie selbstständig und legen zusätzlich einen zweiten Corosync-Link, den ersten Pool, den Storage und die VM an.
 onHardware: Lösen Sie dieselben Aufgaben auf Ihren eigenen Rechnern und lassen Sie sie anhand der Ausgabe eines Befehls prüfen.
 steps:
   cluster:

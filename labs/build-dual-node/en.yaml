@@ -1,6 +1,6 @@
 title: Build a dual-node cluster
 intro: "Now do the whole setup yourself: turn two new nodes and a small Debian host into a cluster that survives a power cut. In the simulator, the root password is “proxmox”."
-afterFirstHour: In the quick start, you built such a cluster with guidance. In this lab, you work on your own, add a second Corosync link, and also create the first pool, the storage and the VM.
+afterFirstHour: In “Build a cluster”, you were guided through the same setup. In this lab, you work on your own, add a second Corosync link, and also create the first pool, the storage and the VM.
 onHardware: Do the same tasks on your own machines, and have them checked from the output of one command.
 steps:
   cluster:

@@ -1,4 +1,4 @@
-title: "Schnellstart: aufbauen, ausfallen lassen, reparieren"
+title: Cluster aufbauen, ausfallen lassen und reparieren
 intro: Sie haben zwei simulierte Proxmox-Server (PMX1 und PMX2) und eine virtuelle Maschine mit einem Webshop (VM 100, Name „web“). Sie soll einen Stromausfall überstehen. Hier geht nichts kaputt, und Ihr Stand wird gespeichert.
 onHardware: Dialoge und Befehle sind dieselben, aber Debian lehnt bei `pvecm qdevice setup` das Passwort von root ab, und `apt update` meldet ohne Subskription Fehler. Die unten verlinkte Seite hilft bei beidem. Geben Sie dem Cluster einen zweiten Link in einem anderen Netz, und machen Sie weiter Backups, denn ein Replikat übernimmt auch Ihre Fehler.
 checks:

@@ -1,4 +1,4 @@
-title: "Quick start: build it, break it, repair it"
+title: Build a cluster, break it and repair it
 intro: You have two simulated Proxmox VE servers (PMX1 and PMX2) and one virtual machine with a web shop (VM 100, named “web”). Make that VM survive a power cut. Nothing can be damaged here, and your place is saved.
 onHardware: The dialogs and commands are the same, but Debian refuses root’s password at `pvecm qdevice setup`, and `apt update` reports errors without a subscription. The page linked below solves both. Give the cluster a second link on another network, and keep making backups, because a replica also copies your mistakes.
 checks:

@@ -1,6 +1,6 @@
 title: Cluster erstellen und beitreten
 intro: Die Lektion hat gezeigt, was es bringt, zwei Server zum Cluster zu verbinden. Jetzt verbinden Sie PMX1 und PMX2 selbst und prüfen, ob beide ihre Konfiguration teilen.
-afterFirstHour: Im Schnellstart haben Sie schon einen Cluster erstellt und den zweiten Node aufgenommen. Neu sind hier ein zweiter Corosync-Link und ein Blick in das gemeinsame Verzeichnis `/etc/pve`.
+afterFirstHour: In „Cluster aufbauen“ haben Sie schon einen Cluster erstellt und den zweiten Node aufgenommen. Neu sind hier ein zweiter Corosync-Link und ein Blick in das gemeinsame Verzeichnis `/etc/pve`.
 onHardware: Befehle und Dialoge sind dieselben. Prüfen Sie vorher, ob die Uhren übereinstimmen, die Hostnamen endgültig sind und die Latenz unter 5 ms liegt. Geben Sie jedem Corosync-Netz eigene Ports und einen eigenen Switch.
 steps:
   create:

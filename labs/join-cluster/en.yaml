@@ -1,6 +1,6 @@
 title: Create and join a cluster
 intro: The lesson showed what you gain by joining two servers into a cluster. Now join PMX1 and PMX2 yourself, and check that they share their configuration.
-afterFirstHour: In the quick start, you created a cluster and joined the second node. This lab adds a second Corosync link and a look at the shared directory `/etc/pve`.
+afterFirstHour: In “Build a cluster”, you created a cluster and joined the second node. This lab adds a second Corosync link and a look at the shared directory `/etc/pve`.
 onHardware: The commands and dialogs are the same. First check that the clocks agree, that the host names are final and that the latency is below 5 ms. Give each Corosync network its own ports and switch.
 steps:
   create:

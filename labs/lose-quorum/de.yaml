@@ -1,6 +1,6 @@
 title: Quorum verlieren und zurückgewinnen
 intro: Ein Cluster braucht drei Stimmen, um den Verlust einer zu verkraften, doch dieser hat nur zwei. Sie schalten einen Node aus und prüfen, was der andere noch kann. Auf PMX1 liegt VM 100, eine gestoppte Test-VM ohne Disk.
-afterFirstHour: Im Schnellstart haben Sie das Quorum schon verloren und zurückgewonnen. Neu ist hier der Noteingriff, mit dem der verbliebene Node allein eine VM starten kann.
+afterFirstHour: In „Cluster aufbauen“ haben Sie das Quorum schon verloren und zurückgewonnen. Neu ist hier der Noteingriff, mit dem der verbliebene Node allein eine VM starten kann.
 onHardware: "Sehen Sie nach, ob der andere Node wirklich aus ist: an der Fernwartung (IPMI, iDRAC, iLO), am Netzteil, im Rack. Ein Ping beweist es nicht."
 steps:
   lose:

@@ -1,6 +1,6 @@
 title: Lose and regain quorum
 intro: A cluster needs three votes to survive the loss of one, but this one has only two. Power off a node and find out what the other can still do. VM 100 is a stopped test VM on PMX1 and has no disk.
-afterFirstHour: In the quick start, you lost quorum and regained it. This lab adds the emergency override that lets the remaining node start a VM on its own.
+afterFirstHour: In “Build a cluster”, you lost quorum and regained it. This lab adds the emergency override that lets the remaining node start a VM on its own.
 onHardware: Verify that the other node is really off, through remote management (IPMI, iDRAC, iLO) or at the rack. A failed ping is no proof.
 steps:
   lose:

@@ -1,6 +1,6 @@
 title: Die eigene MTTR messen
 intro: Nicht jeder Failover dauert gleich lang. Sie messen einen ohne und einen mit Ausfall des HA-Masters und berechnen Ihre mittlere Wiederherstellungszeit (MTTR). Der Shop (VM 100, hier web1 genannt) läuft unter HA auf PMX2 und wird zum HA-Master PMX1 repliziert.
-afterFirstHour: Im Schnellstart haben Sie schon einen Failover gemessen. Hier vergleichen Sie zwei, einen mit und einen ohne Ausfall des HA-Masters, und berechnen den Mittelwert.
+afterFirstHour: In „Cluster aufbauen“ haben Sie schon einen Failover gemessen. Hier vergleichen Sie zwei, einen mit und einen ohne Ausfall des HA-Masters, und berechnen den Mittelwert.
 onHardware: "Messen Sie es an Ihrem Cluster, bevor er in Betrieb geht: Ziehen Sie zehnmal den Stecker und stoppen Sie die Zeit. Die Wartezeiten sind dieselben, nur Ihre VM bootet anders."
 steps:
   other:

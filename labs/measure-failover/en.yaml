@@ -1,6 +1,6 @@
 title: Measure your own MTTR
 intro: A failover does not always take the same time. Measure one in which the HA master survives and one in which it fails, and calculate your mean time to recovery (MTTR). The shop (VM 100, here named web1) runs under HA on PMX2 and is replicated to PMX1, which is the HA master.
-afterFirstHour: In the quick start, you measured one failover. In this lab, you compare two, one of which also takes down the HA master, and calculate their mean.
+afterFirstHour: In “Build a cluster”, you measured one failover. In this lab, you compare two, one of which also takes down the HA master, and calculate their mean.
 onHardware: "Measure it on your cluster before it goes into production: pull the plug ten times and time each failover. The timeouts are the same, but your VM’s boot time will differ."
 steps:
   other:

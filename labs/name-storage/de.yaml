@@ -1,6 +1,6 @@
 title: Einen Storage für zwei Pools einrichten
 intro: Ein Gast kann nur dann auf beiden Nodes laufen, wenn sie gleichnamige Pools unter einer Storage-ID haben. Das richten Sie für PMX1 und PMX2 ein.
-afterFirstHour: Im Schnellstart haben Sie schon denselben Pool auf PMX2 angelegt und einen vorhandenen Storage angepasst. Hier legen Sie auch den Storage selbst an.
+afterFirstHour: In „Cluster aufbauen“ haben Sie schon denselben Pool auf PMX2 angelegt und einen vorhandenen Storage angepasst. Hier legen Sie auch den Storage selbst an.
 onHardware: "Die Befehle sind dieselben, nur heißen Ihre Disks anders: `ls -l /dev/disk/by-id`. Wer Proxmox VE auf ZFS installiert hat, findet auf beiden Nodes schon `rpool` und den Storage `local-zfs`; er erfüllt denselben Zweck."
 steps:
   pool:

@@ -1,6 +1,6 @@
 title: Set up one storage for two pools
 intro: A guest can run on either node only if both have a pool of the same name, under one storage ID. Set this up for PMX1 and PMX2.
-afterFirstHour: In the quick start, you created the same pool on PMX2 and edited an existing storage. In this lab, you also create the storage yourself.
+afterFirstHour: In “Build a cluster”, you created the same pool on PMX2 and edited an existing storage. In this lab, you also create the storage yourself.
 onHardware: "The commands are the same, but your disks have different names: `ls -l /dev/disk/by-id`. If you installed Proxmox VE on ZFS, both nodes have `rpool` and the storage `local-zfs` already; that serves the same purpose."
 steps:
   pool:

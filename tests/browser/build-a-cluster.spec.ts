@@ -76,7 +76,7 @@ async function loseQuorum(admin: Admin) {
   await answer(admin, /no quorum/);
 }
 
-test('a newcomer builds the cluster of the first hour by clicking, and sees it lose quorum', async ({
+test('a newcomer builds the cluster by clicking, and sees it lose quorum', async ({
   page,
   context,
 }) => {
@@ -88,7 +88,7 @@ test('a newcomer builds the cluster of the first hour by clicking, and sees it l
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/');
-  await page.getByRole('link', { name: 'Build it Quick start' }).click();
+  await page.getByRole('link', { name: 'Build it Build a cluster' }).click();
   await expect(page.locator('.guide h2')).toHaveText('Create a cluster', LONG_TIMEOUT);
   await expect(page.locator('.lab-where')).toContainText('demo');
   await expect(admin.tree).toBeVisible(LONG_TIMEOUT);

@@ -1,4 +1,4 @@
-/** The layout of the first hour, and of one lab of each kind. `first-step.test.ts` limits the texts of all labs. */
+/** The layout of "Build a cluster", and of one lab of each kind. `first-step.test.ts` limits the texts of all labs. */
 import { expect, type Page } from '@playwright/test';
 import { BUILD_A_CLUSTER_ID, labSlug } from '../../src/site/exercises/catalog.ts';
 import { loadExercise } from '../../src/site/exercises/index.ts';
@@ -41,7 +41,7 @@ test('the layout check reports a clipped name and overlapping controls', async (
 });
 
 // German has the longer texts, and Click mode leaves the guide less room.
-test('help leads to the result of the first hour; each step fits a laptop, and the fullest also a phone', async ({
+test('help leads to the result of "Build a cluster"; each step fits a laptop, and the fullest also a phone', async ({
   page,
 }) => {
   test.setTimeout(300_000);

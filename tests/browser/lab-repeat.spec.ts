@@ -12,7 +12,7 @@ const RECORD = JSON.stringify({
 });
 const ADDS = /This lab adds a second Corosync link/;
 
-test('after the first hour, a lab that repeats it says what it adds and offers to go on', async ({
+test('after "Build a cluster", a lab that repeats it says what it adds and offers to go on', async ({
   page,
 }) => {
   const lesson = '/en/clustering/what-a-cluster-is/';

@@ -153,7 +153,7 @@ for (const lab of ['lab-02', 'lab-09', 'lab-10']) {
   });
 }
 
-test('the first hour preloads all that its first step needs, within its budget', async ({
+test('"Build a cluster" preloads all that its first step needs, within its budget', async ({
   page,
   network,
 }) => {

@@ -12,7 +12,7 @@ test('each of the five sections is marked and has its own sidebar', async ({ pag
       'The tour',
       'The short course',
       'Recap and quiz',
-      'Quick start',
+      'Build a cluster',
       'drills',
       'exam',
       'demo',

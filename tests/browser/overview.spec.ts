@@ -79,7 +79,7 @@ test('all pages that show a learner’s progress agree on their counts', async (
   await expect(page.locator('[data-total=labs]')).toHaveText(
     `Labs 1 of ${labs} In the guides: 0 of ${guides}`,
   );
-  await expect(page.locator('.progress-totals')).toContainText('Quick start done finished with help');
+  await expect(page.locator('.progress-totals')).toContainText('Build a cluster done finished with help');
   await expect(page.locator('[data-total=lessons]')).toContainText(`${done} of ${LESSONS.length}`);
   await page.goto('/en/exam/final/');
   await expect(page.locator('.exam-coverage')).toContainText(`${done} of ${LESSONS.length} lessons`);

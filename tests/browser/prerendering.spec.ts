@@ -31,7 +31,7 @@ test('a prepared lab leaves storage untouched until it is opened', async ({ tabs
   const before = await tab.run(STORED);
   await tab.hover(`.map-row a[href="${LAB}"]`);
   await tabs.prepared(LAB);
-  // The first hour saves its input mode as soon as it starts.
+  // "Build a cluster" saves its input mode as soon as it starts.
   await tab.open('/en/course/');
   await tab.hover('.path a[href="/en/first-hour/"]');
   const lab = await tabs.prepared('/en/first-hour/');

@@ -250,6 +250,6 @@ test('after the last lesson, the closing quiz finishes the short course', async 
   await expect(page.locator('.quiz-score')).toHaveText('You have finished the short course.');
   await expect(page.locator('.core-heading p')).toContainText('finished');
   await expect(page.locator('.site-progress')).toContainText(/Short course\s✓/);
-  await expect(page.locator('.quiz .button-primary')).toHaveText(/^Now build it yourself/);
-  await expect(page.locator('.path [aria-current]')).toContainText('Quick start');
+  await expect(page.locator('.quiz .button-primary')).toHaveText(/^Now build a cluster yourself/);
+  await expect(page.locator('.path [aria-current]')).toContainText('Build a cluster');
 });

@@ -80,7 +80,7 @@ test('with blocked storage, pages show a notice and prompt before leaving only i
   await expect(page.locator('.exam-storage')).toContainText('before you start');
 });
 
-test('with blocked storage, the first hour, a lab and a guide open without an error', async ({ page }) => {
+test('with blocked storage, "Build a cluster", a lab and a guide open without an error', async ({ page }) => {
   await page.addInitScript(blockStorage);
   const errors = collectPageErrors(page);
   await page.goto('/en/first-hour/');

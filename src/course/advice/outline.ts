@@ -8,7 +8,7 @@ export interface CourseOutline {
   readonly modules: readonly ModuleOutline[];
   readonly lessonOf: {
     readonly question: Lessons;
-    /** Covers the labs, the introductory "first hour" exercise and the exercises of the how-to guides. */
+    /** Covers the labs, "Build a cluster" and the exercises of the how-to guides. */
     readonly lab: Lessons;
     readonly drill: Lessons;
   };

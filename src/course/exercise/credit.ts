@@ -75,7 +75,7 @@ export function labStatus(record: SavedProgress, id: string): 'new' | 'started' 
   return helpVerdict(result) === 'helped' ? 'helped' : 'unaided';
 }
 
-/** Whether the learner has done these steps of the first hour, and nothing yet in the lab that repeats them. */
+/** Whether the learner has done these steps of "Build a cluster", and nothing yet in the lab that repeats them. */
 export function isRepeat(record: SavedProgress, id: string, firstHourSteps: readonly string[]): boolean {
   if (readEntry(record, 'labs', id) || readEntry(record, 'runs', tallyKey(id))?.done) return false;
   if (readEntry(record, 'labs', BUILD_A_CLUSTER_ID)) return true;

@@ -110,7 +110,7 @@ export interface Exercise {
   readonly intro: string;
   /** Describes how the exercise compares with real machines. */
   readonly onHardware?: string | undefined;
-  /** The steps of the first hour that the lab repeats, and what it says to a learner who has done them. */
+  /** The steps of "Build a cluster" that the lab repeats, and what it says to a learner who has done them. */
   readonly firstHour?: { readonly steps: readonly string[]; readonly text: string } | undefined;
   /** The initial state of the cluster. Absent for a lab without a cluster. */
   readonly start?: Start | undefined;

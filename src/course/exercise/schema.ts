@@ -109,7 +109,7 @@ export const exerciseSchema = fields({
   needsNewest: z.optional(z.boolean()),
   /** A guided tour: every step shows its full solution, and the help taken is not rated. */
   guided: z.optional(z.boolean()),
-  /** The steps of the first hour that this lab repeats. A learner who has done them sees the text `afterFirstHour`. */
+  /** The steps of "Build a cluster" that this lab repeats. A learner who has done them sees the text `afterFirstHour`. */
   firstHourSteps: z.optional(z.array(id).check(z.minLength(1))),
   tool: z.optional(z.enum(['arena', 'block-builder'])),
   /** Treat words in braces as literal text rather than as unfilled placeholders. */

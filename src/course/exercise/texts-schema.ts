@@ -53,7 +53,7 @@ export const textsSchema = z.partial(
     title: text,
     intro: text,
     onHardware: text,
-    /** What the first hour has covered, and what this lab adds. */
+    /** What "Build a cluster" has covered, and what this lab adds. */
     afterFirstHour: text,
     /** The sentences of the checks in `checks.ts`. */
     checks: byId(text),

@@ -8,7 +8,7 @@ import type { Section } from './sections.ts';
 import { bestExam } from './standing.ts';
 
 /**
- * The number of results elsewhere after which a begun quick start counts as left. One is not enough, because it links
+ * The number of results elsewhere after which "Build a cluster" counts as abandoned. One is not enough, because it links
  * to lessons.
  */
 const RESULTS_TO_LEAVE_BUILD_A_CLUSTER = 2;
@@ -36,7 +36,7 @@ export function hasBegun(record: SavedProgress, { kind, id }: LearningStep): boo
   return kind === 'exam' && readSection(record, 'exams').size + readSection(record, 'grades').size > 0;
 }
 
-/** When the learner last worked on the quick start, unless they have finished it or turned to something else since. */
+/** When the learner last worked on "Build a cluster", unless they have finished it or turned to something else since. */
 function buildAClusterTime(record: SavedProgress, path: LearningPath): number {
   const atMs = timeOf(record, 'runs', `lab:${path.buildACluster.id}`);
   const first = path.steps.find((step) => step.core);
@@ -61,7 +61,7 @@ function isExamOpen(record: SavedProgress, id: string): boolean {
   return !grade.isPassed && grade.percent >= PASS_PERCENT && attempt.practical !== undefined;
 }
 
-/** The quick start, placement test, drills or exam, if the learner is in the middle of it. */
+/** "Build a cluster", placement test, drills or exam, if the learner is in the middle of it. */
 function interruptedStep(record: SavedProgress, path: LearningPath): LearningStep | undefined {
   const placedAtMs = timeOf(record, 'placement', 'result');
   const finished = finishedStops(record, path);

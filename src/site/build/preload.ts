@@ -76,7 +76,7 @@ const START_LINKED_DEMO =
 
 /**
  * Returns an inline script that activates the preceding template if the user is in Click mode. It
- * reads the preference saved by `workbench/input-mode.ts`. The guided first hour defaults to that mode.
+ * reads the preference saved by `workbench/input-mode.ts`. "Build a cluster" defaults to that mode.
  */
 const clickModeScript = (isDefault: boolean): string =>
   `if((localStorage?.getItem('quorate-input-mode')??'${isDefault ? 'click' : 'type'}')==='click')${ACTIVATE_PRELOADS}`;

@@ -70,7 +70,7 @@ function trackLesson(lessonEnd: HTMLElement): void {
   markWhenAnswered(mark);
   const next = lessonEnd.parentElement?.querySelector<HTMLElement>('[data-next-step]');
   next?.addEventListener('click', () => {
-    // A learner who returns to a begun quick start has only looked something up.
+    // A learner who returns to an unfinished "Build a cluster" has only looked something up.
     if (next.dataset.kind !== 'first-hour' || !progressStore.get('runs', `lab:${BUILD_A_CLUSTER_ID}`)) mark();
   });
 }

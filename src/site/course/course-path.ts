@@ -12,7 +12,7 @@ import { navigationTexts } from '../navigation/texts.ts';
 import { COURSE, lessonSlug, PARTS, quizSlug, SHORT_COURSE_QUIZ_SLUG } from './course-map.ts';
 
 export const TOUR_MINUTES = 12;
-/** The quick start's time, rounded up to five minutes. */
+/** The time of "Build a cluster", rounded up to five minutes. */
 export const BUILD_A_CLUSTER_MINUTES = 5 * Math.ceil((await minutesOf(BUILD_A_CLUSTER_ID)) / 5);
 
 /**

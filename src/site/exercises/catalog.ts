@@ -29,7 +29,7 @@ export const labSlug = (id: string): string => (id === BUILD_A_CLUSTER_ID ? id :
 export const guideOf = ({ folder }: CatalogEntry): string | undefined => /^how-to\/(.+)$/.exec(folder)?.[1];
 
 /**
- * Whether a lesson shows this lab. The first hour, the dual node and the guides' exercises only name a lesson as
+ * Whether a lesson shows this lab. "Build a cluster", the dual node and the guides' exercises only name a lesson as
  * their topic.
  */
 export const isLessonLab = (entry: CatalogEntry): boolean =>

@@ -30,7 +30,7 @@ function lastFinishedLesson(
     .at(-1);
 }
 
-/** Names the lesson or quick start that was finished last. It is empty if nothing is finished. */
+/** Recalls what was finished last: a lesson or "Build a cluster". It is empty if nothing is finished. */
 export function recapText(lang: Lang, record: SavedProgress, lessons: readonly LessonSummary[]): string {
   const text = textsFor(lang, { de, en });
   const lesson = lastFinishedLesson(record, lessons);

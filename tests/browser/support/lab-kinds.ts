@@ -7,7 +7,7 @@ import { firstStepLines } from '../../unit/widgets/activities/lab/task-pane-line
 
 const ENTRIES = builtInCatalog().filter(({ kind, id }) => kind === 'lab' && id !== BUILD_A_CLUSTER_ID);
 
-/** Every lab but the first hour, which has tests of its own. */
+/** Every lab but "Build a cluster", which has tests of its own. */
 export const loadLabs = (lang: 'de' | 'en') => Promise.all(ENTRIES.map(({ id }) => loadExercise(id, lang)));
 
 /** The first of the items for which `size` is greatest. */

@@ -28,7 +28,7 @@ describe('a lab is a repeat', () => {
     expect(repeats(withSteps(EMPTY_PROGRESS, BUILD_A_CLUSTER, 'create', 'join'))).toBe(true);
   });
 
-  it('after the whole first hour, without counting as finished', () => {
+  it('after all of "Build a cluster", without counting as finished', () => {
     expect(repeats(FINISHED)).toBe(true);
     expect(labStatus(FINISHED, LAB.id)).toBe('new');
   });
@@ -40,7 +40,7 @@ describe('a lab is a repeat', () => {
   });
 });
 
-describe.each(REPEATS)('$file.id, which repeats the first hour,', (source) => {
+describe.each(REPEATS)('$file.id, which repeats "Build a cluster",', (source) => {
   const { firstHourSteps, ...plain } = source.file;
 
   it('names steps that exist, and has a text in every language', () => {

@@ -1,4 +1,4 @@
-/** The first hour's incident, its usual mistakes and its measurement. */
+/** The incident of "Build a cluster", its usual mistakes and its measurement. */
 import { describe, expect, it } from 'vitest';
 import { measurePowerCut } from '../../../src/course/exercise/facts/power-cut.ts';
 import { type Learner, openLab } from './learner.ts';
@@ -51,7 +51,7 @@ const MISTAKES = [
   ['plug', cut('PMX2'), 'wrong machine'],
 ] as const;
 
-describe('the first hour', { timeout: 120_000 }, () => {
+describe('Build a cluster', { timeout: 120_000 }, () => {
   it('gives advice on the usual mistakes, continues after a reset, and ends with a measurement', async () => {
     const learner = await openLab('first-hour');
     for (const [step, make, advice] of MISTAKES) {

@@ -31,7 +31,7 @@ test('a passed exam keeps its tick and leads to the certificate', () => {
     ]);
 });
 
-test('the short course that an LMS has as passed keeps its tick and leads to the quick start', () => {
+test('the short course that an LMS has as passed keeps its tick and leads to "Build a cluster"', () => {
   const { record } = learners.find(({ completion }) => completion === 'short-course');
   expect([finishedStops(record, path).core, nextStep(record, path)]).toEqual([true, path.buildACluster]);
 });

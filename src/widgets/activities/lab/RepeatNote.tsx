@@ -1,4 +1,4 @@
-/** Tells a learner who has done the first hour what this lab adds to it, and offers to go on instead. */
+/** Tells a learner who has done "Build a cluster" what this lab adds to it, and offers to go on instead. */
 import { isRepeat } from '../../../course/exercise/credit.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../../i18n/language.ts';

@@ -1,6 +1,6 @@
 /**
  * Asks the learner to bet on the downtime and data loss after a power cut. The bet is saved in the saved progress, so
- * that later simulations can show it too. A learner who measured both in the first hour sees those figures instead.
+ * that later simulations can show it too. A learner who measured both in "Build a cluster" sees those figures instead.
  */
 import { useState } from 'preact/hooks';
 import { readEntry } from '../../../course/progress/saved-progress.ts';

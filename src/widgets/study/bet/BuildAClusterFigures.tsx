@@ -1,4 +1,4 @@
-/** Shows the downtime and data loss that the learner measured in the first hour, above the simulator's results. */
+/** Shows the downtime and data loss that the learner measured in "Build a cluster", above the simulator's results. */
 import type { Measurement } from '../../../course/progress/sections.ts';
 import { architectures } from '../../../course/three-architectures/architectures.ts';
 import { spanText } from '../../../i18n/duration.ts';

@@ -55,7 +55,7 @@ function Comparison({ lang, reference, record }: Props & { readonly record: Save
   const bet = betOf(record);
   const buildACluster = readEntry(record, 'measurements', 'first-hour');
   const rows = [
-    // After the first hour, the lesson no longer asks for a bet.
+    // After "Build a cluster", the lesson no longer asks for a bet.
     ...(buildACluster && !bet ? [] : [['bet', bet] as const]),
     ['buildACluster', buildACluster],
     ['lab', readEntry(record, 'measurements', 'lab')],

@@ -57,17 +57,17 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
   ['tour', 'after only a bet', [[['bet', 'bet', 'v1']]]],
   ['L1.1', 'for someone who passed the tour by and opened it', [open('L1.1')]],
   ['L1.1', 'after the tour', [TOUR]],
-  ['L1.1', 'for someone who left the first hour for the tour', [BEGUN, TOUR]],
+  ['L1.1', 'for someone who left "Build a cluster" for the tour', [BEGUN, TOUR]],
   ['first-hour', 'for someone who went from the tour into it', [TOUR, BEGUN]],
   ['tour', 'after a placement test without any knowledge', [placementEntries(placementResultFor())]],
   ['first-hour', 'while it is unfinished', [read('L0.1'), BEGUN]],
   ['first-hour', 'after reading one of the lessons that it links to', [BEGUN, read('L7.3')]],
   ['L1.1', 'after only the quiz of the core', [[score('course', 5)]]],
   ['L1.1', 'after one lesson from the middle of the core', [read('L7.2')]],
-  ['L1.1', 'after the first hour', [read('L7.3'), BUILD_A_CLUSTER]],
+  ['L1.1', 'after "Build a cluster"', [read('L7.3'), BUILD_A_CLUSTER]],
   ['L1.1', 'for someone who began with the introduction', [read('L0.1')]],
   ['L1.2', 'for someone who began with the core', [BEGUN, read('L1.1')]],
-  ['L1.1', 'for someone who gave up the first hour', [BEGUN, read('L4.1', 'L4.2')]],
+  ['L1.1', 'for someone who gave up "Build a cluster"', [BEGUN, read('L4.1', 'L4.2')]],
   ['drills', 'for someone who began with a drill', [DRILLS.slice(0, 1)]],
   ['L1.2', 'for someone who read on after a drill', [DRILLS.slice(0, 1), read('L1.1')]],
   ['L1.1', 'for someone who has only solved three drills', [DRILLS]],
@@ -83,9 +83,9 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
   ['first-hour', 'after passing their quiz', [read(...CORE), [score('course', 8)]]],
   ['first-hour', 'after a deeper lesson too', [SHORT_COURSE_DONE, read('L1.4')]],
   ['first-hour', 'when it was begun before the short course', [BEGUN, SHORT_COURSE_DONE]],
-  ['drills', 'after the short course and the first hour', [BUILD_A_CLUSTER, SHORT_COURSE_DONE]],
-  ['drills', 'after two drills, without the first hour', [SHORT_COURSE_DONE, DRILLS.slice(1), read('L1.4')]],
-  ['exam', 'after three drills, without the first hour', [SHORT_COURSE_DONE, DRILLS]],
+  ['drills', 'after the short course and "Build a cluster"', [BUILD_A_CLUSTER, SHORT_COURSE_DONE]],
+  ['drills', 'after two drills, without "Build a cluster"', [SHORT_COURSE_DONE, DRILLS.slice(1), read('L1.4')]],
+  ['exam', 'after three drills, without "Build a cluster"', [SHORT_COURSE_DONE, DRILLS]],
   ['L1.4', 'after the short course and a failed written part', [SHORT_COURSE_DONE, failed(20)]],
   ['placement', 'while the test is running', [BEGUN, TESTING]],
   ['L1.1', 'when the test was abandoned', [TESTING, read('L0.1')]],
@@ -196,11 +196,11 @@ describe('the button', () => {
     [undefined, [], expect.stringMatching(/^Start the tour · 12\smin$/)],
     ['tour', [], 'Start the short course'],
     ['tour', read('L1.1'), 'Next: Live migration'],
-    [undefined, BEGUN, 'Continue: Quick start'],
-    ['dual-node/qdevice', BEGUN, 'Next: Quick start'],
+    [undefined, BEGUN, 'Continue: Build a cluster'],
+    ['dual-node/qdevice', BEGUN, 'Next: Build a cluster'],
     ['clustering/what-a-cluster-is', [], `Next: ${SHORT_COURSE_LESSONS[1].title.en}`],
     ['ceph/zfs-or-ceph', read(...CORE), 'Next: Recap and quiz'],
-    [undefined, SHORT_COURSE_DONE, expect.stringMatching(/^Now build it yourself: Quick start · 30\smin$/)],
+    [undefined, SHORT_COURSE_DONE, expect.stringMatching(/^Now build a cluster yourself · 30\smin$/)],
     [undefined, [...SHORT_COURSE_DONE, ...BUILD_A_CLUSTER], 'Now repair it: Incident drills'],
     [undefined, [...SHORT_COURSE_DONE, DRILLS[0]], 'Continue: Incident drills'],
     [undefined, [...read(...CORE), score('course', 2)], 'Continue: Recap and quiz'],
@@ -249,7 +249,7 @@ describe('the button', () => {
     expect(hrefWith(read('L0.1'))).toBe('/en/clustering/what-a-cluster-is/');
   });
 
-  it('leads from the end of the first hour to the first core lesson', () => {
+  it('leads from the end of "Build a cluster" to the first core lesson', () => {
     expect(linkAfterActivity('en', EMPTY_PROGRESS, path, '/en/first-hour/').href).toBe(
       '/en/clustering/what-a-cluster-is/',
     );

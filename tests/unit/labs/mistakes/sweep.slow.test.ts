@@ -95,7 +95,7 @@ describe('a single slip', { timeout: 600_000 }, () => {
     expect(await findTraps(lab)).toEqual([]);
   });
 
-  it('is found in revision 1 of the first hour, which accepted any link 0', async () => {
+  it('is found in revision 1 of "Build a cluster", which accepted any link 0', async () => {
     const lab = await loadExercise('first-hour', 'en', {}, 1);
     expect(await findTraps({ ...lab, steps: lab.steps.slice(0, 2) })).toEqual([
       'create: PMX1# pvecm create demo blocks join',

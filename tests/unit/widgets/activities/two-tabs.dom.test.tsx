@@ -53,7 +53,7 @@ function expectNoSolutionCounted(): void {
   expect(JSON.stringify(progressStore.record)).not.toMatch(/solutions\W+[1-9]/);
 }
 
-it('the first hour is handed over to another tab', async () => {
+it('"Build a cluster" is handed over to another tab', async () => {
   const name = newName();
   await openLab('first-hour', 'type', { name });
   expect(channelOfWork()).toContain(name);

@@ -149,7 +149,7 @@ it('help reveals the answer to a question, which must still be entered', async (
   await goToNextStep();
 });
 
-it('a lab that repeats the first hour says what it adds', async () => {
+it('a lab that repeats "Build a cluster" says what it adds', async () => {
   await openLab('LAB-01', 'type');
   expect(find('.lab-repeat')).toBeNull();
   progressStore.set('labs', 'first-hour', { finishedAt: 1, hints: 0, solutions: 0 });

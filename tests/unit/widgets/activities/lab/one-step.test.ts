@@ -101,7 +101,7 @@ describe('the moves on offer', () => {
     return learner;
   }
 
-  it('are only Reset after a mistake in the first hour, and then the fault again', async () => {
+  it('are only Reset after a mistake in "Build a cluster", and then the fault again', async () => {
     const learner = await openAfter('first-hour', 'join');
     const { controller } = learner;
     const [fault] = controller.step.buttons;
@@ -152,7 +152,7 @@ describe('the moves on offer', () => {
     expect(buttons(learner).moves).toEqual([second, 'wait']);
   });
 
-  it.each(['click', 'type'])('leave out Wait after a typo in the first hour, in mode %s', async (mode) => {
+  it.each(['click', 'type'])('leave out Wait after a typo in "Build a cluster", in mode %s', async (mode) => {
     const learner = await openAfter('first-hour', 'start', mode);
     learner.type('zeuge', 'apt install -y corosync-qnet');
     expect(buttons(learner).moves).toEqual([]);

@@ -4,13 +4,13 @@ import BetWidget from '../../../../../src/widgets/study/bet/Bet.tsx';
 import { localBackend } from '../../../../../src/widgets/ui/progress/backend.ts';
 import { progressStore } from '../../../../../src/widgets/ui/progress/store.ts';
 
-it('after the quick start, the bet quotes the measured figures and asks for none', () => {
+it('after "Build a cluster", the bet quotes the measured figures and asks for none', () => {
   progressStore.setBackend(localBackend());
   onTestFinished(() => progressStore.setBackend(localBackend()));
   progressStore.set('measurements', 'first-hour', { downtimeS: 171, lostS: 47 });
   const page = render(
     <BetWidget lang="en" answers={{ 'dual-node': { downtime: '3 min', loss: '2 min' } }} />,
   );
-  expect(page.getByRole('row', { name: /quick start/ }).textContent).toMatch(/2\smin\s51\ss.*47\ss/);
+  expect(page.getByRole('row', { name: /Build a cluster/ }).textContent).toMatch(/2\smin\s51\ss.*47\ss/);
   expect(page.queryByRole('textbox')).toBeNull();
 });
