@@ -1,4 +1,4 @@
-/** The menu entries that open the current simulation run in the slide deck builder or in the exercise maker. */
+/** The menu entries that open the current simulation run in the slide deck builder or in "Make an exercise". */
 
 import type { Lang } from '../../i18n/language.ts';
 import { fragmentTo } from '../ui/frame/fragment.ts';

@@ -1,4 +1,4 @@
-/** Converts between the pool builder's design and the pool description that the ZFS tools share. */
+/** Converts between the capacity calculator's design and the pool description that the ZFS tools share. */
 import { type Design, maxRackSlots, unassignedSlots } from '../pool-setup/design.ts';
 import { normalizeVdevs } from '../pool-setup/edit.ts';
 import type { PoolAdapter, SharedPool } from '../pool-setup/handover.ts';

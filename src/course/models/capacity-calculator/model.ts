@@ -1,4 +1,4 @@
-/** Computes the results that the pool builder shows for a design. */
+/** Computes the results that the capacity calculator shows for a design. */
 import { type Move, nextMoves, type VdevShape } from '../../../simulator/zfs/next-moves.ts';
 import {
   type Survival,

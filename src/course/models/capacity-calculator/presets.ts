@@ -1,4 +1,4 @@
-/** The pool builder's presets: the lesson's worked examples, and some designs with surprising results. */
+/** The capacity calculator's presets: the lesson's worked examples, and some designs with surprising results. */
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { type CatalogueDisk, type Design, diskCatalogue } from '../pool-setup/design.ts';
 

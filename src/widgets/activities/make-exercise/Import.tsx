@@ -1,5 +1,5 @@
 /**
- * The exercise maker's file import. It validates exercise files and adds them to the trainer's saved exercises, or
+ * The file import of "Make an exercise". It validates exercise files and adds them to the trainer's saved exercises, or
  * opens an exported draft.
  */
 import { useState } from 'preact/hooks';

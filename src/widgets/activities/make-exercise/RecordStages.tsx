@@ -1,5 +1,5 @@
 /**
- * The exercise maker's recording stages: the trainer prepares the cluster and marks the start, then solves the task.
+ * The recording stages of "Make an exercise": the trainer prepares the cluster and marks the start, then solves the task.
  */
 import { Flag } from 'lucide-preact';
 import { useMemo, useState } from 'preact/hooks';

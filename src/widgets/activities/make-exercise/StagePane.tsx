@@ -1,5 +1,5 @@
 /**
- * The exercise maker's task pane, which takes the trainer through the stages from building a cluster to sharing the
+ * The task pane of "Make an exercise", which takes the trainer through the stages from building a cluster to sharing the
  * exercise.
  */
 import { useEffect, useRef } from 'preact/hooks';

@@ -55,7 +55,7 @@ interface ProblemsProps {
   readonly lang: Lang;
   readonly result: ValidationResult;
   /**
-   * Whether the exercise was recorded in the maker. The advice then refers to the recording instead of lines in a
+   * Whether the exercise was recorded in "Make an exercise". The advice then refers to the recording instead of lines in a
    * file.
    */
   readonly isRecorded?: boolean;

@@ -1,4 +1,4 @@
-/** The exercise maker's stages after recording: choosing goals, writing texts, checking and sharing. */
+/** The stages of "Make an exercise" after recording: choosing goals, writing texts, checking and sharing. */
 import { useMemo, useState } from 'preact/hooks';
 import type { RecordedExercise } from '../../../course/make-exercise/record.ts';
 import type { ValidationResult } from '../../../course/make-exercise/validate-file.ts';

@@ -1,5 +1,5 @@
 /**
- * Stores the unfinished exercise that a trainer is recording in the exercise maker. The draft is saved with its
+ * Stores the unfinished exercise that a trainer is recording in "Make an exercise". The draft is saved with its
  * simulator run, separately from the saved progress.
  */
 import * as z from 'zod/mini';

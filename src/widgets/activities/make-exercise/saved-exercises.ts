@@ -1,5 +1,5 @@
 /**
- * Saves and deletes the trainer's validated exercises in this browser, and shares state between the exercise maker's
+ * Saves and deletes the trainer's validated exercises in this browser, and shares state between this page's
  * task pane and the list of saved exercises.
  */
 import { signal } from '@preact/signals';

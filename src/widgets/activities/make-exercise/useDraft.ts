@@ -1,5 +1,5 @@
 /**
- * Keeps the exercise maker's draft in sync with its simulator run. Loads and saves both, and drops any marks (the
+ * Keeps the draft of "Make an exercise" in sync with its simulator run. Loads and saves both, and drops any marks (the
  * points where the exercise starts and each step ends) that an undo has removed from the run.
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
@@ -22,7 +22,7 @@ import {
 } from './draft.ts';
 import { importedDraft } from './saved-exercises.ts';
 
-/** The name of the maker's scene, also used as its key in links and storage. */
+/** The name of this page's scene, also used as its key in links and storage. */
 export const MAKE_EXERCISE_SCENE = 'maker';
 
 export interface DraftSession {

@@ -1,6 +1,6 @@
 /**
  * Shows a card for each node of the user's pasted cluster, with its guests and pools, and links that open a pool in
- * the vdev builder or the expansion planner.
+ * the capacity calculator or "Expand a ZFS pool".
  */
 
 import type { Lang } from '../../../i18n/language.ts';

@@ -1,4 +1,4 @@
-/** Reads a file opened in the composer (the trainer's assignment editor): an exercise to add, or an exported draft. */
+/** Reads a file opened in "Create an assignment": an exercise to add, or an exported draft. */
 import { ASSIGNMENT_LIMITS } from '#course/assignment/assignment.ts';
 import { assignmentDraftFile, type Draft } from '#course/assignment/draft.ts';
 import type { NewTask } from '#course/assignment/syllabus.ts';

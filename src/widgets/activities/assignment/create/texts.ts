@@ -3,7 +3,7 @@ import en from '#content/i18n/assignment-create.en.json' with { type: 'json' };
 import type { Lang } from '#i18n/language.ts';
 import { type Texts, textsFor } from '#i18n/texts.ts';
 
-/** Returns the texts of the composer, the editor in which a trainer creates an assignment. */
+/** Returns the texts of the page "Create an assignment". */
 export function createAssignmentTexts(lang: Lang): Texts<keyof typeof en> {
   return textsFor(lang, { de, en });
 }

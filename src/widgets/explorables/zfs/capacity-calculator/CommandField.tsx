@@ -1,4 +1,4 @@
-/** The vdev builder's editable field with the pool's `zpool create` command, and a button to copy it. */
+/** The capacity calculator's editable field with the pool's `zpool create` command, and a button to copy it. */
 import { commandNotes, readCommand, writeCommand } from '#course/models/capacity-calculator/command-line.ts';
 import type { LineIssue } from '#course/models/capacity-calculator/line-issue.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';

@@ -1,4 +1,4 @@
-/** The pool for the vdev builder's prediction question: how much of its capacity is left with 8 KiB blocks? */
+/** The pool for the capacity calculator's prediction question: how much of its capacity is left with 8 KiB blocks? */
 import { capacityOf, effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
 import { presetDesigns } from '#course/models/capacity-calculator/presets.ts';
 import { blockBytes, type Design } from '#course/models/pool-setup/design.ts';

@@ -1,4 +1,4 @@
-/** Encodes the vdev builder's design in the URL. */
+/** Encodes the capacity calculator's design in the URL. */
 
 import { isPoolName } from '#course/models/capacity-calculator/command-line.ts';
 import {

@@ -1,4 +1,4 @@
-/** The vdev builder's live summary: the pool's layout, usable capacity and fault tolerance. */
+/** The capacity calculator's live summary: the pool's layout, usable capacity and fault tolerance. */
 
 import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
 import type { CapacityView } from '#course/models/capacity-calculator/model.ts';

@@ -1,4 +1,4 @@
-/** The ZFS sandbox setup for the vdev builder's terminal link. */
+/** The ZFS sandbox setup for the capacity calculator's terminal link. */
 
 import { writeCommand } from '#course/models/capacity-calculator/command-line.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';
