@@ -76,10 +76,7 @@ async function loseQuorum(admin: Admin) {
   await answer(admin, /no quorum/);
 }
 
-test('a newcomer builds the cluster by clicking, and sees it lose quorum', async ({
-  page,
-  context,
-}) => {
+test('a newcomer builds the cluster by clicking, and sees it lose quorum', async ({ page, context }) => {
   test.setTimeout(300_000);
   const complaints = collectPageErrors(page);
   const admin = new Admin(page, mouse());

@@ -84,7 +84,11 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
   ['first-hour', 'after a deeper lesson too', [SHORT_COURSE_DONE, read('L1.4')]],
   ['first-hour', 'when it was begun before the short course', [BEGUN, SHORT_COURSE_DONE]],
   ['drills', 'after the short course and "Build a cluster"', [BUILD_A_CLUSTER, SHORT_COURSE_DONE]],
-  ['drills', 'after two drills, without "Build a cluster"', [SHORT_COURSE_DONE, DRILLS.slice(1), read('L1.4')]],
+  [
+    'drills',
+    'after two drills, without "Build a cluster"',
+    [SHORT_COURSE_DONE, DRILLS.slice(1), read('L1.4')],
+  ],
   ['exam', 'after three drills, without "Build a cluster"', [SHORT_COURSE_DONE, DRILLS]],
   ['L1.4', 'after the short course and a failed written part', [SHORT_COURSE_DONE, failed(20)]],
   ['placement', 'while the test is running', [BEGUN, TESTING]],

@@ -40,7 +40,9 @@ it('does not call a lesson read that only its lab has counted', () => {
 });
 
 it('names "Build a cluster" until a lesson is read after it', () => {
-  expect(recapText('de', withBuildACluster(EMPTY_PROGRESS, 20), LESSONS)).toContain('einen Cluster aufgebaut');
+  expect(recapText('de', withBuildACluster(EMPTY_PROGRESS, 20), LESSONS)).toContain(
+    'einen Cluster aufgebaut',
+  );
   const record = withBuildACluster(withLesson(EMPTY_PROGRESS, 'L1.1', 10), 20);
   expect(recapText('en', record, LESSONS)).toContain('built a cluster');
   expect(recapText('en', withLesson(record, 'L1.3', 30), LESSONS)).toContain('Quorum');
