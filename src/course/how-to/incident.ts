@@ -45,8 +45,8 @@ export interface IncidentPage extends Outline {
   readonly rules: NameRules;
   /** For each name that carries over to other guides, the key that they have in common. */
   readonly sharedKeys: Readonly<Record<string, string>>;
-  /** Only the entries of an incident are set aside. Those of a plan, or of a page without checks, are not. */
-  readonly keeps: 'incident' | 'plan' | 'names';
+  /** What the reader's entries are for. Only those of an incident expire; a plan's, and mere names, do not. */
+  readonly mode: 'incident' | 'plan' | 'names';
 }
 
 export interface View {
@@ -83,7 +83,7 @@ const valuesOf = (entries: Entries): Answers =>
 export const entriesInUse = (page: IncidentPage, stored: Entries, now: number): Entries =>
   Object.fromEntries(
     Object.entries(stored).filter(
-      ([, { usedAt }]) => page.keeps !== 'incident' || now - usedAt <= INCIDENT_MS,
+      ([, { usedAt }]) => page.mode !== 'incident' || now - usedAt <= INCIDENT_MS,
     ),
   );
 

@@ -42,8 +42,8 @@ export function setupOfGuide(id: string, guide: LoadedGuide, lang: Lang): FormSe
   const setup = formSetup(fieldsOfGuide(guide, lang), guide.questions);
   const formerKeys = formerKeysOf(id, { instructions });
   const own = { ...setup, id, instructions, about: guide.about ?? [], formerKeys };
-  if (!guide.hasPlan) return { ...own, keeps: 'incident' };
+  if (!guide.hasPlan) return { ...own, mode: 'incident' };
   // A plan belongs to no incident, so it no longer shares its names.
   const formerNames = Object.fromEntries(Object.entries(setup.sharedKeys).map(([name, key]) => [key, name]));
-  return { ...own, keeps: 'plan', sharedKeys: {}, formerKeys: { ...formerKeys, ...formerNames } };
+  return { ...own, mode: 'plan', sharedKeys: {}, formerKeys: { ...formerKeys, ...formerNames } };
 }

@@ -7,6 +7,7 @@ import {
   sectionsWithNewWork,
 } from '../../course/progress/saved-progress.ts';
 import { isInSummary, summarize, withSummary } from '../../course/progress/summary.ts';
+import { PROGRESS_KEY_PREFIX } from '../../widgets/ui/browser/storage-keys.ts';
 import { SAVE_EVENT } from '../../widgets/ui/frame/unsaved.ts';
 import { localBackend } from '../../widgets/ui/progress/backend.ts';
 import { downloadProgress } from '../../widgets/ui/progress/export.ts';
@@ -85,8 +86,8 @@ function drawUnreadLessons(): boolean {
 function drawNotices(): void {
   const isDue: Readonly<Record<string, boolean>> = {
     unsaved: !session,
-    unconfirmed: hasSaveFailed && isKept('quorate.record '),
-    nowhere: hasSaveFailed && !isKept('quorate.record '),
+    unconfirmed: hasSaveFailed && isKept(PROGRESS_KEY_PREFIX),
+    nowhere: hasSaveFailed && !isKept(PROGRESS_KEY_PREFIX),
     afresh: hasEarlierWork,
     noCredit: session?.hasCredit === false,
     notKept: session !== undefined && !hasSaveFailed && !isKept(''),
@@ -125,7 +126,7 @@ function readRecord(): void {
     hasEarlierWork = false;
     attempt?.clearOthers(record.clearedAt);
   }
-  if (isKept('quorate.record ') && durable?.isCopied) savedRecord = record;
+  if (isKept(PROGRESS_KEY_PREFIX) && durable?.isCopied) savedRecord = record;
   // Report only if the results changed: an LMS commit blocks the page, so a refused one is not retried on every
   // write.
   if (record === before || resultsOf(record) === resultsOf(before)) drawNotices();
@@ -195,7 +196,7 @@ addEventListener('beforeunload', (event) => {
   const isInLms = !hasSaveFailed && pendingReports === 0;
   const isUnconfirmed = !isInLms && sectionsWithNewWork(record, confirmedRecord).some(isInSummary);
   const isSafe = (section: string) => isInLms && session?.hasCredit && isInSummary(section);
-  const isWorkSafe = isKept('quorate.record ') || sectionsWithNewWork(record, savedRecord).every(isSafe);
+  const isWorkSafe = isKept(PROGRESS_KEY_PREFIX) || sectionsWithNewWork(record, savedRecord).every(isSafe);
   if (isWorkSafe && !isUnconfirmed) return;
   event.preventDefault();
   dismissed.delete('notKept');

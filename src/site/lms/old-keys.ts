@@ -1,12 +1,12 @@
 /** Migrates data that earlier SCORM packages stored under their path, which changes with each upload. */
+
 import { formatProgress, parseProgress } from '../../course/progress/format.ts';
 import { withImported } from '../../course/progress/import.ts';
 import { EMPTY_PROGRESS } from '../../course/progress/saved-progress.ts';
 import { summarize } from '../../course/progress/summary.ts';
+import { PROGRESS_KEY_PREFIX } from '../../widgets/ui/browser/storage-keys.ts';
 import { type KeyScope, keysOf, type ListableStorage, scopedKey } from './learner-storage.ts';
 import { moodleActivity } from './placement.ts';
-
-const RECORD = 'quorate.record ';
 
 interface OldRecord {
   readonly root: string;
@@ -17,9 +17,9 @@ interface OldRecord {
 
 function oldRecords(local: ListableStorage, scope: KeyScope, suspendData: string): readonly OldRecord[] {
   const activity = moodleActivity(scope.root);
-  return keysOf(local, `${scope.prefix}${RECORD}/`).map((rest) => {
+  return keysOf(local, `${scope.prefix}${PROGRESS_KEY_PREFIX}/`).map((rest) => {
     const root = `/${rest}`;
-    const text = local.getItem(scope.prefix + RECORD + root) ?? '';
+    const text = local.getItem(scope.prefix + PROGRESS_KEY_PREFIX + root) ?? '';
     if (root === scope.root) return { root, text, owner: 'this' };
     if (activity && moodleActivity(root))
       return { root, text, owner: moodleActivity(root) === activity ? 'this' : 'other' };
@@ -33,7 +33,12 @@ function oldRecords(local: ListableStorage, scope: KeyScope, suspendData: string
 function renameKeys(storage: ListableStorage, scope: KeyScope, root: string): void {
   for (const key of keysOf(storage, scope.prefix)) {
     const target = scopedKey({ ...scope, root }, key);
-    if (key.startsWith(RECORD) || target === scope.prefix + key || storage.getItem(target) !== null) continue;
+    if (
+      key.startsWith(PROGRESS_KEY_PREFIX) ||
+      target === scope.prefix + key ||
+      storage.getItem(target) !== null
+    )
+      continue;
     storage.setItem(target, storage.getItem(scope.prefix + key) ?? '');
     storage.removeItem(scope.prefix + key);
   }
@@ -59,13 +64,13 @@ export function migrateOldKeys(
   scope: KeyScope,
   suspendData: string,
 ): void {
-  const key = scopedKey(scope, RECORD + scope.root);
+  const key = scopedKey(scope, PROGRESS_KEY_PREFIX + scope.root);
   // After the first launch, the suspend data no longer comes from an old record.
   const isFirstLaunch = local.getItem(key) === null;
   const all = oldRecords(local, scope, isFirstLaunch ? suspendData : '');
   const takesUnknown = isFirstLaunch && suspendData !== '' && all.every(({ owner }) => owner !== 'this');
   for (const { root, text, owner } of all) {
-    const oldKey = scope.prefix + RECORD + root;
+    const oldKey = scope.prefix + PROGRESS_KEY_PREFIX + root;
     const copiedKey = `${scope.prefix}quorate.copied ${JSON.stringify(root)}`;
     const isDue = owner === 'this' || (owner === 'unknown' && takesUnknown && !local.getItem(copiedKey));
     const next = isDue ? mergeProgress(local.getItem(key), text) : undefined;

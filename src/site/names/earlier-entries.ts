@@ -36,7 +36,7 @@ function entriesFrom(setup: FormSetup, path: string, own: URLSearchParams, now: 
       entries[storageKey(setup, key)] = { value, at: now, usedAt, from };
   };
   const shared = new URLSearchParams(
-    setup.keeps === 'names' ? '' : (readSessionStorage(tabKey(folderOf(path))) ?? ''),
+    setup.mode === 'names' ? '' : (readSessionStorage(tabKey(folderOf(path))) ?? ''),
   );
   for (const [key, value] of shared) {
     const source = shared.get(`${key} from`);
@@ -109,7 +109,7 @@ export function takeOverEarlier(store: EntryStore, setup: FormSetup, path: strin
     (stored) => withoutFutureTimes(stored, now),
     (stored) => withMissingSubjects(setup, stored, now),
   );
-  if (remembered !== null && !store.hasRival) store.remember(true);
+  if (remembered !== null && !store.hasConflictingPlan) store.remember(true);
   if (store.isUnsaved) return;
   if (store.isOnDevice) removeStorage(`quorate-plan ${path}`);
   writeSessionStorage(tabKey(path), undefined);

@@ -27,7 +27,7 @@ export function formSetup(fields: readonly NameField[], questions: readonly Ques
   const keys = [...fields.map((field) => [field.name, sharedKeyOf(field.name, field)]), ['type', 'type']];
   return {
     id: '',
-    keeps: 'names',
+    mode: 'names',
     instructions: [],
     formerKeys: {},
     rules: Object.fromEntries(

@@ -38,7 +38,7 @@ export class NameForm implements OwnNames {
   constructor(setup: FormSetup, path: string) {
     this.setup = setup;
     this.#path = path;
-    this.store = new EntryStore(path, setup.keeps);
+    this.store = new EntryStore(path, setup.mode);
     takeOverEarlier(this.store, setup, path);
     this.view = this.#read();
   }
@@ -136,7 +136,7 @@ export class NameForm implements OwnNames {
 
   /** Deletes the incident, or only the progress of a plan, which outlasts it. */
   startAgain(): void {
-    if (this.setup.keeps === 'plan') this.answer(emptied(itemsOf(this.setup).map(({ key }) => key)));
+    if (this.setup.mode === 'plan') this.answer(emptied(itemsOf(this.setup).map(({ key }) => key)));
     else {
       removeEarlier(this.#path);
       this.store.clear();

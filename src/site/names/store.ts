@@ -1,24 +1,22 @@
 /**
- * Stores what the reader enters on a page, on the device (`localStorage`) or in the tab (`sessionStorage`). A page `keeps`:
- * - an `incident`, the answers and names that troubleshooting guides share: on the device;
- * - a `plan`, the names chosen beforehand for one guide: in the tab and, on request, also on the device;
- * - only `names` for its commands: in the tab.
- * Each change is applied to what is stored at that moment, so that tabs keep each other's entries.
+ * Stores the names, answers and ticks that the reader enters on a page, for `NameForm`. The page's `mode` decides where:
+ * - `incident` (troubleshooting guides): on the device, in `localStorage`, shared by all guides and tabs;
+ * - `plan` (a guide that is planned beforehand): in the tab, in `sessionStorage`, and on request also on the device;
+ * - `names` (any other page with commands): only in the tab.
  */
 import { isObject, parseJson } from '../../course/base/json.ts';
 import type { Entries, Entry, IncidentPage } from '../../course/how-to/incident.ts';
+import { localSlot, StoredDocument } from '../../widgets/ui/browser/stored-document.ts';
 import {
-  onStorageChange,
   readSessionStorage,
-  readStorage,
   removeStorage,
   writeSessionStorage,
-  writeStorage,
 } from '../../widgets/ui/browser/web-storage.ts';
 
 const VERSION = 1;
 
 interface Saved {
+  readonly kind: 'found';
   /** Tells two plans apart. */
   readonly id: string;
   readonly entries: Entries;
@@ -27,11 +25,17 @@ interface Saved {
 const isEntry = (one: unknown): one is Entry =>
   isObject(one) && typeof one.value === 'string' && Number.isFinite(one.at) && Number.isFinite(one.usedAt);
 
-function parse(text: string | null): Saved | undefined {
-  const data = parseJson(text ?? '');
-  if (!isObject(data) || data.version !== VERSION || !isObject(data.entries)) return undefined;
+function parse(text: string): Saved | { readonly kind: 'newer' | 'none' } {
+  const data = parseJson(text);
+  if (isObject(data) && Number(data.version) > VERSION) return { kind: 'newer' };
+  if (!isObject(data) || data.version !== VERSION || !isObject(data.entries)) return { kind: 'none' };
   const entries = Object.entries(data.entries).filter((pair): pair is [string, Entry] => isEntry(pair[1]));
-  return { id: String(data.id), entries: Object.fromEntries(entries) };
+  return { kind: 'found', id: String(data.id), entries: Object.fromEntries(entries) };
+}
+
+function savedIn(text: string | null | undefined): Saved | undefined {
+  const parsed = parse(text ?? '');
+  return parsed.kind === 'found' ? parsed : undefined;
 }
 
 /** Of two entries with one key, takes the one that was entered later (`at`), or else used later (`usedAt`). */
@@ -49,34 +53,30 @@ export class EntryStore {
   isOnDevice = false;
   /** Whether saving them on the device has failed. */
   isUnsaved = false;
-  /** Whether the device holds another plan than this tab. */
-  hasRival = false;
-  readonly #keeps: IncidentPage['keeps'];
+  /** Whether the device holds a different plan for this guide, which `remember` would replace. */
+  hasConflictingPlan = false;
+  readonly #mode: IncidentPage['mode'];
   readonly #deviceKey: string;
+  readonly #device: StoredDocument<ReturnType<typeof parse>>;
   readonly #tabKey: string;
   #id = Math.random().toString(36).slice(2);
   /** The tab's copy, if the browser refuses even that. */
-  #inMemory: Saved | undefined;
+  #inMemory: string | undefined;
 
   /** @param path The page's path, which is the same in every language. */
-  constructor(path: string, keeps: IncidentPage['keeps']) {
-    this.#keeps = keeps;
-    this.#deviceKey = keeps === 'incident' ? 'quorate-incident' : `quorate-guide-plan ${path}`;
-    this.#tabKey = keeps === 'incident' ? 'quorate-kept incident' : `quorate-kept ${path} entries`;
+  constructor(path: string, mode: IncidentPage['mode']) {
+    this.#mode = mode;
+    this.#deviceKey = mode === 'incident' ? 'quorate-incident' : `quorate-guide-plan ${path}`;
+    this.#device = new StoredDocument(localSlot(this.#deviceKey), parse);
+    this.#tabKey = mode === 'incident' ? 'quorate-kept incident' : `quorate-kept ${path} entries`;
   }
 
   /** Reads the entries, and stores them with those that each of the `changes` returns. */
   update(...changes: readonly ((entries: Entries) => Entries)[]): void {
-    const tab = this.#inMemory ?? parse(readSessionStorage(this.#tabKey));
-    const device = this.#keeps === 'names' ? undefined : parse(readStorage(this.#deviceKey));
-    // All tabs share one incident. A tab adopts the device's plan only while it has no values itself.
-    const isIncident = this.#keeps === 'incident';
-    const hasOwnPlan = !isIncident && Object.values(tab?.entries ?? {}).some(({ value }) => value);
-    this.#id = (hasOwnPlan ? tab?.id : device?.id) ?? this.#id;
-    const applies = (saved: Saved | undefined): boolean => isIncident || saved?.id === this.#id;
-    this.isOnDevice = applies(device);
-    this.hasRival = device !== undefined && !this.isOnDevice;
-    this.entries = merge(applies(device) ? device?.entries : {}, applies(tab) ? tab?.entries : {});
+    const tab = savedIn(this.#inMemory ?? readSessionStorage(this.#tabKey));
+    const device = this.#mode === 'names' ? undefined : savedIn(this.#device.slot.load());
+    this.entries =
+      this.#mode === 'incident' ? this.#joinIncident(device, tab) : this.#choosePlan(device, tab);
     for (const change of changes) this.entries = { ...this.entries, ...change(this.entries) };
     this.isUnsaved = false;
     if (Object.keys(this.entries).length > 0) this.#save();
@@ -98,24 +98,31 @@ export class EntryStore {
   }
 
   onChangeElsewhere(listener: () => void): void {
-    onStorageChange(this.#deviceKey, listener);
+    this.#device.slot.subscribe(listener);
   }
 
-  /** Never replaces what a later release has stored. */
-  #saveOnDevice(text: string): boolean {
-    const stored = readStorage(this.#deviceKey);
-    const data = parseJson(stored ?? '');
-    if (isObject(data) && Number(data.version) > VERSION) return false;
-    return stored === text || writeStorage(this.#deviceKey, text);
+  #joinIncident(device: Saved | undefined, tab: Saved | undefined): Entries {
+    this.#id = device?.id ?? this.#id;
+    this.isOnDevice = true;
+    return merge(device?.entries, tab?.entries);
+  }
+
+  /** A tab adopts the device's plan only while it has no values itself. Two plans are never mixed. */
+  #choosePlan(device: Saved | undefined, tab: Saved | undefined): Entries {
+    const hasOwnPlan = Object.values(tab?.entries ?? {}).some(({ value }) => value);
+    this.#id = (hasOwnPlan ? tab?.id : device?.id) ?? this.#id;
+    this.isOnDevice = device?.id === this.#id;
+    this.hasConflictingPlan = device !== undefined && !this.isOnDevice;
+    return merge(this.isOnDevice ? device?.entries : {}, tab?.id === this.#id ? tab.entries : {});
   }
 
   /** The tab keeps a copy of an incident only while the device refuses it, so that it can be deleted in any tab. */
   #save(): void {
-    const saved = { id: this.#id, entries: this.entries };
-    const text = JSON.stringify({ version: VERSION, ...saved });
-    this.isUnsaved = this.isOnDevice && !this.#saveOnDevice(text);
-    const needsCopy = this.isUnsaved || this.#keeps !== 'incident';
+    const text = JSON.stringify({ version: VERSION, id: this.#id, entries: this.entries });
+    if (this.isOnDevice) this.#device.readChange();
+    this.isUnsaved = this.isOnDevice && this.#device.slot.load() !== text && !this.#device.save(text);
+    const needsCopy = this.isUnsaved || this.#mode !== 'incident';
     const isCopied = writeSessionStorage(this.#tabKey, needsCopy ? text : undefined);
-    this.#inMemory = needsCopy && !isCopied ? saved : undefined;
+    this.#inMemory = needsCopy && !isCopied ? text : undefined;
   }
 }

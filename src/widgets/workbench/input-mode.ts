@@ -1,6 +1,7 @@
 /** Whether the learner works by clicking or by typing. The browser remembers it for all exercises. */
 import { type Signal, signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
+import { INPUT_MODE_KEY } from '../ui/browser/storage-keys.ts';
 import { readStorage, writeStorage } from '../ui/browser/web-storage.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { prerenderedScenes } from './scene/prerendered.ts';
@@ -8,9 +9,8 @@ import { prerenderedScenes } from './scene/prerendered.ts';
 export const INPUT_MODES = ['click', 'type'] as const;
 export type InputMode = (typeof INPUT_MODES)[number];
 
-const KEY = 'quorate-input-mode';
 /** The build loads this module too, and Node warns about any use of its own `localStorage`. */
-const isClickStored = typeof window !== 'undefined' && readStorage(KEY) === 'click';
+const isClickStored = typeof window !== 'undefined' && readStorage(INPUT_MODE_KEY) === 'click';
 
 /** The learner's current input mode. A component that is in the HTML must use `useInputMode` instead. */
 export const inputMode: Signal<InputMode> = signal(isClickStored ? 'click' : 'type');
@@ -24,10 +24,10 @@ export function useInputMode(scene: ClusterScene): InputMode {
 
 /** Sets and saves the input mode, unless the learner already has a saved preference. */
 export function suggestInputMode(mode: InputMode): void {
-  if (!readStorage(KEY)) chooseInputMode(mode);
+  if (!readStorage(INPUT_MODE_KEY)) chooseInputMode(mode);
 }
 
 export function chooseInputMode(mode: InputMode): void {
   inputMode.value = mode;
-  writeStorage(KEY, mode);
+  writeStorage(INPUT_MODE_KEY, mode);
 }

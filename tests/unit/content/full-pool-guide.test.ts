@@ -49,7 +49,7 @@ it('files and a reservation get their steps without a question about snapshots',
 
 it('another guest reopens the dry run, and the paused VM does not', () => {
   const guide = loadGuide('free-full-pool');
-  const page = { ...guide, rules: guide.guide.names, sharedKeys: {}, keeps: 'incident' as const };
+  const page = { ...guide, rules: guide.guide.names, sharedKeys: {}, mode: 'incident' as const };
   const clock = { seenAt: 0, now: 0 };
   const key = 'check:which-snapshots-would';
   const stored = withValues(page, {}, { owner: 'tank/vm-205-disk-0', guest: '205', [key]: 'pass' }, clock);

@@ -59,7 +59,7 @@ function press(button: HTMLButtonElement): void {
     const undo = form.prepareUndo();
     form.startAgain();
     returnToChecks();
-    showAlert(text(form.setup.keeps === 'plan' ? 'plan.restarted' : 'restarted'), undo);
+    showAlert(text(form.setup.mode === 'plan' ? 'plan.restarted' : 'restarted'), undo);
     all('.guide-undo')[0]?.focus();
   } else if (button.matches('.plan-clear')) {
     showAlert(text('plan.cleared'), form.prepareUndo());

@@ -70,7 +70,7 @@ function watchSubject(form: NameForm): void {
 export function watchStorage(form: NameForm): void {
   watchSubject(form);
   const { store, setup } = form;
-  const refusal = text(setup.keeps === 'plan' ? 'plan.refused' : 'unsaved');
+  const refusal = text(setup.mode === 'plan' ? 'plan.refused' : 'unsaved');
   let wasUnsaved = false;
   form.subscribe(() => {
     if (store.isUnsaved !== wasUnsaved) showAlert(store.isUnsaved ? refusal : '');
@@ -92,7 +92,7 @@ export function watchStorage(form: NameForm): void {
     box.addEventListener('change', () => {
       const isWanted = box.checked;
       form.reload();
-      if (isWanted && store.hasRival && !confirm(text('plan.replace'))) return;
+      if (isWanted && store.hasConflictingPlan && !confirm(text('plan.replace'))) return;
       form.remember(isWanted);
     });
 }

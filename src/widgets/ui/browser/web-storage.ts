@@ -3,14 +3,16 @@
  * saved and everything else still works.
  */
 
-/** Reads a `localStorage` entry; null if there is none. */
-export function readStorage(name: string): string | null {
+/** Reads a `localStorage` entry; null if there is none, and undefined if storage is denied. */
+export function tryReadStorage(name: string): string | null | undefined {
   try {
     return localStorage.getItem(name);
   } catch {
-    return null;
+    return undefined;
   }
 }
+
+export const readStorage = (name: string): string | null => tryReadStorage(name) ?? null;
 
 /** Writes a `localStorage` entry. Returns false if the browser refuses. */
 export function writeStorage(name: string, text: string): boolean {

@@ -1,18 +1,11 @@
-/** The storage backend of the saved progress. */
+/** Where `ProgressStore` keeps the saved progress, its backup and the first release's data. */
 import { isLegacyStorageKey } from '../../../course/progress/migrate.ts';
 import { isPrerendering, whenOpened } from '../browser/prerendering.ts';
-import { onStorageChange, readStorage, removeStorage, writeStorage } from '../browser/web-storage.ts';
+import { PROGRESS_KEY_PREFIX } from '../browser/storage-keys.ts';
+import { localSlot, type StorageSlot } from '../browser/stored-document.ts';
+import { readStorage, removeStorage, writeStorage } from '../browser/web-storage.ts';
 
-export interface ProgressBackend {
-  /**
-   * Returns the stored record as serialised by `formatProgress`; null if nothing is stored, undefined if storage cannot
-   * be read.
-   */
-  load(): string | null | undefined;
-  /** Stores the serialised record. Returns false if that failed. */
-  save(text: string): boolean;
-  /** Calls the listener when the text is changed externally. Returns a function that unsubscribes. */
-  subscribe(listener: () => void): () => void;
+export interface ProgressBackend extends StorageSlot {
   /** Returns the entries stored by the first release, by key. */
   loadReleased?(): Readonly<Record<string, string>>;
   /** Sets unreadable text aside before it is replaced. */
@@ -29,38 +22,27 @@ function legacyKeys(): readonly string[] {
   }
 }
 
-/**
- * Creates the `localStorage` backend, with one key per installation and learner. A named learner does not inherit the
- * first release's data.
- */
-export function localBackend(learner?: string): ProgressBackend {
-  const base = import.meta.env.BASE_URL.replace(/\/?$/, '/');
-  const key = `quorate.record ${base}${learner === undefined ? '' : ` ${learner}`}`;
+/** Creates the `localStorage` backend, with one key per installation. */
+export function localBackend(): ProgressBackend {
+  const key = PROGRESS_KEY_PREFIX + import.meta.env.BASE_URL.replace(/\/?$/, '/');
   const backupKey = `quorate.unreadable ${key}`;
-  const oldKeys = () => (learner === undefined ? legacyKeys() : []);
+  const slot = localSlot(key);
   return {
-    load: () => {
-      try {
-        return localStorage.getItem(key);
-      } catch {
-        return undefined;
-      }
-    },
-    save: (text) => writeStorage(key, text),
+    ...slot,
     subscribe: (listener) => {
       // A page gets no storage events while it is prerendered or in the back/forward cache.
       addEventListener('pageshow', listener);
       if (isPrerendering()) whenOpened(listener);
-      const stop = onStorageChange(key, listener);
+      const stop = slot.subscribe(listener);
       return () => {
         removeEventListener('pageshow', listener);
         stop();
       };
     },
-    loadReleased: () => Object.fromEntries(oldKeys().map((name) => [name, readStorage(name) ?? ''])),
+    loadReleased: () => Object.fromEntries(legacyKeys().map((name) => [name, readStorage(name) ?? ''])),
     backUp: (text) => void writeStorage(backupKey, text),
     clearOld: () => {
-      for (const name of [...oldKeys(), backupKey]) removeStorage(name);
+      for (const name of [...legacyKeys(), backupKey]) removeStorage(name);
     },
   };
 }

@@ -2,7 +2,7 @@
  * The store for the saved progress, and the only code that writes it. It re-reads storage before each write, so that
  * changes from several tabs are merged.
  */
-import { formatProgress, parseProgress } from '../../../course/progress/format.ts';
+import { formatProgress, type ParsedProgress, parseProgress } from '../../../course/progress/format.ts';
 import { migrate } from '../../../course/progress/migrate.ts';
 import {
   clearProgress,
@@ -16,6 +16,7 @@ import {
 } from '../../../course/progress/saved-progress.ts';
 import type { Section, Values } from '../../../course/progress/sections.ts';
 import { requestPersistence } from '../browser/persist.ts';
+import { StoredDocument } from '../browser/stored-document.ts';
 import { localBackend, type ProgressBackend } from './backend.ts';
 
 /**
@@ -36,17 +37,16 @@ function hasProgress({ sections }: SavedProgress): boolean {
   );
 }
 
+type ProgressDocument = StoredDocument<ParsedProgress, ProgressBackend>;
+
 export class ProgressStore {
   #createBackend: () => ProgressBackend;
-  #backend: ProgressBackend | undefined;
+  /** Undefined until the store is first used. */
+  #document: ProgressDocument | undefined;
   #stop: (() => void) | undefined;
   #record = EMPTY_PROGRESS;
   /** The part of the record that has been saved to storage or exported to a file. */
   #saved = EMPTY_PROGRESS;
-  /** The stored text when it was last read or written. */
-  #text: string | null = null;
-  #isNewer = false;
-  #isUnsaved = false;
   #isDamaged = false;
   readonly #listeners = new Set<() => void>();
 
@@ -60,15 +60,15 @@ export class ProgressStore {
   }
 
   get problem(): ProgressProblem | undefined {
-    this.#open();
-    if (this.#isNewer) return 'newer';
-    if (this.#isUnsaved) return 'unsaved';
+    const { isNewer, isRefused } = this.#open();
+    if (isNewer) return 'newer';
+    if (isRefused) return 'unsaved';
     return this.#isDamaged ? 'damaged' : undefined;
   }
 
   /** Whether closing the page would lose any of the learner's work. */
   get hasUnsavedWork(): boolean {
-    return (this.#isNewer || this.#isUnsaved) && sectionsWithNewWork(this.#record, this.#saved).length > 0;
+    return this.#document?.isWritable === false && sectionsWithNewWork(this.#record, this.#saved).length > 0;
   }
 
   /** Returns the record for export to a file, after which it no longer counts as unsaved work. */
@@ -94,24 +94,24 @@ export class ProgressStore {
    * false if it could not be saved.
    */
   update(change: (record: SavedProgress) => SavedProgress): boolean {
-    const backend = this.#open();
+    const stored = this.#open();
     const before = this.#record;
-    const isStorageStale = this.#read(backend);
+    const isStorageStale = this.#read(stored);
     const latest = this.#record;
     this.#record = change(latest);
-    const mustSave = this.#record !== latest || isStorageStale || this.#isUnsaved;
-    if (mustSave) this.#save(backend);
+    const mustSave = this.#record !== latest || isStorageStale || stored.isRefused;
+    if (mustSave) this.#save(stored);
     if (this.#record !== latest && hasProgress(this.#record)) requestPersistence();
     if (mustSave || this.#record !== before) this.#notify();
-    return !this.#isNewer && !this.#isUnsaved;
+    return stored.isWritable;
   }
 
   /** Deletes all learner data, even a record written by a newer version. */
   clear(): boolean {
-    const backend = this.#open();
-    this.#read(backend);
-    backend.clearOld?.();
-    this.#isNewer = false;
+    const stored = this.#open();
+    this.#read(stored);
+    stored.slot.clearOld?.();
+    stored.isNewer = false;
     this.#isDamaged = false;
     return this.update((record) => clearProgress(record, Date.now()));
   }
@@ -127,69 +127,58 @@ export class ProgressStore {
   setBackend(backend: ProgressBackend): void {
     this.#stop?.();
     this.#createBackend = () => backend;
-    this.#backend = undefined;
+    this.#document = undefined;
     this.#record = EMPTY_PROGRESS;
     this.#saved = EMPTY_PROGRESS;
-    this.#text = null;
-    this.#isNewer = false;
-    this.#isUnsaved = false;
     this.#isDamaged = false;
     this.#notify();
   }
 
-  #open(): ProgressBackend {
-    if (this.#backend) return this.#backend;
-    const backend = this.#createBackend();
-    this.#backend = backend;
-    const isStorageStale = this.#read(backend);
+  #open(): ProgressDocument {
+    if (this.#document) return this.#document;
+    const stored = new StoredDocument(this.#createBackend(), parseProgress);
+    this.#document = stored;
+    const isStorageStale = this.#read(stored);
     // The old keys stay, because an offline copy of the first release may still use them.
-    const legacyData = migrate(backend.loadReleased?.() ?? {});
-    const isOldDamage = this.#text === null && legacyData.damagedEntries > 0;
+    const legacyData = migrate(stored.slot.loadReleased?.() ?? {});
+    const isOldDamage = stored.text === null && legacyData.damagedEntries > 0;
     const hasMore = isAhead(legacyData.record, this.#record);
     this.#isDamaged ||= isOldDamage;
     if (hasMore) this.#record = mergeProgress(this.#record, legacyData.record);
     this.#saved = this.#record;
-    if (isStorageStale || hasMore || isOldDamage) this.#save(backend);
-    this.#stop = backend.subscribe(() => {
-      if (this.#read(backend)) this.#save(backend);
+    if (isStorageStale || hasMore || isOldDamage) this.#save(stored);
+    this.#stop = stored.slot.subscribe(() => {
+      if (this.#read(stored)) this.#save(stored);
       this.#notify();
     });
-    return backend;
+    return stored;
   }
 
   /** Merges the stored record into the one in memory. Returns true if storage needs to be rewritten. */
-  #read(backend: ProgressBackend): boolean {
-    const text = backend.load();
-    if (text === undefined || text === this.#text) return false;
-    const hasUnsavedWork = this.hasUnsavedWork;
-    this.#text = text;
-    const parsed = text === null ? undefined : parseProgress(text);
-    this.#isNewer = parsed?.kind === 'newer';
-    if (text === null) {
+  #read(stored: ProgressDocument): boolean {
+    const wasWritable = stored.isWritable;
+    const parsed = stored.readChange();
+    if (parsed === undefined || stored.isNewer) return false;
+    if (parsed === null) {
+      const hasUnsavedWork = !wasWritable && sectionsWithNewWork(this.#record, this.#saved).length > 0;
       // The browser's data was deleted, perhaps to free space for the work on this page.
       this.#saved = EMPTY_PROGRESS;
       if (!hasUnsavedWork) this.#record = EMPTY_PROGRESS;
       return hasUnsavedWork;
     }
-    if (this.#isNewer) return false;
-    const stored = parsed?.kind === 'found' ? parsed : { record: EMPTY_PROGRESS, damagedEntries: 1 };
-    if (stored.damagedEntries > 0) {
+    const found = parsed.kind === 'found' ? parsed : { record: EMPTY_PROGRESS, damagedEntries: 1 };
+    if (found.damagedEntries > 0) {
       this.#isDamaged = true;
-      backend.backUp?.(text);
+      stored.slot.backUp?.(stored.text ?? '');
     }
-    const isStorageStale = stored.damagedEntries > 0 || isAhead(this.#record, stored.record);
-    this.#record = mergeProgress(this.#record, stored.record);
-    this.#saved = mergeProgress(this.#saved, stored.record);
+    const isStorageStale = found.damagedEntries > 0 || isAhead(this.#record, found.record);
+    this.#record = mergeProgress(this.#record, found.record);
+    this.#saved = mergeProgress(this.#saved, found.record);
     return isStorageStale;
   }
 
-  #save(backend: ProgressBackend): void {
-    if (this.#isNewer) return;
-    const text = formatProgress(this.#record);
-    this.#isUnsaved = !backend.save(text);
-    if (this.#isUnsaved) return;
-    this.#text = text;
-    this.#saved = this.#record;
+  #save(stored: ProgressDocument): void {
+    if (stored.save(formatProgress(this.#record))) this.#saved = this.#record;
   }
 
   #notify(): void {

@@ -3,21 +3,20 @@ import { isSameStart } from '../../../course/start/start.ts';
 import type { PveRelease } from '../../../simulator/os/pve-releases.ts';
 import { migrateRelease } from '../../../simulator/scenarios/release-name.ts';
 import { RELEASE_NAMES } from '../../../simulator/scenarios/releases.ts';
+import { RELEASE_KEY } from '../../ui/browser/storage-keys.ts';
 import { readStorage } from '../../ui/browser/web-storage.ts';
 import { storeOrReport } from '../../ui/frame/unsaved.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
-const STORAGE_KEY = 'quorate-release';
-
 function chosenRelease(): PveRelease | undefined {
-  const stored = readStorage(STORAGE_KEY);
+  const stored = readStorage(RELEASE_KEY);
   const name = RELEASE_NAMES.find((one) => one === stored);
   return name && migrateRelease(name);
 }
 
 /** Restarts the scene with this release, and saves it as the choice for all clusters that support it. */
 export function chooseRelease(scene: ClusterScene, release: PveRelease): Promise<void> {
-  storeOrReport(STORAGE_KEY, release);
+  storeOrReport(RELEASE_KEY, release);
   return scene.begin({ ...scene.origin, release });
 }
 

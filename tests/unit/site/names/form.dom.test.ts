@@ -383,7 +383,7 @@ describe('a plan', () => {
     remembered('100');
     useTab(second);
     const form = open('build');
-    expect([form.view.values, form.store.hasRival]).toEqual([{ guest: '200' }, true]);
+    expect([form.view.values, form.store.hasConflictingPlan]).toEqual([{ guest: '200' }, true]);
     form.remember(true);
     useTab(first);
     expect([open('build').view.values, open('build').store.isOnDevice]).toEqual([{ guest: '100' }, false]);
