@@ -3,7 +3,7 @@
 import { toLang } from '../../i18n/language.ts';
 import { fillPlaceholders } from '../../i18n/placeholders.ts';
 import { plural } from '../../i18n/plural.ts';
-import { handOnLinks } from '../how-to/hand-on.ts';
+import { handOnLinks } from '../how-to/upstream-links.ts';
 import { createSearch, type Hit } from '../search/engine.ts';
 import { chapterFor, createForumWords } from '../search/external-search.ts';
 import type { SearchIndex } from '../search/index-file.ts';

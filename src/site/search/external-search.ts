@@ -1,5 +1,5 @@
 /** Chooses where a query can go beyond the course: a chapter of the admin guide, and the words for the forum. */
-import type { Chapter } from '../how-to/hand-on.ts';
+import type { Chapter } from '../how-to/upstream-links.ts';
 import type { SearchIndex } from './index-file.ts';
 import { withoutLogPrefixes } from './query.ts';
 

@@ -7,7 +7,7 @@ import { checksOf, stepsOf } from '../../../src/course/how-to/outline.ts';
 import { oldAnchorsOf, targetOf } from '../../../src/site/course/old-anchors.ts';
 import { loadGuide, pageFile, templatesOf } from '../../../src/site/how-to/files.ts';
 import { setupOfGuide } from '../../../src/site/how-to/setup.ts';
-import { NameForm } from '../../../src/site/names/form.ts';
+import { NameForm } from '../../../src/site/reader-entries/form.ts';
 import { elementsOf, parsePage } from '../../../tools/content/lesson-page.ts';
 import { squeeze, wantedSettings } from '../../released/read-page.ts';
 import { madeAt, type Sample } from '../../released/samples.ts';

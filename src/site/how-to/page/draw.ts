@@ -2,9 +2,9 @@
 import { checksOf, itemsOf, stepsOf } from '../../../course/how-to/outline.ts';
 import type { GuideState, PartState } from '../../../course/how-to/state.ts';
 import { isFinalCheck, namesAbout } from '../../../course/how-to/subject.ts';
-import { all, setAttribute, setText, showAll } from '../../names/dom.ts';
-import { labelOf, text } from '../../names/draw.ts';
-import type { NameForm } from '../../names/form.ts';
+import { all, setAttribute, setText, showAll } from '../../reader-entries/dom.ts';
+import { labelOf, text } from '../../reader-entries/draw.ts';
+import type { NameForm } from '../../reader-entries/form.ts';
 
 /** What the reader has unfolded in this view of the page. */
 export interface Unfolded {
@@ -54,7 +54,7 @@ function isVerdictOutdated({ setup, view }: NameForm, { parts }: GuideState): bo
 
 function drawCheck(check: HTMLElement, key: string, state: PartState, form: NameForm): void {
   const answer = state === 'open' || state === 'waiting' ? undefined : form.view.values[key];
-  // `CheckFrame.astro` renders a summary line for each answer, with the answer's value in `data-said`.
+  // `ProbeFrame.astro` renders a summary line for each answer, with the answer's value in `data-said`.
   for (const line of all('[data-said]', check)) line.toggleAttribute('hidden', line.dataset.said !== answer);
   for (const button of all<HTMLButtonElement>('.guide-answers > button', check))
     setAttribute(button, 'aria-pressed', button.value === answer ? 'true' : undefined);

@@ -1,10 +1,10 @@
 /** The script of a how-to guide. It takes the reader's answers and ticks, and has the state drawn that they lead to. */
 import { checksOf, DONE } from '../../../course/how-to/outline.ts';
 import { guideState, nextPart } from '../../../course/how-to/state.ts';
-import { all, setText } from '../../names/dom.ts';
-import { text } from '../../names/draw.ts';
-import { form } from '../../names/page.ts';
 import { markCurrentSection } from '../../page/on-this-page.ts';
+import { all, setText } from '../../reader-entries/dom.ts';
+import { text } from '../../reader-entries/draw.ts';
+import { form } from '../../reader-entries/page.ts';
 import { guideDrawer, partAt, titleOf, type Unfolded } from './draw.ts';
 import { closeAlert, drawEarlier, showAlert, watchStorage } from './notices.ts';
 import { focusOn, offerRepeats } from './repeat.ts';

@@ -5,8 +5,8 @@ import { guideState } from '../../../../src/course/how-to/state.ts';
 import { guideDrawer, partAt } from '../../../../src/site/how-to/page/draw.ts';
 import { drawEarlier, watchStorage } from '../../../../src/site/how-to/page/notices.ts';
 import { showNext } from '../../../../src/site/how-to/page/show-next.ts';
-import { drawNames } from '../../../../src/site/names/draw.ts';
-import { NameForm } from '../../../../src/site/names/form.ts';
+import { drawNames } from '../../../../src/site/reader-entries/draw.ts';
+import { NameForm } from '../../../../src/site/reader-entries/form.ts';
 import { ALL_ANSWERS, setupOf } from '../../course/how-to/sample-page.ts';
 
 vi.hoisted(() => {

@@ -5,7 +5,7 @@ import { checksOf, passingAnswers } from '../../../../src/course/how-to/outline.
 import { guideState } from '../../../../src/course/how-to/state.ts';
 import { loadGuide } from '../../../../src/site/how-to/files.ts';
 import { setupOfGuide } from '../../../../src/site/how-to/setup.ts';
-import { NameForm } from '../../../../src/site/names/form.ts';
+import { NameForm } from '../../../../src/site/reader-entries/form.ts';
 import { TEST_SEED } from '../../../seed.ts';
 import { HARMFUL_STEPS } from './harmful-steps.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import chapters from '../../../../content/admin-guide.json' with { type: 'json' };
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { handOnLinks } from '../../../../src/site/how-to/hand-on.ts';
+import { handOnLinks } from '../../../../src/site/how-to/upstream-links.ts';
 import { siteTexts } from '../../../../src/site/lang.ts';
 import { chapterFor, createForumWords } from '../../../../src/site/search/external-search.ts';
 

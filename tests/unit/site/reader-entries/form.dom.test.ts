@@ -1,7 +1,7 @@
 /** One incident across guides, tabs and days, and the plan beside it. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { guideState } from '../../../../src/course/how-to/state.ts';
-import { NameForm } from '../../../../src/site/names/form.ts';
+import { NameForm } from '../../../../src/site/reader-entries/form.ts';
 import { ALL_ANSWERS, SAMPLE, setupOf } from '../../course/how-to/sample-page.ts';
 
 const PAGES = {

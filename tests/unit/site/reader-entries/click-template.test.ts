@@ -4,7 +4,7 @@ import { GUEST_WORDS, type GuestType } from '../../../../src/course/how-to/names
 import { fillText } from '../../../../src/course/how-to/template.ts';
 import { LANGUAGES, type Lang } from '../../../../src/i18n/language.ts';
 import { runContext } from '../../../../src/site/how-to/files.ts';
-import { clickTemplate, isVmOnly } from '../../../../src/site/names/click-template.ts';
+import { clickTemplate, isVmOnly } from '../../../../src/site/reader-entries/click-template.ts';
 import { clickLines } from '../../../../src/site/sessions/click-lines.ts';
 
 const { matrix } = runContext();
