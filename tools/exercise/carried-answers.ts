@@ -1,25 +1,25 @@
 /** Plays a guide with answers from other guides that may no longer be true, because the cluster has changed since. */
 import type { Guide } from '../../src/course/how-to/guide.ts';
 import {
-  type Check,
   carriedAnswer,
-  checksOf,
+  type Probe,
   passingAnswers,
-  questionOfCheck,
+  probesOf,
+  questionOfProbe,
   stopsOf,
 } from '../../src/course/how-to/outline.ts';
 import type { Answers } from '../../src/course/how-to/questions.ts';
 import { type RunContext, runMistaken, type VariantResult } from '../../src/course/how-to/run-variant.ts';
 import type { Variant } from '../../src/course/how-to/schema.ts';
 
-/** The answers with which a check can arrive. Wrong ones to a shared question are among the single wrong answers. */
-function possibleAnswers(guide: Guide, check: Check, truth: string | undefined): readonly string[] {
-  const carried = (check.from ?? []).flatMap((source) =>
-    (source.answer ? [source.answer] : passingAnswers(guide, check)).flatMap(
-      (answer) => carriedAnswer(guide, check, source, answer) ?? [],
+/** The answers with which a probe can arrive. Wrong ones to a shared question are among the single wrong answers. */
+function possibleAnswers(guide: Guide, probe: Probe, truth: string | undefined): readonly string[] {
+  const carried = (probe.from ?? []).flatMap((source) =>
+    (source.answer ? [source.answer] : passingAnswers(guide, probe)).flatMap(
+      (answer) => carriedAnswer(guide, probe, source, answer) ?? [],
     ),
   );
-  const isShared = questionOfCheck(guide, check)?.isShared && !check.guards;
+  const isShared = questionOfProbe(guide, probe)?.isShared && !probe.guards;
   return [...new Set([...carried, ...(isShared && truth ? [truth] : [])])];
 }
 
@@ -32,11 +32,11 @@ export function playCarried(
 ): readonly string[] {
   let combinations: readonly Answers[] = [{}];
   let hidesStop = false;
-  for (const check of checksOf(guide)) {
-    const possible = possibleAnswers(guide, check, answers[check.key]);
+  for (const probe of probesOf(guide)) {
+    const possible = possibleAnswers(guide, probe, answers[probe.key]);
     if (possible.length === 0) continue;
-    combinations = combinations.flatMap((others) => possible.map((one) => ({ ...others, [check.key]: one })));
-    hidesStop ||= stopsOf(guide, check).some(({ condition }) => condition === stoppedBy);
+    combinations = combinations.flatMap((others) => possible.map((one) => ({ ...others, [probe.key]: one })));
+    hidesStop ||= stopsOf(guide, probe).some(({ condition }) => condition === stoppedBy);
   }
   const isWrong = (carried: Answers): boolean =>
     Object.entries(carried).some(([key, answer]) => key in answers && answers[key] !== answer);

@@ -5,10 +5,10 @@ import {
   ALL_STEPS,
   allInstructions,
   carriedAnswer,
-  checksOf,
   type Instruction,
   itemsOf,
   passingAnswers,
+  probesOf,
   stepsOf,
   stopsOf,
   withVerify,
@@ -84,7 +84,7 @@ function* conditionProblems(guide: Guide): Generator<string> {
         yield `Line ${one.line}: '${name}' is neither a sign nor an answer, nor given in a variant.`;
 }
 
-/** Finds each check that reads the output of a command that an answer can hide without hiding the check. */
+/** Finds each probe that reads the output of a command that an answer can hide without hiding the probe. */
 function* hiddenEvidenceProblems(guide: Guide): Generator<string> {
   const asked = guide.questions.flatMap(factsDecidedBy);
   const all = allInstructions(guide.instructions);
@@ -137,28 +137,28 @@ function* referenceProblems(guide: Guide): Generator<string> {
     const step = (one.kind === 'ask' && one.guards) || (one.kind === 'stop' && one.resumesAt);
     if (step && step !== ALL_STEPS && !keys.includes(step)) yield `Line ${one.line}: there is no '${step}'.`;
   }
-  for (const check of checksOf(page)) {
+  for (const probe of probesOf(page)) {
     const answers = [
-      ...passingAnswers(page, check),
-      ...stopsOf(page, check).map(({ condition }) => condition),
+      ...passingAnswers(page, probe),
+      ...stopsOf(page, probe).map(({ condition }) => condition),
     ];
     const repeated = answers.find((answer, at) => answers.indexOf(answer) !== at);
-    if (repeated) yield `Line ${check.line}: two answers are stored as '${repeated}'.`;
+    if (repeated) yield `Line ${probe.line}: two answers are stored as '${repeated}'.`;
   }
-  for (const check of checksOf(page))
-    for (const source of check.from ?? []) {
+  for (const probe of probesOf(page))
+    for (const source of probe.from ?? []) {
       const other = loadGuide(source.guide);
-      const origin = checksOf(other).find(({ key }) => [source.check, `check:${source.check}`].includes(key));
+      const origin = probesOf(other).find(({ key }) => [source.probe, `check:${source.probe}`].includes(key));
       const offered = origin
         ? [...passingAnswers(other, origin), ...stopsOf(other, origin).map(({ condition }) => condition)]
         : [];
       const taken = source.answer ? offered.filter((answer) => answer === source.answer) : offered;
-      if (!taken.some((answer) => carriedAnswer(page, check, source, answer)))
-        yield `Line ${check.line}: no answer to '${source.guide}/${source.check}' fits this check.`;
-      if (check.question && origin?.question !== check.question)
-        yield `Line ${check.line}: '${source.guide}/${source.check}' is another question.`;
-      if (check.guards)
-        yield `Line ${check.line}: a check that guards a step takes no answer from another guide.`;
+      if (!taken.some((answer) => carriedAnswer(page, probe, source, answer)))
+        yield `Line ${probe.line}: no answer to '${source.guide}/${source.probe}' fits this check.`;
+      if (probe.question && origin?.question !== probe.question)
+        yield `Line ${probe.line}: '${source.guide}/${source.probe}' is another question.`;
+      if (probe.guards)
+        yield `Line ${probe.line}: a check that guards a step takes no answer from another guide.`;
     }
 }
 

@@ -10,7 +10,7 @@ export type FieldPlaces = ReadonlyMap<string, readonly string[]>;
 export const placeOf = (line: number, actionKey: string): string => `${line} ${actionKey}`;
 
 /**
- * A field stands at the first command that needs its name. If that is in a check, branch or loop, which the reader may not see, the
+ * A field stands at the first command that needs its name. If that is in a probe, branch or loop, which the reader may not see, the
  * field returns at the next such command outside it. A loop asks for its own name again, and all return after `<NextGuest />`. A command's host needs no
  * field, and neither do the names that are entered `elsewhere`.
  */

@@ -67,7 +67,7 @@ export function withValues(page: IncidentPage, stored: Entries, values: Answers,
 }
 
 /**
- * A field often stands below the checks, so the first name that is typed into it says what they were answered for.
+ * A field often stands below the probes, so the first name that is typed into it says what they were answered for.
  * Once the guarded steps are done without a name, it is more likely that of the next guest or disk.
  */
 export function awaitsName(page: IncidentPage, { subject, values }: View, name: string): boolean {

@@ -5,13 +5,13 @@
 import type { NameRules } from './names.ts';
 import {
   ALL_STEPS,
-  type Check,
   carriedAnswer,
-  checksOf,
   itemsOf,
   type Outline,
+  type Probe,
   passingAnswers,
-  questionOfCheck,
+  probesOf,
+  questionOfProbe,
 } from './outline.ts';
 import type { Answers } from './questions.ts';
 import { type GuideState, guideState } from './state.ts';
@@ -60,7 +60,7 @@ export interface View {
   readonly setAside: Entries;
   /** The safeguards whose answers may no longer be true. */
   readonly askedAgain: readonly string[];
-  /** The checks and steps that are open because they were answered or ticked for another subject. */
+  /** The probes and steps that are open because they were answered or ticked for another subject. */
   readonly reopened: readonly string[];
 }
 
@@ -90,18 +90,18 @@ export const entriesInUse = (page: IncidentPage, stored: Entries, now: number): 
 export const subjectOf = (page: IncidentPage, entries: Entries): Subject =>
   subjectIn(page.rules, (name) => entries[storageKey(page, name)]);
 
-/** The answers to the same question in other guides that pass the check. A safeguard takes none. */
-function carriedEntries(page: IncidentPage, check: Check, inUse: Entries, now: number): readonly Entry[] {
-  if (check.guards) return [];
-  const taken = (check.from ?? []).flatMap((source) => {
-    const entry = inUse[`${source.guide}/check:${source.check}`] ?? inUse[`${source.guide}/${source.check}`];
+/** The answers to the same question in other guides that pass the probe. A safeguard takes none. */
+function carriedEntries(page: IncidentPage, probe: Probe, inUse: Entries, now: number): readonly Entry[] {
+  if (probe.guards) return [];
+  const taken = (probe.from ?? []).flatMap((source) => {
+    const entry = inUse[`${source.guide}/check:${source.probe}`] ?? inUse[`${source.guide}/${source.probe}`];
     const isFresh = entry && now - givenAt(entry) <= FRESH_MS;
-    const value = isFresh && carriedAnswer(page, check, source, entry.value);
+    const value = isFresh && carriedAnswer(page, probe, source, entry.value);
     return entry && value ? { ...entry, value } : [];
   });
-  const shared = Object.entries(questionOfCheck(page, check)?.isShared ? inUse : {})
+  const shared = Object.entries(questionOfProbe(page, probe)?.isShared ? inUse : {})
     .filter(
-      ([key, { value }]) => key.endsWith(`/${check.key}`) && passingAnswers(page, check).includes(value),
+      ([key, { value }]) => key.endsWith(`/${probe.key}`) && passingAnswers(page, probe).includes(value),
     )
     .map(([, entry]) => entry);
   return [...taken, ...shared];
@@ -117,13 +117,13 @@ function entriesFor(page: IncidentPage, available: Entries, now: number): Record
     const entry = available[storageKey(page, key)];
     if (entry && holds(key, entry)) entries[key] = entry;
   }
-  for (const check of checksOf(page)) {
-    const own = entries[check.key];
-    if (own && passingAnswers(page, check).includes(own.value)) continue;
-    const [latest] = carriedEntries(page, check, available, now)
-      .filter((entry) => holds(check.key, entry) && (!own || entry.at > own.at))
+  for (const probe of probesOf(page)) {
+    const own = entries[probe.key];
+    if (own && passingAnswers(page, probe).includes(own.value)) continue;
+    const [latest] = carriedEntries(page, probe, available, now)
+      .filter((entry) => holds(probe.key, entry) && (!own || entry.at > own.at))
       .toSorted((a, b) => b.at - a.at);
-    if (latest) entries[check.key] = latest;
+    if (latest) entries[probe.key] = latest;
   }
   return Object.fromEntries(Object.entries(entries).filter(([, { value }]) => value));
 }
@@ -140,7 +140,7 @@ function staleSafeguards(
   const ticksElsewhere = Object.entries(inUse).flatMap(([key, { value, from, at }]) =>
     key.includes('/step:') && value && from !== page.id ? at : [],
   );
-  return checksOf(page).flatMap(({ key, guards = '' }) => {
+  return probesOf(page).flatMap(({ key, guards = '' }) => {
     const entry = entries[key];
     const isNeeded = parts.get(key) === 'done' && (guards === ALL_STEPS || parts.get(guards) === 'open');
     if (!entry || !isNeeded) return [];

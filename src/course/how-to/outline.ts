@@ -4,19 +4,23 @@ import type { Question } from './questions.ts';
 /** Where another guide asks the same question. With `answer`, only that one is taken over. */
 export interface Source {
   readonly guide: string;
-  readonly check: string;
+  readonly probe: string;
   readonly answer?: string | undefined;
 }
 
 interface Part {
   readonly line: number;
-  /** Identifies the part on the page. The answer to a check and the tick of a step are stored under it. */
+  /** Identifies the part on the page. The answer to a probe and the tick of a step are stored under it. */
   readonly key: string;
   readonly body: readonly Instruction[];
 }
 
-/** Its answers are the options of its `question`, or else `PASS`, and the conditions of the Stops that follow it. */
-export interface Check extends Part {
+/**
+ * An `<Ask>`: the reader looks something up on their cluster and answers. The page lists these under "Checks", and keys
+ * and anchors begin with `check`. The answers are the options of its `question`, or else `PASS`, and the conditions of
+ * the Stops that follow it.
+ */
+export interface Probe extends Part {
   readonly kind: 'ask';
   readonly question?: string | undefined;
   readonly from?: readonly Source[] | undefined;
@@ -41,7 +45,7 @@ export interface Branch extends Part {
   readonly verdict?: string;
 }
 
-/** The answer to the check above it that ends the guide, or that leads to a later step. */
+/** The answer to the probe above it that ends the guide, or that leads to a later step. */
 export interface Stop extends Part {
   readonly kind: 'stop';
   readonly condition: string;
@@ -50,7 +54,7 @@ export interface Stop extends Part {
 }
 
 export type Instruction =
-  | Check
+  | Probe
   | Step
   | Branch
   | Stop
@@ -68,8 +72,8 @@ export type Instruction =
       | { readonly kind: 'warning'; readonly cases: readonly string[] }
       /** A button that empties the fields of the guest or disk, for the next one. */
       | { readonly kind: 'repeat' }
-      /** The shared final check. The first Stop that applies is its finding, and the guide goes on. */
-      | { readonly kind: 'verify'; readonly checks: readonly Instruction[] }
+      /** The shared verification. The first Stop that applies is its finding, and the guide goes on. */
+      | { readonly kind: 'verify'; readonly probes: readonly Instruction[] }
       /** Repeats the body with `name` set to each match of a sign. */
       | {
           readonly kind: 'each';
@@ -82,15 +86,15 @@ export type Instruction =
 export interface Outline {
   readonly instructions: readonly Instruction[];
   readonly questions?: readonly Question[];
-  /** The names that all of its checks and steps are about, except the questions that all guides share. */
+  /** The names that all of its probes and steps are about, except the questions that all guides share. */
   readonly about?: readonly string[];
 }
 
-/** The answer with which the reader passes a check that is no question. */
+/** The answer with which the reader passes a probe that is no question. */
 export const PASS = 'pass';
 /** The value of a step's tick. */
 export const DONE = 'done';
-/** What a check guards whose answer must be recent whichever steps are ticked. */
+/** What a probe guards whose answer must be recent whichever steps are ticked. */
 export const ALL_STEPS = 'step:all';
 
 type Flatten = (instructions: readonly Instruction[]) => readonly Instruction[];
@@ -109,33 +113,33 @@ export const allInstructions: Flatten = cached((instructions) =>
   instructions.flatMap((one) => [one, ...('body' in one ? allInstructions(one.body) : [])]),
 );
 
-/** Like `allInstructions`, with those of the shared final check. */
+/** Like `allInstructions`, with those of the shared verification. */
 export const withVerify: Flatten = cached((instructions) =>
-  allInstructions(instructions).flatMap((one) => (one.kind === 'verify' ? allInstructions(one.checks) : one)),
+  allInstructions(instructions).flatMap((one) => (one.kind === 'verify' ? allInstructions(one.probes) : one)),
 );
 
-export const checksOf = ({ instructions }: Outline): readonly Check[] =>
+export const probesOf = ({ instructions }: Outline): readonly Probe[] =>
   withVerify(instructions).filter((one) => one.kind === 'ask');
 
 export const stepsOf = ({ instructions }: Outline): readonly Step[] =>
   allInstructions(instructions).filter((one) => one.kind === 'step');
 
-export const itemsOf = (outline: Outline): readonly (Check | Step)[] => [
-  ...checksOf(outline),
+export const itemsOf = (outline: Outline): readonly (Probe | Step)[] => [
+  ...probesOf(outline),
   ...stepsOf(outline),
 ];
 
-export const questionOfCheck = ({ questions }: Outline, check: Check): Question | undefined =>
-  questions?.find(({ id }) => id === check.question);
+export const questionOfProbe = ({ questions }: Outline, probe: Probe): Question | undefined =>
+  questions?.find(({ id }) => id === probe.question);
 
-/** The answers with which the reader goes on to the next check. */
-export const passingAnswers = (outline: Outline, check: Check): readonly string[] =>
-  questionOfCheck(outline, check)?.options.map(({ id }) => id) ?? [PASS];
+/** The answers with which the reader goes on to the next probe. */
+export const passingAnswers = (outline: Outline, probe: Probe): readonly string[] =>
+  questionOfProbe(outline, probe)?.options.map(({ id }) => id) ?? [PASS];
 
-/** The Stops between a check and the next one. */
-export function stopsOf({ instructions }: Outline, check: Check): readonly Stop[] {
+/** The Stops between a probe and the next one. */
+export function stopsOf({ instructions }: Outline, probe: Probe): readonly Stop[] {
   const all = withVerify(instructions);
-  const rest = all.slice(all.indexOf(check) + 1);
+  const rest = all.slice(all.indexOf(probe) + 1);
   const end = rest.findIndex(({ kind }) => kind === 'ask');
   return rest.slice(0, end < 0 ? undefined : end).filter((one) => one.kind === 'stop');
 }
@@ -146,14 +150,14 @@ export function outerStopIn(body: readonly Instruction[]): Stop | undefined {
   return first?.kind === 'stop' ? first : undefined;
 }
 
-/** What an answer in another guide means for a check. It never ends the guide, so undefined unless it passes. */
+/** What an answer in another guide means for a probe. It never ends the guide, so undefined unless it passes. */
 export function carriedAnswer(
   outline: Outline,
-  check: Check,
+  probe: Probe,
   source: Source,
   given: string,
 ): string | undefined {
   if (source.answer && source.answer !== given) return undefined;
-  const answer = check.question ? given : PASS;
-  return passingAnswers(outline, check).includes(answer) ? answer : undefined;
+  const answer = probe.question ? given : PASS;
+  return passingAnswers(outline, probe).includes(answer) ? answer : undefined;
 }

@@ -1,4 +1,4 @@
-/** Tells the commands that a guide may run before its checks from those that change something. */
+/** Tells the commands that a guide may run before its probes from those that change something. */
 import { statementsOf } from '../web-interface/statements.ts';
 
 /** Pings each address that it reads. */

@@ -3,12 +3,12 @@ import type { World } from '../exercise/exercise.ts';
 import type { Guide } from './guide.ts';
 import {
   type Branch,
-  type Check,
-  checksOf,
   type Instruction,
   outerStopIn,
   PASS,
-  questionOfCheck,
+  type Probe,
+  probesOf,
+  questionOfProbe,
   type Stop,
   stopsOf,
 } from './outline.ts';
@@ -45,10 +45,10 @@ export class ReaderAnswers {
   readonly #areCarried: boolean;
   #truths: Answers = {};
   #progress: Answers = {};
-  /** The check whose Stops the reader is comparing with the cluster. */
-  #check: Check | undefined;
+  /** The probe whose Stops the reader is comparing with the cluster. */
+  #probe: Probe | undefined;
 
-  /** @param carried Answers from another guide. The reader does not look whether a Stop of their checks applies. */
+  /** @param carried Answers from another guide. The reader does not look whether a Stop of their probes applies. */
   constructor(guide: Guide, around: Surroundings, mistakes?: Answers, carried?: Answers) {
     this.#guide = guide;
     this.#around = around;
@@ -59,10 +59,10 @@ export class ReaderAnswers {
 
   /** Forgets all answers, and gives those to the questions that have no place of their own on the page. */
   begin(): void {
-    const placed = checksOf(this.#guide).map(({ question }) => question);
+    const placed = probesOf(this.#guide).map(({ question }) => question);
     this.#truths = {};
     this.#progress = {};
-    this.#check = undefined;
+    this.#probe = undefined;
     this.press({});
     for (const question of this.#guide.questions ?? [])
       if (!placed.includes(question.id)) this.#answerQuestion(question);
@@ -73,17 +73,17 @@ export class ReaderAnswers {
     this.state = guideState(this.#guide, this.#progress);
   }
 
-  /** The answer stands until one of the check's Stops turns out to apply. */
-  answer(check: Check): void {
-    const question = questionOfCheck(this.#guide, check);
-    this.#check = this.#areCarried && this.mistakes?.[check.key] ? undefined : check;
+  /** The answer stands until one of the probe's Stops turns out to apply. */
+  answer(probe: Probe): void {
+    const question = questionOfProbe(this.#guide, probe);
+    this.#probe = this.#areCarried && this.mistakes?.[probe.key] ? undefined : probe;
     if (question) this.#answerQuestion(question);
-    else this.press({ [check.key]: PASS });
+    else this.press({ [probe.key]: PASS });
   }
 
   choose({ condition }: Stop): void {
-    if (this.#check) this.press({ [this.#check.key]: condition });
-    this.#check = undefined;
+    if (this.#probe) this.press({ [this.#probe.key]: condition });
+    this.#probe = undefined;
   }
 
   /** An output contains its text exactly if the fact holds. A reader whose answer does not fit corrects it. */
@@ -96,22 +96,22 @@ export class ReaderAnswers {
     if (isShown !== this.state.facts.get(fact)) this.press(this.#truths);
   }
 
-  /** Whether the answers have hidden the check that has a Stop with this condition. */
+  /** Whether the answers have hidden the probe that has a Stop with this condition. */
   hides(condition: string): boolean {
-    const check = checksOf(this.#guide).find((one) =>
+    const probe = probesOf(this.#guide).find((one) =>
       stopsOf(this.#guide, one).some((stop) => stop.condition === condition),
     );
-    return this.state.parts.get(check?.key ?? '') === 'ruled-out';
+    return this.state.parts.get(probe?.key ?? '') === 'ruled-out';
   }
 
   /** The state says which parts the page shows. The reader takes a branch as answered, but looks at the cluster for a Stop. */
   follows(part: Instruction): boolean {
     const state = 'key' in part && this.state.parts.get(part.key);
     // The Stops of a question that is still asked after a Resume remain its answers.
-    const isLeftOut = this.state.leftOut.has(part) && !(this.#check && outerStopIn([part]));
+    const isLeftOut = this.state.leftOut.has(part) && !(this.#probe && outerStopIn([part]));
     const isFollowed = !isLeftOut && ('condition' in part ? this.#takes(part) : state !== 'ruled-out');
-    // The Stops below a check that the reader leaves out are no answers to the check above it.
-    if (!isFollowed && checksOf({ instructions: [part] }).length > 0) this.#check = undefined;
+    // The Stops below a probe that the reader leaves out are no answers to the probe above it.
+    if (!isFollowed && probesOf({ instructions: [part] }).length > 0) this.#probe = undefined;
     return isFollowed;
   }
 
@@ -119,7 +119,7 @@ export class ReaderAnswers {
     const state = this.state.parts.get(part.key);
     const fits = (facts: Facts): boolean => this.#fits(part.condition, facts);
     const stop = part.kind === 'stop' ? part : outerStopIn(part.body);
-    if (stop && this.#check) return fits(this.#trueFacts);
+    if (stop && this.#probe) return fits(this.#trueFacts);
     if (part.kind === 'stop') return false;
     const hasEffect = part.body.length > 0 || this.#guide.guide.verdicts?.[part.verdict ?? '']?.givesUp;
     if (hasEffect && !this.mistakes) this.wrong.tryBranch(this.state.facts, fits);

@@ -1,4 +1,4 @@
-/** A simulated reader: answers a guide's checks from the cluster, and does what the guide's state then shows. */
+/** A simulated reader: answers a guide's probes from the cluster, and does what the guide's state then shows. */
 import type { ExerciseCode } from '../exercise/exercise.ts';
 import { type CommandListener, GuideConsole } from './console.ts';
 import { actionsOf, type Guide, leadsOn } from './guide.ts';
@@ -14,9 +14,9 @@ export interface Observer {
   readonly onInstruction?: (guide: Guide, instruction: Instruction, stage: Stage) => void;
   readonly onStepDone?: (guide: Guide, step: Step, stage: Stage) => void;
   readonly onCommand?: CommandListener;
-  /** Called when the shared final check has found nothing. */
+  /** Called when the shared verification has found nothing. */
   readonly onVerified?: (stage: Stage) => void;
-  /** Called when a reader with the right answers has put the guide aside, unless a check stopped them before any change. */
+  /** Called when a reader with the right answers has put the guide aside, unless a probe stopped them before any change. */
   readonly onFinished?: (stage: Stage) => void;
 }
 
@@ -48,13 +48,13 @@ type Next = NonNullable<Follow['next']> | 'stopped';
 
 type Link = Extract<Instruction, { kind: 'link' }>;
 
-const deadEnd = ({ guide }: Link, check: string): Error =>
-  new Error(`The link to '${guide}' is a dead end: its check '${check}' stops the reader.`);
+const deadEnd = ({ guide }: Link, probe: string): Error =>
+  new Error(`The link to '${guide}' is a dead end: its check '${probe}' stops the reader.`);
 
 export class Reader {
-  /** The condition of the first check that stopped the reader. */
+  /** The condition of the first probe that stopped the reader. */
   stoppedBy: string | undefined;
-  /** The condition at which the shared final check failed, if it did. */
+  /** The condition at which the shared verification failed, if it did. */
   finding: string | undefined;
   /** The ids of the verdicts that the reader was given. */
   readonly verdicts = new Set<string>();
@@ -97,7 +97,7 @@ export class Reader {
 
   /**
    * Reads the page, and waits for the guide's goals if the reader gets to its end.
-   * @throws Error when a command fails, a goal is missed, or a check stops the reader after a change.
+   * @throws Error when a command fails, a goal is missed, or a probe stops the reader after a change.
    */
   read(): Ending {
     this.#hasBegun = false;
@@ -140,7 +140,7 @@ export class Reader {
       case 'step':
         return this.#step(instruction, isInStop);
       case 'verify':
-        this.#verify(instruction.checks);
+        this.#verify(instruction.probes);
         return 'continue';
       case 'confirm':
         this.#confirm(instruction);
@@ -177,10 +177,10 @@ export class Reader {
     }
   }
 
-  #verify(checks: readonly Instruction[]): void {
+  #verify(probes: readonly Instruction[]): void {
     this.finding = undefined;
     this.#isVerifying = true;
-    if (this.#readAll(checks, false) === 'continue') this.#journey.onVerified?.(this.stage);
+    if (this.#readAll(probes, false) === 'continue') this.#journey.onVerified?.(this.stage);
     this.#isVerifying = false;
   }
 
@@ -224,7 +224,7 @@ export class Reader {
   }
 
   #follow(instruction: Link, isInStop: boolean): Next {
-    // A link above the first check is for a reader who has come to the wrong guide.
+    // A link above the first probe is for a reader who has come to the wrong guide.
     if (!isInStop && this.#hasBegun && leadsOn(this.#guide)) return this.#leadOn(instruction);
     const { links } = this.#journey;
     const [link] = links;
@@ -253,7 +253,7 @@ export class Reader {
     return 'restart';
   }
 
-  /** Reads the linked guide, and returns the condition of the check at which the reader gave up, if any. */
+  /** Reads the linked guide, and returns the condition of the probe at which the reader gave up, if any. */
   #visit(link: Link, situation: Situation): string | undefined {
     this.#journey.onInstruction?.(this.#guide, link, this.stage);
     const other = new Reader(this.#journey, this.#journey.loadGuide(link.guide), situation);

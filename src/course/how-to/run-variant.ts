@@ -25,11 +25,11 @@ export interface RunContext extends Pick<Journey, 'wording' | 'loadGuide' | 'cod
 }
 
 export interface Outcome {
-  /** The condition of the check that stopped the reader. Undefined if the reader reached the goal. */
+  /** The condition of the probe that stopped the reader. Undefined if the reader reached the goal. */
   readonly stoppedBy?: string | undefined;
   /** The harms that occurred and that the guide declares unavoidable. */
   readonly costs?: readonly string[] | undefined;
-  /** The condition at which the shared final check said that a failover would not work. */
+  /** The condition at which the shared verification said that a failover would not work. */
   readonly finding?: string | undefined;
 }
 
@@ -153,7 +153,7 @@ const UNFINISHED = ['unprotected', 'unreplicated'];
 
 /**
  * Plays a variant with wrong answers, or a second time. The reader may get stuck at a command that fails or at a missed goal, because
- * both can be seen. Harm is a problem, and so is passing the check that stops the right run, if the page still shows it.
+ * both can be seen. Harm is a problem, and so is passing the probe that stops the right run, if the page still shows it.
  */
 export function runMistaken(
   guide: Guide,

@@ -51,7 +51,7 @@ const follow = fields({
   values,
   given,
   goals,
-  /** How the first guide goes on. Default: `end` after a check has stopped the reader, otherwise `continue`. */
+  /** How the first guide goes on. Default: `end` after a probe has stopped the reader, otherwise `continue`. */
   next: z.optional(z.enum(['continue', 'restart', 'end'])),
 });
 
@@ -82,7 +82,7 @@ export const nameSchema = fields({
   role: z.optional(z.union([id, z.literal(false)])),
 });
 
-/** What a page needs besides its lab. The shared final check has only this. */
+/** What a page needs besides its lab. The shared verification has only this. */
 export const pageSchema = fields({
   /** Commands that the page shows and the lab does not need. */
   steps: z.optional(listById(z.pick(step, { id: true, solution: true, show: true, inShell: true }))),

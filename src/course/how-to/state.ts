@@ -2,12 +2,12 @@
 import {
   allInstructions,
   type Branch,
-  type Check,
-  checksOf,
   type Instruction,
   type Outline,
+  type Probe,
   passingAnswers,
-  questionOfCheck,
+  probesOf,
+  questionOfProbe,
   type Step,
   type Stop,
   stepsOf,
@@ -27,7 +27,7 @@ import {
 
 /**
  * - Any part: `ruled-out` if it does not belong to the reader's case.
- * - A check: `open`, `done`, `stopped`, or `waiting` for an earlier one of the final checks.
+ * - A probe: `open`, `done`, `stopped`, or `waiting` for an earlier probe of the verification.
  * - A step: `open`, `done`, or `skipped` if the answers leave nothing of it.
  * - A branch: `confirmed` by the answers, `settled` if only what the reader sees still decides, or else `open`.
  * - A verdict or Stop: `confirmed` when it is given. A verdict is `waiting` as long as it may still be.
@@ -36,9 +36,9 @@ export type PartState =
   'ruled-out' | 'open' | 'waiting' | 'done' | 'stopped' | 'skipped' | 'settled' | 'confirmed';
 
 export interface GuideState {
-  /** The state of each check, step, branch, verdict and Stop by its key, in the page's order. */
+  /** The state of each probe, step, branch, verdict and Stop by its key, in the page's order. */
   readonly parts: ReadonlyMap<string, PartState>;
-  /** What the answers to the checks of the reader's case say. */
+  /** What the answers to the probes of the reader's case say. */
   readonly facts: Facts;
   /** The key of the Stop that ends the guide. */
   readonly endsAt: string | undefined;
@@ -60,7 +60,7 @@ function partsBetween(outline: Outline, resume: Stop): ReadonlySet<Instruction> 
   const needed = new Set<string>();
   // Backwards, so that a part comes after its content and after the branches that depend on it.
   for (const one of all.toReversed()) {
-    const question = one.kind === 'ask' && questionOfCheck(outline, one);
+    const question = one.kind === 'ask' && questionOfProbe(outline, one);
     if (question && factsDecidedBy(question).some((fact) => needed.has(fact))) kept.add(one);
     if ('body' in one && one.body.some((child) => kept.has(child))) kept.add(one);
     if (!kept.has(one)) continue;
@@ -81,51 +81,51 @@ class Pass {
   readonly #outline: Outline;
   readonly #progress: Answers;
   readonly #asked: readonly string[];
-  /** The answer to the latest check, if that check is one of the reader's case. */
+  /** The answer to the latest probe, if that probe is one of the reader's case. */
   #answer: string | undefined;
-  #hasOpenCheck = false;
+  #hasOpenProbe = false;
   #isVerifying = false;
 
   constructor(outline: Outline, progress: Answers) {
     this.#outline = outline;
     this.#progress = progress;
     this.#asked = outline.questions?.flatMap(factsDecidedBy) ?? [];
-    const placed = checksOf(outline).map(({ question }) => question);
+    const placed = probesOf(outline).map(({ question }) => question);
     this.facts = factsFrom(outline.questions?.filter(({ id }) => !placed.includes(id)) ?? [], progress);
   }
 
   visit(block: readonly Instruction[], isShown: boolean): void {
     for (const one of block) {
       const applies = isShown && this.endsAt === undefined && !this.leftOut.has(one);
-      if (one.kind === 'ask') this.#check(one, applies);
+      if (one.kind === 'ask') this.#probe(one, applies);
       else if (one.kind === 'stop') this.#stop(one);
       else if (one.kind === 'step') this.#step(one, applies);
       else if (one.kind === 'each') this.visit(one.body, applies);
-      else if (one.kind === 'verify') this.#verify(one.checks, applies);
+      else if (one.kind === 'verify') this.#verify(one.probes, applies);
       else if (one.kind === 'if' && isVerdict(one)) this.#verdict(one, applies);
       else if (one.kind === 'if') this.#branch(one, applies);
     }
   }
 
-  #check(check: Check, applies: boolean): void {
-    const answer = applies ? this.#progress[check.key] : undefined;
-    const stop = stopsOf(this.#outline, check).find(({ condition }) => condition === answer);
-    const question = questionOfCheck(this.#outline, check);
-    let state: PartState = this.#isVerifying && this.#hasOpenCheck ? 'waiting' : 'open';
-    if (answer && passingAnswers(this.#outline, check).includes(answer)) state = 'done';
+  #probe(probe: Probe, applies: boolean): void {
+    const answer = applies ? this.#progress[probe.key] : undefined;
+    const stop = stopsOf(this.#outline, probe).find(({ condition }) => condition === answer);
+    const question = questionOfProbe(this.#outline, probe);
+    let state: PartState = this.#isVerifying && this.#hasOpenProbe ? 'waiting' : 'open';
+    if (answer && passingAnswers(this.#outline, probe).includes(answer)) state = 'done';
     else if (stop) state = stop.resumesAt ? 'done' : 'stopped';
-    this.parts.set(check.key, applies ? state : 'ruled-out');
-    this.visit(check.body, applies);
+    this.parts.set(probe.key, applies ? state : 'ruled-out');
+    this.visit(probe.body, applies);
     this.#answer = answer;
-    if (applies && state !== 'done') this.#hasOpenCheck = true;
+    if (applies && state !== 'done') this.#hasOpenProbe = true;
     if (applies && question) this.facts = new Map([...this.facts, ...factsFrom([question], this.#progress)]);
   }
 
-  /** Its answer is a button of its check, so the branches around it do not matter. */
+  /** Its answer is a button of its probe, so the branches around it do not matter. */
   #stop(stop: Stop): void {
     const { key, condition, body, resumesAt } = stop;
-    // Like a verdict, a Resume leads on only when every check above it is answered.
-    const isGiven = this.#answer === condition && !(resumesAt && this.#hasOpenCheck);
+    // Like a verdict, a Resume leads on only when every probe above it is answered.
+    const isGiven = this.#answer === condition && !(resumesAt && this.#hasOpenProbe);
     this.parts.set(key, isGiven ? 'confirmed' : 'ruled-out');
     this.visit(body, isGiven);
     if (!isGiven || this.#isVerifying) return;
@@ -134,9 +134,9 @@ class Pass {
     else this.endsAt ??= key;
   }
 
-  /** A verdict waits for every check above it, so that an answer from another guide cannot skip a safeguard. */
+  /** A verdict waits for every probe above it, so that an answer from another guide cannot skip a safeguard. */
   #verdict({ key, condition, body }: Branch, applies: boolean): void {
-    const isGiven = applies && !this.#hasOpenCheck && isConfirmed(condition, this.facts);
+    const isGiven = applies && !this.#hasOpenProbe && isConfirmed(condition, this.facts);
     const isPossible = applies && !isRuledOut(condition, this.facts);
     this.parts.set(key, isGiven ? 'confirmed' : isPossible ? 'waiting' : 'ruled-out');
     this.visit(body, isGiven);
@@ -160,11 +160,11 @@ class Pass {
     if (applies && isConditional && isEmpty) this.parts.set(key, 'skipped');
   }
 
-  /** The final check has a verdict of its own, which waits only for its own checks. */
-  #verify(checks: readonly Instruction[], applies: boolean): void {
+  /** The verification has a verdict of its own, which waits only for its own probes. */
+  #verify(probes: readonly Instruction[], applies: boolean): void {
     this.#isVerifying = true;
-    this.#hasOpenCheck = false;
-    this.visit(checks, applies);
+    this.#hasOpenProbe = false;
+    this.visit(probes, applies);
     this.#isVerifying = false;
   }
 }
@@ -184,7 +184,7 @@ export function guideState(outline: Outline, progress: Answers): GuideState {
   };
 }
 
-/** The first open check or step, or given verdict, below the part with this key. Without a key, where the reader has got to. */
+/** The first open probe or step, or given verdict, below the part with this key. Without a key, where the reader has got to. */
 export function nextPart(
   outline: Outline,
   { parts, hasBegun }: GuideState,

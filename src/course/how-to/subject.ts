@@ -2,11 +2,11 @@
 import type { NameRules } from './names.ts';
 import {
   allInstructions,
-  type Check,
-  checksOf,
   itemsOf,
   type Outline,
-  questionOfCheck,
+  type Probe,
+  probesOf,
+  questionOfProbe,
   type Step,
   stepsOf,
   stopsOf,
@@ -28,12 +28,12 @@ export interface Typed {
   readonly at: number;
 }
 
-export const isFinalCheck = (page: Outline, item: Check | Step): boolean =>
+export const isInVerification = (page: Outline, item: Probe | Step): boolean =>
   !allInstructions(page.instructions).includes(item);
 
-function ownNames(page: Outline, item: Check | Step, value: string | undefined): readonly string[] {
-  // The final check confirms the work of all steps.
-  if (isFinalCheck(page, item)) return stepsOf(page).flatMap(({ about = [] }) => about);
+function ownNames(page: Outline, item: Probe | Step, value: string | undefined): readonly string[] {
+  // The verification confirms the work of all steps.
+  if (isInVerification(page, item)) return stepsOf(page).flatMap(({ about = [] }) => about);
   const stop = item.kind === 'ask' ? stopsOf(page, item).find((one) => one.condition === value) : undefined;
   const resumed = stepsOf(page).find(({ key }) => key === stop?.resumesAt);
   return [...(item.about ?? []), ...(resumed?.about ?? [])];
@@ -44,7 +44,7 @@ export function namesAbout(page: Outline, key: string, value?: string): readonly
   if (key === 'type') return ['guest'];
   const item = itemsOf(page).find((one) => one.key === key);
   if (!item) return [];
-  const isAboutCluster = item.kind === 'ask' && questionOfCheck(page, item)?.isShared;
+  const isAboutCluster = item.kind === 'ask' && questionOfProbe(page, item)?.isShared;
   return [...new Set([...(isAboutCluster ? [] : (page.about ?? [])), ...ownNames(page, item, value)])];
 }
 
@@ -67,5 +67,5 @@ export const isSame = (a: Subject | undefined, b: Subject, names: readonly strin
 /** The keys of the steps about a name that have a safeguard. */
 export const guardedStepsAbout = (page: Outline, name: string): readonly string[] =>
   stepsOf(page)
-    .filter(({ key, about }) => about?.includes(name) && checksOf(page).some(({ guards }) => guards === key))
+    .filter(({ key, about }) => about?.includes(name) && probesOf(page).some(({ guards }) => guards === key))
     .map(({ key }) => key);

@@ -1,4 +1,4 @@
-/** Turns the source of a how-to guide into what the page shows: steps get their frame, checks their answers, and all parts their keys. */
+/** Turns the source of a how-to guide into what the page shows: steps get their frame, probes their answers, and all parts their keys. */
 import { type MdastNode, mdxToMdast } from 'satteri';
 import type { Lang } from '../../i18n/language.ts';
 import { attribute, childrenOf, componentOf, descendantsOf, isHeading, lineOf } from '../how-to/mdx-nodes.ts';
@@ -43,7 +43,7 @@ export function withGuideParts(source: string, lang: Lang): string {
 
   function frameStep(heading: MdastNode, key: string): void {
     const siblings = nodes.map(childrenOf).find((children) => children.includes(heading)) ?? [];
-    const note = [...keys.checks]
+    const note = [...keys.probes]
       .filter(([ask]) => `step:${attribute(ask, 'guards')}` === key)
       .map(([, guard]) => guardNote(guard, lang))
       .join('');
@@ -59,7 +59,7 @@ export function withGuideParts(source: string, lang: Lang): string {
   for (const [node, key] of keys.others)
     if (isHeading(node, 3)) frameStep(node, key);
     else addProps(node, `part="${key}"`);
-  for (const [node, key] of keys.checks)
+  for (const [node, key] of keys.probes)
     addProps(node, `part="${key}" stops={${JSON.stringify(stopsAfter(node, nodes))}}`);
   edit(lineOf(steps), (row) => `<GuideCases />\n\n${row}`);
   return rows.join('\n');

@@ -3,7 +3,7 @@
 import { toLang } from '../../i18n/language.ts';
 import { fillPlaceholders } from '../../i18n/placeholders.ts';
 import { plural } from '../../i18n/plural.ts';
-import { handOnLinks } from '../how-to/upstream-links.ts';
+import { upstreamLinks } from '../how-to/upstream-links.ts';
 import { createSearch, type Hit } from '../search/engine.ts';
 import { chapterFor, createForumWords } from '../search/external-search.ts';
 import type { SearchIndex } from '../search/index-file.ts';
@@ -41,9 +41,13 @@ function hitElement(hit: Hit, indexUrl: URL, labels: Labels): HTMLLIElement {
   return element('li', link, ' ', element('small', label), element('p', ...excerpt));
 }
 
-function handOnElements({ chapters = [], forumWords }: Search, query: string, labels: Labels): HTMLElement[] {
+function upstreamElements(
+  { chapters = [], forumWords }: Search,
+  query: string,
+  labels: Labels,
+): HTMLElement[] {
   const chapter = chapterFor(query, chapters);
-  return handOnLinks((key) => labels[key] ?? '', chapter, forumWords(query)).map(({ href, label }) =>
+  return upstreamLinks((key) => labels[key] ?? '', chapter, forumWords(query)).map(({ href, label }) =>
     element('p', Object.assign(element('a', label), { href, rel: 'noreferrer' })),
   );
 }
@@ -94,7 +98,7 @@ export function handleSearchInput(host: HTMLElement, field: HTMLInputElement): v
     const words = field.value.trim();
     if (words === '') return show([], '');
     const hits = search.hitsFor(words);
-    show(hits, statusSentence(host.dataset, hits, words), handOnElements(search, words, labels));
+    show(hits, statusSentence(host.dataset, hits, words), upstreamElements(search, words, labels));
   }
 
   field.addEventListener('input', () => {

@@ -1,4 +1,4 @@
-/** Sorts a guide's recorded runs into those that reached the goal and those that a check stopped. */
+/** Sorts a guide's recorded runs into those that reached the goal and those that a probe stopped. */
 import de from '../../../content/i18n/applies-to.de.json' with { type: 'json' };
 import en from '../../../content/i18n/applies-to.en.json' with { type: 'json' };
 import type { Outcome } from '../../course/how-to/run-variant.ts';
@@ -17,7 +17,7 @@ const GROUPS = ['done', 'downtime', 'loss', 'stopped'] as const;
 
 export interface RunGroup {
   readonly id: (typeof GROUPS)[number];
-  /** `anchor` leads to the check that stopped the run. */
+  /** `anchor` leads to the probe that stopped the run. */
   readonly runs: readonly { readonly label: string; readonly anchor: string | undefined }[];
 }
 

@@ -1,22 +1,22 @@
-/** Lists the cases of a guide: each way to answer its checks, and the steps that each verdict leads to. */
-import { checksOf, type Outline, passingAnswers, stepsOf, stopsOf } from '../../course/how-to/outline.ts';
+/** Lists the cases of a guide: each way to answer its probes, and the steps that each verdict leads to. */
+import { type Outline, passingAnswers, probesOf, stepsOf, stopsOf } from '../../course/how-to/outline.ts';
 import type { Answers } from '../../course/how-to/questions.ts';
 import { guideState } from '../../course/how-to/state.ts';
 
-/** Every way to pass the checks that the page shows, in their order. */
+/** Every way to pass the probes that the page shows, in their order. */
 export function answerSets(outline: Outline, answers: Answers = {}): readonly Answers[] {
   const { parts } = guideState(outline, answers);
-  const check = checksOf(outline).find(({ key }) => parts.get(key) === 'open');
-  if (!check) return [answers];
-  return passingAnswers(outline, check).flatMap((answer) =>
-    answerSets(outline, { ...answers, [check.key]: answer }),
+  const probe = probesOf(outline).find(({ key }) => parts.get(key) === 'open');
+  if (!probe) return [answers];
+  return passingAnswers(outline, probe).flatMap((answer) =>
+    answerSets(outline, { ...answers, [probe.key]: answer }),
   );
 }
 
-/** For paper, where every step has its number: those of the steps that can follow the verdict or Resume with this key. */
+/** The printed numbers of the steps that can follow the verdict or Resume with this key. */
 export function stepsAfter(outline: Outline, part: string): readonly number[] {
-  const resumed = checksOf(outline).flatMap((check) =>
-    stopsOf(outline, check).flatMap(({ key, condition }) => (key === part ? [[check.key, condition]] : [])),
+  const resumed = probesOf(outline).flatMap((probe) =>
+    stopsOf(outline, probe).flatMap(({ key, condition }) => (key === part ? [[probe.key, condition]] : [])),
   );
   const cases = answerSets(outline, Object.fromEntries(resumed))
     .map((answers) => guideState(outline, answers).parts)

@@ -55,7 +55,7 @@ const readVerify = contentFile(join(GUIDES_FOLDER, 'verify.yaml'), (text) =>
   pageSchema.parse(readYaml(text).data),
 );
 
-/** Adds the commands and signs of the shared final check to those of a page that has it. */
+/** Adds the commands and signs of the shared verification to those of a page that has it. */
 function withVerifyScript<Page extends Guide>(page: Page): Page {
   if (!page.instructions.some(({ kind }) => kind === 'verify')) return page;
   const [own, { steps = [], signs }] = [page.guide, readVerify()];

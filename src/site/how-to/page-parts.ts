@@ -1,4 +1,4 @@
-/** Finds the checks, steps and branches in a guide's MDX and gives each its key, for the outline and the page alike. */
+/** Finds the probes, steps and branches in a guide's MDX and gives each its key, for the outline and the page alike. */
 import type { MdastNode } from 'satteri';
 import { attribute, childrenOf, componentOf, descendantsOf, isHeading, lineOf } from './mdx-nodes.ts';
 
@@ -33,7 +33,7 @@ export function settingOf(heading: MdastNode, name: 'id' | 'about'): string | un
 
 export interface PartKeys {
   /** Of each `<Ask>`. */
-  readonly checks: ReadonlyMap<MdastNode, string>;
+  readonly probes: ReadonlyMap<MdastNode, string>;
   /** Of each step's heading, and of the other elements. */
   readonly others: ReadonlyMap<MdastNode, string>;
 }
@@ -51,14 +51,14 @@ function problemOf(node: MdastNode): string | undefined {
   return undefined;
 }
 
-/** A check or step without an id has its position instead. */
+/** A probe or step without an id has its position instead. */
 export function partKeys(root: MdastNode): PartKeys {
   const nodes = procedureOf(root).flatMap(descendantsOf);
   for (const node of nodes) {
     const problem = problemOf(node);
     if (problem) throw new Error(`Line ${lineOf(node)}: ${problem}`);
   }
-  const checks = nodes
+  const probes = nodes
     .filter((node) => componentOf(node) === 'Ask')
     .map(
       (node, at) => [node, attribute(node, 'question') || `check:${attribute(node, 'id') || at}`] as const,
@@ -69,5 +69,5 @@ export function partKeys(root: MdastNode): PartKeys {
   const elements = nodes
     .filter((node) => KEYED.includes(componentOf(node)))
     .map((node, at) => [node, `part:${at}`] as const);
-  return { checks: new Map(checks), others: new Map([...steps, ...elements]) };
+  return { probes: new Map(probes), others: new Map([...steps, ...elements]) };
 }

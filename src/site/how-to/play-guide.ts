@@ -48,7 +48,7 @@ async function playExample(id: string, lang: Lang): Promise<PlayedGuide> {
   const instructions = guide.instructions.filter(({ kind }) => kind === 'verify');
   const { names, steps, signs } = guide.guide;
   try {
-    // The shared final check shows a healthy cluster, whatever the guide's example ends with.
+    // The shared verification shows a healthy cluster, whatever the guide's example ends with.
     if (instructions.length > 0)
       read({ ...guide, instructions, questions: [], guide: { names, steps, signs } }, HEALTHY);
     read(guide, variant);

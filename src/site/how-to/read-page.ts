@@ -39,12 +39,12 @@ export function prefixesOf(node: MdastNode): readonly string[] | undefined {
 
 /** Reads `node-down/quorum=no`, and for a question also `node-down/member`. */
 function sourceOf(text: string): Source {
-  const [, guide, check, answer] = /^([\w-]+)\/([\w-]+)(?:=([\w.-]+))?$/.exec(text) ?? [];
-  if (!guide || !check)
+  const [, guide, probe, answer] = /^([\w-]+)\/([\w-]+)(?:=([\w.-]+))?$/.exec(text) ?? [];
+  if (!guide || !probe)
     throw new Error(
       `'${text}' is no answer to the same question in another guide. Write GUIDE/CHECK=ANSWER.`,
     );
-  return { guide, check, answer };
+  return { guide, probe, answer };
 }
 
 const stepKey = (node: MdastNode, name: string): string | undefined =>
@@ -97,7 +97,7 @@ function instructionsOf(node: MdastNode, reading: Reading): readonly Instruction
         {
           kind: 'ask',
           line,
-          key: reading.keys.checks.get(node) ?? '',
+          key: reading.keys.probes.get(node) ?? '',
           question: optional('question'),
           from: wordsOf(node, 'from').map(sourceOf),
           guards: stepKey(node, 'guards'),
@@ -114,7 +114,7 @@ function instructionsOf(node: MdastNode, reading: Reading): readonly Instruction
     case 'NextGuest':
       return [{ kind: 'repeat', line }];
     case 'Verify':
-      return [{ kind: 'verify', line, checks: body }];
+      return [{ kind: 'verify', line, probes: body }];
     case 'If':
       return [{ kind: 'if', ...part, condition: attribute(node, 'is') }];
     case 'Stop':

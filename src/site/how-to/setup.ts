@@ -1,7 +1,7 @@
 /** Prepares what the script of a guide's page needs to know. */
 import * as z from 'zod/mini';
 import { readYaml } from '../../course/exercise/read.ts';
-import { checksOf, type Instruction, type Outline, stepsOf } from '../../course/how-to/outline.ts';
+import { type Instruction, type Outline, probesOf, stepsOf } from '../../course/how-to/outline.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { contentFile } from '../build/content-file.ts';
 import { type FormSetup, fieldsOfGuide, formSetup } from '../reader-entries/fields.ts';
@@ -13,10 +13,10 @@ const readFormerKeys = contentFile('labs/how-to/former-keys.yaml', (text) =>
   schema.parse(readYaml(text).data),
 );
 
-/** The key that each check and step has now, by the one it had up to 1.0.1. An unlisted guide used its positions. */
+/** The key that each probe and step has now, by the one it had up to 1.0.1. An unlisted guide used its positions. */
 export function formerKeysOf(id: string, outline: Outline): FormSetup['formerKeys'] {
   const listed = readFormerKeys()[id];
-  const items = { check: checksOf(outline), step: stepsOf(outline) };
+  const items = { check: probesOf(outline), step: stepsOf(outline) };
   return Object.fromEntries(
     (['check', 'step'] as const).flatMap((kind) =>
       listed
@@ -31,7 +31,7 @@ export function formerKeysOf(id: string, outline: Outline): FormSetup['formerKey
 /** Leaves out the commands and links, which do not affect the state. */
 function skeletonOf(instructions: readonly Instruction[]): readonly Instruction[] {
   return instructions.flatMap((one): readonly Instruction[] => {
-    if (one.kind === 'verify') return [{ ...one, checks: skeletonOf(one.checks) }];
+    if (one.kind === 'verify') return [{ ...one, probes: skeletonOf(one.probes) }];
     if (one.kind === 'confirm') return [one];
     return 'body' in one ? [{ ...one, body: skeletonOf(one.body) }] : [];
   });

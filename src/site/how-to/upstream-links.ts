@@ -1,4 +1,4 @@
-/** The links to upstream for a reader whom the course cannot help. Guides and the search share them. */
+/** Builds links to the Proxmox VE admin guide and forum, for `<HandOn>` in a guide and for the search results. */
 import { fillPlaceholders } from '../../i18n/placeholders.ts';
 
 const ADMIN_GUIDE = 'https://pve.proxmox.com/pve-docs/';
@@ -7,11 +7,11 @@ const FORUM_SEARCH = 'https://forum.proxmox.com/search/';
 /** An entry of `content/admin-guide.json`. The search offers the first chapter that has one of a query's `words`. */
 export type Chapter = Readonly<Record<'title' | 'page' | 'words', string>>;
 
-export const HAND_ON_TEXTS = ['chapter', 'contents', 'forumWords', 'forum'] as const;
+export const UPSTREAM_TEXTS = ['chapter', 'contents', 'forumWords', 'forum'] as const;
 
 /** Without a chapter, the first link opens the whole guide. Without words, the second opens the forum's search form. */
-export function handOnLinks(
-  text: (key: (typeof HAND_ON_TEXTS)[number]) => string,
+export function upstreamLinks(
+  text: (key: (typeof UPSTREAM_TEXTS)[number]) => string,
   chapter: Chapter | undefined,
   words: string,
 ): readonly { readonly href: string; readonly label: string }[] {

@@ -1,4 +1,4 @@
-/** The final check that guides share. Its text is inserted into each page, so that it is shown and played like the rest. */
+/** The verification that guides share. Its text is inserted into each page, so that it is shown and played like the rest. */
 import { readFileSync } from 'node:fs';
 import type { Lang } from '../../i18n/language.ts';
 

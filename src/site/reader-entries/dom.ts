@@ -1,4 +1,4 @@
-/** Reads and writes the page. A screen reader works through every write, so these make none that changes nothing. */
+/** DOM helpers for the guides' scripts. They skip a write that changes nothing, because screen readers react to each. */
 
 export const all = <Found extends HTMLElement>(selector: string, root: ParentNode = document): Found[] => [
   ...root.querySelectorAll<Found>(selector),

@@ -1,6 +1,6 @@
 /**
- * Takes over what earlier releases stored. Up to 1.0.1, these were URL-encoded values for each page, and those that the
- * guides shared. The entries of 1.1.0 lack a subject.
+ * Migrates the entries that earlier releases stored, when `NameForm` opens a page. Up to 1.0.1, these were URL-encoded
+ * values for each page, and those that the guides shared. The entries of 1.1.0 lack a subject.
  */
 import {
   answerKeysOf,
@@ -12,7 +12,7 @@ import {
   subjectOf,
 } from '../../course/how-to/incident.ts';
 import { withoutFutureTimes } from '../../course/how-to/incident-changes.ts';
-import { checksOf, itemsOf, questionOfCheck } from '../../course/how-to/outline.ts';
+import { itemsOf, probesOf, questionOfProbe } from '../../course/how-to/outline.ts';
 import { namesAbout, partOf } from '../../course/how-to/subject.ts';
 import {
   readSessionStorage,
@@ -49,14 +49,14 @@ function entriesFrom(setup: FormSetup, path: string, own: URLSearchParams, now: 
   return entries;
 }
 
-/** Whether the entry came from another guide, although its check takes no answer from there. */
+/** Whether the entry came from another guide, although its probe takes no answer from there. */
 function isDerived(setup: FormSetup, key: string, { from }: Entry): boolean {
-  const check = checksOf(setup).find((one) => one.key === key);
+  const probe = probesOf(setup).find((one) => one.key === key);
   return (
     from !== setup.id &&
-    check !== undefined &&
-    !check.from?.length &&
-    !questionOfCheck(setup, check)?.isShared
+    probe !== undefined &&
+    !probe.from?.length &&
+    !questionOfProbe(setup, probe)?.isShared
   );
 }
 

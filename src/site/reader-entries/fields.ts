@@ -1,4 +1,4 @@
-/** Describes a page's fields for the reader's names. */
+/** Describes, during the build, the fields in which a reader enters their own node, guest or pool names for a page's commands. */
 import * as z from 'zod/mini';
 import type { IncidentPage } from '../../course/how-to/incident.ts';
 import { type NameRule, sharedKeyOf } from '../../course/how-to/names.ts';
@@ -16,10 +16,10 @@ export interface NameField extends NameRule {
 /** What the page's script needs to know. */
 export interface FormSetup extends IncidentPage {
   readonly questions: readonly Question[];
-  /** Today's key for each check, step and name of a plan, by the one that earlier releases stored. */
+  /** Today's key for each probe, step and name of a plan, by the one that earlier releases stored. */
   readonly formerKeys: Readonly<Record<string, string>>;
   /** The ids of a guide's headings "Checks" and "What not to do". */
-  readonly sections?: { readonly checks: string | undefined; readonly closing: string | undefined };
+  readonly sections?: { readonly probes: string | undefined; readonly closing: string | undefined };
 }
 
 /** The setup of a page that has only names. */

@@ -110,7 +110,7 @@ export class NameForm implements OwnNames {
     this.#change((entries, clock) => withContinued(this.setup, entries, clock));
   }
 
-  /** Reopens the checks and steps about a name, and empties the fields that describe it, with those in `others`. */
+  /** Reopens the probes and steps about a name, and empties the fields that describe it, with those in `others`. */
   repeatFor(about: string, others: readonly string[] = []): void {
     const ofGuest = namesOf(this.setup).filter((name) => name === 'type' || this.setup.rules[name]?.ofGuest);
     const fields = [about, ...others, ...(about === 'guest' ? ofGuest : [])];

@@ -82,7 +82,7 @@ function onKey(row: HTMLElement, event: KeyboardEvent): void {
 function onInput({ target }: Event): void {
   const control = all<Control>(CONTROLS).find((one) => one === target);
   if (!control) return;
-  // Another name reopens the checks above the field, which must stay where the reader is typing.
+  // Another name reopens the probes above the field, which must stay where the reader is typing.
   const { top } = control.getBoundingClientRect();
   form.enter(control.name, control.value);
   scrollBy({ top: control.getBoundingClientRect().top - top, behavior: 'instant' });

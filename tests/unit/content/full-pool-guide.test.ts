@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { viewOf } from '../../../src/course/how-to/incident.ts';
 import { withValues } from '../../../src/course/how-to/incident-changes.ts';
-import { checksOf } from '../../../src/course/how-to/outline.ts';
+import { probesOf } from '../../../src/course/how-to/outline.ts';
 import { guideState } from '../../../src/course/how-to/state.ts';
 import { decidingLines } from '../../../src/site/how-to/excerpt.ts';
 import { loadGuide } from '../../../src/site/how-to/files.ts';
@@ -36,7 +36,7 @@ it('files and a reservation get their steps without a question about snapshots',
   const guide = loadGuide('free-full-pool');
   const { parts, isPending } = guideState(guide, { full: 'data', space: 'no-snapshot' });
   expect(isPending).toBe(false);
-  expect(checksOf(guide).filter(({ key }) => parts.get(key) === 'open')).toEqual([]);
+  expect(probesOf(guide).filter(({ key }) => parts.get(key) === 'open')).toEqual([]);
   expect(
     [...parts].flatMap(([key, state]) => (key.startsWith('step:') && state === 'open' ? key : [])),
   ).toEqual([

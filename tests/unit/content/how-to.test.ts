@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { checksOf } from '../../../src/course/how-to/outline.ts';
+import { probesOf } from '../../../src/course/how-to/outline.ts';
 import { guideOf } from '../../../src/site/exercises/catalog.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
 import { groupRuns } from '../../../src/site/how-to/applies-to.ts';
@@ -33,7 +33,7 @@ describe.each(['de', 'en'])('the how-to guides in %s', (lang) => {
   it.each(exercises)('$id links only to checks and steps that it has', ({ id }) => {
     const text = readFileSync(`${FOLDERS[lang]}/${id}.mdx`, 'utf8');
     const anchors = [
-      ...checksOf(loadGuide(id, lang)).map(({ key }) => `check-${key.replace('check:', '')}`),
+      ...probesOf(loadGuide(id, lang)).map(({ key }) => `check-${key.replace('check:', '')}`),
       ...(text.match(/(?<=^##+ )Check[\w ]+\w/gm) ?? []).map((title) =>
         title.toLowerCase().replaceAll(' ', '-'),
       ),

@@ -1,7 +1,7 @@
 /** Shows that the matrix notices when a guide for an outage loses one of its safeguards. */
 import { describe, expect, it } from 'vitest';
 import { leadsOn } from '../../../src/course/how-to/guide.ts';
-import { checksOf } from '../../../src/course/how-to/outline.ts';
+import { probesOf } from '../../../src/course/how-to/outline.ts';
 import { runVariant } from '../../../src/course/how-to/run-variant.ts';
 import { loadGuide, runContext } from '../../../src/site/how-to/files.ts';
 import { guideIds, playMistakes, playVariant } from '../../../tools/exercise/matrix.ts';
@@ -43,7 +43,7 @@ describe('a reader who comes from "A node is down"', { timeout: 60_000 }, () => 
     ['start-without-quorum', ['qdevice', 'check:missing-node-answer', 'check:every-missing-node']],
     ['start-from-replica', ['check:failed-node-off', 'ha-hold', 'check:guest-place', 'size', 'replicas']],
   ])('brings along the answer to every check of %s but %j', (id, open) => {
-    const own = checksOf(loadGuide(id)).filter(({ key, from }) => !from?.length && !key.includes('verify'));
+    const own = probesOf(loadGuide(id)).filter(({ key, from }) => !from?.length && !key.includes('verify'));
     expect(own.map(({ key }) => key)).toEqual(open);
   });
 

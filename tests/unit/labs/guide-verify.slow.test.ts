@@ -48,7 +48,7 @@ function verify(cluster: string, fault: string, count?: number, start?: object) 
     {
       ...page,
       questions: [],
-      instructions: [{ ...shared, checks: shared.checks.slice(0, count) }],
+      instructions: [{ ...shared, probes: shared.probes.slice(0, count) }],
       guide: { names, steps, signs },
       variants: [{ ...variantOf(cluster, fault), start }],
     },

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { fillCommand } from '../../../src/course/how-to/fill-command.ts';
-import { checksOf, stepsOf } from '../../../src/course/how-to/outline.ts';
+import { probesOf, stepsOf } from '../../../src/course/how-to/outline.ts';
 import { oldAnchorsOf, targetOf } from '../../../src/site/course/old-anchors.ts';
 import { loadGuide, pageFile, templatesOf } from '../../../src/site/how-to/files.ts';
 import { setupOfGuide } from '../../../src/site/how-to/setup.ts';
@@ -37,7 +37,7 @@ function open({ page, local = {}, session = {}, presses }: Sample, clock: string
   const elements = elementsOf(parsePage(lang, id, source).tree);
   const attributesOf = (name: string, key: string, value: string) =>
     elements.find((one) => one.name === name && one.attributes[key] === value)?.attributes;
-  const answers = checksOf(guide).flatMap(({ key, question }) => {
+  const answers = probesOf(guide).flatMap(({ key, question }) => {
     const answer = values[key];
     if (question) return answer ? `${question}=${answer}` : [];
     if (answer === 'pass') return attributesOf('Ask', 'id', key.replace('check:', '')).says;

@@ -9,7 +9,7 @@ import { mdxToMdast } from 'satteri';
 import { readYaml } from '../../../src/course/exercise/read.ts';
 import { PLACEHOLDER } from '../../../src/course/how-to/fill-command.ts';
 import { actionsOf, beginsWith } from '../../../src/course/how-to/guide.ts';
-import { allInstructions, checksOf, withVerify } from '../../../src/course/how-to/outline.ts';
+import { allInstructions, probesOf, withVerify } from '../../../src/course/how-to/outline.ts';
 import { type GuideValues, pageSchema } from '../../../src/course/how-to/schema.ts';
 import { fillText, valuesOf } from '../../../src/course/how-to/template.ts';
 import { MAIN_FILE } from '../../../src/site/exercises/files.ts';
@@ -80,7 +80,7 @@ function patternsOf(guide: LoadedGuide, source: string): readonly RegExp[] {
 function decidersOf(slug: string): readonly Decider[] {
   const guide = loadGuide(slug);
   const verify = allInstructions(guide.shown).flatMap((one) =>
-    one.kind === 'verify' ? withVerify(one.checks) : [],
+    one.kind === 'verify' ? withVerify(one.probes) : [],
   );
   const decider = (
     owner: string,
@@ -102,7 +102,7 @@ function decidersOf(slug: string): readonly Decider[] {
   });
   const root = mdxToMdast(withVerifyText(readFileSync(pageFile(slug, 'en'), 'utf8'), 'en'));
   const played = descendantsOf(root).filter((node) => componentOf(node) === 'Played');
-  const marks = checksOf({ instructions: guide.shown })
+  const marks = probesOf({ instructions: guide.shown })
     .flatMap(({ body }) => withVerify(body))
     .flatMap((one) => {
       const node = played.find((each) => lineOf(each) === one.line);

@@ -1,16 +1,25 @@
-/** Draws a guide's state. It decides nothing, and reads nothing back from what it has drawn. */
-import { checksOf, itemsOf, stepsOf } from '../../../course/how-to/outline.ts';
+/**
+ * Shows a guide's state (`course/how-to/state.ts`) in the built page, for `index.ts`: it folds, hides and labels the
+ * parts. It also applies what the reader has unfolded, which is not stored. It depends on this markup:
+ * - `data-part`, the key of a part: `ProbeFrame`, `GuideStep`, `If`, `Verdict` and `Stop`. It gets `data-state`.
+ * - `.guide-item`, with `.guide-said` and `.guide-subject`: `GuideStep` (`.guide-step`) and `ProbeFrame`
+ *   (`.guide-check`), which also has all that `drawProbe` uses.
+ * - `.guide-verdict`, `data-verdict` and `.guide-label`: `Verdict` and `Stop`.
+ * - `.guide-cases` and `.guide-pending`: `GuideCases`. `.guide-outline`: `Overview`.
+ * - `data-confirms` and `data-option`: `Confirm`. `data-guard`: `build/guide-source.ts`.
+ */
+import { itemsOf, probesOf, stepsOf } from '../../../course/how-to/outline.ts';
 import type { GuideState, PartState } from '../../../course/how-to/state.ts';
-import { isFinalCheck, namesAbout } from '../../../course/how-to/subject.ts';
+import { isInVerification, namesAbout } from '../../../course/how-to/subject.ts';
 import { all, setAttribute, setText, showAll } from '../../reader-entries/dom.ts';
 import { labelOf, text } from '../../reader-entries/draw.ts';
 import type { NameForm } from '../../reader-entries/form.ts';
 
-/** What the reader has unfolded in this view of the page. */
+/** What the reader has unfolded since the page was loaded. */
 export interface Unfolded {
   showsAll: boolean;
-  /** The final checks that the reader has opened ahead of their turn. */
-  readonly checks: Set<string>;
+  /** The verification's probes that the reader has opened ahead of their turn. */
+  readonly probes: Set<string>;
 }
 
 export const partAt = (key: string | undefined): HTMLElement | undefined => all(`[data-part="${key}"]`)[0];
@@ -18,7 +27,7 @@ export const partAt = (key: string | undefined): HTMLElement | undefined => all(
 export const titleOf = (part: Element | undefined): string =>
   part?.querySelector('.guide-title, h3')?.textContent.trim() ?? '';
 
-/** The browser's search still finds what is hidden this way, and style sheets show it on paper. */
+/** The browser's search still finds what is hidden this way, and style sheets show it in print. */
 const setHidden = (part: Element, isHidden: boolean): void =>
   setAttribute(part, 'hidden', isHidden ? 'until-found' : undefined);
 
@@ -31,10 +40,10 @@ function blocksAfter(part: Element | null | undefined, end: string | undefined):
   return [...below.slice(0, at < 0 ? undefined : at), ...blocksAfter(part.parentElement, end)];
 }
 
-/** Names the guest, node, pool or disk that a check or step is about, as far as the reader has entered them. */
+/** Names the guest, node, pool or disk that a probe or step is about, as far as the reader has entered them. */
 function drawSubject(part: HTMLElement, key: string, { setup, view }: NameForm): void {
   const item = itemsOf(setup).find((one) => one.key === key);
-  const line = (item && !isFinalCheck(setup, item) ? namesAbout(setup, key, view.values[key]) : [])
+  const line = (item && !isInVerification(setup, item) ? namesAbout(setup, key, view.values[key]) : [])
     .filter((name) => typeof view.subject[name] === 'string')
     .map((name) => `${labelOf(name)}: ${view.subject[name]}`)
     .join(' · ');
@@ -44,35 +53,35 @@ function drawSubject(part: HTMLElement, key: string, { setup, view }: NameForm):
   }
 }
 
-/** Steps that were ticked for all guests, before the checks about this one, do not outdate its verdict. */
+/** Steps that were ticked for all guests, before the probes about this one, do not outdate its verdict. */
 function isVerdictOutdated({ setup, view }: NameForm, { parts }: GuideState): boolean {
   const orderOf = (items: readonly { key: string }[]) =>
     items.flatMap(({ key }) => (parts.get(key) === 'done' ? (view.entries[key]?.at ?? []) : []));
-  const answers = orderOf(checksOf(setup).filter(({ about }) => about));
+  const answers = orderOf(probesOf(setup).filter(({ about }) => about));
   return orderOf(stepsOf(setup)).some((at) => answers.length === 0 || at >= Math.min(...answers));
 }
 
-function drawCheck(check: HTMLElement, key: string, state: PartState, form: NameForm): void {
+function drawProbe(probe: HTMLElement, key: string, state: PartState, form: NameForm): void {
   const answer = state === 'open' || state === 'waiting' ? undefined : form.view.values[key];
   // `ProbeFrame.astro` renders a summary line for each answer, with the answer's value in `data-said`.
-  for (const line of all('[data-said]', check)) line.toggleAttribute('hidden', line.dataset.said !== answer);
-  for (const button of all<HTMLButtonElement>('.guide-answers > button', check))
+  for (const line of all('[data-said]', probe)) line.toggleAttribute('hidden', line.dataset.said !== answer);
+  for (const button of all<HTMLButtonElement>('.guide-answers > button', probe))
     setAttribute(button, 'aria-pressed', button.value === answer ? 'true' : undefined);
-  for (const body of all('.guide-body', check)) setHidden(body, state === 'waiting');
-  showAll('.guide-carried', answer !== undefined && form.isCarried(key), check);
+  for (const body of all('.guide-body', probe)) setHidden(body, state === 'waiting');
+  showAll('.guide-carried', answer !== undefined && form.isCarried(key), probe);
   const isReopened = form.view.reopened.includes(key);
   const isAskedAgain = isReopened || form.view.askedAgain.includes(key);
-  if (isAskedAgain) setText(all('.guide-again', check)[0], text(isReopened ? 'again.subject' : 'again'));
-  showAll('.guide-again', isAskedAgain, check);
-  showAll('.guide-change', state !== 'waiting', check);
-  showAll('.guide-unfold', state === 'waiting', check);
+  if (isAskedAgain) setText(all('.guide-again', probe)[0], text(isReopened ? 'again.subject' : 'again'));
+  showAll('.guide-again', isAskedAgain, probe);
+  showAll('.guide-change', state !== 'waiting', probe);
+  showAll('.guide-unfold', state === 'waiting', probe);
 }
 
 /** A `ruled-out` item is seen only among all cases. There, it and a `skipped` one still take answers and ticks. */
 function itemState(state: PartState, key: string, form: NameForm, unfolded: Unfolded): PartState {
   if (state === 'ruled-out' || (state === 'skipped' && unfolded.showsAll))
     return form.view.values[key] ? 'done' : 'open';
-  return state === 'waiting' && unfolded.checks.has(key) ? 'open' : state;
+  return state === 'waiting' && unfolded.probes.has(key) ? 'open' : state;
 }
 
 function drawPart(part: HTMLElement, own: PartState, form: NameForm, unfolded: Unfolded): void {
@@ -82,7 +91,7 @@ function drawPart(part: HTMLElement, own: PartState, form: NameForm, unfolded: U
   if (part instanceof HTMLDetailsElement && state === 'confirmed' && part.dataset.state !== state)
     part.open = true;
   setAttribute(part, 'data-state', state);
-  if (part.matches('.guide-check')) drawCheck(part, key, state, form);
+  if (part.matches('.guide-check')) drawProbe(part, key, state, form);
   if (part.matches('.guide-item')) drawSubject(part, key, form);
 }
 
@@ -102,12 +111,12 @@ export function guideDrawer(form: NameForm, unfolded: Unfolded): (state: GuideSt
     for (const part of new Set([...hidden, ...unwanted])) setHidden(part, unwanted.has(part));
     hidden = unwanted;
 
-    // `Confirm.astro` renders a reminder for each answer (`data-option`) to a check (`data-confirms`).
+    // Each answer (`data-option`) to a probe (`data-confirms`) has its own reminder.
     for (const line of all('[data-confirms]')) {
       const { confirms = '', option } = line.dataset;
       line.toggleAttribute('hidden', parts.get(confirms) !== 'done' || form.view.values[confirms] !== option);
     }
-    // A step warns while the check that guards it is open. The build puts that check's key in `data-guard`.
+    // A step warns while the probe that guards it is open. `data-guard` is that probe's key.
     for (const note of all('[data-guard]'))
       note.toggleAttribute('hidden', parts.get(note.dataset.guard ?? '') !== 'open');
     for (const link of all<HTMLAnchorElement>('.guide-outline a')) {
@@ -123,7 +132,7 @@ export function guideDrawer(form: NameForm, unfolded: Unfolded): (state: GuideSt
     for (const label of all('[data-verdict] > .guide-label:not([data-own-label])'))
       setText(label, verdictLabel);
     showAll('.guide-pending', isPending);
-    // Paper leaves out the other verdicts only for a reader who has begun to answer here.
+    // A printout leaves out the other verdicts only for a reader who has begun to answer here.
     const hasAnswered = [...parts.keys()].some((key) => form.view.values[key] && !form.isCarried(key));
     document.documentElement.toggleAttribute('data-own-case', hasAnswered && !endsAt && !unfolded.showsAll);
   };

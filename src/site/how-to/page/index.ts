@@ -1,5 +1,5 @@
-/** The script of a how-to guide. It takes the reader's answers and ticks, and has the state drawn that they lead to. */
-import { checksOf, DONE } from '../../../course/how-to/outline.ts';
+/** The script of a how-to guide's page: it stores the reader's answers and ticks, and redraws the guide after each. */
+import { DONE, probesOf } from '../../../course/how-to/outline.ts';
 import { guideState, nextPart } from '../../../course/how-to/state.ts';
 import { markCurrentSection } from '../../page/on-this-page.ts';
 import { all, setText } from '../../reader-entries/dom.ts';
@@ -13,7 +13,7 @@ import { showNext } from './show-next.ts';
 /** A step can be very short, so it is current only near the top of the window. */
 const READING_LINE = 0.16;
 
-const unfolded: Unfolded = { showsAll: false, checks: new Set() };
+const unfolded: Unfolded = { showsAll: false, probes: new Set() };
 const draw = guideDrawer(form, unfolded);
 let state = guideState(form.setup, form.view.values);
 
@@ -23,9 +23,9 @@ function show(): void {
   setText(all('.guide-all')[0], text(unfolded.showsAll ? 'cases.own' : 'cases.all'));
 }
 
-function returnToChecks(): void {
+function returnToProbes(): void {
   drawEarlier(form);
-  focusOn(document.getElementById(form.setup.sections?.checks ?? ''));
+  focusOn(document.getElementById(form.setup.sections?.probes ?? ''));
 }
 
 function pressInItem(button: HTMLButtonElement, item: HTMLElement): void {
@@ -35,7 +35,7 @@ function pressInItem(button: HTMLButtonElement, item: HTMLElement): void {
     form.answer({ [key]: button.value || DONE });
     showNext(item, form.setup, before, state);
   } else if (button.matches('.guide-change, .guide-unfold')) {
-    unfolded.checks.add(key);
+    unfolded.probes.add(key);
     form.answer({ [key]: '' });
     if (item.matches('.guide-step')) focusOn(all('h3', item)[0]);
     else all('.guide-answers > button', item)[0]?.focus();
@@ -55,10 +55,10 @@ function press(button: HTMLButtonElement): void {
     focusOn(partAt(nextPart(form.setup, state))?.querySelector<HTMLElement>('.guide-title, h3'));
   } else if (button.matches('.guide-restart')) {
     unfolded.showsAll = false;
-    unfolded.checks.clear();
+    unfolded.probes.clear();
     const undo = form.prepareUndo();
     form.startAgain();
-    returnToChecks();
+    returnToProbes();
     showAlert(text(form.setup.mode === 'plan' ? 'plan.restarted' : 'restarted'), undo);
     all('.guide-undo')[0]?.focus();
   } else if (button.matches('.plan-clear')) {
@@ -74,8 +74,8 @@ function press(button: HTMLButtonElement): void {
 /** Opens whatever hides the target of a link or a search. Returns whether anything did. */
 function reveal(target: Element | null): boolean {
   const hidden = target?.closest('[hidden="until-found"]');
-  const check = hidden?.matches('.guide-body') && hidden.parentElement?.dataset.part;
-  if (check) unfolded.checks.add(check);
+  const probe = hidden?.matches('.guide-body') && hidden.parentElement?.dataset.part;
+  if (probe) unfolded.probes.add(probe);
   else if (hidden) unfolded.showsAll = true;
   show();
   return Boolean(hidden);
@@ -88,7 +88,7 @@ function revealLinked(): void {
 
 /** A guide that another has led to opens at its first open question. */
 function skipCarried(): void {
-  const answered = checksOf(form.setup).filter(({ key }) => form.view.values[key]);
+  const answered = probesOf(form.setup).filter(({ key }) => form.view.values[key]);
   if (!location.hash && answered.length > 0 && answered.every(({ key }) => form.isCarried(key)))
     partAt(nextPart(form.setup, state))?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
 }
@@ -121,7 +121,7 @@ skipCarried();
 const links = all<HTMLAnchorElement>('.guide-outline a');
 addEventListener('scroll', () => markCurrentSection(links, READING_LINE), { passive: true });
 
-// Paper needs whole addresses, and says which steps belong to other cases.
+// The print styles spell out each link's address, and label the steps that belong to other cases.
 document.documentElement.style.setProperty('--host', JSON.stringify(location.host));
 document.documentElement.style.setProperty('--skipped', JSON.stringify(text('skipped')));
 // The style sheet does this too, but only in browsers that know `::details-content`.

@@ -55,7 +55,7 @@ export function drawEarlier(form: NameForm): void {
 
 const alertText = (): string => all('.guide-alert > p')[0]?.textContent ?? '';
 
-/** The checks that a new name reopens are often far above its field. */
+/** The probes that a new name reopens are often far above its field. */
 function watchSubject(form: NameForm): void {
   let before = form.view.reopened.length;
   form.subscribe(() => {

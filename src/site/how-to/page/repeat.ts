@@ -25,7 +25,7 @@ function offerNextNode(button: HTMLElement, form: NameForm): void {
     finished.add(form.valueFor(name));
     // The guests and rules that were entered belong to the finished node.
     form.startOver({ [name]: node ?? '', [next]: form.valueFor(name) ?? '' });
-    focusOn(document.getElementById(form.setup.sections?.checks ?? ''));
+    focusOn(document.getElementById(form.setup.sections?.probes ?? ''));
     announce(node ? text('next.swapped', { node }) : '');
   });
 }

@@ -7,7 +7,7 @@ import { partAt, titleOf } from './draw.ts';
 
 const isStep = (part: Element): boolean => part.matches('.guide-step');
 const isVerdict = (part: Element | undefined): boolean => part?.matches('.guide-verdict') ?? false;
-const isInFinalCheck = (part: Element): boolean => part.closest('.guide-verify') !== null;
+const isInVerification = (part: Element): boolean => part.closest('.guide-verify') !== null;
 
 const remainingSteps = (outline: Outline, { parts }: GuideState): string =>
   stepsOf(outline)
@@ -23,12 +23,12 @@ const spokenVerdict = (verdict: Element): string =>
 
 function describeNext(item: HTMLElement, next: HTMLElement | undefined): string {
   if (next && isVerdict(next)) return spokenVerdict(next);
-  const isLastStep = isStep(item) && (!next || isInFinalCheck(next));
+  const isLastStep = isStep(item) && (!next || isInVerification(next));
   const title = isLastStep ? text('verify') : titleOf(next);
   return title && text('next', { title });
 }
 
-/** @param item The check that the reader has answered, or the step that they have ticked. */
+/** @param item The probe that the reader has answered, or the step that they have ticked. */
 export function showNext(item: HTMLElement, outline: Outline, before: GuideState, state: GuideState): void {
   const next = partAt(nextPart(outline, state, item.dataset.part));
   // The item has folded to one line. Focusing that line's button keeps a screen reader's position.
@@ -41,7 +41,7 @@ export function showNext(item: HTMLElement, outline: Outline, before: GuideState
 
   // The steps are listed when an answer has decided them: with the verdict, or when they change and no verdict is due.
   const steps = remainingSteps(outline, state);
-  const canDecideSteps = !isStep(item) && !isInFinalCheck(item);
+  const canDecideSteps = !isStep(item) && !isInVerification(item);
   const haveStepsChanged = steps !== remainingSteps(outline, before) && !state.isPending;
   const listsSteps = canDecideSteps && (isVerdict(next) || haveStepsChanged);
   const sentences = [

@@ -90,6 +90,11 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
     [SHORT_COURSE_DONE, DRILLS.slice(1), read('L1.4')],
   ],
   ['exam', 'after three drills, without "Build a cluster"', [SHORT_COURSE_DONE, DRILLS]],
+  [
+    'exam',
+    'when it was begun before "Build a cluster" and the drills',
+    [SHORT_COURSE_DONE, [['exams', '1', { clock: {} }]], read('L1.4')],
+  ],
   ['L1.4', 'after the short course and a failed written part', [SHORT_COURSE_DONE, failed(20)]],
   ['placement', 'while the test is running', [BEGUN, TESTING]],
   ['L1.1', 'when the test was abandoned', [TESTING, read('L0.1')]],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checksOf, stepsOf, withVerify } from '../../../../src/course/how-to/outline.ts';
+import { probesOf, stepsOf, withVerify } from '../../../../src/course/how-to/outline.ts';
 import { isSettled } from '../../../../src/course/how-to/questions.ts';
 import { guideState, nextPart } from '../../../../src/course/how-to/state.ts';
 import { answerSets, stepsAfter } from '../../../../src/site/how-to/cases.ts';
@@ -19,7 +19,7 @@ function shown(progress: Record<string, string>, outline = page) {
   return {
     ...state,
     verdicts: given.map((one) => one.verdict ?? one.condition),
-    checks: idsOf(checksOf(outline), 'open'),
+    checks: idsOf(probesOf(outline), 'open'),
     steps: idsOf(stepsOf(outline), 'open'),
   };
 }

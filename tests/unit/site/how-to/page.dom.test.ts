@@ -13,13 +13,13 @@ vi.hoisted(() => {
   document.documentElement.lang = 'en';
 });
 
-const setup = { ...setupOf('sample'), sections: { checks: 'checks', closing: 'closing' } };
+const setup = { ...setupOf('sample'), sections: { probes: 'checks', closing: 'closing' } };
 const keyOf = (name: string) =>
   withVerify(setup.instructions).find((one) => (one.verdict ?? one.condition) === name).key;
 
 function markup(one): string {
   const { key, kind } = one;
-  const body = (one.body ?? one.checks).map(markup).join('');
+  const body = (one.body ?? one.probes).map(markup).join('');
   const change = '<button class="guide-change"></button>';
   if (kind === 'verify') return `<div class="guide-verify">${body}</div>`;
   if (kind === 'ask')
@@ -44,7 +44,7 @@ function open() {
     <div class="name-field" data-field="guest"><label>ID</label><input class="input" id="guest" name="guest"><code class="name-value"></code></div>
     <code data-template="qm start {guest}"><var data-name="guest"></var></code><var data-name="address"></var></div>`;
   const form = new NameForm(setup, '/how-to/sample/');
-  const unfolded = { showsAll: false, checks: new Set<string>() };
+  const unfolded = { showsAll: false, probes: new Set<string>() };
   const draw = guideDrawer(form, unfolded);
   const state = () => guideState(setup, form.view.values);
   form.subscribe(() => draw(state()));

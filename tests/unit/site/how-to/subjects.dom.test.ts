@@ -1,7 +1,7 @@
 /** In the real guides, no safeguard or tick counts for another guest, node, pool or disk than it was given for. */
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { checksOf, passingAnswers } from '../../../../src/course/how-to/outline.ts';
+import { passingAnswers, probesOf } from '../../../../src/course/how-to/outline.ts';
 import { guideState } from '../../../../src/course/how-to/state.ts';
 import { loadGuide } from '../../../../src/site/how-to/files.ts';
 import { setupOfGuide } from '../../../../src/site/how-to/setup.ts';
@@ -23,9 +23,9 @@ function type(form: NameForm, name: string, text: string): void {
 }
 
 function answerAll(form: NameForm, choice = 0): string[] {
-  const answers = checksOf(form.setup).map((check) => {
-    const options = passingAnswers(form.setup, check);
-    return [check.key, options[choice % options.length]];
+  const answers = probesOf(form.setup).map((probe) => {
+    const options = passingAnswers(form.setup, probe);
+    return [probe.key, options[choice % options.length]];
   });
   form.answer(Object.fromEntries(answers));
   return answers.map(([key]) => key);

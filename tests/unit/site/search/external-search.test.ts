@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import chapters from '../../../../content/admin-guide.json' with { type: 'json' };
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
-import { handOnLinks } from '../../../../src/site/how-to/upstream-links.ts';
+import { upstreamLinks } from '../../../../src/site/how-to/upstream-links.ts';
 import { siteTexts } from '../../../../src/site/lang.ts';
 import { chapterFor, createForumWords } from '../../../../src/site/search/external-search.ts';
 
@@ -79,7 +79,7 @@ describe.each(LANGUAGES)('the links (%s)', (lang) => {
 
   it('say which words they send, and send no others', () => {
     const words = 'grün & <b> {title} #1';
-    const [guide, forum] = handOnLinks(text, chapters.zfs, words);
+    const [guide, forum] = upstreamLinks(text, chapters.zfs, words);
     expect(guide.href).toBe('https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#chapter_zfs');
     expect(guide.label).toContain('ZFS on Linux');
     expect([...new URL(forum.href).searchParams]).toEqual([['keywords', words]]);
@@ -88,7 +88,7 @@ describe.each(LANGUAGES)('the links (%s)', (lang) => {
   });
 
   it('lead to the contents and the search form without a chapter and words', () => {
-    expect(handOnLinks(text, undefined, '').map(({ href }) => href)).toEqual([
+    expect(upstreamLinks(text, undefined, '').map(({ href }) => href)).toEqual([
       'https://pve.proxmox.com/pve-docs/pve-admin-guide.html',
       'https://forum.proxmox.com/search/',
     ]);
