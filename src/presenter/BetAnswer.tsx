@@ -1,20 +1,20 @@
 /** Settles the bet on the shop's downtime with the live demo's power cut, or with a reference run if that was not shown. */
 import type { PowerCut } from '../course/exercise/facts/power-cut.ts';
 import { spanText } from '../i18n/duration.ts';
-import type { Lang } from '../i18n/language.ts';
 import { downtimeAnswers } from '../widgets/study/bet/downtime-ranges.ts';
 import { LetteredAnswers } from '../widgets/study/pictures/LetteredAnswers.tsx';
 import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../widgets/ui/frame/lang.ts';
 import { demoResult } from './demo-result.ts';
 import { resultTexts } from './result-texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** The demo's power cut as the build has played it. */
   readonly reference: PowerCut;
 }
 
-function BetAnswer({ lang, reference }: Props) {
+function BetAnswer({ reference }: Props) {
+  const lang = useLang();
   const text = resultTexts(lang);
   const { downtimeMs, lostMs } = demoResult.value ?? reference;
   return (
@@ -24,7 +24,7 @@ function BetAnswer({ lang, reference }: Props) {
         <strong>{spanText(downtimeMs, lang)}</strong>, {text('lost')}{' '}
         <strong>{spanText(lostMs, lang)}</strong>
       </p>
-      <LetteredAnswers lang={lang} {...downtimeAnswers(downtimeMs, lang)} />
+      <LetteredAnswers {...downtimeAnswers(downtimeMs, lang)} />
     </div>
   );
 }

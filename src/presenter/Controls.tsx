@@ -1,7 +1,7 @@
 /** The interface around the slides: the speaker's bar, dialogs, the blackout screen and the laser pointer. */
 import { useLayoutEffect } from 'preact/hooks';
-import type { Lang } from '../i18n/language.ts';
 import { planOnPage } from '../widgets/activities/demo/page-plan.ts';
+import { useLang } from '../widgets/ui/frame/lang.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
 import { pollOn } from './audience-poll.ts';
 import { audienceUrlOf } from './audience-url.ts';
@@ -20,7 +20,6 @@ import { UrlQrCode } from './UrlQrCode.tsx';
 export type Dialog = 'overview' | 'help' | 'go-to';
 
 interface Props {
-  readonly lang: Lang;
   readonly talk: Talk;
   readonly demos: Demos;
   readonly dialog: Dialog | undefined;
@@ -35,7 +34,8 @@ function listChosenSteps(): void {
     item.hidden = chosen?.includes(item.dataset.id ?? '') === false;
 }
 
-export function Controls({ lang, talk, demos, dialog, command, onClose }: Props) {
+export function Controls({ talk, demos, dialog, command, onClose }: Props) {
+  const lang = useLang();
   const text = presenterTexts(lang);
   const { show, view } = talk;
   useLayoutEffect(listChosenSteps, []);
@@ -44,7 +44,7 @@ export function Controls({ lang, talk, demos, dialog, command, onClose }: Props)
     if (view !== 'print') document.title = text(`window.${view}`, { deck: show.slides[0]?.title ?? '' });
   }, []);
   const PrintBar = useModule(() => import('./PrintBar.tsx'), view === 'print')?.PrintBar;
-  if (view === 'print') return PrintBar ? <PrintBar lang={lang} /> : null;
+  if (view === 'print') return PrintBar ? <PrintBar /> : null;
   const slides = show.slides;
   const index = show.index.value;
   const slide = slides[index]?.id ?? '';
@@ -70,10 +70,10 @@ export function Controls({ lang, talk, demos, dialog, command, onClose }: Props)
         />
       )}
       {view !== 'audience' && typeof demo === 'object' && notes ? (
-        <DemoNotes key={slide} lang={lang} playback={demo} notes={notes} />
+        <DemoNotes key={slide} playback={demo} notes={notes} />
       ) : null}
       {isDark && view !== 'speaker' ? <div class="stage-dark" /> : null}
-      {address ? <UrlQrCode lang={lang} address={address} warns={view !== 'audience'} /> : null}
+      {address ? <UrlQrCode address={address} warns={view !== 'audience'} /> : null}
       {pointer ? <Pointer spot={pointer} /> : null}
       {dialog === 'overview' || dialog === 'go-to' ? (
         <Overview text={text} show={show} wantsNumber={dialog === 'go-to'} onClose={onClose} />

@@ -1,7 +1,6 @@
 /** The speaker's part of the demo: its controls, the notes for the step on the screen, and what comes next. */
 import { createPortal } from 'preact/compat';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Lang } from '../i18n/language.ts';
 import { usePlayback } from '../widgets/activities/demo/controls.ts';
 import { saveTalkInputMode } from '../widgets/activities/demo/demo-input-mode.ts';
 import type { DemoPlayback } from '../widgets/activities/demo/demo-playback.ts';
@@ -11,19 +10,19 @@ import { PlayerBar } from '../widgets/activities/demo/PlayerBar.tsx';
 import { DemoInputModeSwitch, StepInput } from '../widgets/activities/demo/StepInput.tsx';
 import { TakeOverButton } from '../widgets/activities/demo/TakeOverButton.tsx';
 import { timelineOf } from '../widgets/activities/demo/timeline.ts';
+import { useLang } from '../widgets/ui/frame/lang.ts';
 import { demoQuestion } from './audience-poll.ts';
 import { fitNotes } from './fit-text.ts';
 import { presenterTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly playback: DemoPlayback;
   /** The notes of the slide. */
   readonly notes: Element;
 }
 
-export function DemoNotes({ lang, playback, notes }: Props) {
-  const text = presenterTexts(lang);
+export function DemoNotes({ playback, notes }: Props) {
+  const text = presenterTexts(useLang());
   const play = playback.play.value;
   const controls = usePlayback(playback);
   const index = shownIndex(play);
@@ -45,7 +44,7 @@ export function DemoNotes({ lang, playback, notes }: Props) {
     isClicked.current = false;
   };
   const shown = timelineOf(shownSteps(steps, playback.selection.chosen), play.form);
-  const player = { lang, play, playback, controls, steps: shown, onUse: releaseFocus };
+  const player = { play, playback, controls, steps: shown, onUse: releaseFocus };
   return createPortal(
     <>
       <div
@@ -56,7 +55,7 @@ export function DemoNotes({ lang, playback, notes }: Props) {
       >
         <PlayerBar {...player}>
           <TakeOverButton {...player} />
-          <DemoInputModeSwitch lang={lang} play={play} playback={playback} remember={saveTalkInputMode} />
+          <DemoInputModeSwitch play={play} playback={playback} remember={saveTalkInputMode} />
         </PlayerBar>
       </div>
       {step && hasBegun ? (
@@ -69,7 +68,7 @@ export function DemoNotes({ lang, playback, notes }: Props) {
       {createPortal(
         <section class="slide-demo-next not-content">
           <p class="slide-cue">{next ? text('demoNext', { title: next.title }) : text('demoLast')}</p>
-          {next ? <StepInput lang={lang} play={play} playback={playback} step={next} detail="where" /> : null}
+          {next ? <StepInput play={play} playback={playback} step={next} detail="where" /> : null}
         </section>,
         notes.parentElement ?? notes,
       )}

@@ -1,9 +1,9 @@
 /** The fields for the presenter's name, company, contact, logo, colour, footer and public address. */
 import type { ComponentChildren } from 'preact';
 import { useId, useRef, useState } from 'preact/hooks';
-import type { Lang } from '../i18n/language.ts';
 import { Button } from '../widgets/ui/controls/Button.tsx';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
+import { useLang } from '../widgets/ui/frame/lang.ts';
 import { parsePublicAddress } from '../widgets/ui/frame/public-address.ts';
 import { parseColor, shadesOf } from './accent.ts';
 import { type Presenter, storePresenter } from './presenter.ts';
@@ -53,13 +53,12 @@ function Field({ label, value, hint, isInvalid, isWide, change, children }: Fiel
 }
 
 interface DetailProps {
-  readonly lang: Lang;
   readonly value: string;
   readonly change: (value: string) => void;
 }
 
-function AccentField({ lang, value, change }: DetailProps) {
-  const text = presenterTexts(lang);
+function AccentField({ value, change }: DetailProps) {
+  const text = presenterTexts(useLang());
   const color = parseColor(value);
   const isInvalid = !color && value.trim() !== '';
   const { light, cover } = shadesOf(color ?? COURSE_ACCENT);
@@ -80,7 +79,8 @@ function AccentField({ lang, value, change }: DetailProps) {
   );
 }
 
-function LogoField({ lang, value: logo, change }: DetailProps) {
+function LogoField({ value: logo, change }: DetailProps) {
+  const lang = useLang();
   const text = presenterTexts(lang);
   const picker = useRef<HTMLInputElement>(null);
   const [problem, setProblem] = useState('');
@@ -121,13 +121,12 @@ function LogoField({ lang, value: logo, change }: DetailProps) {
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly presenter: Presenter;
   readonly onChange: (changed: Partial<Presenter>) => void;
 }
 
-export function DetailFields({ lang, presenter, onChange }: Props) {
-  const text = presenterTexts(lang);
+export function DetailFields({ presenter, onChange }: Props) {
+  const text = presenterTexts(useLang());
   const [unsaved, setUnsaved] = useState<readonly string[]>([]);
   const change = (part: keyof Presenter) => (value: string) => {
     onChange({ [part]: value });
@@ -147,7 +146,7 @@ export function DetailFields({ lang, presenter, onChange }: Props) {
           change={change(part)}
         />
       ))}
-      <LogoField lang={lang} value={presenter.logo} change={change('logo')} />
+      <LogoField value={presenter.logo} change={change('logo')} />
       <Field
         label={text('prep.address')}
         hint={text(isAddressInvalid ? 'prep.addressInvalid' : 'prep.addressHint')}
@@ -156,7 +155,7 @@ export function DetailFields({ lang, presenter, onChange }: Props) {
         value={presenter.address}
         change={change('address')}
       />
-      <AccentField lang={lang} value={presenter.accent} change={change('accent')} />
+      <AccentField value={presenter.accent} change={change('accent')} />
       <p class="prep-kept" aria-live="polite">
         {text(unsaved.length > 0 ? 'prep.unsaved' : 'prep.kept')}
       </p>

@@ -1,10 +1,10 @@
 /** Saves a deck as a PowerPoint file. The code for that is loaded on the first click. */
 import { useState } from 'preact/hooks';
 import { fileNameOf } from '../course/files/file-name.ts';
-import type { Lang } from '../i18n/language.ts';
 import { saveFile } from '../widgets/ui/browser/save-file.ts';
 import { Button } from '../widgets/ui/controls/Button.tsx';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
+import { useLang } from '../widgets/ui/frame/lang.ts';
 import { ownRoot, parsePublicAddress, reachOf } from '../widgets/ui/frame/public-address.ts';
 import type { Presenter } from './presenter.ts';
 import { presenterTexts } from './texts.ts';
@@ -12,7 +12,6 @@ import { presenterTexts } from './texts.ts';
 const FILE_TYPE = 'application/vnd.openxmlformats-officedocument.presentationml.presentation';
 
 interface Props {
-  readonly lang: Lang;
   /** The URL of the deck's print view. */
   readonly printView: string;
   /** The deck's name, for the file's. */
@@ -20,7 +19,8 @@ interface Props {
   readonly presenter: Presenter;
 }
 
-export function PowerPointButton({ lang, printView, deck, presenter }: Props) {
+export function PowerPointButton({ printView, deck, presenter }: Props) {
+  const lang = useLang();
   const text = presenterTexts(lang);
   const [status, setStatus] = useState<{ readonly message: string; readonly progress?: number }>();
   const isBusy = status?.progress !== undefined;

@@ -6,9 +6,9 @@
 import lists from 'virtual:exercise-demo-lists';
 import { useId, useLayoutEffect, useState } from 'preact/hooks';
 import { planOfDeck } from '../course/demo/plan.ts';
-import type { Lang } from '../i18n/language.ts';
 import { saveTalkInputMode, talkInputMode } from '../widgets/activities/demo/demo-input-mode.ts';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
+import { useLang } from '../widgets/ui/frame/lang.ts';
 import '../widgets/ui/controls/fields.css';
 import { clockText } from '../i18n/duration.ts';
 import type { Texts } from '../i18n/texts.ts';
@@ -35,7 +35,6 @@ import type { Format } from './state.ts';
 import { type PresenterText, presenterTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** The URLs of the webinar, the talk's deck and the deck with the slides of all modules. */
   readonly pages: { readonly webinar: string; readonly talk: string; readonly modules: string };
   readonly modules: readonly { readonly id: string; readonly title: string; readonly part: string }[];
@@ -44,16 +43,15 @@ interface Props {
 }
 
 interface PreflightProps {
-  readonly lang: Lang;
   readonly text: Texts<PresenterText>;
 }
 
 function DemoPreflight({
-  lang,
   text,
   form,
   deck,
 }: PreflightProps & { readonly form: InputMode; readonly deck: string }) {
+  const lang = useLang();
   const [dryRun, setDryRun] = useState<DryRunStatus | undefined>(undefined);
   const startDryRun = async () => {
     const { dryRunDemo } = await importWithRetry(() => import('./dry-run-demo.ts'));
@@ -78,20 +76,22 @@ function DemoPreflight({
   );
 }
 
-function OfflinePreflight({ lang, text }: PreflightProps) {
+function OfflinePreflight({ text }: PreflightProps) {
+  const lang = useLang();
   const copy = useOffline()(lang);
   const isImpossible = copy.status === 'insecure' || copy.status === 'unsupported';
   const isSaved = copy.status === 'saved' || copy.status === 'outdated';
   return (
     <ChecklistItem text={text} mark={isSaved ? 'yes' : isImpossible ? 'no' : 'open'}>
-      <CopyControls lang={lang} of={lang} copy={copy} isSecondary />
+      <CopyControls of={lang} copy={copy} isSecondary />
     </ChecklistItem>
   );
 }
 
 const loadDeckPreflight = () => import('./custom/DeckPreflight.tsx');
 
-function Preparation({ lang, pages, modules, lengths }: Props) {
+function Preparation({ pages, modules, lengths }: Props) {
+  const lang = useLang();
   const text = presenterTexts(lang);
   const id = useId();
   const [choice, setChoice] = useState('webinar');
@@ -178,7 +178,6 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
       />
       <div class="prep-details">
         <DetailFields
-          lang={lang}
           presenter={presenter}
           onChange={(changed) => setPresenter((current) => ({ ...current, ...changed }))}
         />
@@ -192,7 +191,6 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
           </LinkButton>
         ) : null}
         <PowerPointButton
-          lang={lang}
           printView={urlOf('print')}
           deck={choice === 'own' ? ownDecks.name : choice}
           presenter={presenter}
@@ -210,11 +208,9 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
             {text(`prep.${ability}.no`)}
           </ChecklistItem>
         ))}
-        {own && choice === 'own' ? (
-          <own.DeckPreflight key={ownDecks.id} lang={lang} id={ownDecks.id} />
-        ) : null}
-        <DemoPreflight key={`${form} ${choice}`} lang={lang} text={text} form={form} deck={choice} />
-        <OfflinePreflight lang={lang} text={text} />
+        {own && choice === 'own' ? <own.DeckPreflight key={ownDecks.id} id={ownDecks.id} /> : null}
+        <DemoPreflight key={`${form} ${choice}`} text={text} form={form} deck={choice} />
+        <OfflinePreflight text={text} />
       </ul>
     </section>
   );

@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Lang } from '../i18n/language.ts';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
+import { useLang } from '../widgets/ui/frame/lang.ts';
 import { printTexts } from './demo/print-texts.ts';
 // Imported as strings, because a normal style sheet import would load with every deck before its first slide.
 import stillStyles from './demo/still.css?inline';
@@ -32,7 +33,8 @@ async function addStills(lang: Lang): Promise<readonly string[]> {
   return failed;
 }
 
-export function PrintBar({ lang }: { readonly lang: Lang }) {
+export function PrintBar() {
+  const lang = useLang();
   const text = printTexts(lang);
   const [hasNotes, setNotes] = useState(false);
   const [failed, setFailed] = useState<readonly string[]>();

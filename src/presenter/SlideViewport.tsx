@@ -1,9 +1,9 @@
 /** Opens the talk and handles its keyboard, mouse and touch input. The visible controls load after the first slide. */
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Lang } from '../i18n/language.ts';
 import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
+import { useLang } from '../widgets/ui/frame/lang.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
 import type { Dialog } from './Controls.tsx';
 import { executeCommand } from './commands.ts';
@@ -29,7 +29,8 @@ function spotOf(event: MouseEvent): SlidePoint | undefined {
 }
 
 /** Returns a function that executes commands, and binds it to keys and swipes. */
-function useCommands(lang: Lang, talk: Talk | undefined, demos: Demos, open: (dialog: Dialog) => void) {
+function useCommands(talk: Talk | undefined, demos: Demos, open: (dialog: Dialog) => void) {
+  const lang = useLang();
   const spot = useRef<SlidePoint>({ x: 0.5, y: 0.5 });
   const size = useRef(1);
   const command = (wanted: Command) => {
@@ -76,17 +77,17 @@ function useCommands(lang: Lang, talk: Talk | undefined, demos: Demos, open: (di
   return command;
 }
 
-function SlideViewport({ lang }: { readonly lang: Lang }) {
+function SlideViewport() {
+  const lang = useLang();
   const [talk, setTalk] = useState<Talk | undefined>(undefined);
   const [dialog, setDialog] = useState<Dialog | undefined>(undefined);
   useEffect(() => void openTalk(lang).then(setTalk), []);
   const demos = useDemos();
-  const command = useCommands(lang, talk, demos, setDialog);
+  const command = useCommands(talk, demos, setDialog);
   const Controls = useModule(() => import('./Controls.tsx'), talk !== undefined)?.Controls;
   if (!talk || !Controls) return null;
   return (
     <Controls
-      lang={lang}
       talk={talk}
       demos={demos}
       dialog={dialog}

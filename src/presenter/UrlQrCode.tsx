@@ -1,13 +1,12 @@
 /** Shows a URL as a QR code for the audience. */
 
-import type { Lang } from '../i18n/language.ts';
 import { QrCode } from '../widgets/ui/drawings/QrCode.tsx';
+import { useLang } from '../widgets/ui/frame/lang.ts';
 import { reachOf } from '../widgets/ui/frame/public-address.ts';
 import { publicUrlTexts, readableUrl } from './audience-address.ts';
 import { presenterTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** Whether to warn if the URL is reachable only locally. False in the audience's window. */
   readonly warns: boolean;
   readonly address: string;
@@ -18,7 +17,8 @@ const ENCODABLE_LENGTH = 2900;
 /** Where an address may break: after a slash, and after each dot of the host's name but the last. */
 const BETWEEN_PARTS = /(?<=\/)|(?<=\.)(?=[^/]*\.)/;
 
-export function UrlQrCode({ lang, address, warns }: Props) {
+export function UrlQrCode({ address, warns }: Props) {
+  const lang = useLang();
   const text = presenterTexts(lang);
   const caption = publicUrlTexts(lang);
   const reach = reachOf(address);

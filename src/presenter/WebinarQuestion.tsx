@@ -2,7 +2,6 @@
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { PictureQuestion } from '../course/quiz/local-question.ts';
-import type { Lang } from '../i18n/language.ts';
 import { type Choices, LetteredPicture } from '../widgets/study/pictures/LetteredPicture.tsx';
 import { loadDrawing } from '../widgets/study/pictures/load-drawing.ts';
 import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
@@ -10,16 +9,15 @@ import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { useEventState } from './useEventState.ts';
 
 interface Props extends Choices {
-  readonly lang: Lang;
   readonly picture: PictureQuestion;
   readonly explanation: string;
 }
 
-function WebinarQuestion({ lang, picture, explanation, ...choices }: Props): JSX.Element {
+function WebinarQuestion({ picture, explanation, ...choices }: Props): JSX.Element {
   const reason = useRef<HTMLParagraphElement>(null);
   const event = useEventState(reason);
   return (
-    <LetteredPicture lang={lang} question={picture} choices={choices} event={event}>
+    <LetteredPicture question={picture} choices={choices} event={event}>
       <p ref={reason} class="question-reason" role="status">
         {event !== 'waiting' && explanation}
       </p>

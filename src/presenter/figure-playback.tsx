@@ -4,7 +4,6 @@
  */
 import { computed, effect } from '@preact/signals';
 import { type ComponentChildren, render } from 'preact';
-import type { Lang } from '../i18n/language.ts';
 import { Picture } from '../widgets/ui/drawings/cast/Picture.tsx';
 import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
@@ -32,7 +31,6 @@ async function load(topic: string): Promise<void> {
 }
 
 interface FrameProps {
-  readonly lang: Lang;
   readonly height: number;
   readonly picture: () => ComponentChildren;
 }

@@ -1,5 +1,12 @@
 /// <reference types="@astrojs/starlight" />
 
+declare namespace astroHTML.JSX {
+  interface IntrinsicAttributes {
+    /** The language of a Preact component that a page renders without a script (see `build/preact-server.ts`). */
+    lang?: string;
+  }
+}
+
 /** The slides of every lesson in the order of the course (see `build/slides.ts`). */
 declare module 'virtual:quorate-slides' {
   export const slides: readonly {

@@ -23,6 +23,7 @@ export { Disclosure } from './ui/frame/Disclosure.tsx';
 export { withErrorBoundary } from './ui/frame/ErrorBoundary.tsx';
 export { importWithRetry } from './ui/frame/import-with-retry.ts';
 export { LinkedFrame } from './ui/frame/LinkedFrame.tsx';
+export { useLang } from './ui/frame/lang.ts';
 export { MoreInColumn } from './ui/frame/MoreInColumn.tsx';
 export { pagePath } from './ui/frame/page-path.ts';
 export { type LinkedSettings, useLinkedSettings } from './ui/frame/useLinkedSettings.ts';

@@ -49,7 +49,6 @@ function Step({ editing: { lang, text }, step, number, lines, onEdit, onRemove }
         onChange={(caption) => onEdit({ caption })}
       />
       <TimeInput
-        lang={lang}
         label={text('demo.wait')}
         seconds={Math.ceil(step.waitMs / 1000)}
         maxSeconds={WAIT_MS_MAX / 1000}
@@ -67,13 +66,12 @@ function Step({ editing: { lang, text }, step, number, lines, onEdit, onRemove }
         />
         {command || step.highlight ? (
           <HighlightSelect
-            lang={lang}
             lines={lines}
             value={step.highlight}
             onChange={(highlight) => onEdit({ highlight })}
           />
         ) : null}
-        <LayoutSelect lang={lang} value={step.layout} onChange={(layout) => onEdit({ layout })} />
+        <LayoutSelect value={step.layout} onChange={(layout) => onEdit({ layout })} />
       </div>
     </fieldset>
   );

@@ -29,7 +29,7 @@ async function importDeck({ lang, text }: Editing, file: File): Promise<FileResu
 }
 
 function DeckImport({ editing }: Props) {
-  const { lang, text, open } = editing;
+  const { text, open } = editing;
   const [messages, setMessages] = useState<readonly FileMessage[]>([]);
   const importAll = async (files: readonly File[]) => {
     const results = [];
@@ -40,13 +40,7 @@ function DeckImport({ editing }: Props) {
   };
   return (
     <>
-      <FileDrop
-        lang={lang}
-        label={text('file.import')}
-        accept=".json,application/json"
-        isMultiple
-        onFiles={importAll}
-      />
+      <FileDrop label={text('file.import')} accept=".json,application/json" isMultiple onFiles={importAll} />
       <FileMessages messages={messages} />
     </>
   );

@@ -67,13 +67,7 @@ export function Images({ editing, slideId }: ImagesProps) {
   };
   return (
     <div class="builder-form">
-      <FileDrop
-        lang={lang}
-        label={text('image.add')}
-        accept={IMAGE_TYPES.join()}
-        isMultiple
-        onFiles={uploadAll}
-      />
+      <FileDrop label={text('image.add')} accept={IMAGE_TYPES.join()} isMultiple onFiles={uploadAll} />
       <FileMessages messages={messages} />
       {deck.images?.length ? (
         <ul class="builder-images" aria-label={text('image.all')}>

@@ -12,7 +12,7 @@ import { withSlide } from './edit.ts';
 export function LiveDemoSteps({ editing, slide }: Props & { readonly slide: SlideOf<'course'> }) {
   const { lang, change } = editing;
   const text = demoStepTexts(lang);
-  const steps = useLiveSteps(lang);
+  const steps = useLiveSteps();
   if (!steps) return <p role="status">{text('loading')}</p>;
   const chosen = chosenIndexes(steps, slide.demo?.steps);
   const choose = (isChosen: (index: number) => boolean) => {
@@ -50,7 +50,6 @@ export function LiveDemoSteps({ editing, slide }: Props & { readonly slide: Slid
               />
               {isShown ? (
                 <LayoutSelect
-                  lang={lang}
                   name={text('layoutOf', { title })}
                   value={slide.demo?.layouts?.[id]}
                   onChange={(layout) => setLayout(id, layout)}

@@ -15,7 +15,7 @@ import { Preview } from './Preview.tsx';
 import { WordingFields } from './WordingFields.tsx';
 
 export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSlide }) {
-  const { lang, text, change } = editing;
+  const { text, change } = editing;
   const edit = (next: DeckSlide, field: string) =>
     change((deck) => withSlide(deck, next), `${slide.id} ${field}`);
   const isDemo = slide.kind === 'demo';
@@ -84,7 +84,6 @@ export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSl
             <OtherCase editing={editing} slide={slide} />
           ) : null}
           <TimeInput
-            lang={lang}
             label={text(slide.kind === 'exercise' ? 'exercise.time' : 'time')}
             seconds={slide.seconds}
             maxSeconds={LIMITS.seconds}

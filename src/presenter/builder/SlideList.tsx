@@ -22,7 +22,7 @@ export function SlidePicture({ editing, slide, onFit }: PictureProps) {
     <Thumbnail key={slide.id} slideId={slide.id} wording={slide.wording} onFit={onFit} />
   ) : (
     <Thumbnail key={slide.id}>
-      <CustomSlideSheet lang={editing.lang} slide={slide} images={editing.deck.images} onFit={onFit} />
+      <CustomSlideSheet slide={slide} images={editing.deck.images} onFit={onFit} />
     </Thumbnail>
   );
 }

@@ -9,6 +9,7 @@ import { announced } from '../../widgets/ui/announce/announced.ts';
 import { sharedTexts } from '../../widgets/ui/controls/texts.ts';
 import { useDraft } from '../../widgets/ui/controls/useDraft.ts';
 import { StatusIcon, type Tone } from '../../widgets/ui/drawings/StatusIcon.tsx';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 import { deckTexts } from '../custom/texts.ts';
 
 interface TextProps {
@@ -58,14 +59,14 @@ export function readSeconds(typed: string, lang: Lang, maxSeconds: number): numb
 }
 
 interface TimeProps {
-  readonly lang: Lang;
   readonly label: string;
   readonly seconds: number;
   readonly maxSeconds: number;
   readonly onChange: (seconds: number) => void;
 }
 
-export function TimeInput({ lang, label, seconds, maxSeconds, onChange }: TimeProps) {
+export function TimeInput({ label, seconds, maxSeconds, onChange }: TimeProps) {
+  const lang = useLang();
   const id = useId();
   const format = (value: number): string => clockText(value * 1000);
   const draft = useDraft<number, 'invalid'>({

@@ -1,6 +1,7 @@
 /** Renders the content of a slide that the presenter has created. */
 import type { ComponentChildren } from 'preact';
 import type { Lang } from '../../i18n/language.ts';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 import { storedPresenter } from '../presenter.ts';
 import type { DeckSlide, SlideOf } from './deck.ts';
 import { ExerciseBody } from './ExerciseBody.tsx';
@@ -30,14 +31,15 @@ function TitleBody({ slide: { subtitle, speaker, date } }: { readonly slide: Sli
   );
 }
 
-function Question({ lang, slide }: { readonly lang: Lang; readonly slide: SlideOf<'question'> }) {
-  const question = useQuestion(lang, slide.key);
+function Question({ slide }: { readonly slide: SlideOf<'question'> }) {
+  const lang = useLang();
+  const question = useQuestion(slide.key);
   return (
     <FittedBody>
       {typeof question === 'string' ? (
         <p aria-busy={question === 'loading'}>{deckTexts(lang)(`question.${question}`)}</p>
       ) : (
-        <QuestionBody lang={lang} question={question} />
+        <QuestionBody question={question} />
       )}
     </FittedBody>
   );
@@ -58,20 +60,20 @@ function DemoOutline({ slide }: { readonly slide: SlideOf<'demo'> }) {
 }
 
 interface Props extends TextOptions {
-  readonly lang: Lang;
   readonly slide: CustomSlide;
   /** The running demo. Without it, a demo slide lists its steps. */
   readonly demo?: ComponentChildren;
 }
 
-export function CustomSlideSheet({ lang, slide, demo, ...options }: Props) {
+export function CustomSlideSheet({ slide, demo, ...options }: Props) {
+  const lang = useLang();
   return (
     <div class="slide-sheet" data-own={slide.kind}>
       <h2>{titleOf(slide, lang)}</h2>
       {slide.kind === 'text' ? <TextBody source={slide.body} {...options} /> : null}
       {slide.kind === 'title' ? <TitleBody slide={slide} /> : null}
-      {slide.kind === 'exercise' ? <ExerciseBody lang={lang} slide={slide} {...options} /> : null}
-      {slide.kind === 'question' ? <Question lang={lang} slide={slide} /> : null}
+      {slide.kind === 'exercise' ? <ExerciseBody slide={slide} {...options} /> : null}
+      {slide.kind === 'question' ? <Question slide={slide} /> : null}
       {slide.kind === 'demo' && !demo ? <DemoOutline slide={slide} /> : null}
       {demo ? <div class="slide-body">{demo}</div> : null}
       <p class="slide-foot">

@@ -1,6 +1,6 @@
 /** The pre-flight check of a custom deck: replays each recorded demo. */
 import { useMemo, useState } from 'preact/hooks';
-import type { Lang } from '../../i18n/language.ts';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 import { ChecklistItem } from '../ChecklistItem.tsx';
 import { presenterTexts } from '../texts.ts';
 import { describeChangedSteps } from './changed-text.ts';
@@ -10,7 +10,8 @@ import { TaskStatus } from './TaskStatus.tsx';
 import { deckTexts } from './texts.ts';
 import { useDemoTask } from './useDemoTask.ts';
 
-export function DeckPreflight({ lang, id }: { readonly lang: Lang; readonly id: string }) {
+export function DeckPreflight({ id }: { readonly id: string }) {
+  const lang = useLang();
   const text = deckTexts(lang);
   const task = useDemoTask();
   const [problems, setProblems] = useState<string>();

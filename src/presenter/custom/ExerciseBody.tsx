@@ -1,7 +1,7 @@
 /** The body of an exercise slide: the task, its duration, and a QR code and link to the exercise. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Lang } from '../../i18n/language.ts';
 import { QrCode } from '../../widgets/ui/drawings/QrCode.tsx';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../../widgets/ui/frame/public-address.ts';
 import { readableUrl } from '../audience-address.ts';
@@ -35,11 +35,11 @@ function useStorageChanges(): void {
 }
 
 interface Props extends TextOptions {
-  readonly lang: Lang;
   readonly slide: SlideOf<'exercise'>;
 }
 
-export function ExerciseBody({ lang, slide, ...options }: Props) {
+export function ExerciseBody({ slide, ...options }: Props) {
+  const lang = useLang();
   const text = deckTexts(lang);
   const { exercise } = slide;
   useStorageChanges();

@@ -7,6 +7,7 @@ import type { Lang } from '../../i18n/language.ts';
 import { optionLetter } from '../../widgets/study/pictures/LetteredAnswers.tsx';
 import { LetteredPicture } from '../../widgets/study/pictures/LetteredPicture.tsx';
 import { valueText } from '../../widgets/study/quiz/model.ts';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 import { InlineMarkdown } from '../../widgets/ui/text/InlineMarkdown.tsx';
 import { useEventState } from '../useEventState.ts';
 import { deckTexts } from './texts.ts';
@@ -56,11 +57,11 @@ function List({ items, type }: { readonly items: readonly string[]; readonly typ
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly question: LocalQuestion;
 }
 
-export function Answer({ lang, question }: Props) {
+export function Answer({ question }: Props) {
+  const lang = useLang();
   const { answer, why } = partsOf(question, lang);
   return (
     <p>
@@ -69,19 +70,20 @@ export function Answer({ lang, question }: Props) {
   );
 }
 
-function PictureBody({ lang, question }: Props & { readonly question: PictureQuestion }): JSX.Element {
+function PictureBody({ question }: Props & { readonly question: PictureQuestion }): JSX.Element {
   const answer = useRef<HTMLDivElement>(null);
   return (
-    <LetteredPicture lang={lang} question={question} event={useEventState(answer)}>
+    <LetteredPicture question={question} event={useEventState(answer)}>
       <div class="own-answer" ref={answer}>
-        <Answer lang={lang} question={question} />
+        <Answer question={question} />
       </div>
     </LetteredPicture>
   );
 }
 
-export function QuestionBody({ lang, question }: Props) {
-  if (question.type === 'picture') return <PictureBody lang={lang} question={question} />;
+export function QuestionBody({ question }: Props) {
+  const lang = useLang();
+  if (question.type === 'picture') return <PictureBody question={question} />;
   return (
     <>
       <p class="own-question">
@@ -93,7 +95,7 @@ export function QuestionBody({ lang, question }: Props) {
         <List type="A" items={partsOf(question, lang).choices} />
       </div>
       <div class="own-answer">
-        <Answer lang={lang} question={question} />
+        <Answer question={question} />
       </div>
     </>
   );

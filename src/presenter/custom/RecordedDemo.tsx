@@ -2,11 +2,12 @@
 import { useMemo } from 'preact/hooks';
 import { fingerprintOf } from '../../course/base/fingerprint.ts';
 import { planOfRecording, playableSteps } from '../../course/demo/recording.ts';
-import type { Lang } from '../../i18n/language.ts';
 import Demo from '../../widgets/activities/demo/Demo.tsx';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 import type { SlideOf } from './deck.ts';
 
-export function RecordedDemo({ lang, slide }: { readonly lang: Lang; readonly slide: SlideOf<'demo'> }) {
+export function RecordedDemo({ slide }: { readonly slide: SlideOf<'demo'> }) {
+  const lang = useLang();
   const { id, start, hosts, steps } = slide;
   const recorded = useMemo(() => playableSteps(steps), [steps]);
   // After an edit the name changes, so a window does not restore its position in the old steps.

@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/language.ts';
 import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 import type { DeckLook } from '../presenter.ts';
 import { type CustomSlide, CustomSlideSheet, titleOf } from './CustomSlideSheet.tsx';
 import type { CustomDeck, SlideOf } from './deck.ts';
@@ -21,19 +22,19 @@ import { keepWordsFitted, reword } from './wording.ts';
 
 const paragraphs = (notes: string) => notes.split(/\n+/).filter((line) => line.trim() !== '');
 
-function AnswerNote({ lang, slide }: { readonly lang: Lang; readonly slide: SlideOf<'question'> }) {
-  const question = useQuestion(lang, slide.key);
-  return typeof question === 'string' ? null : <Answer lang={lang} question={question} />;
+function AnswerNote({ slide }: { readonly slide: SlideOf<'question'> }) {
+  const question = useQuestion(slide.key);
+  return typeof question === 'string' ? null : <Answer question={question} />;
 }
 
 interface SlideProps {
-  readonly lang: Lang;
   readonly slide: CustomSlide;
   readonly images: CustomDeck['images'];
   readonly Player: typeof import('./RecordedDemo.tsx').RecordedDemo | undefined;
 }
 
-function CustomSlideContent({ lang, slide, images, Player }: SlideProps) {
+function CustomSlideContent({ slide, images, Player }: SlideProps) {
+  const lang = useLang();
   const frame = useRef<HTMLDivElement>(null);
   // A demo builds its cluster when its slide first appears, in the preview or on screen.
   const [hasAppeared, setAppeared] = useState(false);
@@ -44,18 +45,17 @@ function CustomSlideContent({ lang, slide, images, Player }: SlideProps) {
     if (frame.current) observer.observe(frame.current);
     return () => observer.disconnect();
   }, []);
-  const demo =
-    slide.kind === 'demo' && hasAppeared && Player ? <Player lang={lang} slide={slide} /> : undefined;
+  const demo = slide.kind === 'demo' && hasAppeared && Player ? <Player slide={slide} /> : undefined;
   return (
     <>
       <div class="slide-frame" ref={frame}>
-        <CustomSlideSheet lang={lang} slide={slide} images={images} demo={demo} />
+        <CustomSlideSheet slide={slide} images={images} demo={demo} />
       </div>
       <fieldset class="slide-notes own-notes" aria-label={deckTexts(lang)('notes')}>
         {paragraphs(slide.notes).map((line, index) => (
           <p key={index}>{line}</p>
         ))}
-        {slide.kind === 'question' ? <AnswerNote lang={lang} slide={slide} /> : null}
+        {slide.kind === 'question' ? <AnswerNote slide={slide} /> : null}
       </fieldset>
     </>
   );
@@ -63,8 +63,8 @@ function CustomSlideContent({ lang, slide, images, Player }: SlideProps) {
 
 const SlideRoot = withErrorBoundary(CustomSlideContent);
 
-function addCustomSlide(props: SlideProps): HTMLElement {
-  const { lang, slide } = props;
+function addCustomSlide(lang: Lang, props: SlideProps): HTMLElement {
+  const { slide } = props;
   const section = Object.assign(document.createElement('section'), { id: slide.id, className: 'slide' });
   section.dataset.title = titleOf(slide, lang);
   section.setAttribute('aria-label', section.dataset.title);
@@ -72,7 +72,7 @@ function addCustomSlide(props: SlideProps): HTMLElement {
   if (slide.kind === 'exercise') section.dataset.exercise = exercisePath(lang, slide.exercise);
   if (slide.kind === 'demo' && props.Player) section.dataset.demo = '';
   document.querySelector('.deck')?.append(section);
-  render(<SlideRoot {...props} />, section);
+  render(<SlideRoot lang={lang} {...props} />, section);
   section.querySelector('.slide-notes')?.setAttribute('tabindex', '0');
   return section;
 }
@@ -132,7 +132,7 @@ export async function mountCustomDeck(
     : undefined;
   const ids = slides.flatMap((slide) => {
     const section =
-      slide.kind === 'course' ? editCourseSlide(slide) : addCustomSlide({ lang, slide, images, Player });
+      slide.kind === 'course' ? editCourseSlide(slide) : addCustomSlide(lang, { slide, images, Player });
     if (!section) return [];
     section.dataset.seconds = String(slide.seconds);
     if ('reveal' in slide && slide.reveal) section.dataset.reveal = 'items';

@@ -1,7 +1,6 @@
 /** A still of a demo in the print view: the body of its slide, and its notes. */
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Lang } from '../../i18n/language.ts';
 import { OutageResult } from '../../widgets/activities/demo/OutageResult.tsx';
 import { ShopPicture } from '../../widgets/activities/demo/ShopPicture.tsx';
 import { ClusterPicture } from '../../widgets/workbench/picture/ClusterPicture.tsx';
@@ -10,7 +9,6 @@ import type { Still } from './capture.ts';
 import { COLUMNS } from './excerpt.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly still: Still;
 }
 
@@ -30,7 +28,7 @@ function fitPicture(box: HTMLElement): void {
   }
 }
 
-export function StillBody({ lang, still: { caption, view, terminal, powerCut } }: Props) {
+export function StillBody({ still: { caption, view, terminal, powerCut } }: Props) {
   const picture = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (picture.current) fitPicture(picture.current);
@@ -42,12 +40,12 @@ export function StillBody({ lang, still: { caption, view, terminal, powerCut } }
         {'servers' in view ? (
           <div class="demo-stage">
             <div class="demo-picture">
-              <ShopPicture lang={lang} view={powerCut ? { ...view, downtime: undefined } : view} />
+              <ShopPicture view={powerCut ? { ...view, downtime: undefined } : view} />
             </div>
-            {powerCut && <OutageResult lang={lang} powerCut={powerCut} />}
+            {powerCut && <OutageResult powerCut={powerCut} />}
           </div>
         ) : (
-          <ClusterPicture lang={lang} scene={NO_SCENE} canFault={false} initial={view} />
+          <ClusterPicture scene={NO_SCENE} canFault={false} initial={view} />
         )}
       </div>
       <div class="still-terminal" translate={false} style={{ '--columns': COLUMNS }}>

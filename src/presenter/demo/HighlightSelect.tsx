@@ -1,10 +1,9 @@
 import { useId } from 'preact/hooks';
-import type { Lang } from '../../i18n/language.ts';
 import { Select } from '../../widgets/ui/controls/Select.tsx';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 import { demoStepTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** The step's output; undefined while it is being replayed. */
   readonly lines: readonly string[] | undefined;
   readonly value: string | undefined;
@@ -12,8 +11,8 @@ interface Props {
 }
 
 /** Selects the line of a recorded step's output to highlight after the step has played. */
-export function HighlightSelect({ lang, lines, value, onChange }: Props) {
-  const text = demoStepTexts(lang);
+export function HighlightSelect({ lines, value, onChange }: Props) {
+  const text = demoStepTexts(useLang());
   const none = text(
     !lines ? 'highlight.loading' : lines.length > 0 ? 'highlight.none' : 'highlight.noOutput',
   );

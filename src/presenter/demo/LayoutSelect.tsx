@@ -1,11 +1,10 @@
 import { useId } from 'preact/hooks';
 import { type DemoLayout, LAYOUTS } from '../../course/demo/plan.ts';
-import type { Lang } from '../../i18n/language.ts';
 import { Select, SelectInput } from '../../widgets/ui/controls/Select.tsx';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 import { demoStepTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** An accessible name to use instead of the visible label, for a row that already shows the step's title. */
   readonly name?: string;
   readonly value: DemoLayout | undefined;
@@ -13,8 +12,8 @@ interface Props {
 }
 
 /** Chooses how a step divides the slide between picture and terminal. */
-export function LayoutSelect({ lang, name, value, onChange }: Props) {
-  const text = demoStepTexts(lang);
+export function LayoutSelect({ name, value, onChange }: Props) {
+  const text = demoStepTexts(useLang());
   const select = {
     id: useId(),
     options: (['auto', ...LAYOUTS] as const).map((one) => ({ value: one, label: text(`layout.${one}`) })),

@@ -1,14 +1,15 @@
 /** The three architectures with the downtime that the planner's example has on each. */
 import { planCluster } from '../../course/models/cluster-planner/plan.ts';
-import type { Lang } from '../../i18n/language.ts';
 import { EXAMPLES } from '../../widgets/explorables/availability/cluster-planner/settings.ts';
 import { timeText } from '../../widgets/explorables/availability/cluster-planner/texts.ts';
 import { Badge } from '../../widgets/ui/drawings/cast/Label.tsx';
 import { FONT_SIZE } from '../../widgets/ui/drawings/cast/Picture.tsx';
 import { Server } from '../../widgets/ui/drawings/cast/Server.tsx';
 import { Shop } from '../../widgets/ui/drawings/cast/Shop.tsx';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 
-export function PlannerPicture({ lang }: { readonly lang: Lang }) {
+export function PlannerPicture() {
+  const lang = useLang();
   return (
     <g font-size={FONT_SIZE}>
       {planCluster(EXAMPLES.factory).options.map(({ architecture, downtimeMinutes, meetsRto }, row) => (

@@ -6,10 +6,10 @@ import { gainOf } from '../../course/models/expand-pool/change.ts';
 import { type Game, replayGame } from '../../course/models/expand-pool/game.ts';
 import { expansionOptionOf } from '../../course/models/expand-pool/options.ts';
 import { EXAMPLE } from '../../course/models/expand-pool/own-pool.ts';
-import type { Lang } from '../../i18n/language.ts';
 import type { Layout } from '../../simulator/zfs/vdev/layout.ts';
 import { Block } from '../../widgets/ui/drawings/cast/Block.tsx';
 import { Disk } from '../../widgets/ui/drawings/cast/Disk.tsx';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 import { decimalText } from '../../widgets/ui/text/byte-text.ts';
 import { landingTexts } from './texts.ts';
 
@@ -30,7 +30,8 @@ function drawRaidz({ layout, disks }: Raidz, x: number, y: number, rows: number)
   ));
 }
 
-export function CapacityPicture({ lang }: { readonly lang: Lang }) {
+export function CapacityPicture() {
+  const lang = useLang();
   const design = presetDesigns['six-raidz2'];
   const capacity = capacityOf(design);
   const rawBytes = capacity.vdevs.reduce((sum, { diskBytes }) => sum + diskBytes, 0);
@@ -47,7 +48,8 @@ export function CapacityPicture({ lang }: { readonly lang: Lang }) {
   );
 }
 
-export function ExpansionPicture({ lang }: { readonly lang: Lang }) {
+export function ExpansionPicture() {
+  const lang = useLang();
   const game: Game = { level: 'free', setup: EXAMPLE, version: '2.4', moves: [] };
   const { vdevs } = replayGame(game).pool;
   const options = (['widen', 'add', 'larger'] as const).map((option, at) => (

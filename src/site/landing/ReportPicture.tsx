@@ -1,7 +1,7 @@
 /** Three rows of a failure report, as "My cluster" gives it for two nodes without a QDevice. */
-import type { Lang } from '../../i18n/language.ts';
 import { Badge, Label } from '../../widgets/ui/drawings/cast/Label.tsx';
 import { FONT_SIZE } from '../../widgets/ui/drawings/cast/Picture.tsx';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 import { landingTexts } from './texts.ts';
 
 const ROWS = [
@@ -10,8 +10,8 @@ const ROWS = [
   { name: 'node', tone: 'blocked' },
 ] as const;
 
-export function ReportPicture({ lang }: { readonly lang: Lang }) {
-  const text = landingTexts(lang);
+export function ReportPicture() {
+  const text = landingTexts(useLang());
   return (
     <g font-size={FONT_SIZE}>
       {ROWS.map(({ name, tone }, at) => (

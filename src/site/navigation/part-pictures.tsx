@@ -11,6 +11,7 @@ import { Picture } from '../../widgets/ui/drawings/cast/Picture.tsx';
 import { QDevice } from '../../widgets/ui/drawings/cast/QDevice.tsx';
 import { Server } from '../../widgets/ui/drawings/cast/Server.tsx';
 import { EmptyLot, Shop } from '../../widgets/ui/drawings/cast/Shop.tsx';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 import type { PartPictureName } from '../course/course-schema.ts';
 import { HA_TIMEOUTS } from '../figures/worked/failover-plan.ts';
 
@@ -96,7 +97,8 @@ const PICTURES: Readonly<Record<PartPictureName, (lang: Lang) => ComponentChildr
 };
 
 /** The text beside the picture says the same, so a screen reader skips it. */
-export function PartPicture({ name, lang }: { readonly name: PartPictureName; readonly lang: Lang }) {
+export function PartPicture({ name }: { readonly name: PartPictureName }) {
+  const lang = useLang();
   return (
     <Picture width={320} height={182}>
       {PICTURES[name](lang)}

@@ -4,22 +4,21 @@
  */
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { shownOrder } from '../../course/quiz/shuffle.ts';
-import type { Lang } from '../../i18n/language.ts';
 import { AnswerCard } from '../../widgets/study/quiz/AnswerCard.tsx';
 import { quizTexts } from '../../widgets/study/quiz/texts.ts';
+import { useLang } from '../../widgets/ui/frame/lang.ts';
 import { plain } from '../../widgets/ui/text/backticks.ts';
 import { InlineMarkdown } from '../../widgets/ui/text/InlineMarkdown.tsx';
 
 interface Props<Question = LocalQuestion> {
-  readonly lang: Lang;
   /** The name of the fields, and the prefix of the verdict's id. */
   readonly name: string;
   readonly question: Question;
 }
 
 /** One drop-down list for each step of an order, or for each left side of a match. */
-function Rows({ lang, question }: Props<Extract<LocalQuestion, { type: 'order' | 'match' }>>) {
-  const text = quizTexts(lang);
+function Rows({ question }: Props<Extract<LocalQuestion, { type: 'order' | 'match' }>>) {
+  const text = quizTexts(useLang());
   const rows =
     question.type === 'match'
       ? question.pairs
@@ -31,7 +30,7 @@ function Rows({ lang, question }: Props<Extract<LocalQuestion, { type: 'order' |
   return (
     <>
       {rows.map(({ left, right, why }) => (
-        <AnswerCard key={left} lang={lang} part={left} text="" solution={right} why={why}>
+        <AnswerCard key={left} part={left} text="" solution={right} why={why}>
           <select class="input" aria-label={plain(left)} autocomplete="off">
             <option value="-1">{text('matchNone')}</option>
             {shownOrder(question, 0).map((at) => (
@@ -49,14 +48,14 @@ function Rows({ lang, question }: Props<Extract<LocalQuestion, { type: 'order' |
   );
 }
 
-function Cards({ lang, name, question }: Props) {
-  if (question.type === 'order' || question.type === 'match')
-    return <Rows lang={lang} name={name} question={question} />;
+function Cards({ name, question }: Props) {
+  const lang = useLang();
+  if (question.type === 'order' || question.type === 'match') return <Rows name={name} question={question} />;
   if (question.type === 'numeric') {
     const { unit, why } = question;
     const text = quizTexts(lang);
     return (
-      <AnswerCard lang={lang} text={unit ? text('answerIn', { unit }) : text('answer')} why={why}>
+      <AnswerCard text={unit ? text('answerIn', { unit }) : text('answer')} why={why}>
         <input
           class="input"
           type="text"
@@ -71,12 +70,7 @@ function Cards({ lang, name, question }: Props) {
   return (
     <>
       {shownOrder(question, 0).map((at) => (
-        <AnswerCard
-          key={at}
-          lang={lang}
-          text={question.options[at]?.text ?? ''}
-          why={question.options[at]?.why}
-        >
+        <AnswerCard key={at} text={question.options[at]?.text ?? ''} why={question.options[at]?.why}>
           <input type={question.type === 'multiple' ? 'checkbox' : 'radio'} name={name} value={at} />
         </AnswerCard>
       ))}

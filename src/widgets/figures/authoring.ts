@@ -41,6 +41,7 @@ export type { Tone } from '../ui/drawings/StatusIcon.tsx';
 // The player, and the functions of time from which a figure computes its frames.
 
 export { withErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
+export { useLang } from '../ui/frame/lang.ts';
 export {
   type Action,
   type Figure,

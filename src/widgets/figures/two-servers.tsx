@@ -1,10 +1,10 @@
 /** The drawing that most figures start from: PMX1 and PMX2 side by side, each with a place for the shop. */
 import type { ComponentChildren } from 'preact';
-import type { Lang } from '../../i18n/language.ts';
 import type { Box, Point, Route } from '../ui/drawings/cast/geometry.ts';
 import { Label } from '../ui/drawings/cast/Label.tsx';
 import { Shop } from '../ui/drawings/cast/Shop.tsx';
 import type { Tone } from '../ui/drawings/StatusIcon.tsx';
+import { useLang } from '../ui/frame/lang.ts';
 import { type Layout, WIDTHS } from '../ui/live-figure/figure.ts';
 import { liveFigureTexts } from '../ui/live-figure/texts.ts';
 
@@ -71,7 +71,6 @@ export function diskOf({ x, y, width }: Box, layout: Layout): Box {
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly layout: Layout;
   readonly server: Box;
   readonly open: number;
@@ -83,7 +82,8 @@ interface Props {
 }
 
 /** The shop in its server, with its name and state beside it, or on a phone below it. Draw it after the server. */
-export function LabelledShop({ lang, layout, server, open, status, tone, children }: Props) {
+export function LabelledShop({ layout, server, open, status, tone, children }: Props) {
+  const lang = useLang();
   const { x } = shopFrontOf(server, layout);
   const colour = tone ?? (open > 0 ? 'healthy' : 'muted');
   const isWide = layout === 'wide';

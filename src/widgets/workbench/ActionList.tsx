@@ -1,19 +1,19 @@
 /** Lists a learner's actions with their simulated times. */
 import type { Journal } from '../../course/assignment/hand-in.ts';
 import { plainText } from '../../course/assignment/plain-text.ts';
-import type { Lang } from '../../i18n/language.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
+import { useLang } from '../ui/frame/lang.ts';
 import { actionText } from './action-text.ts';
 import './action-list.css';
 import { clockText } from '../../i18n/duration.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** Inputs that a simulation has accepted. */
   readonly entries: Journal['entries'];
 }
 
-export function ActionList({ lang, entries }: Props) {
+export function ActionList({ entries }: Props) {
+  const lang = useLang();
   return (
     <ol class="action-list">
       {entries.map(({ atMs, input }, index) => {

@@ -3,6 +3,7 @@ import { Ellipsis } from 'lucide-preact';
 import { Button, LinkButton } from '../ui/controls/Button.tsx';
 import { CopyButton } from '../ui/frame/CopyButton.tsx';
 import { frameTexts } from '../ui/frame/frame-texts.ts';
+import { useLang } from '../ui/frame/lang.ts';
 import { Menu } from '../ui/frame/Menu.tsx';
 import { resetTabs } from './browser.ts';
 import type { WorkbenchProps } from './props.ts';
@@ -36,11 +37,11 @@ function LanguageLinks() {
 }
 
 export function ActionsMenu(props: Props) {
-  const { lang, scene, terminals, host, screen, link, onReset, confirmReset, canBeOlder, menu, isFinal } =
-    props;
+  const lang = useLang();
+  const { scene, terminals, host, screen, link, onReset, confirmReset, canBeOlder, menu, isFinal } = props;
   const text = workbenchTexts(lang);
   const frameText = frameTexts(lang);
-  const { ask, dialog } = useResetConfirmation(lang, scene);
+  const { ask, dialog } = useResetConfirmation(scene);
   const reset = () => {
     if (onReset) onReset();
     else void scene.reset();
@@ -80,14 +81,13 @@ export function ActionsMenu(props: Props) {
               </Button>
             )}
             <TerminalActions
-              lang={lang}
               scene={scene}
               host={host}
               screen={screen}
               link={isFinal ? undefined : (link ?? (() => location.href))}
               onScreenChange={close}
             />
-            {canBeOlder ? <ReleaseChoice lang={lang} scene={scene} ask={ask} /> : null}
+            {canBeOlder ? <ReleaseChoice scene={scene} ask={ask} /> : null}
             {props.isGuided ? <LanguageLinks /> : null}
           </>
         )}

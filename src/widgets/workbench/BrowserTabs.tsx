@@ -2,8 +2,8 @@
 import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { useLang } from '../ui/frame/lang.ts';
 import '../ui/drawings/tones.css';
-import type { Lang } from '../../i18n/language.ts';
 import { isReachedByClients } from '../../simulator/guests/client-reach.ts';
 import { useModule } from '../ui/frame/useModule.ts';
 import { browserOf, showTab } from './browser.ts';
@@ -13,7 +13,6 @@ import { hostState } from './terminal/host-state.ts';
 import { workbenchTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly nodes: readonly string[];
   /** The node whose tab is active; undefined while the terminal is shown. */
@@ -28,7 +27,8 @@ interface Props {
   readonly children?: ComponentChildren;
 }
 
-function DownMark({ lang, scene, node }: Pick<Props, 'lang' | 'scene'> & { readonly node: string }) {
+function DownMark({ scene, node }: Pick<Props, 'scene'> & { readonly node: string }) {
+  const lang = useLang();
   const isDown = useMemo(
     () =>
       computed(() => {
@@ -44,8 +44,8 @@ function DownMark({ lang, scene, node }: Pick<Props, 'lang' | 'scene'> & { reado
   return <span class="sign" data-tone="failed" role="img" aria-label={label} title={label} />;
 }
 
-export function BrowserTabs({ lang, scene, nodes, front, firstTabs, hideStates, onTab, children }: Props) {
-  const text = workbenchTexts(lang);
+export function BrowserTabs({ scene, nodes, front, firstTabs, hideStates, onTab, children }: Props) {
+  const text = workbenchTexts(useLang());
   const isMarked = browserOf(scene).marker.value !== undefined;
   const MarkerView = useModule(() => import('./web-interface/MarkerView.tsx'), isMarked)?.MarkerView;
   return (
@@ -67,7 +67,7 @@ export function BrowserTabs({ lang, scene, nodes, front, firstTabs, hideStates, 
               {node.toLowerCase()}
               <span class={nodes.length > 2 ? 'browser-optional' : undefined}>:8006</span>
             </span>
-            {hideStates ? null : <DownMark lang={lang} scene={scene} node={node} />}
+            {hideStates ? null : <DownMark scene={scene} node={node} />}
           </button>
         ))}
       </fieldset>

@@ -3,8 +3,8 @@ import { useComputed } from '@preact/signals';
 import { Clock, Hourglass, Pause, Play, SkipForward, Undo2 } from 'lucide-preact';
 import { useEffect } from 'preact/hooks';
 import { clockText } from '../../i18n/duration.ts';
-import type { Lang } from '../../i18n/language.ts';
 import { Button } from '../ui/controls/Button.tsx';
+import { useLang } from '../ui/frame/lang.ts';
 import { Menu } from '../ui/frame/Menu.tsx';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { useShownTime } from './scene/shown-time.ts';
@@ -14,7 +14,6 @@ import { workbenchTexts } from './texts.ts';
 const SPEEDS = ['1', '10', '60'] as const;
 
 interface Props {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
   /** Hides the play button, because a script runs the clock. */
   readonly isScripted?: boolean | undefined;
@@ -25,8 +24,8 @@ interface Props {
   readonly label?: string | undefined;
 }
 
-export function ClockControls({ lang, scene, isScripted, hasUndo = true, isFolded, label }: Props) {
-  const text = workbenchTexts(lang);
+export function ClockControls({ scene, isScripted, hasUndo = true, isFolded, label }: Props) {
+  const text = workbenchTexts(useLang());
   const { nowMs } = useShownTime(scene);
   const clock = useComputed(() => `+${clockText(Math.max(0, nowMs.value - scene.startMs.value))}`);
   const speedId = isFolded ? 'clock-speed' : undefined;

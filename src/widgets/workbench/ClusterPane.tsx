@@ -2,18 +2,15 @@
  * The workbench pane that shows the cluster picture or the ZFS pool view. The code of the pool view and of the
  * picture's text description is downloaded when first needed.
  */
-import type { RenderableProps } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { withErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
+import { ErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
 import { ClusterPicture } from './picture/ClusterPicture.tsx';
 import { MIN_INTERVAL_MS } from './picture/usePicture.ts';
 import type { PictureView, WorkbenchProps } from './props.ts';
 
-type RequiredPropName = 'lang' | 'scene' | 'conceal' | 'canFault';
-
 interface Props
-  extends Required<Pick<WorkbenchProps, RequiredPropName>>,
+  extends Required<Pick<WorkbenchProps, 'scene' | 'conceal' | 'canFault'>>,
     Pick<WorkbenchProps, 'picture' | 'firstPicture' | 'adaptPicture'> {
   /** The host whose terminal tab is active. */
   readonly host: string;
@@ -21,13 +18,8 @@ interface Props
   readonly showsDescription: boolean;
 }
 
-/**
- * An error boundary around the picture, so that the terminal and the other views stay usable if rendering it throws.
- */
-const View = withErrorBoundary(({ children }: RenderableProps<Pick<Props, 'lang'>>) => <>{children}</>);
-
 export function ClusterPane(props: Props) {
-  const { lang, scene, host, conceal, canFault, picture, adaptPicture, view, showsDescription } = props;
+  const { scene, host, conceal, canFault, picture, adaptPicture, view, showsDescription } = props;
   // The prerendered picture is inert until its first update, because the run being opened may be a saved one in a
   // different state.
   const [isPreview, setPreview] = useState(props.firstPicture !== undefined && scene.runs.peek() === 0);
@@ -40,9 +32,9 @@ export function ClusterPane(props: Props) {
   const Pool = useModule(() => import('./picture/PoolPicture.tsx'), view === 'pool')?.PoolPicture;
   // Memoized, so that a change in the task pane does not render the view again.
   const content = useMemo(() => {
-    const shared = { lang, scene, conceal, canFault };
+    const shared = { scene, conceal, canFault };
     if (view === 'pool') return Pool && <Pool {...shared} host={host} />;
-    const description = showsDescription && Description && <Description lang={lang} scene={scene} />;
+    const description = showsDescription && Description && <Description scene={scene} />;
     return (
       <ClusterPicture
         {...shared}
@@ -52,7 +44,6 @@ export function ClusterPane(props: Props) {
       />
     );
   }, [
-    lang,
     scene,
     view === 'pool' && host,
     view,
@@ -65,7 +56,8 @@ export function ClusterPane(props: Props) {
   return (
     <div data-pane="cluster">
       <div key={view} inert={isPreview} class="wb-view">
-        <View lang={lang}>{(view === 'cluster' && picture) || content}</View>
+        {/* The terminal and the other views stay usable if the picture throws. */}
+        <ErrorBoundary>{(view === 'cluster' && picture) || content}</ErrorBoundary>
       </div>
     </div>
   );

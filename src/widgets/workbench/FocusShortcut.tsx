@@ -2,9 +2,12 @@
  * Ctrl+comma moves the focus between the task pane and the work area. Browsers use F6 for their own bars, and laptops need
  * Fn for it. The comma needs no Shift on German or English keyboards, and no terminal program receives it with Ctrl.
  */
+
 import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import type { Lang } from '../../i18n/language.ts';
 import { announce } from '../ui/announce/announce.ts';
+import { useLang } from '../ui/frame/lang.ts';
 import type { WorkbenchProps } from './props.ts';
 import { workbenchTexts } from './texts.ts';
 
@@ -37,7 +40,7 @@ function focusFirst(
     });
 }
 
-interface Props extends Pick<WorkbenchProps, 'lang' | 'layout'> {
+interface Props extends Pick<WorkbenchProps, 'layout'> {
   readonly root: RefObject<HTMLElement>;
   /** Without a task pane there is no shortcut, and the hint only says how to leave the terminal. */
   readonly hasTaskPane: boolean;
@@ -45,14 +48,17 @@ interface Props extends Pick<WorkbenchProps, 'lang' | 'layout'> {
 }
 
 /** The description of the terminal's input: the hints shown while it has the focus, and one for screen readers. */
-export function waysOutOfTerminal({ lang, layout, hasTaskPane }: Omit<Props, 'root' | 'onTerminal'>): string {
+export function waysOutOfTerminal(
+  lang: Lang,
+  { layout, hasTaskPane }: Omit<Props, 'root' | 'onTerminal'>,
+): string {
   const text = workbenchTexts(lang);
   const toGuide = ` ${text(layout === 'dock' ? 'keys.toText' : 'keys.toGuide')} ${text('keys.shortcut')}.`;
   return `${text('keys.leave')}.${hasTaskPane ? toGuide : ''} ${text('keys.browseMode')}`;
 }
 
-export function FocusShortcut({ lang, layout, root, hasTaskPane, onTerminal }: Props) {
-  const text = workbenchTexts(lang);
+export function FocusShortcut({ layout, root, hasTaskPane, onTerminal }: Props) {
+  const text = workbenchTexts(useLang());
   // Undefined until hydration, so that the hint appears only once the key works.
   const [place, setPlace] = useState<'outside' | 'panes' | 'terminal'>();
   useEffect(() => {

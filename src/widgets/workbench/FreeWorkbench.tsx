@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { isSameStart, type Start } from '../../course/start/start.ts';
 import { withErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../ui/frame/lang.ts';
 import { initialPart } from '../ui/frame/saved-part.ts';
 import { showTab } from './browser.ts';
 import { closeDock, docked, focusTerminal, openDock } from './dock.ts';
@@ -17,8 +18,7 @@ import { terminalControllerOf } from './terminal/terminal-controller.ts';
 import { useExercise } from './useExercise.ts';
 import { Workbench } from './Workbench.tsx';
 
-interface Props
-  extends Pick<WorkbenchProps, 'lang' | 'hosts' | 'title' | 'canBeOlder' | 'view' | 'firstPicture'> {
+interface Props extends Pick<WorkbenchProps, 'hosts' | 'title' | 'canBeOlder' | 'view' | 'firstPicture'> {
   /** The name of the scene (the simulated cluster) on this page; also the widget's id. */
   readonly scene: string;
   readonly scenario: string | Start;
@@ -32,7 +32,8 @@ interface Props
 }
 
 function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, view, ...shared }: Props) {
-  const { lang, hosts, canBeOlder } = shared;
+  const lang = useLang();
+  const { hosts, canBeOlder } = shared;
   const scene = openScene(name, { scenario, lang, pace, programs: 'on-demand' });
   const { link } = useExercise({
     scene,
@@ -83,7 +84,7 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
         pane={isFree && runRequestCount === 0 ? 'cluster' : 'terminal'}
         paneKey={runRequestCount}
         offersInputMode={isFree}
-        menu={isFree ? <ReuseRunButtons lang={lang} scene={scene} /> : undefined}
+        menu={isFree ? <ReuseRunButtons scene={scene} /> : undefined}
         onClose={isDocked ? () => closeDock() : undefined}
       />
     </div>

@@ -1,15 +1,18 @@
 /** The tabs that precede those of the web interfaces: Cluster, Pool and Terminal. */
+
+import { useLang } from '../ui/frame/lang.ts';
 import type { WorkbenchProps } from './props.ts';
 import { workbenchTexts } from './texts.ts';
 import type { Panes, PaneTab } from './usePanes.ts';
 
-interface Props extends Pick<WorkbenchProps, 'lang' | 'picture'> {
+interface Props extends Pick<WorkbenchProps, 'picture'> {
   readonly panes: Panes;
   /** False while a web interface is in front. */
   readonly isActive: boolean;
 }
 
-export function PaneTabs({ lang, picture, panes, isActive }: Props) {
+export function PaneTabs({ picture, panes, isActive }: Props) {
+  const lang = useLang();
   const tabs: readonly PaneTab[] = picture ? ['cluster', 'terminal'] : ['cluster', 'pool', 'terminal'];
   const buttons = (isTerminalAlone: boolean) =>
     tabs.map((tab) => (

@@ -1,12 +1,13 @@
 /** The menu entries that open the current simulation run in the slide deck builder or in "Make an exercise". */
 
-import type { Lang } from '../../i18n/language.ts';
 import { fragmentTo } from '../ui/frame/fragment.ts';
+import { useLang } from '../ui/frame/lang.ts';
 import { pagePath } from '../ui/frame/page-path.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { workbenchTexts } from './texts.ts';
 
-export function ReuseRunButtons({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
+export function ReuseRunButtons({ scene }: { readonly scene: ClusterScene }) {
+  const lang = useLang();
   const text = workbenchTexts(lang);
   const open = (page: string, part: string) => () =>
     location.assign(pagePath(lang, page) + fragmentTo(part, { run: scene.save() ?? '' }));

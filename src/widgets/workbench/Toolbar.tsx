@@ -2,20 +2,14 @@
 import { X } from 'lucide-preact';
 import type { RenderableProps } from 'preact';
 import { Button } from '../ui/controls/Button.tsx';
+import { useLang } from '../ui/frame/lang.ts';
 import { pagePath } from '../ui/frame/page-path.ts';
 import type { WorkbenchProps } from './props.ts';
 import { workbenchTexts } from './texts.ts';
 import './toolbar.css';
 
-export function Toolbar({
-  lang,
-  name,
-  title,
-  back,
-  isGuided,
-  onClose,
-  children,
-}: RenderableProps<WorkbenchProps>) {
+export function Toolbar({ name, title, back, isGuided, onClose, children }: RenderableProps<WorkbenchProps>) {
+  const lang = useLang();
   const close = workbenchTexts(lang)('close');
   return (
     <div class="wb-toolbar">

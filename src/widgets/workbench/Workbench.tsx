@@ -2,6 +2,7 @@
 import { Maximize2, Minimize2, PanelTopOpen } from 'lucide-preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { ContinueHere } from '../ui/frame/ContinueHere.tsx';
+import { useLang } from '../ui/frame/lang.ts';
 import { useModule } from '../ui/frame/useModule.ts';
 import { useScrollStop } from '../ui/frame/useScrollStop.ts';
 import { ActionsMenu } from './ActionsMenu.tsx';
@@ -42,8 +43,8 @@ const GRADED_WORK_KEY = /^(assignment|exercise):/;
 
 export const loadBrowserView = () => import('./browser-view/index.ts');
 
-function TaskPane({ lang, taskPane }: Pick<WorkbenchProps, 'lang' | 'taskPane'>) {
-  const text = workbenchTexts(lang);
+function TaskPane({ taskPane }: Pick<WorkbenchProps, 'taskPane'>) {
+  const text = workbenchTexts(useLang());
   const { ref, tabIndex } = useScrollStop<HTMLElement>();
   return (
     <>
@@ -62,7 +63,8 @@ function TaskPane({ lang, taskPane }: Pick<WorkbenchProps, 'lang' | 'taskPane'>)
 }
 
 function ActiveWorkbench(props: WorkbenchProps) {
-  const { lang, name, scene, layout, taskPane, isGuided, stage, conceal = false, canFault = true } = props;
+  const lang = useLang();
+  const { name, scene, layout, taskPane, isGuided, stage, conceal = false, canFault = true } = props;
   const text = workbenchTexts(lang);
   const hosts = useHosts(scene, props.hosts);
   const terminals = useMemo(() => terminalControllerOf(scene, hosts), [scene]);
@@ -104,7 +106,6 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const terminal = (tabs: readonly string[], activeHost: string) => (
     <div class="term" data-pane="terminal">
       <SessionWindow
-        lang={lang}
         scene={scene}
         terminals={terminals}
         screen={screen}
@@ -117,7 +118,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
         hideStates={Boolean(props.picture)}
         isScripted={props.isScripted}
         isStaged={stage !== undefined}
-        waysOut={waysOutOfTerminal({ lang, layout, hasTaskPane })}
+        waysOut={waysOutOfTerminal(lang, { layout, hasTaskPane })}
         onChooseHost={panes.revealTerminal}
       />
     </div>
@@ -127,7 +128,6 @@ function ActiveWorkbench(props: WorkbenchProps) {
       {stage ? null : (
         <>
           <ClusterPane
-            lang={lang}
             scene={scene}
             host={host}
             view={view}
@@ -144,7 +144,6 @@ function ActiveWorkbench(props: WorkbenchProps) {
       {terminal(hosts, host)}
       {props.isFinal || stage ? null : (
         <TimelinePane
-          lang={lang}
           scene={scene}
           hasDetails={hasDetails}
           conceal={conceal}
@@ -172,11 +171,10 @@ function ActiveWorkbench(props: WorkbenchProps) {
       data-pagefind-ignore
     >
       <Toolbar {...props}>
-        {props.offersInputMode ? <InputModeSwitch lang={lang} value={mode} onChange={chooseMode} /> : null}
+        {props.offersInputMode ? <InputModeSwitch value={mode} onChange={chooseMode} /> : null}
         {props.choices}
         <Remount scene={scene}>
           <ClockControls
-            lang={lang}
             scene={scene}
             isScripted={props.isScripted}
             label={props.clockLabel}
@@ -186,11 +184,11 @@ function ActiveWorkbench(props: WorkbenchProps) {
         </Remount>
         <ActionsMenu {...props} terminals={terminals} host={host} screen={screen} panes={panes} />
       </Toolbar>
-      <SceneNotice lang={lang} scene={scene} canCancel={!props.isFinal} />
+      <SceneNotice scene={scene} canCancel={!props.isFinal} />
       <p class="paper-only">{text('onPaper')}</p>
       {props.player}
       <div class="wb-body" data-browser={front === undefined ? undefined : ''}>
-        {taskPane ? <TaskPane lang={lang} taskPane={taskPane} /> : null}
+        {taskPane ? <TaskPane taskPane={taskPane} /> : null}
         <div
           class="wb-panes"
           aria-keyshortcuts={hasTaskPane ? FOCUS_SHORTCUT : undefined}
@@ -200,17 +198,13 @@ function ActiveWorkbench(props: WorkbenchProps) {
           data-result={stage && props.webHighlight ? '' : undefined}
         >
           <BrowserTabs
-            lang={lang}
             scene={scene}
             nodes={nodes}
             front={front}
             hideStates={conceal}
-            firstTabs={
-              <PaneTabs lang={lang} panes={panes} picture={props.picture} isActive={front === undefined} />
-            }
+            firstTabs={<PaneTabs panes={panes} picture={props.picture} isActive={front === undefined} />}
           >
             <FocusShortcut
-              lang={lang}
               layout={layout}
               root={root}
               hasTaskPane={hasTaskPane}
@@ -238,7 +232,6 @@ function ActiveWorkbench(props: WorkbenchProps) {
             overview
           ) : browserView ? (
             <browserView.BrowserPane
-              lang={lang}
               scene={scene}
               front={front}
               terminals={terminals}
@@ -255,7 +248,6 @@ function ActiveWorkbench(props: WorkbenchProps) {
         {stage ? <div class="wb-stage">{stage.picture}</div> : null}
         {browserView && front !== undefined && !props.picture && !stage ? (
           <browserView.SmallPicture
-            lang={lang}
             scene={scene}
             conceal={conceal}
             canFault={canFault}
@@ -269,13 +261,13 @@ function ActiveWorkbench(props: WorkbenchProps) {
 }
 
 export function Workbench(props: WorkbenchProps) {
-  const { lang, name, scene, title, layout } = props;
+  const { name, scene, title, layout } = props;
   const ownership = scene.isSuspended.value && ownerships.get(scene);
   if (!ownership) return <ActiveWorkbench {...props} />;
   return (
     <section class="wb not-content" id={name} aria-label={title} data-workbench data-layout={layout}>
       <Toolbar {...props} isGuided={false} />
-      <ContinueHere lang={lang} ownership={ownership} id={name} />
+      <ContinueHere ownership={ownership} id={name} />
     </section>
   );
 }

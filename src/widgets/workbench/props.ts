@@ -2,7 +2,6 @@
 
 import type { ComponentChildren } from 'preact';
 import type { DemoLayout } from '../../course/demo/plan.ts';
-import type { Lang } from '../../i18n/language.ts';
 import type { ClusterView } from './picture/view.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import type { Phase } from './timeline/phases.ts';
@@ -23,7 +22,6 @@ export interface Stage {
 }
 
 export interface WorkbenchProps {
-  readonly lang: Lang;
   /** The scene's name on this page, and the id of the root element. */
   readonly name: string;
   /** The simulated cluster to operate. The caller must load it with `wake()`. */

@@ -1,6 +1,6 @@
 /** Asks before an action discards the work on a scene's cluster. */
 import { useState } from 'preact/hooks';
-import type { Lang } from '../../i18n/language.ts';
+import { useLang } from '../ui/frame/lang.ts';
 import { useModule } from '../ui/frame/useModule.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { workbenchTexts } from './texts.ts';
@@ -10,8 +10,8 @@ export type ResetTexts = Readonly<Record<'title' | 'warning' | 'action', string>
 /** Runs `reset` once the learner has agreed, or at once if there is no work to lose. */
 export type AskBeforeReset = (reset: () => void, texts?: ResetTexts) => void;
 
-export function useResetConfirmation(lang: Lang, scene: ClusterScene) {
-  const text = workbenchTexts(lang);
+export function useResetConfirmation(scene: ClusterScene) {
+  const text = workbenchTexts(useLang());
   const [asked, setAsked] = useState<ResetTexts & { readonly reset: () => void }>();
   const Confirm = useModule(() => import('../ui/controls/Confirm.tsx'), asked !== undefined)?.Confirm;
   const usual = { title: text('reset.title'), warning: text('reset.warning'), action: text('reset.action') };

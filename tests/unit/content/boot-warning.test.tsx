@@ -1,7 +1,7 @@
 /** Wherever a disk enters or leaves a pool, the reader must learn that `zpool` does not look after the boot loader. */
+
 import { globSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { presetDesigns } from '../../../src/course/models/capacity-calculator/presets.ts';
 import { EXAMPLE } from '../../../src/course/models/expand-pool/own-pool.ts';
@@ -12,6 +12,7 @@ import { EXTRAS } from '../../../src/widgets/explorables/zfs/expand-pool/extras.
 import FromAToB from '../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
 import RemoveCheck from '../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
 import { type Settings, toolCodec } from '../../../src/widgets/explorables/zfs/expand-pool/settings.ts';
+import { htmlIn } from '../support/language.ts';
 
 const COMMAND = /\bzpool (?:add|attach|detach|remove|replace|split)\b/;
 const SOLUTION = /^( +)solution:.*(?:\n\1 .*)*/gm;
@@ -93,11 +94,11 @@ describe('the boot loader warning', () => {
       <FromAToB key="new-pool" lang={lang} puzzle="parity" />,
       <RemoveCheck key="removal" lang={lang} />,
       // The page loads the extras when the reader opens "Do it on a real pool".
-      <ExpandPool key="way" lang={lang} codec={codecWith({ question: 'add' })} extras={EXTRAS} />,
-      <ExpandPool key="boot-pool" lang={lang} codec={codecWith({ names: BOOT_POOL, question: 'add' })} />,
-      <NextMoves key="builder" lang={lang} design={presetDesigns['six-raidz2']} moves={[]} />,
+      <ExpandPool key="way" codec={codecWith({ question: 'add' })} extras={EXTRAS} />,
+      <ExpandPool key="boot-pool" codec={codecWith({ names: BOOT_POOL, question: 'add' })} />,
+      <NextMoves key="builder" design={presetDesigns['six-raidz2']} moves={[]} />,
     ]) {
-      const [, text, link] = /boot-warning">(.*?)<a href="(.*?)"/.exec(render(tool)) ?? [];
+      const [, text, link] = /boot-warning">(.*?)<a href="(.*?)"/.exec(htmlIn(lang, tool)) ?? [];
       expect(text, tool.key).toMatch(lang === 'de' ? /rpool.*Bootloader/ : /rpool.*boot loader/);
       expect(link).toBe(`${lang === 'de' ? '' : `/${lang}`}/how-to/replace-boot-disk/`);
     }

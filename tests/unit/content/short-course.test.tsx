@@ -1,5 +1,5 @@
 /** The core lessons, read in order and without opening a fold. */
-import { render } from 'preact-render-to-string';
+
 import { describe, expect, it } from 'vitest';
 import { localQuestion } from '../../../src/course/quiz/local-question.ts';
 import { LANGUAGES } from '../../../src/i18n/language.ts';
@@ -18,6 +18,7 @@ import {
 } from '../../../tools/content/lesson-page.ts';
 import { termOrderProblems, unfoldedBlocks } from '../../../tools/content/term-order.ts';
 import { figureOf, figureView } from '../support/figure-views.tsx';
+import { htmlIn } from '../support/language.ts';
 
 const SLUGS = lessonSlugs().filter((slug) => findLesson(slug).lesson.core);
 
@@ -27,7 +28,7 @@ const unfoldedElements = (page) => unfoldedBlocks(page).flatMap(elementsOf);
 function figureText(name, view, lang) {
   const View = figureView(name, view);
   // Commands are literals, like code in the text, so `crm-command` is no use of the term CRM.
-  return render(<View lang={lang} />).replace(/<samp\b.*?<\/samp>|<[^>]*>/g, ' ');
+  return htmlIn(lang, <View lang={lang} />).replace(/<samp\b.*?<\/samp>|<[^>]*>/g, ' ');
 }
 
 const askedQuestion = (id, lang) => builtPictureQuestion(id, lang) ?? localQuestion(questionOf(id), lang);

@@ -1,6 +1,5 @@
 /** The previews' drawings of a cluster. Each is 320 by 320 units. */
 import type { ComponentChildren } from 'preact';
-import type { Lang } from '../../../src/i18n/language.ts';
 import { ReportPicture } from '../../../src/site/landing/ReportPicture.tsx';
 import { previewTexts } from '../../../src/site/page/link-preview.ts';
 import { At } from '../../../src/widgets/ui/drawings/cast/At.tsx';
@@ -12,6 +11,7 @@ import { QDevice } from '../../../src/widgets/ui/drawings/cast/QDevice.tsx';
 import { Server } from '../../../src/widgets/ui/drawings/cast/Server.tsx';
 import { EmptyLot, Shop } from '../../../src/widgets/ui/drawings/cast/Shop.tsx';
 import { Vote } from '../../../src/widgets/ui/drawings/cast/Vote.tsx';
+import { useLang } from '../../../src/widgets/ui/frame/lang.ts';
 import { Arrow } from './parts.tsx';
 
 const WIDTH = 124;
@@ -41,8 +41,8 @@ function ThirdVote({ top, y, isForRight }: { top: number; y: number; isForRight?
   );
 }
 
-export function CutCable({ lang }: { lang: Lang }) {
-  const text = previewTexts(lang);
+export function CutCable() {
+  const text = previewTexts(useLang());
   const box = { y: 66, width: WIDTH, height: 162 };
   return (
     <>
@@ -95,8 +95,8 @@ export function DualNode() {
   );
 }
 
-export function Failover({ lang }: { lang: Lang }) {
-  const text = previewTexts(lang);
+export function Failover() {
+  const text = previewTexts(useLang());
   const box = { y: 62, width: WIDTH, height: 148 };
   return (
     <>
@@ -128,7 +128,8 @@ export function Failover({ lang }: { lang: Lang }) {
   );
 }
 
-export function Puzzle({ lang }: { lang: Lang }) {
+export function Puzzle() {
+  const text = previewTexts(useLang());
   const box = { y: 66, width: WIDTH, height: 162 };
   return (
     <>
@@ -139,7 +140,7 @@ export function Puzzle({ lang }: { lang: Lang }) {
         x={LEFT}
         name="PMX1"
         state="off"
-        badge={{ tone: 'failed', text: previewTexts(lang)('label.noPower') }}
+        badge={{ tone: 'failed', text: text('label.noPower') }}
       >
         <Shop x={MIDDLE} y={50} open={0} scale={1.2} />
       </Server>
@@ -193,7 +194,7 @@ export function Audience() {
   );
 }
 
-export function Report({ lang }: { lang: Lang }) {
+export function Report() {
   return (
     <>
       <Cable route={linkAt(80)} />
@@ -211,7 +212,7 @@ export function Report({ lang }: { lang: Lang }) {
         </Server>
       ))}
       <At x={0} y={150}>
-        <ReportPicture lang={lang} />
+        <ReportPicture />
       </At>
     </>
   );

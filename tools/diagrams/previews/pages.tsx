@@ -7,6 +7,7 @@ import { LANGUAGES, type Lang } from '../../../src/i18n/language.ts';
 import { navigationTexts } from '../../../src/site/navigation/texts.ts';
 import { type Preview, previewPath, previewTexts } from '../../../src/site/page/link-preview.ts';
 import { Picture } from '../../../src/widgets/ui/drawings/cast/Picture.tsx';
+import { LangContext } from '../../../src/widgets/ui/frame/lang.ts';
 import { readPage } from '../../content/lesson-page.ts';
 import { Audience, CutCable, DualNode, Failover, Puzzle, Report } from './cluster-drawings.tsx';
 import { FIGURE_PREVIEWS, type FigurePreview, figureDrawing } from './figure-drawings.tsx';
@@ -35,7 +36,7 @@ interface Content {
   readonly drawing: VNode;
 }
 
-function drawingsOf(lang: Lang): Record<DrawnPreview, readonly [string, FunctionComponent<{ lang: Lang }>]> {
+function drawingsOf(lang: Lang): Record<DrawnPreview, readonly [string, FunctionComponent]> {
   const text = previewTexts(lang);
   const name = navigationTexts(lang);
   return {
@@ -59,7 +60,7 @@ function contentsOf(lang: Lang): readonly Content[] {
     const [title, Drawing] = drawings[preview];
     const drawing = (
       <Picture width={320} height={320}>
-        <Drawing lang={lang} />
+        <Drawing />
       </Picture>
     );
     return { preview, title, line: text(`${preview}.line`), drawing };
@@ -99,7 +100,8 @@ export function previewPages(): readonly PreviewPage[] {
           <footer>{text('unofficial')}</footer>
         </>,
       );
-      const html = `<!doctype html><html lang="${lang}"><style>${styles}</style><main><header>${logo}Quorate</header>${words}</main>${render(drawing)}`;
+      const picture = render(<LangContext.Provider value={lang}>{drawing}</LangContext.Provider>);
+      const html = `<!doctype html><html lang="${lang}"><style>${styles}</style><main><header>${logo}Quorate</header>${words}</main>${picture}`;
       const fingerprint = createHash('sha256').update(html).digest('hex').slice(0, 12);
       return { path: previewPath(preview, lang), html, fingerprint };
     });

@@ -3,7 +3,6 @@ import { yearHours } from '../../../src/availability/downtime.ts';
 import { formatHours } from '../../../src/availability/notation/duration.ts';
 import { formatNumber, significant } from '../../../src/availability/notation/format-number.ts';
 import { formatPercentExactly } from '../../../src/availability/notation/percent.ts';
-import type { Lang } from '../../../src/i18n/language.ts';
 import { poolSpace } from '../../../src/simulator/zfs/space/pool-space.ts';
 import { wholeDiskBytes } from '../../../src/simulator/zfs/vdev/device.ts';
 import type { Layout } from '../../../src/simulator/zfs/vdev/layout.ts';
@@ -15,19 +14,21 @@ import { Customers } from '../../../src/widgets/ui/drawings/cast/Customer.tsx';
 import { Disk } from '../../../src/widgets/ui/drawings/cast/Disk.tsx';
 import { Label } from '../../../src/widgets/ui/drawings/cast/Label.tsx';
 import { Shop } from '../../../src/widgets/ui/drawings/cast/Shop.tsx';
+import { useLang } from '../../../src/widgets/ui/frame/lang.ts';
 import { Arrow, Commands, FilledDisk, Vdev } from './parts.tsx';
 
 const Row = ({ height }: { height: number }) => (
   <rect x={2} width={316} height={height} rx={8} fill="var(--panel)" stroke="var(--line)" />
 );
 
-export const Architectures = ({ lang }: { lang: Lang }) => (
+export const Architectures = () => (
   <At x={0} y={77}>
-    <PlannerPicture lang={lang} />
+    <PlannerPicture />
   </At>
 );
 
-export function Downtimes({ lang }: { lang: Lang }) {
+export function Downtimes() {
+  const lang = useLang();
   return (
     <>
       <Shop x={68} y={10} open={0} tone="failed" scale={1.5} />
@@ -62,7 +63,8 @@ const LAYOUTS: readonly Layout[] = [
   { type: 'raidz', parity: 1 },
 ];
 
-export function Layouts({ lang }: { lang: Lang }) {
+export function Layouts() {
+  const lang = useLang();
   const text = previewTexts(lang);
   const size = (bytes: number) => `${formatNumber(bytes / TB, lang, significant(3))} TB`;
   return (

@@ -1,6 +1,5 @@
 /** Three nodes, each with a monitor and two OSDs. One storage lies across all of their disks. */
 import { POOL_SIZE } from '../../../course/models/architecture/ceph-model.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { At } from '../../../widgets/ui/drawings/cast/At.tsx';
 import { Cable } from '../../../widgets/ui/drawings/cast/Cable.tsx';
 import { Disk, Order } from '../../../widgets/ui/drawings/cast/Disk.tsx';
@@ -8,6 +7,7 @@ import type { Box, Route } from '../../../widgets/ui/drawings/cast/geometry.ts';
 import { Badge, Label } from '../../../widgets/ui/drawings/cast/Label.tsx';
 import { NetworkSwitch, Server, type ServerState } from '../../../widgets/ui/drawings/cast/Server.tsx';
 import { EmptyLot, Shop } from '../../../widgets/ui/drawings/cast/Shop.tsx';
+import { useLang } from '../../../widgets/ui/frame/lang.ts';
 import { type Layout, WIDTHS } from '../../../widgets/ui/live-figure/figure.ts';
 import { figureTexts } from '../figure-texts.ts';
 import { Still } from '../live/Still.tsx';
@@ -75,8 +75,8 @@ function Monitor({ layout, isOff }: { readonly layout: Layout; readonly isOff: b
 }
 
 /** The outline around the disks of all nodes, and below them the names of the storages. */
-function Storage({ lang, layout }: { readonly lang: Lang; readonly layout: Layout }) {
-  const text = figureTexts(lang);
+function Storage({ layout }: { readonly layout: Layout }) {
+  const text = figureTexts(useLang());
   const { server, storageTop } = PLANS[layout];
   const [middle, bottom] = [WIDTHS[layout] / 2, TOP + server.height];
   return (
@@ -103,13 +103,12 @@ function Storage({ lang, layout }: { readonly lang: Lang; readonly layout: Layou
 }
 
 interface Props {
-  readonly lang: Lang;
   /** How many nodes have failed, from the right. */
   readonly down: number;
 }
 
-export function CephCluster({ lang, down }: Props) {
-  const text = figureTexts(lang);
+export function CephCluster({ down }: Props) {
+  const text = figureTexts(useLang());
   const alive = POOL_SIZE - down;
   const isBlocked = alive < MIN_SIZE;
   const toneWhileServing = down === 0 ? 'healthy' : 'degraded';
@@ -132,7 +131,7 @@ export function CephCluster({ lang, down }: Props) {
             </Server>
           </g>
         ))}
-        <Storage lang={lang} layout={layout} />
+        <Storage layout={layout} />
         {nodes.map(({ name, at, box, isOff, copyOn }) => (
           <At key={name} x={box.x} y={box.y}>
             {disks.map((disk, slot) => (

@@ -1,10 +1,10 @@
 /** Five parts in series, from the UPS to the shop, and a second switch in parallel with the first. */
-import type { Lang } from '../../../i18n/language.ts';
 import { At } from '../../../widgets/ui/drawings/cast/At.tsx';
 import { type Point, pathThrough } from '../../../widgets/ui/drawings/cast/geometry.ts';
 import { Label } from '../../../widgets/ui/drawings/cast/Label.tsx';
 import { NetworkSwitch, Server } from '../../../widgets/ui/drawings/cast/Server.tsx';
 import { Shop } from '../../../widgets/ui/drawings/cast/Shop.tsx';
+import { useLang } from '../../../widgets/ui/frame/lang.ts';
 import { type Layout, WIDTHS } from '../../../widgets/ui/live-figure/figure.ts';
 import { figureTexts } from '../figure-texts.ts';
 import { Still } from '../live/Still.tsx';
@@ -88,7 +88,8 @@ function NamedValue({ name, value, y, ...place }: ValueProps) {
   );
 }
 
-export function Chain({ lang }: { readonly lang: Lang }) {
+export function Chain() {
+  const lang = useLang();
   const text = figureTexts(lang);
   const parts = PARTS.map((part) => ({
     ...part,

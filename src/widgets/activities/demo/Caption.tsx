@@ -1,7 +1,10 @@
 /** The demo's caption: one sentence on the current step or, once it has run, on its result. */
+
 import type { RenderableProps } from 'preact';
 import { spanText } from '../../../i18n/duration.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { announceChanges } from '../../ui/announce/announced.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { PlayerProps } from './controls.ts';
 import { isLoading, noticeOf, shownIndex, showsResult } from './model.ts';
@@ -29,7 +32,7 @@ interface Props extends PlayerProps {
   readonly isOpening?: boolean;
 }
 
-function sentenceOf({ lang, play, playback, steps, question }: Props): string | undefined {
+function sentenceOf(lang: Lang, { play, playback, steps, question }: Props): string | undefined {
   const text = demoTexts(lang);
   const index = shownIndex(play);
   const script = playback?.selection.steps ?? [];
@@ -45,7 +48,8 @@ function sentenceOf({ lang, play, playback, steps, question }: Props): string | 
 }
 
 function CaptionText(props: Props) {
-  const { lang, play, steps, hasTitle, isOpening } = props;
+  const lang = useLang();
+  const { play, steps, hasTitle, isOpening } = props;
   const notice = noticeOf(demoTexts(lang), lang, play);
   return (
     <>
@@ -62,7 +66,7 @@ function CaptionText(props: Props) {
           class={showsResult(play) ? 'demo-result' : 'demo-caption'}
           data-unannounced={isOpening || undefined}
         >
-          {sentenceOf(props)}
+          {sentenceOf(lang, props)}
         </p>
       )}
     </>

@@ -99,14 +99,14 @@ function Demo(props: DemoProps) {
     controls.switchSteps(planOfVersion(next));
   };
 
-  const link = useSavedDemo(linkOptions, props, { lang, play, playback }, version);
+  const link = useSavedDemo(linkOptions, props, { play, playback }, version);
 
   // In a lesson, the player fills the window from its first use until the reader leaves full size.
   const size = useFullScreen(name);
   const { isFullSize, setFullSize } = size;
   const isInLesson = layout === 'embedded';
   const onUse = isInLesson && isFullSize === undefined ? () => setFullSize(true) : undefined;
-  const player: PlayerProps = { lang, play, playback, steps, controls, onUse, isTimed: !onSlide };
+  const player: PlayerProps = { play, playback, steps, controls, onUse, isTimed: !onSlide };
   usePlayerKeys(player, isPage || isFullSize === true);
   useLayoutEffect(() => (isFullSize && isInLesson ? () => controls.pause() : undefined), [isFullSize]);
 
@@ -138,7 +138,7 @@ function Demo(props: DemoProps) {
   );
   const choices = (
     <>
-      {isPage ? <VersionSwitch lang={lang} value={version} onChange={chooseVersion} /> : null}
+      {isPage ? <VersionSwitch value={version} onChange={chooseVersion} /> : null}
       <DemoInputModeSwitch {...player} remember={chooseInputMode} onSwitch={onUse} />
       <TakeOverButton {...player} />
     </>
@@ -159,7 +159,6 @@ function Demo(props: DemoProps) {
   });
   return (
     <Workbench
-      lang={lang}
       name={name}
       scene={scene}
       hosts={hosts}

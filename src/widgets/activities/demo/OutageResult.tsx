@@ -6,11 +6,12 @@ import { formatDuration } from '../../../availability/notation/duration.ts';
 import { lossKind } from '../../../course/demo/loss-kind.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import { spanText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { usePlacedBet } from '../../study/bet/usePlacedBet.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { demoTexts } from './texts.ts';
 
-export function OutageResult({ lang, powerCut }: { readonly lang: Lang; readonly powerCut: PowerCut }) {
+export function OutageResult({ powerCut }: { readonly powerCut: PowerCut }) {
+  const lang = useLang();
   const text = demoTexts(lang);
   const bet = usePlacedBet()?.['dual-node'];
   const { downtimeMs, lostMs, worstLossMs, bootMs } = powerCut;

@@ -4,6 +4,7 @@
  */
 import { ChevronDown, Maximize, Minimize, Play, Undo2 } from 'lucide-preact';
 import { Button, LinkButton } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Menu } from '../../ui/frame/Menu.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { workbenchTexts } from '../../workbench/texts.ts';
@@ -25,7 +26,8 @@ interface Props extends PlayerProps {
 }
 
 /** The way on after the last step. */
-function Ending({ lang, size, isInLesson }: Props) {
+function Ending({ size, isInLesson }: Props) {
+  const lang = useLang();
   const text = demoTexts(lang);
   if (!isInLesson)
     return <LinkButton href={pagePath(lang, 'labs/build-dual-node')}>{text('buildIt')}</LinkButton>;
@@ -35,7 +37,8 @@ function Ending({ lang, size, isInLesson }: Props) {
 }
 
 /** Says that a jump has discarded the viewer's changes, and brings them back. */
-function Discarded({ lang, playback, controls }: Props) {
+function Discarded({ playback, controls }: Props) {
+  const lang = useLang();
   const text = demoTexts(lang);
   const isShown = playback?.kept.discarded.value !== undefined;
   return (
@@ -61,8 +64,8 @@ function Discarded({ lang, playback, controls }: Props) {
 
 /** The actions beside the caption: at the end, and under manual control. */
 function Actions(props: Props) {
-  const { lang, play, playback } = props;
-  const text = demoTexts(lang);
+  const { play, playback } = props;
+  const text = demoTexts(useLang());
   const step = playback?.selection.steps[shownIndex(play)];
   if (play.state.kind === 'finished') return <Ending {...props} />;
   if (!step || play.state.kind !== 'taken-over') return null;
@@ -83,7 +86,8 @@ function Actions(props: Props) {
   );
 }
 
-function FullScreenButton({ lang, size, isInLesson }: Props) {
+function FullScreenButton({ size, isInLesson }: Props) {
+  const lang = useLang();
   // The demo's own page fills the window anyway.
   if (!size.isAllowed && !isInLesson) return null;
   const label = demoTexts(lang)(size.isFullScreen ? 'exitFullScreen' : 'fullScreen');
@@ -95,7 +99,8 @@ function FullScreenButton({ lang, size, isInLesson }: Props) {
 }
 
 /** The large Play button with which the demo opens. */
-export function OpeningButton({ lang, steps, controls, onUse }: PlayerProps) {
+export function OpeningButton({ steps, controls, onUse }: PlayerProps) {
+  const lang = useLang();
   const minutes = Math.max(1, Math.round(lengthMs(steps) / 60_000));
   const onClick = withFocusOnPlay(() => {
     controls.toggle();

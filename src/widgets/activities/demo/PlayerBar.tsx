@@ -2,6 +2,7 @@
 import { ListVideo, Pause, Play, RotateCcw, SkipBack, SkipForward, Undo2 } from 'lucide-preact';
 import { Fragment, type RenderableProps } from 'preact';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Menu } from '../../ui/frame/Menu.tsx';
 import { isPlaying, type PlayerProps } from './controls.ts';
 import { isOffScript, shownIndex } from './model.ts';
@@ -23,7 +24,8 @@ function focusWhenShown(button: HTMLButtonElement | null): void {
   queueMicrotask(() => button?.focus());
 }
 
-function StepMenu({ lang, play, steps, controls, onUse }: PlayerProps) {
+function StepMenu({ play, steps, controls, onUse }: PlayerProps) {
+  const lang = useLang();
   const current = stepAt(steps, shownIndex(play));
   const progress = `${current?.number ?? 1} / ${steps.length}`;
   const label = (
@@ -70,8 +72,8 @@ interface Props extends PlayerProps {
  * keyboard focus is never lost.
  */
 export function PlayerBar({ children, isPrimary, ...props }: RenderableProps<Props>) {
-  const { lang, play, steps, controls, onUse } = props;
-  const text = demoTexts(lang);
+  const { play, steps, controls, onUse } = props;
+  const text = demoTexts(useLang());
   const action = mainAction(props);
   const Icon = ICONS[action];
   const stepButton = (move: 'back' | 'next', label: string, isAtLimit: boolean) => (

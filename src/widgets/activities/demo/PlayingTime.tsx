@@ -2,6 +2,7 @@
 import { useEffect } from 'preact/hooks';
 import { separators } from '../../../i18n/language.ts';
 import { readStorage, writeStorage } from '../../ui/browser/web-storage.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { type PlayerProps, useElapsedMs } from './controls.ts';
 import { demoTexts } from './texts.ts';
 import { lengthMs, timeText } from './timeline.ts';
@@ -12,7 +13,7 @@ const SPEED_KEY = 'quorate-demo-speed';
 export function PlayingTime(props: PlayerProps) {
   const elapsed = timeText(useElapsedMs(props));
   const total = timeText(lengthMs(props.steps));
-  const label = demoTexts(props.lang)('time', { elapsed, total });
+  const label = demoTexts(useLang())('time', { elapsed, total });
   return (
     <span class="demo-time" role="timer" aria-label={label} title={label}>
       <b>{elapsed}</b> / {total}
@@ -20,7 +21,8 @@ export function PlayingTime(props: PlayerProps) {
   );
 }
 
-export function SpeedChoice({ lang, controls }: PlayerProps) {
+export function SpeedChoice({ controls }: PlayerProps) {
+  const lang = useLang();
   const label = demoTexts(lang)('speed');
   useEffect(
     () => controls.setSpeed(SPEEDS.find((speed) => String(speed) === readStorage(SPEED_KEY)) ?? 1),

@@ -4,6 +4,7 @@
  */
 import type { TargetedPointerEvent } from 'preact';
 import { useState } from 'preact/hooks';
+import { useLang } from '../../ui/frame/lang.ts';
 import { type PlayerProps, useElapsedMs } from './controls.ts';
 import { shownIndex } from './model.ts';
 import { chaptersOf, stepAt, targetAfterKey } from './outline.ts';
@@ -27,8 +28,8 @@ function Head({
 }
 
 export function SeekBar(props: PlayerProps) {
-  const { lang, play, steps, controls, onUse, isTimed } = props;
-  const text = demoTexts(lang);
+  const { play, steps, controls, onUse, isTimed } = props;
+  const text = demoTexts(useLang());
   const [pointed, setPointed] = useState<Point>();
   const [isDragging, setDragging] = useState(false);
   const chapters = chaptersOf(steps);

@@ -12,6 +12,7 @@ import { QDevice } from '../../ui/drawings/cast/QDevice.tsx';
 import { Server } from '../../ui/drawings/cast/Server.tsx';
 import { EmptyLot, Guest, Shop } from '../../ui/drawings/cast/Shop.tsx';
 import { slotOf, Vote, VoteTray } from '../../ui/drawings/cast/Vote.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import type { ShopServer, ShopView } from './shop-view.ts';
 import { demoTexts } from './texts.ts';
 
@@ -34,11 +35,11 @@ const between = (y: number): Route => [
 ];
 
 interface ServerProps {
-  readonly lang: Lang;
   readonly server: ShopServer;
 }
 
-function Votes({ lang, server: { tokens, votes = '', state } }: ServerProps) {
+function Votes({ server: { tokens, votes = '', state } }: ServerProps) {
+  const lang = useLang();
   const needed = Math.floor(tokens.length / 2) + 1;
   const labels = { needed: demoTexts(lang)('picture.needed', { count: needed }), count: votes };
   return (
@@ -51,7 +52,8 @@ function Votes({ lang, server: { tokens, votes = '', state } }: ServerProps) {
   );
 }
 
-function Guests({ lang, server: { shop, hasHa, container } }: ServerProps) {
+function Guests({ server: { shop, hasHa, container } }: ServerProps) {
+  const lang = useLang();
   const isIdle = shop === 'copy' || shop === 'left';
   const isCopy = isIdle || shop === 'waiting';
   return (
@@ -76,7 +78,8 @@ interface PlaceProps extends ServerProps {
   readonly isOneOff: boolean;
 }
 
-function ServerWithShop({ lang, server, x, hasShop, isOneOff }: PlaceProps) {
+function ServerWithShop({ server, x, hasShop, isOneOff }: PlaceProps) {
+  const lang = useLang();
   const { name, state, shop, hasPool, orders, tokens, votes } = server;
   const tone = state === 'on' ? ('healthy' as const) : ('blocked' as const);
   const off = { tone: 'failed', text: demoTexts(lang)('picture.off') } as const;
@@ -90,8 +93,8 @@ function ServerWithShop({ lang, server, x, hasShop, isOneOff }: PlaceProps) {
             {name}
           </Label>
         </g>
-        {hasShop ? <Guests lang={lang} server={server} /> : null}
-        {!hasShop && tokens.length > 0 ? <Votes lang={lang} server={server} /> : null}
+        {hasShop ? <Guests server={server} /> : null}
+        {!hasShop && tokens.length > 0 ? <Votes server={server} /> : null}
         {hasPool && <Disk {...DISK} label={demoTexts(lang)(shop ? 'picture.orders' : 'picture.pool')} />}
         {orders.map((order, at) => (
           <Order key={order.number} {...orderSlotOf(DISK, ORDER_SLOTS, at)} {...order} />
@@ -109,13 +112,13 @@ function ServerWithShop({ lang, server, x, hasShop, isOneOff }: PlaceProps) {
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly view: ShopView;
   /** The cluster's clock stands still between the steps, and runs fast within them. */
   readonly isTimePassing?: boolean;
 }
 
-function Links({ lang, view: { servers, hasQDevice, replication } }: Props) {
+function Links({ view: { servers, hasQDevice, replication } }: Props) {
+  const lang = useLang();
   const isOneOff = servers.some(({ state }) => state === 'off');
   const isCluster = servers.some(({ tokens }) => tokens.length > 1);
   return (
@@ -148,7 +151,7 @@ function Links({ lang, view: { servers, hasQDevice, replication } }: Props) {
   );
 }
 
-function descriptionOf({ lang, view }: Props): string {
+function descriptionOf(lang: Lang, { view }: Props): string {
   const text = demoTexts(lang);
   const servers = view.servers.map(({ name, state, shop, votes }) => {
     const facts = [state === 'off' ? text('picture.off') : votes, shop && text(`picture.${shop}`)];
@@ -158,16 +161,16 @@ function descriptionOf({ lang, view }: Props): string {
 }
 
 export function ShopPicture(props: Props) {
+  const lang = useLang();
   const { servers, downtime } = props.view;
   const shared = {
-    lang: props.lang,
     hasShop: servers.some(({ shop }) => shop),
     isOneOff: servers.some(({ state }) => state === 'off'),
   };
   const clock = downtime?.isOver ? 'over' : props.isTimePassing ? 'running' : 'stopped';
   const colour = downtime?.isOver ? 'ink' : 'failed';
   return (
-    <Picture {...SIZE} description={descriptionOf(props)}>
+    <Picture {...SIZE} description={descriptionOf(lang, props)}>
       <Links {...props} />
       {servers.slice(0, 2).map((server, at) => (
         <ServerWithShop key={server.name} {...shared} server={server} x={at === 0 ? LEFT : RIGHT} />
@@ -180,7 +183,7 @@ export function ShopPicture(props: Props) {
             </Label>
           </g>
           <Label x={MIDDLE} y={44} colour={colour}>
-            {demoTexts(props.lang)(`picture.downtime.${clock}`)}
+            {demoTexts(lang)(`picture.downtime.${clock}`)}
           </Label>
         </>
       )}

@@ -1,7 +1,7 @@
 /** What stands on the demo's stage apart from the terminal: the picture, with a question or the results beside it. */
 import type { RenderableProps } from 'preact';
-import type { Lang } from '../../../i18n/language.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { usePicture } from '../../workbench/picture/usePicture.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { ShopPicture } from './ShopPicture.tsx';
@@ -9,7 +9,6 @@ import type { ShopView } from './shop-view.ts';
 import { demoTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
   /** Whether the scene has reached the step at which the demo opens. */
   readonly isOpen: boolean;
@@ -24,10 +23,10 @@ interface Props {
 const loadShopView = () => importWithRetry(() => import('./shop-view.ts'));
 
 export function StagePicture(props: RenderableProps<Props>) {
-  const { lang, scene, isOpen, preview, stepStartMs, hasResults, children } = props;
+  const lang = useLang();
+  const { scene, isOpen, preview, stepStartMs, hasResults, children } = props;
   const { ref, view, error } = usePicture(
     scene,
-    lang,
     loadShopView,
     ({ shopView }, world) => (isOpen ? shopView(world, lang, stepStartMs) : (preview ?? null)),
     [isOpen, stepStartMs],
@@ -38,7 +37,6 @@ export function StagePicture(props: RenderableProps<Props>) {
       <div class="demo-picture">
         {view ? (
           <ShopPicture
-            lang={lang}
             isTimePassing={props.isTimePassing}
             view={hasResults ? { ...view, downtime: undefined } : view}
           />

@@ -10,11 +10,11 @@ interface Props extends ControlProps {
   readonly detail: 'where' | 'all';
 }
 
-export function StepInput({ lang, play, playback, step, detail }: Props) {
+export function StepInput({ play, playback, step, detail }: Props) {
   const clicks = playback?.screen.clicks.value;
   const world = playback?.screen.world;
   if (play.form === 'type') return <StepCommands step={step} />;
-  return clicks && world ? <clicks.StepClicks lang={lang} step={step} world={world} detail={detail} /> : null;
+  return clicks && world ? <clicks.StepClicks step={step} world={world} detail={detail} /> : null;
 }
 
 interface SwitchProps extends ControlProps {
@@ -22,11 +22,10 @@ interface SwitchProps extends ControlProps {
   readonly onSwitch?: (() => void) | undefined;
 }
 
-export function DemoInputModeSwitch({ lang, play, playback, remember, onSwitch }: SwitchProps) {
+export function DemoInputModeSwitch({ play, playback, remember, onSwitch }: SwitchProps) {
   if (playback && !playback.canClick) return null;
   return (
     <InputModeSwitch
-      lang={lang}
       value={play.form}
       onChange={(form) => {
         remember(form);

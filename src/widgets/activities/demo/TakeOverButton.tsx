@@ -1,12 +1,14 @@
 import { Hand } from 'lucide-preact';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { focusTerminal } from '../../workbench/focus.ts';
 import type { PlayerProps } from './controls.ts';
 import { isOffScript } from './model.ts';
 import { demoTexts } from './texts.ts';
 
 /** Stops the script and replaces the stage by the whole workbench. */
-export function TakeOverButton({ lang, play, controls, onUse, isTimed }: PlayerProps) {
+export function TakeOverButton({ play, controls, onUse, isTimed }: PlayerProps) {
+  const lang = useLang();
   if (isOffScript(play)) return null;
   const text = demoTexts(lang);
   // On the Return button, a space that is typed for the terminal would discard the viewer's changes.

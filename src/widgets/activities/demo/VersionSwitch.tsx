@@ -1,16 +1,15 @@
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { VERSIONS, type Version } from './opening.ts';
 import { demoTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly value: Version;
   readonly onChange: (version: Version) => void;
 }
 
 /** Switches between the short and the full demo. Styled like the adjacent input mode switch. */
-export function VersionSwitch({ lang, value, onChange }: Props) {
-  const text = demoTexts(lang);
+export function VersionSwitch({ value, onChange }: Props) {
+  const text = demoTexts(useLang());
   return (
     <fieldset class="input-mode" aria-label={text('version')}>
       {VERSIONS.map((version) => (

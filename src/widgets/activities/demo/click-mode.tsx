@@ -6,6 +6,7 @@ import type { Step } from '../../../course/exercise/exercise.ts';
 import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { describePath } from '../../workbench/click-path/describe.ts';
 import { clickPathTexts } from '../../workbench/click-path/texts.ts';
@@ -19,13 +20,13 @@ export function shellNote(reason: ShellReason, lang: Lang): string {
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly step: Step;
   readonly world: ShellWorld;
   readonly detail: 'where' | 'all';
 }
 
-export function StepClicks({ lang, step, world, detail }: Props) {
+export function StepClicks({ step, world, detail }: Props) {
+  const lang = useLang();
   const steps = useMemo(() => describePath(stepMoves(step, world), world, lang), [step, lang]);
   return <ClickPath steps={steps} detail={detail} />;
 }

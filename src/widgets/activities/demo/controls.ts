@@ -1,7 +1,6 @@
 /** Props and helpers shared by the demo player's components. */
 import { computed } from '@preact/signals';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import type { DemoPlayback } from './demo-playback.ts';
 import type { PlaybackStatus } from './model.ts';
 import { PlaybackControls } from './playback-controls.ts';
@@ -11,7 +10,6 @@ import { elapsedMs, type TimedStep } from './timeline.ts';
 const ELAPSED_STEP_MS = 200;
 
 export interface ControlProps {
-  readonly lang: Lang;
   readonly play: PlaybackStatus;
   /** The demo's playback controller. Undefined while the script loads. */
   readonly playback: DemoPlayback | undefined;

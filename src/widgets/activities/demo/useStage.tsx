@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useCallback } from 'preact/hooks';
 import type { DemoLayout } from '../../../course/demo/plan.ts';
 import { LetteredAnswers } from '../../study/pictures/LetteredAnswers.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { ClusterPicture } from '../../workbench/picture/ClusterPicture.tsx';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import type { WorkbenchProps } from '../../workbench/props.ts';
@@ -34,7 +35,8 @@ export function stepStartMsOf({ play, playback }: ControlProps): number {
 }
 
 export function useStage(options: Options): Pick<WorkbenchProps, 'stage' | 'adaptPicture'> {
-  const { lang, play, playback, scene, question, isRecorded } = options;
+  const lang = useLang();
+  const { play, playback, scene, question, isRecorded } = options;
   const stepStartMs = stepStartMsOf(options);
   const isOnScript = !isOffScript(play);
   const adaptPicture = useCallback(
@@ -45,7 +47,7 @@ export function useStage(options: Options): Pick<WorkbenchProps, 'stage' | 'adap
   const step = playback?.selection.steps[shownIndex(play)];
   const layout = question ? 'picture' : layoutOf(step, play, options.layout);
   if (isRecorded) {
-    const picture = <ClusterPicture lang={lang} scene={scene} canFault={false} adapt={adaptPicture} />;
+    const picture = <ClusterPicture scene={scene} canFault={false} adapt={adaptPicture} />;
     return {
       adaptPicture,
       stage: { layout, picture: <div class="wb-view">{picture}</div>, isStacked: true },
@@ -62,14 +64,10 @@ export function useStage(options: Options): Pick<WorkbenchProps, 'stage' | 'adap
       hasResults={powerCut !== undefined}
     >
       {options.overlay}
-      {powerCut && <OutageResult lang={lang} powerCut={powerCut} />}
+      {powerCut && <OutageResult powerCut={powerCut} />}
       {question && (
         <div class="demo-answers">
-          <LetteredAnswers
-            lang={lang}
-            answers={question.answers}
-            right={isAsking ? undefined : question.right}
-          />
+          <LetteredAnswers answers={question.answers} right={isAsking ? undefined : question.right} />
           <p>{isAsking ? question.hint : null}</p>
         </div>
       )}

@@ -1,6 +1,7 @@
 /** Tells screen readers how long the demo still waits for the cluster, which others see on the seek bar. */
 import { useEffect } from 'preact/hooks';
 import { announce } from '../../ui/announce/announce.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import type { PlayerProps } from './controls.ts';
 import { demoTexts } from './texts.ts';
 
@@ -16,7 +17,8 @@ export function secondsToAnnounce(leftMs: number, lastSaid: number | undefined):
   return lastSaid >= 2 * REMINDER_SECONDS && leftMs <= REMINDER_SECONDS * 1000 ? REMINDER_SECONDS : undefined;
 }
 
-export function useWaitNotice({ lang, play, playback, steps, controls, isTimed }: PlayerProps): void {
+export function useWaitNotice({ play, playback, steps, controls, isTimed }: PlayerProps): void {
+  const lang = useLang();
   const step = steps.find(({ index }) => index === play.stepIndex);
   const stepMs = step && isTimed && play.phase === 'running' ? step.resultMs - step.startMs : undefined;
   useEffect(() => {

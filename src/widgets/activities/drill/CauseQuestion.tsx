@@ -4,22 +4,21 @@
  */
 import { useId } from 'preact/hooks';
 import type { Incident } from '../../../course/drill/incident.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
 import { useRequiredChoice } from '../../study/quiz/useRequiredChoice.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { TaskPaneFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
 import { drillTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly incident: Incident;
   /** Receives the id of the chosen cause, or an empty string if the learner does not know. */
   readonly onAnswer: (id: string) => void;
 }
 
-export function CauseQuestion({ lang, incident, onAnswer }: Props) {
-  const text = drillTexts(lang);
+export function CauseQuestion({ incident, onAnswer }: Props) {
+  const text = drillTexts(useLang());
   const form = useId();
   const { onSubmit, radio } = useRequiredChoice('cause', onAnswer);
   return (
@@ -38,7 +37,7 @@ export function CauseQuestion({ lang, incident, onAnswer }: Props) {
       <form id={form} onSubmit={onSubmit}>
         <div class="answer-cards" role="radiogroup" aria-label={text('question')}>
           {[...incident.choices, { id: '', text: text('unsure') }].map((choice) => (
-            <AnswerCard key={choice.id} lang={lang} text={choice.text}>
+            <AnswerCard key={choice.id} text={choice.text}>
               <input {...radio} value={choice.id} />
             </AnswerCard>
           ))}

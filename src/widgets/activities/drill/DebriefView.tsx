@@ -7,6 +7,7 @@ import { useState } from 'preact/hooks';
 import { AnswerCard, Verdict } from '../../study/quiz/AnswerCard.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { Fields } from '../../ui/frame/fragment.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { StepMenu } from '../../workbench/task-pane/StepMenu.tsx';
@@ -27,29 +28,26 @@ interface Props extends CaseProps {
   readonly exit: (isPrimary: boolean) => ComponentChildren;
 }
 
-function Cause({ lang, incident: { cause, choices }, closing: { answer } }: Props) {
+function Cause({ incident: { cause, choices }, closing: { answer } }: Props) {
+  const lang = useLang();
   const actual = choices.find(({ id }) => id === cause.id);
   if (answer === undefined || !actual) return <Paragraph text={cause.text} />;
   const named = choices.find(({ id }) => id === answer);
   const verdict = named && (named === actual ? 'right' : 'wrong');
   return (
     <div class="drill-answer">
-      <Verdict lang={lang} verdict={verdict} hint={named ? undefined : drillTexts(lang)('answer.none')} />
+      <Verdict verdict={verdict} hint={named ? undefined : drillTexts(lang)('answer.none')} />
       <div class="answer-cards">
-        {named && named !== actual ? <AnswerCard lang={lang} state="wrong" text={named.text} /> : null}
-        <AnswerCard
-          lang={lang}
-          state={named === actual ? 'right' : 'missed'}
-          text={actual.text}
-          why={cause.text}
-        />
+        {named && named !== actual ? <AnswerCard state="wrong" text={named.text} /> : null}
+        <AnswerCard state={named === actual ? 'right' : 'missed'} text={actual.text} why={cause.text} />
       </div>
     </div>
   );
 }
 
 function Result(props: Props) {
-  const { lang, closing, grade, earlier } = props;
+  const lang = useLang();
+  const { closing, grade, earlier } = props;
   return (
     <>
       {grade ? (
@@ -57,18 +55,18 @@ function Result(props: Props) {
           {grade.text}
         </p>
       ) : null}
-      <TicketResult lang={lang} closing={closing} />
+      <TicketResult closing={closing} />
       <h3>{drillTexts(lang)('cause')}</h3>
       <Cause {...props} />
-      {earlier ? <EarlierAttempt lang={lang} fields={earlier} /> : null}
+      {earlier ? <EarlierAttempt fields={earlier} /> : null}
     </>
   );
 }
 
-function Clues({ lang, incident, closing }: Props) {
-  const text = drillTexts(lang);
+function Clues({ incident, closing }: Props) {
+  const text = drillTexts(useLang());
   const { clues } = closing.debrief;
-  const directions = useDirections(incident, lang);
+  const directions = useDirections(incident);
   return (
     <>
       <ul class="drill-clues">
@@ -78,7 +76,7 @@ function Clues({ lang, incident, closing }: Props) {
           const isOnPage = steps.every((step) => step.command === undefined);
           return (
             <li key={command} data-status={status}>
-              <ClickPath lang={lang} steps={steps} detail="all" />
+              <ClickPath canInsert steps={steps} detail="all" />
               <samp>… {shows.trim()} …</samp>
               {isOnPage && status === 'untyped' ? null : (
                 <p class="guide-note">
@@ -94,19 +92,20 @@ function Clues({ lang, incident, closing }: Props) {
   );
 }
 
-function Fix({ lang, incident, lessons }: Props) {
-  const directions = useDirections(incident, lang);
+function Fix({ incident, lessons }: Props) {
+  const lang = useLang();
+  const directions = useDirections(incident);
   return (
     <>
       <Paragraph text={incident.fix} />
       <div class="guide-task">
-        {directions && <ClickPath lang={lang} steps={directions.solution} detail="all" />}
+        {directions && <ClickPath canInsert steps={directions.solution} detail="all" />}
       </div>
       {incident.advice && <h3>{drillTexts(lang)('advice')}</h3>}
       {incident.advice && <Paragraph text={incident.advice} />}
       <h3>{drillTexts(lang)('trap')}</h3>
       <Paragraph text={incident.trap.text} />
-      <FurtherReading lang={lang} incident={incident} lessons={lessons} />
+      <FurtherReading incident={incident} lessons={lessons} />
     </>
   );
 }
@@ -118,8 +117,8 @@ const PAGES = [
 ] as const;
 
 export function DebriefView(props: Props) {
-  const { lang, closing, exit } = props;
-  const text = drillTexts(lang);
+  const { closing, exit } = props;
+  const text = drillTexts(useLang());
   const [shown, setShown] = useState(0);
   const { id, Page } = PAGES[shown] ?? PAGES[0];
   const next = PAGES[shown + 1];
@@ -134,7 +133,7 @@ export function DebriefView(props: Props) {
       class="drill drill-debrief"
       stepKey={id}
       takesFocus
-      position={<StepMenu lang={lang} label={label} steps={steps} shown={shown} onShow={setShown} />}
+      position={<StepMenu label={label} steps={steps} shown={shown} onShow={setShown} />}
       title={text(id === 'result' ? `result.${closing.debrief.result}` : id)}
       actions={
         <>

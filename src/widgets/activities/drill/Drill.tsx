@@ -6,11 +6,11 @@ import { useEffect, useState } from 'preact/hooks';
 import { type DrillCase, parseCase } from '../../../course/drill/case-number.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button, LinkButton } from '../../ui/controls/Button.tsx';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { progressStore } from '../../ui/progress/store.ts';
@@ -19,7 +19,6 @@ import type { LessonLinks } from './FurtherReading.tsx';
 import { drillTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly tickets: readonly TicketEntry[];
   readonly lessons: LessonLinks;
 }
@@ -38,7 +37,8 @@ type State =
 const loadView = () => import('./DrillView.tsx');
 const loadIncidents = () => import('./load-incident.ts');
 
-function useIncident({ lang, tickets }: Props): State {
+function useIncident({ tickets }: Props): State {
+  const lang = useLang();
   const [number, setNumber] = useState<string | null>();
   const [state, setState] = useState<State>('loading');
   useEffect(() => {
@@ -70,7 +70,8 @@ function useIncident({ lang, tickets }: Props): State {
 }
 
 function Drill(props: Props) {
-  const { lang, lessons } = props;
+  const lang = useLang();
+  const { lessons } = props;
   const text = drillTexts(lang);
   const state = useIncident(props);
   const view = useModule(loadView, true);
@@ -79,13 +80,7 @@ function Drill(props: Props) {
     const { drillCase, incident, endangered } = state;
     if (!endangered || confirmed === drillCase)
       return (
-        <view.DrillView
-          key={drillCase.number}
-          lang={lang}
-          lessons={lessons}
-          drillCase={drillCase}
-          incident={incident}
-        />
+        <view.DrillView key={drillCase.number} lessons={lessons} drillCase={drillCase} incident={incident} />
       );
     return (
       <div class="drill-unfinished">

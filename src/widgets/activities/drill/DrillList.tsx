@@ -8,27 +8,26 @@ import { parseCase } from '../../../course/drill/case-number.ts';
 import type { TicketSummary } from '../../../course/drill/tickets.ts';
 import { drillTally, SOLVED_KINDS } from '../../../course/progress/drills.ts';
 import type { SavedProgress } from '../../../course/progress/saved-progress.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import { casePath, drawCase, unfinishedCase } from './cases.ts';
 import './drill-list.css';
 import { drillTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly tickets: readonly TicketSummary[];
 }
 
 interface CardProps {
-  readonly lang: Lang;
   readonly ticket: TicketSummary;
   readonly record: SavedProgress;
   readonly isLoaded: boolean;
 }
 
-function TicketCard({ lang, ticket, record, isLoaded }: CardProps) {
+function TicketCard({ ticket, record, isLoaded }: CardProps) {
+  const lang = useLang();
   const text = drillTexts(lang);
   const { id, title, teaser, drills } = ticket;
   const tally = drillTally(record, drills);
@@ -56,7 +55,8 @@ function TicketCard({ lang, ticket, record, isLoaded }: CardProps) {
   );
 }
 
-function CaseForm({ lang, tickets }: Props) {
+function CaseForm({ tickets }: Props) {
+  const lang = useLang();
   const text = drillTexts(lang);
   const [isUnknown, setUnknown] = useState(false);
   const submit = (event: SubmitEvent & { currentTarget: HTMLFormElement }) => {
@@ -86,7 +86,8 @@ function CaseForm({ lang, tickets }: Props) {
   );
 }
 
-function DrillList({ lang, tickets }: Props) {
+function DrillList({ tickets }: Props) {
+  const lang = useLang();
   const text = drillTexts(lang);
   const { record, isLoaded } = useProgress();
   const openRandom = () => {
@@ -101,11 +102,11 @@ function DrillList({ lang, tickets }: Props) {
         <Button isPrimary onClick={openRandom}>
           <Shuffle /> {text('random')}
         </Button>
-        <CaseForm lang={lang} tickets={tickets} />
+        <CaseForm tickets={tickets} />
       </div>
       <ul class="plain-list" aria-label={text('queue')}>
         {tickets.map((ticket) => (
-          <TicketCard key={ticket.id} lang={lang} ticket={ticket} record={record} isLoaded={isLoaded} />
+          <TicketCard key={ticket.id} ticket={ticket} record={record} isLoaded={isLoaded} />
         ))}
       </ul>
     </div>

@@ -10,6 +10,7 @@ import { DRILLS_BEFORE_EXAM, solvedDrills } from '../../../course/progress/learn
 import type { Lang } from '../../../i18n/language.ts';
 import { NextStepButton } from '../../study/progress/NextStepButton.tsx';
 import { LinkButton } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import { showTab } from '../../workbench/browser.ts';
@@ -52,17 +53,8 @@ function gradeOf({ isPassed, result }: Debrief, lang: Lang, isGraded = false) {
 
 let visits = 0;
 
-export function TicketWorkbench({
-  lang,
-  number,
-  incident,
-  lessons,
-  store,
-  heading,
-  note,
-  isGraded,
-  next,
-}: Props) {
+export function TicketWorkbench({ number, incident, lessons, store, heading, note, isGraded, next }: Props) {
+  const lang = useLang();
   const name = `drill-${number}`;
   // Create a new scene for each visit, so that returning to a drill without a page load opens its saved attempt.
   const visit = useMemo(() => visits++, [number]);
@@ -93,7 +85,6 @@ export function TicketWorkbench({
   const exit = useMemo(() => (isDebrief ? next() : undefined), [isDebrief]);
   const taskPane = !closing ? (
     <TicketView
-      lang={lang}
       incident={incident}
       lessons={lessons}
       work={work}
@@ -103,7 +94,6 @@ export function TicketWorkbench({
     />
   ) : exit ? (
     <DebriefView
-      lang={lang}
       incident={incident}
       closing={closing}
       lessons={lessons}
@@ -111,7 +101,7 @@ export function TicketWorkbench({
       grade={gradeOf(closing.debrief, lang, isGraded)}
       exit={(isPrimary) =>
         exit === 'path' ? (
-          <NextStepButton lang={lang} isPrimary={isPrimary} />
+          <NextStepButton isPrimary={isPrimary} />
         ) : (
           <LinkButton isPrimary={isPrimary} href={exit.href}>
             {exit.label}
@@ -120,11 +110,10 @@ export function TicketWorkbench({
       }
     />
   ) : (
-    <CauseQuestion lang={lang} incident={incident} onAnswer={(id) => work.answer(id)} />
+    <CauseQuestion incident={incident} onAnswer={(id) => work.answer(id)} />
   );
   return (
     <Workbench
-      lang={lang}
       name={name}
       scene={scene}
       hosts={hosts}
@@ -140,9 +129,7 @@ export function TicketWorkbench({
       isGuided
       offersInputMode
       picture={
-        isDebrief ? undefined : (
-          <ServerRoom key={scene.runs.value} lang={lang} incident={incident} scene={scene} />
-        )
+        isDebrief ? undefined : <ServerRoom key={scene.runs.value} incident={incident} scene={scene} />
       }
       onReset={() => void work.restart()}
     />
@@ -150,7 +137,7 @@ export function TicketWorkbench({
 }
 
 export function DrillView({ drillCase, ...props }: CaseProps & { readonly drillCase: DrillCase }) {
-  const { lang } = props;
+  const lang = useLang();
   const { number, drillId, ticket } = drillCase;
   const text = drillTexts(lang);
   const back = { href: pagePath(lang, 'drills'), label: text('queue') };

@@ -1,19 +1,19 @@
 /** Links to the lesson and the how-to guide for an incident's cause. */
 import { Fragment } from 'preact';
 import type { Incident } from '../../../course/drill/incident.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { drillTexts } from './texts.ts';
 
 /** The URL and label of each lesson and how-to guide, by id. */
 export type LessonLinks = Readonly<Record<string, { readonly href: string; readonly label: string }>>;
 
 export interface CaseProps {
-  readonly lang: Lang;
   readonly incident: Incident;
   readonly lessons: LessonLinks;
 }
 
-export function FurtherReading({ lang, incident, lessons }: CaseProps) {
+export function FurtherReading({ incident, lessons }: CaseProps) {
+  const lang = useLang();
   const links = incident.reading.flatMap((id) => lessons[id] ?? []);
   if (links.length === 0) return null;
   return (

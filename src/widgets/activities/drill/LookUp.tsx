@@ -2,6 +2,7 @@
 import { Search } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { CaseProps } from './FurtherReading.tsx';
 import { adaptPage } from './look-up-pages.ts';
@@ -10,7 +11,8 @@ import { drillTexts } from './texts.ts';
 /** The pages that may open in the pane, besides lessons. */
 const REFERENCE = ['how-to', 'glossary', 'cheat-sheet', 'from-vmware', 'tools'];
 
-export function LookUp({ lang, lessons }: Omit<CaseProps, 'incident'>) {
+export function LookUp({ lessons }: Omit<CaseProps, 'incident'>) {
+  const lang = useLang();
   const text = drillTexts(lang);
   const opener = useRef<HTMLButtonElement>(null);
   const frame = useRef<HTMLIFrameElement>(null);

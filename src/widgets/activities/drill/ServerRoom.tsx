@@ -5,10 +5,10 @@
 import { Cable, HardDrive } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import '../../ui/drawings/disk.css';
 import type { Incident } from '../../../course/drill/incident.ts';
 import { doJob, type HardwarePart, JOB_MS, JOBS, type Job } from '../../../course/drill/remote-hands.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import type { ClusterSpec, HostSpec, NetworkSpec } from '../../../simulator/scenario.ts';
 import { NodeBox, PowerButton } from '../../ui/drawings/Node.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
@@ -22,7 +22,6 @@ interface Choice extends HardwarePart {
 }
 
 interface HostProps {
-  readonly lang: Lang;
   readonly host: HostSpec;
   readonly networks: readonly NetworkSpec[];
   readonly chosen: Choice | undefined;
@@ -30,13 +29,12 @@ interface HostProps {
 }
 
 function HostCard({
-  lang,
   host: { name: host, role, addresses, disks = [] },
   networks,
   chosen,
   onChoose,
 }: HostProps) {
-  const text = drillTexts(lang);
+  const text = drillTexts(useLang());
   const buttonProps = (kind: Choice['kind'], name: string, label: string) => ({
     'aria-label': label,
     'aria-pressed': chosen?.label === label,
@@ -86,13 +84,12 @@ function HostCard({
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly incident: Pick<Incident, 'deadNode'> & { readonly start: { readonly cluster: ClusterSpec } };
   readonly scene: ClusterScene;
 }
 
-export function ServerRoom({ lang, incident, scene }: Props) {
-  const text = drillTexts(lang);
+export function ServerRoom({ incident, scene }: Props) {
+  const text = drillTexts(useLang());
   const { hosts, networks } = incident.start.cluster;
   const [chosen, setChosen] = useState<Choice>();
   const [report, setReport] = useState('');
@@ -118,7 +115,7 @@ export function ServerRoom({ lang, incident, scene }: Props) {
       <ul class="plain-list" aria-label={text('room')}>
         {hosts.map((host) => (
           <li key={host.name}>
-            <HostCard lang={lang} host={host} networks={networks} chosen={chosen} onChoose={choose} />
+            <HostCard host={host} networks={networks} chosen={chosen} onChoose={choose} />
           </li>
         ))}
       </ul>

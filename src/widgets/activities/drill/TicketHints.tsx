@@ -4,6 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { type Command, commandsOf } from '../../../course/script/script.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { inputMode } from '../../workbench/input-mode.ts';
 import { TextWithCommands } from '../../workbench/task-pane/CommandLine.tsx';
@@ -14,14 +15,14 @@ import { drillTexts } from './texts.ts';
 import { useDirections } from './useDirections.ts';
 
 export function TicketHints({ shown, ...props }: CaseProps & { readonly shown: number }) {
-  const { lang, incident } = props;
-  const text = drillTexts(lang);
-  const directions = useDirections(incident, lang);
+  const { incident } = props;
+  const text = drillTexts(useLang());
+  const directions = useDirections(incident);
   if (!directions) return null;
   const hint = (markdown: string, commands: readonly Command[], more?: ComponentChildren) => (
     <div key={markdown}>
       <p>
-        <TextWithCommands lang={lang} commands={commands} text={markdown} />
+        <TextWithCommands commands={commands} text={markdown} />
       </p>
       {more}
     </div>
@@ -30,7 +31,7 @@ export function TicketHints({ shown, ...props }: CaseProps & { readonly shown: n
     ...directions.hints.map((markdown, at) =>
       hint(markdown, commandsIn(incident.step.hints[at] ?? '', incident)),
     ),
-    hint(text('hintClues'), [], <ClickPath lang={lang} steps={directions.clues.flat()} detail="all" />),
+    hint(text('hintClues'), [], <ClickPath canInsert steps={directions.clues.flat()} detail="all" />),
     hint(
       incident.fix,
       commandsOf(incident.step.solution),

@@ -5,6 +5,7 @@
 import { HELP_KINDS, helpVerdict } from '../../../course/progress/help.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Figures } from '../../ui/readouts/Figures.tsx';
 import { InlineMarkdown, Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { costTexts } from './costs.ts';
@@ -12,7 +13,6 @@ import { drillTexts } from './texts.ts';
 import type { ClosedTicket } from './ticket-work.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly closing: ClosedTicket;
 }
 
@@ -24,7 +24,8 @@ function helpText({ help }: ClosedTicket, lang: Lang): string | undefined {
   return text('helped', { help: taken.join(', ') });
 }
 
-function Costs({ lang, closing: { debrief } }: Props) {
+function Costs({ closing: { debrief } }: Props) {
+  const lang = useLang();
   const text = drillTexts(lang);
   const costs = costTexts(debrief, lang);
   const figures = (['elapsed', 'downtime', 'lost'] as const).map(
@@ -49,7 +50,8 @@ export function Warnings({ title, items }: { readonly title: string; readonly it
   );
 }
 
-export function TicketResult({ lang, closing }: Props) {
+export function TicketResult({ closing }: Props) {
+  const lang = useLang();
   const text = drillTexts(lang);
   const { harms, remains, dataErrors, downBefore } = closing.debrief;
   const help = helpText(closing, lang);
@@ -61,7 +63,7 @@ export function TicketResult({ lang, closing }: Props) {
   const sentences = (found: readonly { readonly text: string }[]) => found.map((one) => `${one.text}.`);
   return (
     <>
-      <Costs lang={lang} closing={closing} />
+      <Costs closing={closing} />
       {notes.length > 0 && <Paragraph class="guide-note" text={notes.join(' ')} />}
       {help && <p class="drill-help guide-note">{help}</p>}
       <Warnings title={text('harm')} items={sentences(harms)} />

@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { HelpButton } from '../../workbench/task-pane/HelpButton.tsx';
@@ -28,13 +29,14 @@ interface Props extends CaseProps {
 const HELP_BY_HINTS_LEFT = ['giveUp', 'fix', 'clues'] as const;
 
 /** Says that the sample solution has a step without a button, but not which, since that would reveal the cause. */
-function CommandNote({ lang, incident }: Omit<CaseProps, 'lessons'>) {
-  const isTyped = useDirections(incident, lang)?.solution.some(({ command }) => command);
+function CommandNote({ incident }: Omit<CaseProps, 'lessons'>) {
+  const lang = useLang();
+  const isTyped = useDirections(incident)?.solution.some(({ command }) => command);
   return isTyped ? <p>{drillTexts(lang)('needsCommand')}</p> : null;
 }
 
-export function TicketView({ lang, incident, lessons, work, scene, onHint, onClose }: Props) {
-  const text = drillTexts(lang);
+export function TicketView({ incident, lessons, work, scene, onHint, onClose }: Props) {
+  const text = drillTexts(useLang());
   const [wantsToGiveUp, setGivingUp] = useState(false);
   const met = useGoalsMet(incident, scene);
   const isRestored = met.every(Boolean);
@@ -52,9 +54,7 @@ export function TicketView({ lang, incident, lessons, work, scene, onHint, onClo
       {isConfirmingGiveUp ? (
         <Button onClick={({ detail }) => detail <= 1 && onClose()}>{text('giveUp')}</Button>
       ) : null}
-      {isConfirmingGiveUp || (isRestored && help === 'giveUp') ? null : (
-        <HelpButton lang={lang} offer={offer} />
-      )}
+      {isConfirmingGiveUp || (isRestored && help === 'giveUp') ? null : <HelpButton offer={offer} />}
       <Button
         isPrimary={isRestored || isConfirmingGiveUp}
         onClick={() => (isRestored ? onClose() : setGivingUp(!isConfirmingGiveUp))}
@@ -67,24 +67,19 @@ export function TicketView({ lang, incident, lessons, work, scene, onHint, onClo
     <TaskPaneFrame
       class="drill drill-ticket"
       stepKey="ticket"
-      position={[
-        text('from', { from: incident.from }),
-        <LookUp key="look-up" lang={lang} lessons={lessons} />,
-      ]}
+      position={[text('from', { from: incident.from }), <LookUp key="look-up" lessons={lessons} />]}
       title={incident.exercise.title}
       actions={isReady ? actions : null}
     >
       <div role="status" {...announced}>
         {outdated && <p class="guide-warning">{text(`outdated.${outdated}`)}</p>}
       </div>
-      {work.earlier ? <EarlierAttempt lang={lang} fields={work.earlier} /> : null}
-      <TicketBrief lang={lang} incident={incident} met={met} />
-      {isReady && inputMode.value === 'click' ? <CommandNote lang={lang} incident={incident} /> : null}
-      <p class="guide-moves">{isReady ? <WaitButton lang={lang} scene={scene} /> : null}</p>
+      {work.earlier ? <EarlierAttempt fields={work.earlier} /> : null}
+      <TicketBrief incident={incident} met={met} />
+      {isReady && inputMode.value === 'click' ? <CommandNote incident={incident} /> : null}
+      <p class="guide-moves">{isReady ? <WaitButton scene={scene} /> : null}</p>
       <div {...announced}>
-        {isReady && shown > 0 ? (
-          <TicketHints lang={lang} incident={incident} lessons={lessons} shown={shown} />
-        ) : null}
+        {isReady && shown > 0 ? <TicketHints incident={incident} lessons={lessons} shown={shown} /> : null}
       </div>
       {shown === 0 ? <p class="guide-note">{text('hintsCount')}</p> : null}
       <div role="status" {...announced}>

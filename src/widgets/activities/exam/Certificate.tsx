@@ -13,7 +13,7 @@ import {
   REPORTS,
   TASKS,
 } from '../../../course/exam/tasks.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { changeAttempt } from './actions.ts';
 import '../../ui/frame/prints-alone.css';
 import './certificate.css';
@@ -23,7 +23,6 @@ import { dateText, examTexts } from './texts.ts';
 import { blockName } from './topic-names.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly course: ExamCourseData;
   readonly attempt: Attempt;
   /** The attempt's one-based number among the learner's attempts. */
@@ -69,7 +68,8 @@ function Part({ title, total, rows, children }: PartProps) {
   );
 }
 
-function Parts({ lang, course, attempt, score, result }: Props) {
+function Parts({ course, attempt, score, result }: Props) {
+  const lang = useLang();
   const text = examTexts(lang);
   const countOf = (count: number, total: number) => text('countOf', { count, total });
   const skillStatusText = (isDemonstrated: boolean) =>
@@ -112,7 +112,8 @@ function Parts({ lang, course, attempt, score, result }: Props) {
 }
 
 export function Certificate(props: Props) {
-  const { lang, course, attempt, number, result } = props;
+  const lang = useLang();
+  const { course, attempt, number, result } = props;
   const text = examTexts(lang);
   const { name = '' } = attempt;
   const repeats = repeatsOf(attempt);

@@ -2,13 +2,14 @@
 import { lessonsIn } from '../../../course/progress/learning-path.ts';
 import { isUnread } from '../../../course/progress/next-step.ts';
 import { countIn } from '../../../course/progress/progress.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import type { ExamCourseData } from './course.ts';
 import { examTexts } from './texts.ts';
 
-export function Coverage({ lang, course }: { readonly lang: Lang; readonly course: ExamCourseData }) {
+export function Coverage({ course }: { readonly course: ExamCourseData }) {
+  const lang = useLang();
   const text = examTexts(lang);
   const { record } = useProgress();
   const lessons = course.path.parts.flatMap((part) => lessonsIn(course.path, part));

@@ -2,8 +2,8 @@
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { readAttempts } from '../../../course/exam/attempt.ts';
 import { currentIncident, incidentsOf, withoutRemovedIncident } from '../../../course/exam/incidents.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import { changeAttempt, enterPart, finishWritten } from './actions.ts';
@@ -19,11 +19,11 @@ import { examTexts } from './texts.ts';
 import { Written } from './Written.tsx';
 
 interface Props {
-  readonly lang: Lang;
   readonly course: ExamCourseData;
 }
 
-function CurrentPart({ lang, course }: Props) {
+function CurrentPart({ course }: Props) {
+  const lang = useLang();
   const { record, isLoaded } = useProgress();
   const attempts = useMemo(() => readAttempts(record), [record]);
   const open = attempts.findLast(({ clock }) => clock);
@@ -37,19 +37,18 @@ function CurrentPart({ lang, course }: Props) {
     if (open) enterPart(open);
     if (drawn) changeAttempt(open, (now) => withoutRemovedIncident(now, course.tickets));
   }, [isLoaded]);
-  if (attempts.length === 0) return <Intro lang={lang} course={course} isLoaded={isLoaded} />;
-  if (!open) return <Results lang={lang} course={course} attempts={attempts} justEnded={lastOpen.current} />;
+  if (attempts.length === 0) return <Intro course={course} isLoaded={isLoaded} />;
+  if (!open) return <Results course={course} attempts={attempts} justEnded={lastOpen.current} />;
   if (!practical) {
     return (
-      <WithQuestions key={open.startedAt} lang={lang} keys={open.questions} modules={EXAM_MODULES}>
+      <WithQuestions key={open.startedAt} keys={open.questions} modules={EXAM_MODULES}>
         {(questions) => {
           const finish = () => finishWritten(open, questions);
           return (
             <Written
-              lang={lang}
               questions={questions}
               attempt={open}
-              timer={<Timer lang={lang} attempt={open} onExpired={finish} />}
+              timer={<Timer attempt={open} onExpired={finish} />}
               onChange={(change) => changeAttempt(open, change)}
               onSubmit={finish}
             />
@@ -60,16 +59,10 @@ function CurrentPart({ lang, course }: Props) {
   }
   if (drawn && incidents)
     return (
-      <incidents.ExamIncident
-        key={incidentsOf(open).length}
-        lang={lang}
-        course={course}
-        drawn={drawn}
-        attempt={open}
-      />
+      <incidents.ExamIncident key={incidentsOf(open).length} course={course} drawn={drawn} attempt={open} />
     );
   if (drawn || !module) return <p role="status">{examTexts(lang)('preparing')}</p>;
-  return <module.Practical key={practical.seed} lang={lang} attempt={open} practical={practical} />;
+  return <module.Practical key={practical.seed} attempt={open} practical={practical} />;
 }
 
 function Exam(props: Props) {

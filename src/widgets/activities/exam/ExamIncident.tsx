@@ -4,7 +4,7 @@ import { caseNumberOf, parseCase } from '../../../course/drill/case-number.ts';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import type { ExamIncident as Drawn } from '../../../course/exam/incidents.ts';
 import { revisionOfPart } from '../../../course/exercise/revision.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { playableRevision } from '../../workbench/exercises.ts';
 import { loadIncident } from '../drill/load-incident.ts';
@@ -13,13 +13,13 @@ import { IncidentView } from './IncidentView.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly course: ExamCourseData;
   readonly attempt: Attempt;
   readonly drawn: Drawn;
 }
 
-export function ExamIncident({ lang, course: { tickets, lessons }, attempt, drawn }: Props) {
+export function ExamIncident({ course: { tickets, lessons }, attempt, drawn }: Props) {
+  const lang = useLang();
   const text = examTexts(lang);
   const drillCase = useMemo(
     () => parseCase(tickets, String(caseNumberOf(tickets, drawn.drill, drawn.variant))),
@@ -32,5 +32,5 @@ export function ExamIncident({ lang, course: { tickets, lessons }, attempt, draw
     true,
   );
   if (!incident) return <p role="status">{text('preparing')}</p>;
-  return <IncidentView lang={lang} attempt={attempt} drawn={drawn} incident={incident} lessons={lessons} />;
+  return <IncidentView attempt={attempt} drawn={drawn} incident={incident} lessons={lessons} />;
 }

@@ -10,8 +10,8 @@ import {
   missingIncidents,
   passedIncidents,
 } from '../../../course/exam/incidents.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { beginIncident } from './actions.ts';
 import { type ExamCourseData, ticketTitle } from './course.ts';
 import { RULES } from './Intro.tsx';
@@ -19,7 +19,6 @@ import { examTexts } from './texts.ts';
 import { PassBadge } from './WrittenResult.tsx';
 
 interface Props {
-  readonly lang: Lang;
   readonly course: ExamCourseData;
   readonly attempt: Attempt;
   /** Whether solving an incident is the next step towards passing the exam. Highlights the button. */
@@ -30,15 +29,15 @@ const CRITERIA = ['isSolved', 'isHarmless', 'isCauseRight'] as const;
 
 const unmetCriteria = ({ result }: ExamIncident) => CRITERIA.filter((criterion) => !result?.[criterion]);
 
-export function IncidentResults({ lang, course, attempt, isNext }: Props) {
-  const text = examTexts(lang);
+export function IncidentResults({ course, attempt, isNext }: Props) {
+  const text = examTexts(useLang());
   const incidents = incidentsOf(attempt);
   const hasPassedEnough = missingIncidents(attempt) === 0;
   const passed = passedIncidents(attempt).length;
   return (
     <section class="exam-card exam-incidents">
       <h3>
-        {text('incidents')} {hasPassedEnough ? <PassBadge lang={lang} isPassed /> : null}
+        {text('incidents')} {hasPassedEnough ? <PassBadge isPassed /> : null}
       </h3>
       <p class="exam-size">
         {text(incidents.length > 0 ? 'incidentsPassed' : 'incidentsSize', { ...RULES, passed })}
@@ -47,8 +46,7 @@ export function IncidentResults({ lang, course, attempt, isNext }: Props) {
         <ol>
           {incidents.map((incident, at) => (
             <li key={at}>
-              {ticketTitle(course, incident.drill)}{' '}
-              <PassBadge lang={lang} isPassed={isIncidentPassed(incident)} />
+              {ticketTitle(course, incident.drill)} <PassBadge isPassed={isIncidentPassed(incident)} />
               <p class="exam-note">
                 {unmetCriteria(incident)
                   .map((criterion) => text(`incident.not.${criterion}`))

@@ -15,8 +15,8 @@ import {
   saveIncident,
   withIncidentRevision,
 } from '../../../course/exam/incidents.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { showTab } from '../../workbench/browser.ts';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
@@ -42,7 +42,6 @@ import { Timer } from './Timer.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly attempt: Attempt;
   readonly drawn: ExamIncident;
   readonly incident: Incident;
@@ -51,7 +50,8 @@ interface Props {
 
 let mountCount = 0;
 
-export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props) {
+export function IncidentView({ attempt, drawn, incident, lessons }: Props) {
+  const lang = useLang();
   const text = examTexts(lang);
   const { verdict, result } = drawn;
   const earlierIncidents = incidentsOf(attempt).slice(0, -1);
@@ -110,15 +110,14 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
       title={incident.exercise.title}
       position={
         <>
-          <Timer lang={lang} attempt={attempt} onExpired={close} />
+          <Timer attempt={attempt} onExpired={close} />
           {drillTexts(lang)('from', { from: incident.from })}
         </>
       }
       actions={
         <>
-          <WaitButton lang={lang} scene={scene} />
+          <WaitButton scene={scene} />
           <Submit
-            lang={lang}
             summary={text(isRestored ? 'incident.submit' : 'incident.submitOpen')}
             isReady={isRestored}
             onSubmit={close}
@@ -126,18 +125,13 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
         </>
       }
     >
-      <TicketBrief lang={lang} incident={incident} met={met} />
+      <TicketBrief incident={incident} met={met} />
       <p class="guide-note">{text('incident.brief')}</p>
     </TaskPaneFrame>
   ) : !result ? (
-    <CauseQuestion
-      lang={lang}
-      incident={incident}
-      onAnswer={(id) => answerIncident(attempt, id, incident.cause.id)}
-    />
+    <CauseQuestion incident={incident} onAnswer={(id) => answerIncident(attempt, id, incident.cause.id)} />
   ) : (
     <DebriefView
-      lang={lang}
       incident={incident}
       lessons={lessons}
       closing={{ debrief, help: {}, isAsking: false, answer: result.answer }}
@@ -153,7 +147,6 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
   const number = earlierIncidents.filter(isIncidentPassed).length + 1;
   return (
     <Workbench
-      lang={lang}
       name={name}
       scene={scene}
       hosts={hosts}
@@ -166,11 +159,7 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
       clockLabel={text('simulatedTime')}
       back={{ href: pagePath(lang, 'exam'), label: text('pause') }}
       offersInputMode
-      picture={
-        result ? undefined : (
-          <ServerRoom key={scene.runs.value} lang={lang} incident={incident} scene={scene} />
-        )
-      }
+      picture={result ? undefined : <ServerRoom key={scene.runs.value} incident={incident} scene={scene} />}
     />
   );
 }

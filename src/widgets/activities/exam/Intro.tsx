@@ -12,8 +12,8 @@ import {
 } from '../../../course/exam/blueprint.ts';
 import { EXTENSION_MINUTES } from '../../../course/exam/clock.ts';
 import { TASKS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { startExam } from './actions.ts';
 import { Coverage } from './Coverage.tsx';
 import type { ExamCourseData } from './course.ts';
@@ -34,13 +34,13 @@ export const RULES = {
 };
 
 interface StartProps {
-  readonly lang: Lang;
   readonly label: string;
   readonly isPrimary: boolean;
   readonly isDisabled?: boolean;
 }
 
-export function StartButton({ lang, label, isPrimary, isDisabled = false }: StartProps) {
+export function StartButton({ label, isPrimary, isDisabled = false }: StartProps) {
+  const lang = useLang();
   const text = examTexts(lang);
   const [status, setStatus] = useState<'loading' | 'notLoaded'>();
   const start = () => {
@@ -58,16 +58,16 @@ export function StartButton({ lang, label, isPrimary, isDisabled = false }: Star
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly course: ExamCourseData;
   readonly isLoaded: boolean;
 }
 
-export function Intro({ lang, course, isLoaded }: Props) {
+export function Intro({ course, isLoaded }: Props) {
+  const lang = useLang();
   const text = examTexts(lang);
   return (
     <div class="exam-page">
-      <Coverage lang={lang} course={course} />
+      <Coverage course={course} />
       <div class="exam-parts">
         <section class="exam-card">
           <h2>{text('written')}</h2>
@@ -99,8 +99,8 @@ export function Intro({ lang, course, isLoaded }: Props) {
           <p>{text('incidentsRule')}</p>
         </section>
       </div>
-      <StorageWarning lang={lang} />
-      <StartButton lang={lang} label={text('start')} isPrimary isDisabled={!isLoaded} />
+      <StorageWarning />
+      <StartButton label={text('start')} isPrimary isDisabled={!isLoaded} />
       <p class="exam-prose">{text('timeRule', RULES)}</p>
       <p class="exam-prose exam-note">{text('selfAssessedRule')}</p>
       <noscript>

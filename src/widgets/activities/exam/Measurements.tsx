@@ -3,11 +3,11 @@ import { type Reports, TOLERANCE_S } from '../../../course/exam/tasks.ts';
 import { gradeNumber } from '../../../course/quiz/grade-number.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { CLIENT_LOG } from '../../../shell/client-log-location.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown, Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** A sentence that names the graded failover, or says that there is none yet. */
   readonly status: string;
   readonly hasFailover: boolean;
@@ -22,7 +22,8 @@ function isInvalidDuration(typed: string, lang: Lang): boolean {
   return typed.trim() !== '' && verdict !== 'right' && verdict !== 'wrong';
 }
 
-export function Measurements({ lang, status, hasFailover, asked, reports, onChange }: Props) {
+export function Measurements({ status, hasFailover, asked, reports, onChange }: Props) {
+  const lang = useLang();
   const text = examTexts(lang);
   return (
     <div class="exam-reports">

@@ -5,18 +5,18 @@
 import { Flag } from 'lucide-preact';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import { BLOCKS, isInBlock } from '../../../course/exam/blueprint.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { examTexts } from './texts.ts';
 import { blockName } from './topic-names.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly attempt: Attempt;
   readonly answered: readonly string[];
   readonly onGo: (at: number) => void;
 }
 
-export function Navigator({ lang, attempt: { questions, flagged, at }, answered, onGo }: Props) {
+export function Navigator({ attempt: { questions, flagged, at }, answered, onGo }: Props) {
+  const lang = useLang();
   const text = examTexts(lang);
   const button = (key: string, index: number) => {
     const isAnswered = answered.includes(key);

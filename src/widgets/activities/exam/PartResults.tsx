@@ -9,10 +9,10 @@ import {
   metTasks,
   TASKS_TO_PASS,
 } from '../../../course/exam/tasks.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { fillPlaceholders } from '../../../i18n/placeholders.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { changeAttempt, newSeed } from './actions.ts';
 import type { ExamCourseData } from './course.ts';
 import { RULES } from './Intro.tsx';
@@ -22,14 +22,13 @@ import { examTexts } from './texts.ts';
 import { PassBadge } from './WrittenResult.tsx';
 
 interface Props {
-  readonly lang: Lang;
   readonly attempt: Attempt;
   readonly isWrittenPassed: boolean;
 }
 
 /** Buttons to start, continue or repeat a build that is not passed yet or has unfinished tasks. */
-function NextSteps({ lang, attempt, isWrittenPassed }: Props) {
-  const text = examTexts(lang);
+function NextSteps({ attempt, isWrittenPassed }: Props) {
+  const text = examTexts(useLang());
   const [isConfirming, setConfirming] = useState(false);
   const { run, result } = attempt.practical ?? {};
   const start = () => changeAttempt(attempt, (now) => startPractical(now, newSeed(), Date.now()));
@@ -79,25 +78,25 @@ function NextSteps({ lang, attempt, isWrittenPassed }: Props) {
 }
 
 export function PracticalResult({ tasks, ...props }: Props & { readonly tasks: ExamCourseData['tasks'] }) {
-  const { lang, attempt } = props;
-  const text = examTexts(lang);
+  const { attempt } = props;
+  const text = examTexts(useLang());
   const { seed = 0, reports, result } = attempt.practical ?? {};
   const isPassed = isPracticalPassed(result);
   const assigned = tasks.map(({ id, task }) => ({ id, task: fillPlaceholders(task, assignmentOf(seed)) }));
   return (
     <section class="exam-card">
       <h3>
-        {text('build')} {result ? <PassBadge lang={lang} isPassed={isPassed} /> : null}
+        {text('build')} {result ? <PassBadge isPassed={isPassed} /> : null}
       </h3>
       <p class="exam-size">
         {result ? text('tasksMet', { ...RULES, met: metTasks(result).length }) : text('practicalSize', RULES)}
       </p>
       {result && reports ? (
         <>
-          <ReportResults lang={lang} reports={reports} result={result} />
+          <ReportResults reports={reports} result={result} />
           <details open={metTasks(result).length < TASKS_TO_PASS}>
             <summary>{text('allTasks')}</summary>
-            <TaskList lang={lang} tasks={assigned} met={result.met} />
+            <TaskList tasks={assigned} met={result.met} />
           </details>
         </>
       ) : (

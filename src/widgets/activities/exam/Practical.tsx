@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import { assignmentOf, EXAM_ID, practicalStart } from '../../../course/exam/tasks.ts';
 import { revisionOfPart } from '../../../course/exercise/revision.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { loadExercise, playableRevision } from '../../workbench/exercises.ts';
@@ -18,13 +18,13 @@ const HOSTS = ['PMX1', 'PMX2', 'zeuge'];
 const PACE = '10';
 
 interface Props {
-  readonly lang: Lang;
   readonly attempt: Attempt;
   readonly practical: OpenPractical;
 }
 
 export function Practical(props: Props) {
-  const { lang, attempt, practical } = props;
+  const lang = useLang();
+  const { attempt, practical } = props;
   const text = examTexts(lang);
   const name = `exam-${practical.seed}`;
   const scene = openScene(name, { scenario: practicalStart(practical.seed), lang, pace: PACE });
@@ -47,7 +47,6 @@ export function Practical(props: Props) {
   const isReady = exercise && scene.runs.value > 0;
   return (
     <Workbench
-      lang={lang}
       name={name}
       scene={scene}
       hosts={HOSTS}

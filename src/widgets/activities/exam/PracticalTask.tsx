@@ -3,7 +3,7 @@
  * introduction, repeated below the task.
  */
 import type { Step } from '../../../course/exercise/exercise.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { TaskList } from './TaskList.tsx';
 import { examTexts } from './texts.ts';
@@ -15,18 +15,17 @@ import { examTexts } from './texts.ts';
 const FAILOVER_TASKS = ['failover', 'master-failover'];
 
 interface Props {
-  readonly lang: Lang;
   readonly task: Step;
   readonly isMet: boolean;
   readonly facts: string;
 }
 
-export function PracticalTask({ lang, task, isMet, facts }: Props) {
-  const text = examTexts(lang);
+export function PracticalTask({ task, isMet, facts }: Props) {
+  const text = examTexts(useLang());
   return (
     <>
       <div class={isMet ? 'guide-result' : 'guide-task'}>
-        <TaskList lang={lang} tasks={[task]} met={isMet ? [task.id] : []} />
+        <TaskList tasks={[task]} met={isMet ? [task.id] : []} />
       </div>
       <p class="guide-note">
         <InlineMarkdown

@@ -11,6 +11,7 @@ import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { type Failover, failoversOf } from '../../../course/exercise/facts/failovers.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import { asOwner } from '../../workbench/scene/owner.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
@@ -29,7 +30,6 @@ import { examTexts } from './texts.ts';
 export type OpenPractical = NonNullable<Attempt['practical']>;
 
 interface Props {
-  readonly lang: Lang;
   readonly attempt: Attempt;
   readonly practical: OpenPractical;
   readonly scene: ClusterScene;
@@ -50,7 +50,8 @@ export function changePractical(
 }
 
 function failoverStatus(
-  { lang, practical: { revealedUntilS } }: Props,
+  lang: Lang,
+  { practical: { revealedUntilS } }: Props,
   failovers: readonly Failover[],
 ): string {
   const text = examTexts(lang);
@@ -62,7 +63,8 @@ function failoverStatus(
 }
 
 export function PracticalTaskPane(props: Props) {
-  const { lang, attempt, practical, scene, exercise } = props;
+  const lang = useLang();
+  const { attempt, practical, scene, exercise } = props;
   const { steps } = exercise;
   const text = examTexts(lang);
   const assignment = assignmentOf(practical.seed);
@@ -76,7 +78,7 @@ export function PracticalTaskPane(props: Props) {
   );
   const met = [...new Set([...(earlier?.met ?? []), ...metNow])];
   const asked = REPORTS.filter((report) => !earlier?.isRight[report]);
-  const status = failoverStatus(props, failovers);
+  const status = failoverStatus(lang, props, failovers);
   const hasFailover = asked.length === 0 || gradedFailover(failovers, practical.revealedUntilS) !== undefined;
   const filled = REPORTS.filter((report) => practical.reports[report].trim() !== '').length;
   const [shown, setShown] = useState(() =>
@@ -108,8 +110,8 @@ export function PracticalTaskPane(props: Props) {
   ];
   const position = (
     <>
-      <Timer lang={lang} attempt={attempt} onExpired={finish} />
-      <StepMenu lang={lang} shown={shown} label={text('tasksMet', counts)} steps={pages} onShow={setShown} />
+      <Timer attempt={attempt} onExpired={finish} />
+      <StepMenu shown={shown} label={text('tasksMet', counts)} steps={pages} onShow={setShown} />
       <p role="status" class="sr-only exam-count">
         {text('tasksMet', counts)}
       </p>
@@ -122,7 +124,6 @@ export function PracticalTaskPane(props: Props) {
     </Button>
   ) : (
     <Submit
-      lang={lang}
       summary={`${text('practicalSummary', { ...counts, filled })} ${text(hasFailover ? 'submitPractical' : 'submitNoFailover')}`}
       isReady={met.length >= TASKS_TO_PASS && filled === REPORTS.length && hasFailover}
       onSubmit={finish}
@@ -138,18 +139,15 @@ export function PracticalTaskPane(props: Props) {
       title={task ? `${shown + 1}. ${task.title}` : lastTitle}
       actions={
         <>
-          <WaitButton lang={lang} scene={scene} />
+          <WaitButton scene={scene} />
           {forwardButton}
         </>
       }
     >
       {needsAnotherFailover ? <p>{text('practicalAgain')}</p> : null}
-      {task ? (
-        <PracticalTask key={task.id} lang={lang} task={task} isMet={isMet} facts={exercise.intro} />
-      ) : null}
+      {task ? <PracticalTask key={task.id} task={task} isMet={isMet} facts={exercise.intro} /> : null}
       {task || asked.length === 0 ? null : (
         <Measurements
-          lang={lang}
           status={status}
           asked={asked}
           hasFailover={hasFailover}

@@ -5,11 +5,11 @@
 import { MISTAKES, type PracticalResult, REPORTS, type Reports } from '../../../course/exam/tasks.ts';
 import type { FailoverTimes } from '../../../course/exercise/facts/failovers.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly reports: Reports;
   readonly result: PracticalResult;
 }
@@ -21,7 +21,8 @@ function calculationText(lang: Lang, report: keyof Reports, times: FailoverTimes
   return examTexts(lang)(from === to ? 'calculation.noLoss' : `calculation.${report}`, values);
 }
 
-export function ReportResults({ lang, reports, result: { measured, isRight, times, mistakes } }: Props) {
+export function ReportResults({ reports, result: { measured, isRight, times, mistakes } }: Props) {
+  const lang = useLang();
   const text = examTexts(lang);
   if (!measured) return <p>{text('noFailover')}</p>;
   return (

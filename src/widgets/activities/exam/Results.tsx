@@ -8,10 +8,10 @@ import { EXAM_MODULES, scoreWritten } from '../../../course/exam/blueprint.ts';
 import { hasIncidents } from '../../../course/exam/incidents.ts';
 import { isPracticalPassed } from '../../../course/exam/tasks.ts';
 import { nextStep } from '../../../course/progress/next-step.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { NextStepButton } from '../../study/progress/NextStepButton.tsx';
 import { AnswerReview } from '../../study/quiz/AnswerReview.tsx';
 import { SelectInput } from '../../ui/controls/Select.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import { Certificate } from './Certificate.tsx';
 import { Coverage } from './Coverage.tsx';
@@ -24,7 +24,6 @@ import { dateText, examTexts } from './texts.ts';
 import { WrittenResult } from './WrittenResult.tsx';
 
 interface Props {
-  readonly lang: Lang;
   readonly course: ExamCourseData;
   /** The learner's exam attempts, oldest first. */
   readonly attempts: readonly Attempt[];
@@ -38,7 +37,8 @@ function statusOf(attempt: Attempt) {
   return grade.isPassed ? 'passed' : 'failed';
 }
 
-export function Results({ lang, course, attempts, justEnded }: Props) {
+export function Results({ course, attempts, justEnded }: Props) {
+  const lang = useLang();
   const text = examTexts(lang);
   const { record } = useProgress();
   const [chosen, setChosen] = useState(justEnded);
@@ -81,7 +81,6 @@ export function Results({ lang, course, attempts, justEnded }: Props) {
       </div>
       {status === 'passed' && result ? (
         <Certificate
-          lang={lang}
           course={course}
           attempt={attempt}
           score={score}
@@ -92,32 +91,25 @@ export function Results({ lang, course, attempts, justEnded }: Props) {
       {score.isPassed ? null : <p class="exam-prose exam-graded">{text('writtenFailed')}</p>}
       {leadsToCourse ? (
         <p class="exam-start">
-          <NextStepButton lang={lang} path={course.path} />
+          <NextStepButton path={course.path} />
         </p>
       ) : null}
-      <StorageWarning lang={lang} />
+      <StorageWarning />
       <div class="exam-parts">
-        <WrittenResult lang={lang} score={score} />
-        <PracticalResult
-          lang={lang}
-          tasks={course.tasks}
-          attempt={attempt}
-          isWrittenPassed={score.isPassed}
-        />
+        <WrittenResult score={score} />
+        <PracticalResult tasks={course.tasks} attempt={attempt} isWrittenPassed={score.isPassed} />
         {hasIncidents(attempt) ? (
           <IncidentResults
-            lang={lang}
             course={course}
             attempt={attempt}
             isNext={score.isPassed && isPracticalPassed(result)}
           />
         ) : null}
       </div>
-      {score.isPassed ? null : <Coverage lang={lang} course={course} />}
-      <StartButton lang={lang} label={text('again')} isPrimary={!score.isPassed && !leadsToCourse} />
+      {score.isPassed ? null : <Coverage course={course} />}
+      <StartButton label={text('again')} isPrimary={!score.isPassed && !leadsToCourse} />
       <AnswerReview
         key={attempt.startedAt}
-        lang={lang}
         keys={attempt.questions}
         missed={attempt.written?.missed ?? []}
         answers={attempt.answers}

@@ -1,20 +1,19 @@
 /** The button that submits an exam part after confirmation. */
 import { useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { examTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** The confirmation text: the unfinished items and the consequences of submitting. */
   readonly summary: string;
   readonly isReady: boolean;
   readonly onSubmit: () => void;
 }
 
-export function Submit({ lang, summary, isReady, onSubmit }: Props) {
-  const text = examTexts(lang);
+export function Submit({ summary, isReady, onSubmit }: Props) {
+  const text = examTexts(useLang());
   const [isConfirming, setConfirming] = useState(false);
   return (
     <>

@@ -11,8 +11,8 @@ import {
   tickClock,
 } from '../../../course/exam/clock.ts';
 import { minuteClockText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { changeAttempt } from './actions.ts';
 import { examTexts } from './texts.ts';
 
@@ -20,7 +20,6 @@ const SAVE_EVERY_MS = 5000;
 const WARNING_S = 300;
 
 interface Props {
-  readonly lang: Lang;
   readonly attempt: Attempt;
   readonly onExpired: () => void;
 }
@@ -56,7 +55,7 @@ function changeClock(attempt: Attempt, change: (clock: Clock) => Clock): void {
 }
 
 export function Timer(props: Props) {
-  const text = examTexts(props.lang);
+  const text = examTexts(useLang());
   const seconds = useSecondsLeft(props);
   const isTimeLow = seconds <= WARNING_S;
   const minutes = EXTENSION_MINUTES;

@@ -10,12 +10,12 @@ import { QuestionFields } from '../../study/quiz/QuestionFields.tsx';
 import { QuestionScreen } from '../../study/quiz/QuestionScreen.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Navigator } from './Navigator.tsx';
 import { Submit } from './Submit.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly attempt: Attempt;
   readonly questions: Questions;
   readonly timer?: ComponentChildren;
@@ -25,7 +25,7 @@ interface Props {
   readonly onSubmit: () => void;
 }
 
-function answerTo({ lang, attempt, questions }: Props, key: string) {
+function answerTo(lang: Lang, { attempt, questions }: Props, key: string) {
   const question = questions.get(key);
   const stored = attempt.answers[key];
   const answer = question && stored && matchesQuestionType(question, stored) ? stored : undefined;
@@ -33,9 +33,10 @@ function answerTo({ lang, attempt, questions }: Props, key: string) {
 }
 
 function Question(props: Props & { readonly questionKey: string }) {
-  const { lang, attempt, onChange, questionKey: key } = props;
+  const lang = useLang();
+  const { attempt, onChange, questionKey: key } = props;
   const text = examTexts(lang);
-  const { question, answer, graded } = answerTo(props, key);
+  const { question, answer, graded } = answerTo(lang, props, key);
   if (!question) return <p>{text('removed')}</p>;
   const save = (next: Answer) =>
     onChange((now) => (now.written ? now : { ...now, answers: { ...now.answers, [key]: next } }));
@@ -48,7 +49,6 @@ function Question(props: Props & { readonly questionKey: string }) {
   return (
     <>
       <QuestionFields
-        lang={lang}
         question={question}
         label={label}
         answer={answer}
@@ -64,13 +64,14 @@ function Question(props: Props & { readonly questionKey: string }) {
 }
 
 export function Written(props: Props) {
-  const { lang, attempt, timer, children, onChange, onSubmit } = props;
+  const lang = useLang();
+  const { attempt, timer, children, onChange, onSubmit } = props;
   const text = examTexts(lang);
   const total = attempt.questions.length;
   const at = Math.min(attempt.at, total - 1);
   const key = attempt.questions[at] ?? '';
   const answered = attempt.questions.filter(
-    (one) => (answerTo(props, one).graded?.verdict ?? 'unclear') !== 'unclear',
+    (one) => (answerTo(lang, props, one).graded?.verdict ?? 'unclear') !== 'unclear',
   );
   const form = useRef<HTMLFormElement>(null);
   useLayoutEffect(() => form.current?.querySelector('legend')?.focus({ preventScroll: true }), [key]);
@@ -88,11 +89,10 @@ export function Written(props: Props) {
   });
   return (
     <div class="exam-written">
-      <QuestionScreen lang={lang} at={at} count={total}>
+      <QuestionScreen at={at} count={total}>
         <div class="exam-bar">
           {timer}
           <Submit
-            lang={lang}
             summary={`${summary} ${text('submitFinal')}`}
             isReady={answered.length === total}
             onSubmit={onSubmit}
@@ -124,7 +124,7 @@ export function Written(props: Props) {
         <p>
           <strong>{text('written')}</strong> <span>{count}</span>
         </p>
-        <Navigator lang={lang} attempt={attempt} answered={answered} onGo={go} />
+        <Navigator attempt={attempt} answered={answered} onGo={go} />
         {children}
       </div>
     </div>

@@ -1,10 +1,11 @@
 /** The score of the written part, topic by topic. */
 import { SHORT_COURSE_PERCENT, type WrittenScore } from '../../../course/exam/blueprint.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { examTexts } from './texts.ts';
 import { blockName, writtenRule } from './topic-names.ts';
 
-export function PassBadge({ lang, isPassed }: { readonly lang: Lang; readonly isPassed: boolean }) {
+export function PassBadge({ isPassed }: { readonly isPassed: boolean }) {
+  const lang = useLang();
   return (
     <span class="exam-verdict" data-passed={isPassed}>
       {examTexts(lang)(isPassed ? 'passed' : 'failed')}
@@ -13,17 +14,17 @@ export function PassBadge({ lang, isPassed }: { readonly lang: Lang; readonly is
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly score: WrittenScore;
 }
 
-export function WrittenResult({ lang, score }: Props) {
+export function WrittenResult({ score }: Props) {
+  const lang = useLang();
   const low = score.blocks.filter(({ isTooLow }) => isTooLow);
   const text = examTexts(lang);
   return (
     <section class="exam-card">
       <h3>
-        {text('written')} <PassBadge lang={lang} isPassed={score.isPassed} />
+        {text('written')} <PassBadge isPassed={score.isPassed} />
       </h3>
       <p class="exam-size">
         {text('score', { right: score.right, total: score.total, percent: Math.floor(score.percent) })}

@@ -6,12 +6,12 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { CompiledExercise } from '../../../course/exercise/compile.ts';
 import { readEntry } from '../../../course/progress/saved-progress.ts';
 import type { PastedResult } from '../../../course/progress/sections.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import type { LabPart, LabRequest } from '../../../my-cluster/lab-check/judge.ts';
 import { storedResult, type Task, withStoredVerdicts } from '../../../my-cluster/lab-check/result.ts';
 import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useJob } from '../../ui/job/useJob.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
@@ -26,7 +26,6 @@ import { type ClickPaths, TaskList } from './TaskList.tsx';
 import { labCheckTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly exercise: CompiledExercise;
   /** The tasks with the course's example names, not those of the learner's cluster. */
   readonly tasks: readonly Task[];
@@ -36,7 +35,8 @@ interface Props {
 /** Whether at least one goal could be checked. A result without any checked goal does not replace the saved one. */
 const hasCheckedGoals = ({ met, unmet }: PastedResult) => met.length + unmet.length > 0;
 
-function LabCheck({ lang, exercise, tasks, paths }: Props) {
+function LabCheck({ exercise, tasks, paths }: Props) {
+  const lang = useLang();
   const text = labCheckTexts(lang);
   const formText = myClusterTexts(lang);
   const box = useRef<HTMLTextAreaElement>(null);

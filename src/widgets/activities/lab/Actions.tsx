@@ -3,6 +3,7 @@ import { useComputed } from '@preact/signals';
 import { Hourglass } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { browserOf } from '../../workbench/browser.ts';
 import { HelpButton } from '../../workbench/task-pane/HelpButton.tsx';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
@@ -17,7 +18,8 @@ interface Props extends TaskPaneProps {
   readonly help: ClickHelp;
 }
 
-export function Help({ lang, controller, help, hintCount }: Props & { readonly hintCount: number }) {
+export function Help({ controller, help, hintCount }: Props & { readonly hintCount: number }) {
+  const lang = useLang();
   const { clicks, doIt } = help;
   const level = nextHelp(controller, clicks, hintCount);
   const give: Record<HelpLevel, () => void> = {
@@ -33,22 +35,19 @@ export function Help({ lang, controller, help, hintCount }: Props & { readonly h
   };
   const values = { number: controller.view.value.hints + 1, hints: hintCount };
   return (
-    <HelpButton
-      lang={lang}
-      offer={level && { label: labTexts(lang)(`offer.${level}`, values), give: give[level] }}
-    />
+    <HelpButton offer={level && { label: labTexts(lang)(`offer.${level}`, values), give: give[level] }} />
   );
 }
 
 /** Renders the next move, for the row of actions, or the `others`, for the task pane's text. */
 export function Moves({
-  lang,
   controller,
   scene,
   step,
   help,
   which,
 }: Props & { readonly which: 'next' | 'others' }) {
+  const lang = useLang();
   const text = labTexts(lang);
   // Renders again after each input, but not on each tick of the clock.
   useComputed(() => [scene.version.value, scene.generation.value, scene.mark().position].at(-1)).value;
@@ -72,7 +71,7 @@ export function Moves({
     </Button>
   );
   const render = (move: Move) => {
-    if (move === 'answer') return <SubmitButton key={move} lang={lang} isPrimary={move === primary} />;
+    if (move === 'answer') return <SubmitButton key={move} isPrimary={move === primary} />;
     if (move === 'reset') return button(move, text('reset'), () => controller.resetStep());
     if (move === 'open') return shortcut && button(move, shortcut.label, shortcut.take);
     if (move === 'wait')

@@ -4,6 +4,7 @@ import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
 import { quizTexts } from '../../study/quiz/texts.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 
 function answerParts(question: LocalQuestion, lang: Lang): readonly { text: string; why: string }[] {
@@ -25,20 +26,20 @@ function answerParts(question: LocalQuestion, lang: Lang): readonly { text: stri
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly question: LocalQuestion;
   /** Set if the learner asked to see the answer and has not given it yet. */
   readonly isRevealed?: boolean;
 }
 
-export function Answered({ lang, question, isRevealed }: Props) {
+export function Answered({ question, isRevealed }: Props) {
+  const lang = useLang();
   const state = isRevealed ? 'missed' : 'right';
   const mark = quizTexts(lang)(isRevealed ? 'mark.missed' : 'right');
   return (
     <div class="lab-answered answer-cards">
       <Paragraph text={question.question} />
       {answerParts(question, lang).map(({ text, why }, at) => (
-        <AnswerCard key={text} lang={lang} state={state} text={text} why={why} mark={at === 0 ? mark : ''} />
+        <AnswerCard key={text} state={state} text={text} why={why} mark={at === 0 ? mark : ''} />
       ))}
     </div>
   );

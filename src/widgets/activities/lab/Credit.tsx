@@ -3,20 +3,19 @@
 import { labStatus } from '../../../course/exercise/credit.ts';
 import { HELP_KINDS, type Help } from '../../../course/progress/help.ts';
 import { readEntry } from '../../../course/progress/saved-progress.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import type { LessonLink } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly isHowTo: boolean | undefined;
 }
 
-export function Credit({ lang, id, isHowTo }: Props) {
-  const text = labTexts(lang);
+export function Credit({ id, isHowTo }: Props) {
+  const text = labTexts(useLang());
   const { record, isLoaded } = useProgress();
   if (!isLoaded) return null;
   const status = labStatus(record, id);
@@ -32,14 +31,12 @@ export function Credit({ lang, id, isHowTo }: Props) {
 }
 
 export function ContinueButton({
-  lang,
   lesson,
   isSkip = false,
 }: {
-  readonly lang: Lang;
   readonly lesson?: LessonLink | undefined;
   readonly isSkip?: boolean;
 }) {
   const next = useModule(() => import('../../study/progress/NextStepButton.tsx'), true);
-  return next ? <next.NextStepButton lang={lang} from={lesson} isSkip={isSkip} /> : null;
+  return next ? <next.NextStepButton from={lesson} isSkip={isSkip} /> : null;
 }

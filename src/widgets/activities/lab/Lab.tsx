@@ -80,7 +80,6 @@ function Lab(props: LabProps) {
   const front = controller?.paneSwitcher.front.value;
   return (
     <Workbench
-      lang={lang}
       name={name}
       title={title}
       hosts={hosts}
@@ -125,13 +124,7 @@ function Lab(props: LabProps) {
       {...host?.workbench(controller)}
       taskPane={
         parts && controller?.view.value.isReady ? (
-          <parts.LabTaskPane
-            lang={lang}
-            controller={controller}
-            scene={scene}
-            lesson={lesson}
-            lessons={lessons}
-          />
+          <parts.LabTaskPane controller={controller} scene={scene} lesson={lesson} lessons={lessons} />
         ) : (
           <>
             <p>

@@ -3,10 +3,10 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Verdict } from '../../study/quiz/AnswerCard.tsx';
 import { Entry } from '../../study/quiz/Entry.tsx';
 import { blankAnswer, ungradableMessage } from '../../study/quiz/model.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import '../../study/quiz/quiz.css';
 import { quizTexts } from '../../study/quiz/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -15,7 +15,6 @@ import { reveal } from '../../workbench/task-pane/reveal.ts';
 import { wrongAnswerFeedback } from './answer-feedback.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** The prefix of the form's element ids; must be unique on the page. */
   readonly id: string;
   readonly question: LocalQuestion;
@@ -29,7 +28,8 @@ const SEED = 0;
 const FORM_ID = 'lab-question';
 
 /** Submits the question from the task pane's row of buttons. */
-export function SubmitButton({ lang, isPrimary }: { readonly lang: Lang; readonly isPrimary: boolean }) {
+export function SubmitButton({ isPrimary }: { readonly isPrimary: boolean }) {
+  const lang = useLang();
   return (
     <Button type="submit" form={FORM_ID} isPrimary={isPrimary}>
       {quizTexts(lang)('submit')}
@@ -37,7 +37,8 @@ export function SubmitButton({ lang, isPrimary }: { readonly lang: Lang; readonl
   );
 }
 
-export function LabQuestion({ lang, id, question, isInView, onRight, onWrong }: Props) {
+export function LabQuestion({ id, question, isInView, onRight, onWrong }: Props) {
+  const lang = useLang();
   const [draft, setDraft] = useState<Answer>(() => blankAnswer(question, SEED));
   const [feedback, setFeedback] = useState<Grade>();
   useLayoutEffect(() => {
@@ -69,7 +70,6 @@ export function LabQuestion({ lang, id, question, isInView, onRight, onWrong }: 
           <InlineMarkdown text={question.question} />
         </legend>
         <Verdict
-          lang={lang}
           id={`${id}-verdict`}
           verdict={feedback?.verdict}
           hint={
@@ -79,7 +79,6 @@ export function LabQuestion({ lang, id, question, isInView, onRight, onWrong }: 
           }
         />
         <Entry
-          lang={lang}
           id={id}
           question={question}
           seed={SEED}

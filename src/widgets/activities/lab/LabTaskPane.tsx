@@ -1,6 +1,7 @@
 /** The task pane of an exercise with steps and a cluster. */
 import type { ComponentChildren } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { Goals } from '../../workbench/task-pane/Goals.tsx';
 import { Help, Moves } from './Actions.tsx';
@@ -27,7 +28,8 @@ interface Props extends TaskPaneProps {
 }
 
 export function LabTaskPane({ lesson, lessons, ending, openVerdict, extra, ...props }: Props) {
-  const { lang, controller } = props;
+  const lang = useLang();
+  const { controller } = props;
   const text = labTexts(lang);
   const help = useClickMode(props);
   const { clicks, parts } = help;
@@ -46,7 +48,7 @@ export function LabTaskPane({ lesson, lessons, ending, openVerdict, extra, ...pr
         </>
       ),
       actions: controller.isPredicting ? (
-        <PredictButtons lang={lang} onSkip={() => controller.predict('')} />
+        <PredictButtons onSkip={() => controller.predict('')} />
       ) : (
         <>
           <Help {...props} step={step} help={help} hintCount={hints.length} />
@@ -65,22 +67,17 @@ export function LabTaskPane({ lesson, lessons, ending, openVerdict, extra, ...pr
         <>
           {stepIndex === steps.length ? openVerdict : null}
           {isEarly ? <p>{text('alreadyDone')}</p> : null}
-          <Goals lang={lang} goals={goals} />
+          <Goals goals={goals} />
           {isEarly && alreadyDone ? <Paragraph text={alreadyDone} /> : null}
         </>
       ),
       after: (
         <>
           {prediction ? (
-            <PredictionResult
-              lang={lang}
-              prediction={prediction}
-              outcome={outcome}
-              predicted={predicted[id]}
-            />
+            <PredictionResult prediction={prediction} outcome={outcome} predicted={predicted[id]} />
           ) : null}
           {questions.map((question) => (
-            <Answered key={question.id} lang={lang} question={question} />
+            <Answered key={question.id} question={question} />
           ))}
           {undoesInputs && index === stepIndex - 1 ? <p class="guide-note">{text('undoesInputs')}</p> : null}
         </>
@@ -89,7 +86,6 @@ export function LabTaskPane({ lesson, lessons, ending, openVerdict, extra, ...pr
   };
   return (
     <Steps
-      lang={lang}
       lessons={lessons}
       steps={steps}
       intro={intro}
@@ -98,7 +94,7 @@ export function LabTaskPane({ lesson, lessons, ending, openVerdict, extra, ...pr
       resultOf={resultOf}
       preface={
         ending || Object.keys(predicted).length > 0 ? null : (
-          <RepeatNote lang={lang} lesson={lesson} lab={controller.lab} />
+          <RepeatNote lesson={lesson} lab={controller.lab} />
         )
       }
       laterIntro={guided ? undefined : 'folded'}
@@ -106,7 +102,7 @@ export function LabTaskPane({ lesson, lessons, ending, openVerdict, extra, ...pr
       screen={
         openIndex < steps.length
           ? controller.step && stepScreen(controller.step)
-          : endScreen(props, lesson, ending)
+          : endScreen(lang, props, lesson, ending)
       }
     />
   );

@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { commandsOf } from '../../../course/script/script.ts';
 import { announced } from '../../ui/announce/announced.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { CommandLine, TextWithCommands } from '../../workbench/task-pane/CommandLine.tsx';
 import { Goals } from '../../workbench/task-pane/Goals.tsx';
 import { reveal } from '../../workbench/task-pane/reveal.ts';
@@ -30,22 +31,21 @@ function StepDirections({ help: { clicks, parts }, hints: _, ...props }: Props) 
   return (
     <>
       {commandsOf(guided && kind === 'lab' ? props.step.solution : []).map(({ host, text }, index) => (
-        <CommandLine key={index} lang={props.lang} host={host} line={text} />
+        <CommandLine key={index} host={host} line={text} />
       ))}
     </>
   );
 }
 
 export function OpenStep(props: Props) {
-  const { lang, controller, step, help, hints } = props;
-  const text = labTexts(lang);
+  const { controller, step, help, hints } = props;
+  const text = labTexts(useLang());
   const view = controller.view.value;
   const { isPredicting } = controller;
   const { sentence, terminal } = help.clicks?.instruction.value ?? {};
   const commands = commandsOf(controller.lab.kind === 'lab' ? step.solution : []);
   const withCommands = (markdown: string, host?: string) => (
     <TextWithCommands
-      lang={lang}
       text={markdown}
       commands={commands.filter((one) => !host || one.host === host)}
       inputs={controller.inputs}
@@ -62,27 +62,14 @@ export function OpenStep(props: Props) {
         {isPredicting ? null : <StepDirections {...props} />}
       </div>
       {step.prediction && isPredicting ? (
-        <Predict
-          lang={lang}
-          prediction={step.prediction}
-          onPredict={(option) => controller.predict(option)}
-        />
+        <Predict prediction={step.prediction} onPredict={(option) => controller.predict(option)} />
       ) : (
         <>
           <div class="lab-stack" {...announced}>
-            <Goals
-              lang={lang}
-              goals={counts.questions > 0 && !isAskingOne ? [...view.goals, answers] : view.goals}
-            />
-            <Warnings
-              lang={lang}
-              warnings={view.warnings}
-              slip={view.slip}
-              failure={help.clicks?.failure.value}
-            />
+            <Goals goals={counts.questions > 0 && !isAskingOne ? [...view.goals, answers] : view.goals} />
+            <Warnings warnings={view.warnings} slip={view.slip} failure={help.clicks?.failure.value} />
           </div>
           <Questions
-            lang={lang}
             id={`${controller.lab.id}-${step.id}`}
             questions={view.questions}
             answered={view.settled}

@@ -1,11 +1,11 @@
 /** A pen-and-paper lab: the lab task pane with questions only, and no simulated cluster. */
 
 import { useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { ContinueHere } from '../../ui/frame/ContinueHere.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { HelpButton } from '../../workbench/task-pane/HelpButton.tsx';
 import { workbenchTexts } from '../../workbench/texts.ts';
@@ -20,7 +20,6 @@ import { labTexts } from './texts.ts';
 import { type PaperSteps, type PaperStore, usePaperProgress } from './usePaperProgress.ts';
 
 interface Props extends PaperSteps {
-  readonly lang: Lang;
   readonly id: string;
   /** The key under which the lab's state is stored in a link. */
   readonly name: string;
@@ -32,7 +31,8 @@ interface Props extends PaperSteps {
 }
 
 function PaperLab({ name, ...props }: Props) {
-  const { lang, id, lesson, steps, ending } = props;
+  const lang = useLang();
+  const { id, lesson, steps, ending } = props;
   const text = labTexts(lang);
   const { progress, ownership, answer, next, showHint, countHelp, restart } = usePaperProgress(
     props.id,
@@ -42,8 +42,7 @@ function PaperLab({ name, ...props }: Props) {
   );
   const [revealed, setRevealed] = useState<object>();
   const [isConfirming, setConfirming] = useState(false);
-  if (ownership && ownership.state.value !== 'owner')
-    return <ContinueHere lang={lang} ownership={ownership} id={name} />;
+  if (ownership && ownership.state.value !== 'owner') return <ContinueHere ownership={ownership} id={name} />;
   const openIndex = Math.min(progress.result ?? progress.step, progress.step);
   const step = steps[progress.step];
   const { hints = [], questions = [] } = step ?? {};
@@ -74,7 +73,6 @@ function PaperLab({ name, ...props }: Props) {
           <>
             <Paragraph class="guide-task" text={step.task} />
             <Questions
-              lang={lang}
               questions={questions}
               id={`${name}-${step.id}`}
               answered={progress.answered}
@@ -88,24 +86,23 @@ function PaperLab({ name, ...props }: Props) {
         ),
         actions: (
           <>
-            <HelpButton lang={lang} offer={progress.hints < hints.length ? hint : solution} />
-            <SubmitButton lang={lang} isPrimary />
+            <HelpButton offer={progress.hints < hints.length ? hint : solution} />
+            <SubmitButton isPrimary />
           </>
         ),
       }
     : {
         content: (
           <>
-            {ending?.content ?? <Credit lang={lang} id={id} isHowTo={lesson.isHowTo} />}
+            {ending?.content ?? <Credit id={id} isHowTo={lesson.isHowTo} />}
             {restartButton}
           </>
         ),
-        actions: ending?.actions ?? <ContinueButton lang={lang} lesson={lesson} />,
+        actions: ending?.actions ?? <ContinueButton lesson={lesson} />,
       };
   return (
     <div class="lab-paper not-content" id={name} data-pagefind-ignore>
       <Steps
-        lang={lang}
         steps={steps}
         openIndex={openIndex}
         intro={props.goal}
@@ -114,7 +111,7 @@ function PaperLab({ name, ...props }: Props) {
         onNext={next}
         screen={openIndex === progress.step ? screen : undefined}
         resultOf={(index) => ({
-          after: steps[index]?.questions.map((one) => <Answered key={one.id} lang={lang} question={one} />),
+          after: steps[index]?.questions.map((one) => <Answered key={one.id} question={one} />),
         })}
       />
       {isConfirming ? (

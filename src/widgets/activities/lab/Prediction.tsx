@@ -4,23 +4,22 @@
  */
 import type { Prediction } from '../../../course/exercise/exercise.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
 import { quizTexts } from '../../study/quiz/texts.ts';
 import { useRequiredChoice } from '../../study/quiz/useRequiredChoice.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown, Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { labTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly prediction: Prediction;
 }
 
 const FORM_ID = 'lab-prediction';
 
-export function PredictButtons({ lang, onSkip }: { readonly lang: Lang; readonly onSkip: () => void }) {
-  const text = labTexts(lang);
+export function PredictButtons({ onSkip }: { readonly onSkip: () => void }) {
+  const text = labTexts(useLang());
   return (
     <>
       <Button onClick={onSkip}>{text('predict.skip')}</Button>
@@ -32,12 +31,8 @@ export function PredictButtons({ lang, onSkip }: { readonly lang: Lang; readonly
 }
 
 /** The form that asks for a prediction. `onPredict` receives the id of the chosen option. */
-export function Predict({
-  lang,
-  prediction,
-  onPredict,
-}: Props & { readonly onPredict: (option: string) => void }) {
-  const text = labTexts(lang);
+export function Predict({ prediction, onPredict }: Props & { readonly onPredict: (option: string) => void }) {
+  const text = labTexts(useLang());
   const { onSubmit, radio } = useRequiredChoice('prediction', onPredict);
   return (
     <form class="question guide-box lab-predict" id={FORM_ID} onSubmit={onSubmit}>
@@ -47,7 +42,7 @@ export function Predict({
         </legend>
         <div class="answer-cards">
           {prediction.options.map((option) => (
-            <AnswerCard key={option.id} lang={lang} text={option.text}>
+            <AnswerCard key={option.id} text={option.text}>
               <input {...radio} value={option.id} />
             </AnswerCard>
           ))}
@@ -66,13 +61,14 @@ interface ResultProps extends Props {
 }
 
 /** Grades the prediction against the outcome; undefined if it was skipped or the outcome is not known yet. */
-function verdictOf({ prediction, predicted, outcome }: Omit<ResultProps, 'lang'>) {
+function verdictOf({ prediction, predicted, outcome }: ResultProps) {
   const index = prediction.options.findIndex(({ id }) => id === predicted);
   const predictedOption = outcome && 'options' in outcome ? outcome.options[index] : undefined;
   return predictedOption && (predictedOption.right ? 'right' : 'wrong');
 }
 
-export function PredictionResult({ lang, prediction, predicted, outcome }: ResultProps) {
+export function PredictionResult({ prediction, predicted, outcome }: ResultProps) {
+  const lang = useLang();
   const text = labTexts(lang);
   const predictedOption = prediction.options.find(({ id }) => id === predicted);
   const options = outcome && 'options' in outcome ? outcome.options : [];
@@ -85,7 +81,6 @@ export function PredictionResult({ lang, prediction, predicted, outcome }: Resul
       <Paragraph text={prediction.text} />
       {predictedOption ? (
         <AnswerCard
-          lang={lang}
           state={verdict}
           mark={verdict ? marks[verdict] : text('predict.own')}
           text={predictedOption.text}
@@ -94,7 +89,6 @@ export function PredictionResult({ lang, prediction, predicted, outcome }: Resul
       ) : null}
       {actualOption && verdict !== 'right' ? (
         <AnswerCard
-          lang={lang}
           state="missed"
           mark={text('predict.happened')}
           text={actualOption.text}

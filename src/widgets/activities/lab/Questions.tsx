@@ -1,14 +1,12 @@
 /** The questions of the current step, asked one at a time. */
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { reveal } from '../../workbench/task-pane/reveal.ts';
 import { Answered } from './Answered.tsx';
 import { LabQuestion } from './LabQuestion.tsx';
 
 interface Props {
-  readonly lang: Lang;
   /** Prefix of the fields' ids; unique on the page. */
   readonly id: string;
   readonly questions: readonly LocalQuestion[];
@@ -24,18 +22,17 @@ interface Props {
   readonly onWrong: () => void;
 }
 
-export function Questions({ lang, id, questions, answered, revealed, isInView, onRight, onWrong }: Props) {
+export function Questions({ id, questions, answered, revealed, isInView, onRight, onWrong }: Props) {
   const answeredQuestions = questions.filter((asked) => answered.includes(asked.id));
   const open = questions.find((asked) => !answeredQuestions.includes(asked));
   return (
     <>
       {answeredQuestions.map((asked) => (
-        <Answered key={asked.id} lang={lang} question={asked} />
+        <Answered key={asked.id} question={asked} />
       ))}
       {open ? (
         <LabQuestion
           key={`${id}-${open.id}`}
-          lang={lang}
           id={`${id}-${open.id}`}
           question={open}
           isInView={isInView || answeredQuestions.length > 0}
@@ -46,7 +43,7 @@ export function Questions({ lang, id, questions, answered, revealed, isInView, o
       <div role="status" {...announced}>
         {open && open.id === revealed ? (
           <div ref={reveal}>
-            <Answered lang={lang} question={open} isRevealed />
+            <Answered question={open} isRevealed />
           </div>
         ) : null}
       </div>

@@ -5,6 +5,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { StepMenu } from '../../workbench/task-pane/StepMenu.tsx';
 import { TaskPaneFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
@@ -16,7 +17,6 @@ import { labTexts } from './texts.ts';
 type StepTexts = Pick<Step, 'id' | 'chapter' | 'title' | 'idea' | 'lesson' | 'task' | 'done'>;
 
 interface Props {
-  readonly lang: Lang;
   readonly steps: readonly StepTexts[];
   readonly lessons?: StepLessons;
   readonly intro: string;
@@ -41,13 +41,12 @@ interface Props {
 }
 
 function Result({
-  lang,
   lessons,
   resultOf,
   step,
   index,
 }: Props & { readonly step: StepTexts; readonly index: number }) {
-  const text = labTexts(lang);
+  const text = labTexts(useLang());
   const { before, after, isProvisional } = resultOf(index);
   const link = lessons?.[step.lesson ?? ''];
   return (
@@ -70,7 +69,7 @@ function Result({
   );
 }
 
-function progressLabel({ lang, steps }: Props, index: number): string {
+function progressLabel(lang: Lang, { steps }: Props, index: number): string {
   const text = labTexts(lang);
   if (index >= steps.length) return text('allDone');
   const chapter = steps.slice(0, index + 1).findLast((step) => step.chapter)?.chapter;
@@ -78,7 +77,8 @@ function progressLabel({ lang, steps }: Props, index: number): string {
 }
 
 export function Steps(props: Props) {
-  const { lang, steps, intro, laterIntro, stepIndex, openIndex, onNext, screen } = props;
+  const lang = useLang();
+  const { steps, intro, laterIntro, stepIndex, openIndex, onNext, screen } = props;
   const text = labTexts(lang);
   const [chosen, setChosen] = useState<number>();
   useLayoutEffect(() => setChosen(undefined), [stepIndex, openIndex]);
@@ -112,13 +112,7 @@ export function Steps(props: Props) {
       isDone={isDone}
       title={title}
       position={
-        <StepMenu
-          lang={lang}
-          label={progressLabel(props, index)}
-          steps={items}
-          shown={index}
-          onShow={setChosen}
-        />
+        <StepMenu label={progressLabel(lang, props, index)} steps={items} shown={index} onShow={setChosen} />
       }
       actions={isDone ? next : screen?.actions}
     >

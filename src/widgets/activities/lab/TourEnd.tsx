@@ -4,13 +4,15 @@ import en from '#content/i18n/tour-end.en.json' with { type: 'json' };
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import { textsFor } from '../../../i18n/texts.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { TaskPaneProps } from './task-pane-props.ts';
 import './tour-end.css';
 
 const FIGURES = ['downtimeMs', 'lostMs'] as const;
 
-export function TourEnd({ lang, scene, controller }: TaskPaneProps) {
+export function TourEnd({ scene, controller }: TaskPaneProps) {
+  const lang = useLang();
   const text = textsFor(lang, { de, en });
   const cut = scene.world && measurePowerCut(scene.world);
   if (!cut) return null;

@@ -1,21 +1,21 @@
 /** Shows a lab step's warnings about the learner's mistakes, such as a command run on the wrong host. */
 import type { Warning } from '../../../course/exercise/attempt.ts';
 import type { Slip } from '../../../course/exercise/step-commands.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { CommandLine } from '../../workbench/task-pane/CommandLine.tsx';
 import { reveal } from '../../workbench/task-pane/reveal.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly warnings: readonly Warning[];
   readonly slip: Slip | undefined;
   /** Advice about a failed web interface request. */
   readonly failure: string | undefined;
 }
 
-export function Warnings({ lang, warnings, slip, failure }: Props) {
+export function Warnings({ warnings, slip, failure }: Props) {
+  const lang = useLang();
   const texts = warnings.map((warning) =>
     'text' in warning ? warning.text : labTexts(lang)('wrongHost', { ...warning }),
   );
@@ -34,7 +34,7 @@ export function Warnings({ lang, warnings, slip, failure }: Props) {
               meant: slip.kind === 'name' ? slip.name : slip.host,
             })}
           />
-          <CommandLine lang={lang} host={slip.host} line={slip.line} />
+          <CommandLine host={slip.host} line={slip.line} />
         </p>
       ) : null}
     </>

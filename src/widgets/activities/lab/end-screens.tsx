@@ -2,9 +2,12 @@
  * The screens after the last step of a lab: whether it counts towards course progress, a demonstration of a common
  * mistake, and the button to continue.
  */
+
 import type { Mistake } from '../../../course/exercise/exercise.ts';
 import { clockText } from '../../../i18n/duration.ts';
+import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
@@ -12,7 +15,11 @@ import { ContinueButton, Credit } from './Credit.tsx';
 import type { LessonLink, TaskPaneProps, TaskPaneScreen } from './task-pane-props.ts';
 import { labTexts } from './texts.ts';
 
-function mistakeScreen({ lang, controller }: TaskPaneProps, { step, wayBack }: Mistake): TaskPaneScreen {
+function mistakeScreen(
+  lang: Lang,
+  { controller }: TaskPaneProps,
+  { step, wayBack }: Mistake,
+): TaskPaneScreen {
   const text = labTexts(lang);
   const { aside, hasFailed } = controller.view.value;
   const { title, task, done } = aside === 'mistake' ? step : wayBack;
@@ -45,14 +52,15 @@ function mistakeScreen({ lang, controller }: TaskPaneProps, { step, wayBack }: M
 }
 
 function Summary({ lesson, ...props }: TaskPaneProps & { readonly lesson: LessonLink }) {
-  const { lang, controller } = props;
+  const lang = useLang();
+  const { controller } = props;
   const { id, guided = false } = controller.lab;
   const tour = useModule(() => import('./TourEnd.tsx'), guided);
   if (guided) return tour ? <tour.TourEnd {...props} /> : null;
   const { ms, inputs } = controller.taken;
   return (
     <>
-      <Credit lang={lang} id={id} isHowTo={lesson.isHowTo} />
+      <Credit id={id} isHowTo={lesson.isHowTo} />
       <p class="lab-figures guide-note">{labTexts(lang)('figures', { time: clockText(ms), inputs })}</p>
     </>
   );
@@ -63,14 +71,15 @@ function Summary({ lesson, ...props }: TaskPaneProps & { readonly lesson: Lesson
  * outside the course.
  */
 export function endScreen(
+  lang: Lang,
   props: TaskPaneProps,
   lesson: LessonLink,
   custom: TaskPaneScreen | undefined,
 ): TaskPaneScreen {
-  const { lang, controller } = props;
+  const { controller } = props;
   const text = labTexts(lang);
   const { mistake, guided } = controller.lab;
-  if (mistake && controller.view.value.aside) return mistakeScreen(props, mistake);
+  if (mistake && controller.view.value.aside) return mistakeScreen(lang, props, mistake);
   const showMistake = async (): Promise<void> => {
     await loadAllPrograms();
     controller.showMistake();
@@ -88,6 +97,6 @@ export function endScreen(
         ) : null}
       </>
     ),
-    actions: custom?.actions ?? <ContinueButton lang={lang} lesson={guided ? undefined : lesson} />,
+    actions: custom?.actions ?? <ContinueButton lesson={guided ? undefined : lesson} />,
   };
 }

@@ -1,11 +1,9 @@
 import type { ComponentChildren } from 'preact';
-import type { Lang } from '../../../i18n/language.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import type { LabController } from './lab-controller.ts';
 
 /** Props and types shared by the task pane's components. */
 export interface TaskPaneProps {
-  readonly lang: Lang;
   readonly controller: LabController;
   readonly scene: ClusterScene;
 }

@@ -4,7 +4,6 @@ import { RotateCcw } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';
 import type de from '#content/i18n/cluster.de.json';
 import { clockText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { fillPlaceholders } from '../../../i18n/placeholders.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
@@ -17,14 +16,13 @@ import { FailoverRun, SPEED } from './failover-run.ts';
 import { ShopCustomers } from './ShopCustomers.tsx';
 
 interface Props {
-  readonly lang: Lang;
   readonly texts: typeof de;
   /** The picture's initial state, rendered on the server. */
   readonly initial: ClusterView;
   readonly tourHref: string;
 }
 
-function Failover({ lang, texts, initial, tourHref }: Props) {
+function Failover({ texts, initial, tourHref }: Props) {
   const [run] = useState(() => new FailoverRun());
   const [isLoading, setLoading] = useState(false);
   const phase = run.phase.value;
@@ -69,7 +67,6 @@ function Failover({ lang, texts, initial, tourHref }: Props) {
       </div>
       <div class="failover-picture">
         <ClusterPicture
-          lang={lang}
           scene={run}
           initial={initial}
           belowGuests={(node) => <ShopCustomers node={node} texts={texts} />}

@@ -4,8 +4,8 @@ import { useId } from 'preact/hooks';
 import type { WrittenCheck } from '../../../course/exercise/check.ts';
 import { goalKey } from '../../../course/make-exercise/goal-key.ts';
 import type { FormTexts, StepFormTexts } from '../../../course/make-exercise/write-file.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import '../../ui/controls/fields.css';
-import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { makeExerciseTexts } from './texts.ts';
 
@@ -61,7 +61,6 @@ function Field({ label, value, onChange, rows, hint, refusal }: FieldProps) {
 }
 
 interface StepProps {
-  readonly lang: Lang;
   readonly step: StepFormTexts;
   readonly goals: readonly FormGoal[];
   readonly hasTitle: boolean;
@@ -69,8 +68,8 @@ interface StepProps {
   readonly onChange: (step: StepFormTexts) => void;
 }
 
-function StepFields({ lang, step, goals, hasTitle, isFirst, onChange }: StepProps) {
-  const text = makeExerciseTexts(lang);
+function StepFields({ step, goals, hasTitle, isFirst, onChange }: StepProps) {
+  const text = makeExerciseTexts(useLang());
   const field = (name: 'title' | 'task' | 'hints') => ({
     value: step[name],
     onChange: (value: string) => onChange({ ...step, [name]: value }),
@@ -113,7 +112,6 @@ function StepFields({ lang, step, goals, hasTitle, isFirst, onChange }: StepProp
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly words: FormTexts;
   /** The goals of each step. */
   readonly goals: readonly (readonly FormGoal[])[];
@@ -123,8 +121,8 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-export function ExerciseTextsForm({ lang, words, goals, onChange, onSubmit, children }: Props) {
-  const text = makeExerciseTexts(lang);
+export function ExerciseTextsForm({ words, goals, onChange, onSubmit, children }: Props) {
+  const text = makeExerciseTexts(useLang());
   const hasSeveralSteps = words.steps.length > 1;
   return (
     <form
@@ -146,7 +144,6 @@ export function ExerciseTextsForm({ lang, words, goals, onChange, onSubmit, chil
             {text('step', { number: index + 1 })}
           </legend>
           <StepFields
-            lang={lang}
             step={step}
             goals={goals[index] ?? []}
             hasTitle={hasSeveralSteps}

@@ -1,8 +1,8 @@
 /** Lets the trainer choose each recorded step's goals from the checks whose result changed during that step. */
 import type { GoalOffer } from '../../../course/make-exercise/goals.ts';
 import type { RecordedExercise } from '../../../course/make-exercise/record.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { Draft } from './draft.ts';
 import { makeExerciseTexts } from './texts.ts';
@@ -27,14 +27,14 @@ export function chosenOffers(
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly recorder: Recorder;
   readonly recorded: RecordedExercise;
   readonly goals: Draft['goals'];
   readonly onChange: (goals: Draft['goals']) => void;
 }
 
-export function GoalChoice({ lang, recorder, recorded, goals, onChange }: Props) {
+export function GoalChoice({ recorder, recorded, goals, onChange }: Props) {
+  const lang = useLang();
   const text = makeExerciseTexts(lang);
   const chosen = chosenOffers(recorded, goals);
   const toggle = (step: number, offer: GoalOffer, isOn: boolean) => {

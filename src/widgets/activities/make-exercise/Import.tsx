@@ -5,13 +5,13 @@
 import { useState } from 'preact/hooks';
 import { DRAFT_BYTES_MAX } from '../../../course/files/draft-file.ts';
 import type { ValidationResult } from '../../../course/make-exercise/validate-file.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { ownExercises } from '../../ui/files/document-store.ts';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { readText } from '../../ui/files/read-text.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { exerciseWarningTexts } from '../shared-exercise/link-and-messages.ts';
 import { exerciseDraftFile } from './draft.ts';
 import { importedDraft, saveExercise } from './saved-exercises.ts';
@@ -59,7 +59,8 @@ async function readFile(file: File, exerciseBytesMax: number) {
   return ('text' in whole && exerciseDraftFile.read(whole.text)) || readText(file, exerciseBytesMax);
 }
 
-export function Import({ lang }: { readonly lang: Lang }) {
+export function Import() {
+  const lang = useLang();
   const text = makeExerciseTexts(lang);
   const [batch, setBatch] = useState<Batch>();
   const [outcomes, setOutcomes] = useState<readonly Outcome[]>([]);
@@ -85,8 +86,8 @@ export function Import({ lang }: { readonly lang: Lang }) {
     };
   return (
     <>
-      <FileDrop lang={lang} label={text('import')} accept=".yaml,.yml,.json" isMultiple onFiles={onFiles} />
-      {batch?.files.length ? <Validation lang={lang} files={batch.files} onResult={onResult(batch)} /> : null}
+      <FileDrop label={text('import')} accept=".yaml,.yml,.json" isMultiple onFiles={onFiles} />
+      {batch?.files.length ? <Validation files={batch.files} onResult={onResult(batch)} /> : null}
       <div class="maker-stack maker-notice" {...announced}>
         {outcomes.map(({ name, result, warnings }, index) => (
           <div key={index}>
@@ -95,7 +96,7 @@ export function Import({ lang }: { readonly lang: Lang }) {
                 {text(`import.${typeof result === 'string' ? result : 'refused'}`, { name })}
               </Status>
             </p>
-            {typeof result === 'string' ? null : <Problems lang={lang} result={result} />}
+            {typeof result === 'string' ? null : <Problems result={result} />}
             {warnings?.map((warning) => (
               <p key={warning} class="maker-warning">
                 {warning}

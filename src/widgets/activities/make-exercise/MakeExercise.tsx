@@ -1,6 +1,7 @@
 /** The workbench on which a trainer records an exercise. */
 import type { Start } from '../../../course/start/start.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import type { WorkbenchProps } from '../../workbench/props.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
@@ -9,12 +10,12 @@ import './make-exercise.css';
 import { makeExerciseTexts } from './texts.ts';
 import { MAKE_EXERCISE_SCENE, useDraft } from './useDraft.ts';
 
-interface Props extends Pick<WorkbenchProps, 'lang' | 'hosts' | 'title' | 'back' | 'firstPicture'> {
+interface Props extends Pick<WorkbenchProps, 'hosts' | 'title' | 'back' | 'firstPicture'> {
   readonly start: Start;
 }
 
 function MakeExercise({ start, ...shared }: Props) {
-  const { lang } = shared;
+  const lang = useLang();
   const scene = openScene(MAKE_EXERCISE_SCENE, { scenario: start, lang, pace: '10' });
   const session = useDraft(scene);
   const text = makeExerciseTexts(lang);
@@ -24,7 +25,7 @@ function MakeExercise({ start, ...shared }: Props) {
       name={MAKE_EXERCISE_SCENE}
       scene={scene}
       layout="page"
-      taskPane={<StagePane lang={lang} scene={scene} session={session} />}
+      taskPane={<StagePane scene={scene} session={session} />}
       pane="cluster"
       offersInputMode
       confirmReset={{

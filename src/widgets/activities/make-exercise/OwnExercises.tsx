@@ -2,12 +2,12 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
 import type { ValidationResult } from '../../../course/make-exercise/validate-file.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { ownExercises } from '../../ui/files/document-store.ts';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useLeaveWarning } from '../../ui/frame/useLeaveWarning.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { exerciseProblemText } from '../shared-exercise/link-and-messages.ts';
@@ -20,7 +20,6 @@ import { Share } from './Share.tsx';
 import { makeExerciseTexts } from './texts.ts';
 
 interface RowProps {
-  readonly lang: Lang;
   readonly tools: typeof import('./files.ts');
   readonly id: string;
   readonly source: string;
@@ -38,7 +37,8 @@ interface EditProps extends RowProps {
 /**
  * The form for editing a saved exercise's texts. The changed file is checked again before it replaces the saved one.
  */
-function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps) {
+function EditTexts({ tools, id, source, file, edits, setEdits }: EditProps) {
+  const lang = useLang();
   const text = makeExerciseTexts(lang);
   const root = useRef<HTMLDivElement>(null);
   const words = edits ?? tools.formTextsOf(file, lang);
@@ -60,16 +60,16 @@ function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps
   };
   return (
     <div ref={root}>
-      <ExerciseTextsForm lang={lang} words={words} goals={goals} onChange={setEdits} onSubmit={submit}>
+      <ExerciseTextsForm words={words} goals={goals} onChange={setEdits} onSubmit={submit}>
         <p class="field-hint">{text('list.editNote')}</p>
         <div class="button-row">
           <Button type="submit" isPrimary>
             {text('list.save')}
           </Button>
         </div>
-        {files ? <Validation lang={lang} files={files} onResult={onResult} /> : null}
+        {files ? <Validation files={files} onResult={onResult} /> : null}
         <div role="alert" class="maker-notice">
-          {failed ? <Problems lang={lang} result={failed} /> : null}
+          {failed ? <Problems result={failed} /> : null}
         </div>
       </ExerciseTextsForm>
     </div>
@@ -77,7 +77,8 @@ function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps
 }
 
 function Row({ onDelete, ...props }: RowProps & { readonly onDelete: () => void }) {
-  const { lang, tools, id, source } = props;
+  const lang = useLang();
+  const { tools, id, source } = props;
   const text = makeExerciseTexts(lang);
   const read = useMemo(() => tools.readStandaloneExercise(source), [source]);
   const [open, setOpen] = useState<'share' | 'edit' | 'delete'>();
@@ -105,7 +106,7 @@ function Row({ onDelete, ...props }: RowProps & { readonly onDelete: () => void 
       {file && (open === 'share' || open === 'edit') ? (
         <Dialog title={title} close={text('close')} onClose={close}>
           {open === 'share' ? (
-            <Share lang={lang} id={id} file={source} />
+            <Share id={id} file={source} />
           ) : (
             <EditTexts {...props} file={file} edits={edits} setEdits={setEdits} />
           )}
@@ -124,8 +125,8 @@ function Row({ onDelete, ...props }: RowProps & { readonly onDelete: () => void 
   );
 }
 
-function OwnExercises({ lang }: { readonly lang: Lang }) {
-  const text = makeExerciseTexts(lang);
+function OwnExercises() {
+  const text = makeExerciseTexts(useLang());
   const heading = useRef<HTMLHeadingElement>(null);
   const [ids, setIds] = useState<readonly string[]>();
   useEffect(() => setIds(ownExercises.ids()), [savedExercisesVersion.value]);
@@ -145,7 +146,6 @@ function OwnExercises({ lang }: { readonly lang: Lang }) {
           {ids.toReversed().map((id) => (
             <Row
               key={id}
-              lang={lang}
               tools={tools}
               id={id}
               source={ownExercises.read(id) ?? ''}
@@ -154,7 +154,7 @@ function OwnExercises({ lang }: { readonly lang: Lang }) {
           ))}
         </ul>
       ) : null}
-      <Import lang={lang} />
+      <Import />
     </section>
   );
 }

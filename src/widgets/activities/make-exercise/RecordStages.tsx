@@ -4,10 +4,10 @@
 import { Flag } from 'lucide-preact';
 import { useMemo, useState } from 'preact/hooks';
 import { type Action, actionsOf, busyHost, type Mark } from '../../../course/make-exercise/marks.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { Select } from '../../ui/controls/Select.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import Begin from '../../workbench/cluster-form/Begin.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { withMarks } from './draft.ts';
@@ -19,7 +19,6 @@ const START_NOW_OPTION = -1;
 const LABEL_LENGTH_MAX = 60;
 
 interface Props extends DraftSession {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly recorder: Recorder | undefined;
 }
@@ -48,8 +47,8 @@ function useRun(scene: ClusterScene) {
   return { actions, busy, isReady: scene.status.value === 'ready' };
 }
 
-function Notes({ lang, scene, busy }: Pick<Props, 'lang' | 'scene'> & { readonly busy: string | undefined }) {
-  const text = makeExerciseTexts(lang);
+function Notes({ scene, busy }: Pick<Props, 'scene'> & { readonly busy: string | undefined }) {
+  const text = makeExerciseTexts(useLang());
   return (
     <>
       {busy === undefined ? null : <p class="field-hint">{text('busy', { host: busy })}</p>}
@@ -59,13 +58,15 @@ function Notes({ lang, scene, busy }: Pick<Props, 'lang' | 'scene'> & { readonly
 }
 
 /** Warns about actions made after the last step ended, since the workbench stays usable. */
-export function LateActions({ lang, scene, draft }: Pick<Props, 'lang' | 'scene' | 'draft'>) {
+export function LateActions({ scene, draft }: Pick<Props, 'scene' | 'draft'>) {
+  const lang = useLang();
   const end = draft.marks.at(-1)?.position ?? 0;
   const hasLate = useRun(scene).actions.some(({ mark }) => mark.position >= end);
   return hasLate ? <p class="maker-warning">{makeExerciseTexts(lang)('lateActions')}</p> : null;
 }
 
-export function BuildStage({ lang, scene, recorder, update }: Props) {
+export function BuildStage({ scene, recorder, update }: Props) {
+  const lang = useLang();
   const text = makeExerciseTexts(lang);
   const { actions, busy, isReady } = useRun(scene);
   const [chosen, setChosen] = useState(START_NOW_OPTION);
@@ -99,17 +100,17 @@ export function BuildStage({ lang, scene, recorder, update }: Props) {
           <Flag /> {text('build.mark')}
         </Button>
       </div>
-      <Notes lang={lang} scene={scene} busy={busy} />
+      <Notes scene={scene} busy={busy} />
       <Begin lang={lang} scene={MAKE_EXERCISE_SCENE} scenario="pair-qdevice" />
     </>
   );
 }
 
 function StepList({
-  lang,
   recorder,
   steps,
-}: Pick<Props, 'lang' | 'recorder'> & { readonly steps: readonly (readonly Action[])[] }) {
+}: Pick<Props, 'recorder'> & { readonly steps: readonly (readonly Action[])[] }) {
+  const lang = useLang();
   const text = makeExerciseTexts(lang);
   return (
     <div class="maker-actions">
@@ -135,8 +136,8 @@ function StepList({
   );
 }
 
-export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
-  const text = makeExerciseTexts(lang);
+export function SolveStage({ scene, recorder, draft, update }: Props) {
+  const text = makeExerciseTexts(useLang());
   const { actions, busy, isReady } = useRun(scene);
   const { marks } = draft;
   const steps = marks.map(({ position }, index) =>
@@ -162,7 +163,7 @@ export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
   return (
     <>
       <p>{text('solve.how')}</p>
-      <StepList lang={lang} recorder={recorder} steps={steps} />
+      <StepList recorder={recorder} steps={steps} />
       {marks.length === 1 && !hasOpenStep ? (
         <p class="field-hint">{text(actions.length > 1 ? 'solve.markedLate' : 'solve.needsAction')}</p>
       ) : null}
@@ -178,7 +179,7 @@ export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
           {text('solve.endStep')}
         </Button>
       </div>
-      <Notes lang={lang} scene={scene} busy={busy} />
+      <Notes scene={scene} busy={busy} />
       <p class="field-hint">{text('solve.steps')}</p>
       <div class="button-row">
         <button type="button" class="button-link" onClick={() => update(withMarks(draft, marks.length - 1))}>

@@ -7,6 +7,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { resetTabs } from '../../workbench/browser.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
@@ -21,7 +22,6 @@ import { GoalStage, ShareStage, TextStage, ValidationStage } from './WriteStages
 const STAGES: readonly Draft['stage'][] = ['build', 'solve', 'goals', 'texts', 'check', 'share'];
 
 interface Props {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
 }
 
@@ -32,14 +32,15 @@ function problemText(lang: Lang, refusal: Extract<Recording, { readonly problem:
   return `${refusal.step === 0 ? text('record.inSetup') : text('record.inStep', { step: refusal.step })} ${sentence}`;
 }
 
-function Stage({ lang, scene, ...session }: Props & DraftSession) {
+function Stage({ scene, ...session }: Props & DraftSession) {
+  const lang = useLang();
   const text = makeExerciseTexts(lang);
   const { draft, update } = session;
   const { stage, marks } = draft;
   const recorder = useModule(() => import('./recorder.ts'), scene.status.value === 'ready');
   const isRecording = stage === 'build' || stage === 'solve';
-  const recorded = useRecording(scene, recorder, isRecording ? undefined : marks, lang);
-  const shared = { lang, scene, ...session };
+  const recorded = useRecording(scene, recorder, isRecording ? undefined : marks);
+  const shared = { scene, ...session };
   const reopenLastStep = () => {
     update(withMarks(draft, marks.length - 1));
     if (scene.pace.peek() === 'paused' && !scene.isInPast.peek()) scene.returnToPresent();
@@ -80,8 +81,8 @@ function Stage({ lang, scene, ...session }: Props & DraftSession) {
   );
 }
 
-export function StagePane({ lang, scene, session }: Props & { readonly session: DraftSession }) {
-  const text = makeExerciseTexts(lang);
+export function StagePane({ scene, session }: Props & { readonly session: DraftSession }) {
+  const text = makeExerciseTexts(useLang());
   const { draft, hasLostMark, onOffer } = session;
   const heading = useRef<HTMLHeadingElement>(null);
   const hasActed = useRef(false);
@@ -105,10 +106,10 @@ export function StagePane({ lang, scene, session }: Props & { readonly session: 
           <p class="maker-warning">{text(draft.stage === 'build' ? 'lostStart' : 'lostStep')}</p>
         ) : null}
         {draft.stage === 'goals' || draft.stage === 'texts' ? (
-          <LateActions lang={lang} scene={scene} draft={draft} />
+          <LateActions scene={scene} draft={draft} />
         ) : null}
       </div>
-      <Stage lang={lang} scene={scene} {...session} update={update} />
+      <Stage scene={scene} {...session} update={update} />
       <a class="maker-list-link" href="#own-exercises">
         {text('list.title')}
       </a>

@@ -1,8 +1,8 @@
 /** Validates exercise files in a web worker, and shows the progress and the problems found. */
 import { useEffect, useRef } from 'preact/hooks';
 import type { ValidationRequest, ValidationResult } from '../../../course/make-exercise/validate-file.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import { useJob } from '../../ui/job/useJob.ts';
 import { exerciseProblemText } from '../shared-exercise/link-and-messages.ts';
@@ -11,14 +11,14 @@ import { makeExerciseTexts } from './texts.ts';
 export const hasPassed = (result: ValidationResult) => 'problems' in result && result.problems.length === 0;
 
 interface Props {
-  readonly lang: Lang;
   /** The contents of the exercise files to check. Passing a new array restarts the check. */
   readonly files: readonly string[];
   /** Called for each file as soon as it is checked. */
   readonly onResult: (result: ValidationResult, index: number) => void;
 }
 
-export function Validation({ lang, files, onResult }: Props) {
+export function Validation({ files, onResult }: Props) {
+  const lang = useLang();
   const text = makeExerciseTexts(lang);
   const job = useJob<ValidationRequest, ValidationResult>('exercise-check');
   const reported = useRef(0);
@@ -52,7 +52,6 @@ export function Validation({ lang, files, onResult }: Props) {
 }
 
 interface ProblemsProps {
-  readonly lang: Lang;
   readonly result: ValidationResult;
   /**
    * Whether the exercise was recorded in "Make an exercise". The advice then refers to the recording instead of lines in a
@@ -61,7 +60,8 @@ interface ProblemsProps {
   readonly isRecorded?: boolean;
 }
 
-export function Problems({ lang, result, isRecorded = false }: ProblemsProps) {
+export function Problems({ result, isRecorded = false }: ProblemsProps) {
+  const lang = useLang();
   const text = makeExerciseTexts(lang);
   if ('refusal' in result) return <p class="maker-warning">{exerciseProblemText(lang, result.refusal)}</p>;
   return (

@@ -3,12 +3,12 @@ import { useMemo, useState } from 'preact/hooks';
 import type { RecordedExercise } from '../../../course/make-exercise/record.ts';
 import type { ValidationResult } from '../../../course/make-exercise/validate-file.ts';
 import type { FormTexts } from '../../../course/make-exercise/write-file.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Choice } from '../../ui/controls/Choice.tsx';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { ownExercises } from '../../ui/files/document-store.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import type { Draft } from './draft.ts';
 import { ExerciseTextsForm } from './ExerciseTextsForm.tsx';
@@ -23,7 +23,6 @@ import { hasPassed, Problems, Validation } from './Validation.tsx';
 const KINDS = ['lab', 'drill'] as const;
 
 interface Props extends DraftSession {
-  readonly lang: Lang;
   readonly recorded: RecordedExercise;
 }
 
@@ -34,19 +33,17 @@ function draftTexts({ words, marks }: Draft): FormTexts {
 }
 
 export function GoalStage({
-  lang,
   recorded,
   recorder,
   draft,
   update,
   onBack,
 }: Props & { readonly recorder: Recorder; readonly onBack: () => void }) {
-  const text = makeExerciseTexts(lang);
+  const text = makeExerciseTexts(useLang());
   const isComplete = chosenOffers(recorded, draft.goals).every((offers) => offers.length > 0);
   return (
     <>
       <GoalChoice
-        lang={lang}
         recorder={recorder}
         recorded={recorded}
         goals={draft.goals}
@@ -68,7 +65,8 @@ interface TextProps extends Omit<Props, 'recorded'> {
   readonly recorder: Recorder | undefined;
 }
 
-export function TextStage({ lang, recorded, recorder, draft, update }: TextProps) {
+export function TextStage({ recorded, recorder, draft, update }: TextProps) {
+  const lang = useLang();
   const text = makeExerciseTexts(lang);
   const goals =
     recorded && recorder
@@ -78,7 +76,6 @@ export function TextStage({ lang, recorded, recorder, draft, update }: TextProps
       : [];
   return (
     <ExerciseTextsForm
-      lang={lang}
       words={draftTexts(draft)}
       goals={goals}
       onChange={(words) => update({ words })}
@@ -104,7 +101,8 @@ export function TextStage({ lang, recorded, recorder, draft, update }: TextProps
   );
 }
 
-export function ValidationStage({ lang, recorded, draft, update }: Props) {
+export function ValidationStage({ recorded, draft, update }: Props) {
+  const lang = useLang();
   const text = makeExerciseTexts(lang);
   const tools = useModule(() => import('./files.ts'), true);
   const [failed, setFailed] = useState<ValidationResult>();
@@ -126,9 +124,9 @@ export function ValidationStage({ lang, recorded, draft, update }: Props) {
   return (
     <>
       <p>{text('check.how')}</p>
-      {written ? <Validation lang={lang} files={written.files} onResult={onResult} /> : null}
+      {written ? <Validation files={written.files} onResult={onResult} /> : null}
       <div class="maker-stack" role="alert">
-        {failed ? <Problems lang={lang} result={failed} isRecorded /> : null}
+        {failed ? <Problems result={failed} isRecorded /> : null}
       </div>
       <div class="button-row">
         <Button onClick={() => update({ stage: 'goals' })}>{text('check.toGoals')}</Button>
@@ -139,11 +137,11 @@ export function ValidationStage({ lang, recorded, draft, update }: Props) {
 }
 
 export function ShareStage({
-  lang,
   draft: { id = '' },
   update,
   onNew,
 }: Omit<Props, 'recorded'> & { readonly onNew: () => void }) {
+  const lang = useLang();
   const text = makeExerciseTexts(lang);
   const file = useMemo(() => ownExercises.read(id), [id, savedExercisesVersion.value]);
   // Reload the texts from the saved file, because the trainer may have edited them in the list of saved exercises.
@@ -161,7 +159,7 @@ export function ShareStage({
           <p>
             <Status tone="healthy">{text('share.checked')}</Status>
           </p>
-          <Share lang={lang} id={id} file={file} />
+          <Share id={id} file={file} />
         </>
       )}
       <div class="button-row">

@@ -4,7 +4,7 @@
  */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Mark } from '../../../course/make-exercise/marks.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { TaskRunner } from '../../workbench/scene/task-runner.ts';
 import type { Recording } from './recorder.ts';
@@ -19,8 +19,8 @@ export function useRecording(
   scene: ClusterScene,
   recorder: Recorder | undefined,
   marks: readonly Mark[] | undefined,
-  lang: Lang,
 ): Recording | undefined {
+  const lang = useLang();
   const runner = useMemo(() => new TaskRunner(), []);
   const [result, setResult] = useState<{ readonly marks: readonly Mark[]; readonly recording: Recording }>();
   const isReady = scene.status.value === 'ready';

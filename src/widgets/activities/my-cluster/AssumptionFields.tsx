@@ -8,15 +8,14 @@ import { ASSUMPTION_RANGES, STORAGE_GUESSES } from '../../../my-cluster/assumpti
 import { storageSystems } from '../../../my-cluster/report/failures.ts';
 import { withAssumedStorage } from '../../../my-cluster/simulated-copy/guests.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import '../../ui/controls/fields.css';
-import type { Lang } from '../../../i18n/language.ts';
 import { lacksDiskSize } from '../../../my-cluster/sentences/assumed-text.ts';
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { Select } from '../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../ui/controls/WholeNumberField.tsx';
 
 interface Props {
-  readonly lang: Lang;
   readonly cluster: Cluster;
   readonly onChange: (assumptions: Assumptions) => void;
 }
@@ -24,9 +23,9 @@ interface Props {
 const NUMBERS = ['bootSeconds', 'diskGb'] as const;
 const FLAGS = ['hasQdevice', 'hasSharedSwitch', 'hasBonds'] as const;
 
-export function AssumptionFields({ lang, cluster, onChange }: Props) {
+export function AssumptionFields({ cluster, onChange }: Props) {
   const { inventory, assumptions } = cluster;
-  const text = myClusterTexts(lang);
+  const text = myClusterTexts(useLang());
   const { links, clientLink } = assumptions;
   const change = (part: Partial<Assumptions>) => onChange({ ...assumptions, ...part });
   const upTo = (count: number) => Array.from({ length: count }, (_, at) => at);
@@ -41,7 +40,6 @@ export function AssumptionFields({ lang, cluster, onChange }: Props) {
       {NUMBERS.filter((key) => isRelevant[key]).map((key) => (
         <WholeNumberField
           key={key}
-          lang={lang}
           id={`mc-${key}`}
           label={text(`field.${key}`)}
           value={assumptions[key]}

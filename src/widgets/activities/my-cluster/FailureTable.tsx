@@ -1,11 +1,11 @@
 /** The "My cluster" report's table of simulated failures and their effects, with equal rows merged. */
 import { useMemo, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster } from '../../../my-cluster/assumptions.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
 import { type Finding, type TableRow, tableOf } from '../../../my-cluster/sentences/report-text.ts';
 import { type ClusterTexts, myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { riskElementId } from './Risks.tsx';
@@ -14,7 +14,6 @@ import { Statements } from './Statements.tsx';
 const COLUMNS = ['failure', 'quorum', 'effect', 'downtime', 'loss', 'open'] as const;
 
 interface Props {
-  readonly lang: Lang;
   readonly cluster: Cluster;
   readonly rows: readonly Row[];
   readonly findings: readonly Finding[];
@@ -67,8 +66,8 @@ function FailureRow({ text, row, onOpen }: RowProps) {
   );
 }
 
-export function FailureTable({ lang, cluster, rows, findings }: Props) {
-  const text = myClusterTexts(lang);
+export function FailureTable({ cluster, rows, findings }: Props) {
+  const text = myClusterTexts(useLang());
   const table = useMemo(() => tableOf(text, cluster, rows, findings), [rows, findings]);
   const [opened, setOpened] = useState<Row>();
   const workbench = useModule(() => import('./RowWorkbench.tsx'), opened !== undefined);
@@ -90,12 +89,7 @@ export function FailureTable({ lang, cluster, rows, findings }: Props) {
       </Table>
       <p class="mc-muted">{text('report.footnote')}</p>
       {opened && workbench ? (
-        <workbench.RowWorkbench
-          lang={lang}
-          cluster={cluster}
-          row={opened}
-          onClose={() => setOpened(undefined)}
-        />
+        <workbench.RowWorkbench cluster={cluster} row={opened} onClose={() => setOpened(undefined)} />
       ) : null}
     </div>
   );

@@ -3,7 +3,6 @@
  * text box; only the inventory parsed from it is passed on.
  */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster } from '../../../my-cluster/assumptions.ts';
 import { defaultAssumptions } from '../../../my-cluster/assumptions.ts';
 import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
@@ -11,6 +10,7 @@ import { importCluster } from '../../../my-cluster/resolve/resolve.ts';
 import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
 import { onAddressChange, partInAddress, writePart } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import './my-cluster.css';
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { saveClusterOnLanguageSwitch, takeSavedCluster } from './language-switch.ts';
@@ -34,8 +34,8 @@ function selectLines(box: HTMLTextAreaElement, { from, to }: LineRange): void {
   box.scrollTop = (box.scrollHeight * (from - 2)) / lines.length;
 }
 
-function MyCluster({ lang }: { readonly lang: Lang }) {
-  const text = myClusterTexts(lang);
+function MyCluster() {
+  const text = myClusterTexts(useLang());
   const box = useRef<HTMLTextAreaElement>(null);
   const [imported, setImported] = useState<Imported>();
   const [problem, setProblem] = useState<string>();
@@ -101,7 +101,6 @@ function MyCluster({ lang }: { readonly lang: Lang }) {
         <div hidden={edits.isChanged}>
           <Report
             {...imported}
-            lang={lang}
             onAssume={(assumptions) =>
               setImported({ ...imported, cluster: { ...imported.cluster, assumptions } })
             }

@@ -3,7 +3,6 @@
  * the capacity calculator or "Expand a ZFS pool".
  */
 
-import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster } from '../../../my-cluster/assumptions.ts';
 import type { Guest, Pool } from '../../../my-cluster/inventory.ts';
 import { poolText } from '../../../my-cluster/sentences/input-text.ts';
@@ -12,6 +11,7 @@ import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { GuestPill, NodeBox, QDeviceMark } from '../../ui/drawings/Node.tsx';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { encodeFields, fragmentTo } from '../../ui/frame/fragment.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { capacityFields, expandPoolFields } from './pool-links.ts';
 
@@ -19,15 +19,8 @@ const GUESTS_PER_NODE = 24;
 /** The maximum number of guests shown in total, divided evenly among the nodes. */
 const GUESTS_IN_ALL = 120;
 
-function PoolLine({
-  lang,
-  pool,
-  diskGb,
-}: {
-  readonly lang: Lang;
-  readonly pool: Pool;
-  readonly diskGb: number;
-}) {
+function PoolLine({ pool, diskGb }: { readonly pool: Pool; readonly diskGb: number }) {
+  const lang = useLang();
   const text = myClusterTexts(lang);
   const links = [
     {
@@ -59,16 +52,8 @@ function PoolLine({
   );
 }
 
-function Guests({
-  lang,
-  guests,
-  max,
-}: {
-  readonly lang: Lang;
-  readonly guests: readonly Guest[];
-  readonly max: number;
-}) {
-  const text = myClusterTexts(lang);
+function Guests({ guests, max }: { readonly guests: readonly Guest[]; readonly max: number }) {
+  const text = myClusterTexts(useLang());
   if (guests.length === 0) return null;
   return (
     <ul class="plain-list mc-guests">
@@ -84,14 +69,8 @@ function Guests({
   );
 }
 
-export function NodeCards({
-  lang,
-  cluster: { inventory, assumptions },
-}: {
-  readonly lang: Lang;
-  readonly cluster: Cluster;
-}) {
-  const text = myClusterTexts(lang);
+export function NodeCards({ cluster: { inventory, assumptions } }: { readonly cluster: Cluster }) {
+  const text = myClusterTexts(useLang());
   const guestsShown = Math.min(GUESTS_PER_NODE, Math.floor(GUESTS_IN_ALL / inventory.nodes.length));
   return (
     <>
@@ -107,15 +86,11 @@ export function NodeCards({
                 </>
               }
             >
-              <Guests
-                lang={lang}
-                max={guestsShown}
-                guests={inventory.guests.filter(({ node }) => node === name)}
-              />
+              <Guests max={guestsShown} guests={inventory.guests.filter(({ node }) => node === name)} />
               {inventory.pools
                 .filter(({ node }) => node === name)
                 .map((pool) => (
-                  <PoolLine key={pool.name} lang={lang} pool={pool} diskGb={assumptions.diskGb} />
+                  <PoolLine key={pool.name} pool={pool} diskGb={assumptions.diskGb} />
                 ))}
             </NodeBox>
           </li>

@@ -3,7 +3,6 @@
  * input.
  */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import type { Assumptions, Cluster } from '../../../my-cluster/assumptions.ts';
 import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
 import { assumedSentences } from '../../../my-cluster/sentences/assumed-text.ts';
@@ -15,6 +14,7 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { linkWith } from '../../ui/frame/address.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { AssumptionFields } from './AssumptionFields.tsx';
 import { FailureTable } from './FailureTable.tsx';
 import { NeverChecked } from './NeverChecked.tsx';
@@ -29,15 +29,14 @@ import './failures.css';
 import './risks.css';
 
 interface Props {
-  readonly lang: Lang;
   readonly cluster: Cluster;
   readonly paste?: Paste;
   readonly onAssume: (assumptions: Assumptions) => void;
   readonly onShowLines: (range: LineRange) => void;
 }
 
-function Actions({ lang, cluster }: Pick<Props, 'lang' | 'cluster'>) {
-  const text = myClusterTexts(lang);
+function Actions({ cluster }: Pick<Props, 'cluster'>) {
+  const text = myClusterTexts(useLang());
   const [keepsNames, setKeepsNames] = useState(false);
   return (
     <div class="mc-actions mc-share">
@@ -66,7 +65,8 @@ function Sentences({ sentences }: { readonly sentences: readonly string[] }) {
   );
 }
 
-export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: Props) {
+export function Report({ cluster: pasted, paste, onAssume, onShowLines }: Props) {
+  const lang = useLang();
   const text = myClusterTexts(lang);
   const cluster = useMemo(() => withAssumedStorage(pasted), [pasted]);
   const assumed = useMemo(() => assumedSentences(text, pasted), [pasted]);
@@ -76,11 +76,8 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
   const { findings, notChecked } = assessment;
   const { date, isAnonymised } = cluster.inventory;
   // The report re-renders for every simulated failure. Memoising these elements keeps them from re-rendering with it.
-  const risks = useMemo(
-    () => <Risks lang={lang} cluster={cluster} assessment={assessment} rows={rows} />,
-    [assessment],
-  );
-  const nodes = useMemo(() => <NodeCards lang={lang} cluster={cluster} />, [cluster]);
+  const risks = useMemo(() => <Risks cluster={cluster} assessment={assessment} rows={rows} />, [assessment]);
+  const nodes = useMemo(() => <NodeCards cluster={cluster} />, [cluster]);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     heading.current?.focus({ preventScroll: true });
@@ -113,7 +110,7 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
           <b>{text('anonymised')}</b>
         </p>
       ) : null}
-      <Actions lang={lang} cluster={pasted} />
+      <Actions cluster={pasted} />
       <Progress text={text} simulation={simulation} />
       {findings.length > 0 ? (
         <>
@@ -129,14 +126,14 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
       <div class="mc-folds">
         <details>
           <summary>{text('report.assume')}</summary>
-          <AssumptionFields lang={lang} cluster={pasted} onChange={onAssume} />
+          <AssumptionFields cluster={pasted} onChange={onAssume} />
           <Verdict text={text} assessment={assessment} />
         </details>
       </div>
       <h3>{text('report.title')}</h3>
       <p class="mc-muted mc-lead">{rows ? failureCountText : text('report.unfinished')}</p>
       {simulation.rows.length > 0 ? (
-        <FailureTable lang={lang} cluster={cluster} findings={findings} rows={simulation.rows} />
+        <FailureTable cluster={cluster} findings={findings} rows={simulation.rows} />
       ) : null}
       <h3>{text('nodes')}</h3>
       {nodes}

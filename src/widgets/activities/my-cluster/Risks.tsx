@@ -1,19 +1,18 @@
 /** Lists the risks found in a pasted cluster by severity, each with its fix. */
 import { Fragment } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster } from '../../../my-cluster/assumptions.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
 import { withFix } from '../../../my-cluster/risks/fixed.ts';
 import { type Assessment, commandBlocks, type Finding } from '../../../my-cluster/sentences/report-text.ts';
 import { type ClusterTexts, myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { FixTrial } from './FixTrial.tsx';
 import { Badge, SEVERITY_TONES } from './Severity.tsx';
 
 interface Props {
-  readonly lang: Lang;
   readonly cluster: Cluster;
   readonly assessment: Assessment;
   /** The results of all simulated failures; absent until the simulation has finished. */
@@ -58,7 +57,8 @@ function Commands({ text, finding }: { readonly text: ClusterTexts; readonly fin
   ));
 }
 
-function RiskItem({ lang, cluster, assessment, rows, finding, isTried, onTry }: ItemProps) {
+function RiskItem({ cluster, assessment, rows, finding, isTried, onTry }: ItemProps) {
+  const lang = useLang();
   const text = myClusterTexts(lang);
   const { risk, title, why, fix, page } = finding;
   const [isOpen, setOpen] = useState(false);

@@ -3,7 +3,6 @@
  * the user's cluster never reach the URL or storage.
  */
 import { useCallback, useEffect, useMemo, useRef } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster } from '../../../my-cluster/assumptions.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
 import { guestLabel, nameList } from '../../../my-cluster/sentences/names.ts';
@@ -12,6 +11,7 @@ import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { differencesOf } from '../../../my-cluster/simulated-copy/differences.ts';
 import { failureRun } from '../../../my-cluster/simulated-copy/failure-run.ts';
 import { SIMULATED_GUESTS_MAX } from '../../../my-cluster/simulated-copy/guests.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
@@ -22,7 +22,6 @@ import { Statements } from './Statements.tsx';
 const NAME = 'my-cluster-workbench';
 
 interface Props {
-  readonly lang: Lang;
   readonly cluster: Cluster;
   readonly row: Row;
   readonly onClose: () => void;
@@ -33,7 +32,8 @@ function hostToWatch({ failure: { kind, node } }: Row, hosts: readonly string[])
   return (kind === 'disk' ? node : hosts.find((host) => host !== node)) ?? hosts[0] ?? '';
 }
 
-export function RowWorkbench({ lang, cluster, row, onClose }: Props) {
+export function RowWorkbench({ cluster, row, onClose }: Props) {
+  const lang = useLang();
   const text = myClusterTexts(lang);
   const isClosed = useRef(false);
   const run = useMemo(() => failureRun(cluster, row.failure), [row]);
@@ -64,7 +64,6 @@ export function RowWorkbench({ lang, cluster, row, onClose }: Props) {
   const heading = text('bench.title', { failure: title });
   return (
     <WorkbenchDialog
-      lang={lang}
       scene={scene}
       adaptPicture={adaptPicture}
       onClose={onClose}

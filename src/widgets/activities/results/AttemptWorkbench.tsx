@@ -11,7 +11,7 @@ import { gradedJournal } from '../../../course/assignment/table.ts';
 import { fingerprintOf } from '../../../course/base/fingerprint.ts';
 import { encodeRun } from '../../../course/run/saved-run.ts';
 import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { resetTabs } from '../../workbench/browser.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
@@ -20,7 +20,6 @@ import { Findings } from './Findings.tsx';
 import { resultsTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly title: string;
   readonly task: AssignedTask;
   readonly result: TaskResult;
@@ -29,7 +28,8 @@ interface Props {
   readonly onClose: () => void;
 }
 
-export function AttemptWorkbench({ lang, title, task, result, start, journal, onClose }: Props) {
+export function AttemptWorkbench({ title, task, result, start, journal, onClose }: Props) {
+  const lang = useLang();
   const text = resultsTexts(lang);
   // Scenes live as long as the page, so all attempts at the same task share one scene.
   const name = `attempt-${fingerprintOf(start)}`;
@@ -61,7 +61,6 @@ export function AttemptWorkbench({ lang, title, task, result, start, journal, on
   }, []);
   return (
     <WorkbenchDialog
-      lang={lang}
       scene={scene}
       name={name}
       title={title}
@@ -70,7 +69,7 @@ export function AttemptWorkbench({ lang, title, task, result, start, journal, on
       onReset={play}
       taskPane={
         <div class="wb-prose">
-          <Findings lang={lang} text={text} task={task} result={result} />
+          <Findings text={text} task={task} result={result} />
           <p>{text('bench.hint')}</p>
         </div>
       }

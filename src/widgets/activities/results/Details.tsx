@@ -5,9 +5,9 @@ import { plainText } from '../../../course/assignment/plain-text.ts';
 import { type ReceivedHandIn, unpackWork } from '../../../course/assignment/received.ts';
 import type { TaskResult } from '../../../course/assignment/result.ts';
 import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { Findings } from './Findings.tsx';
 import { resultsTexts, taskTitle, timeText } from './texts.ts';
@@ -19,7 +19,6 @@ export interface Attempt {
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly tasks: readonly AssignedTask[];
   readonly attempt: Attempt;
   /** The task's initial cluster state; undefined if the task has no cluster. */
@@ -27,7 +26,8 @@ interface Props {
   readonly onClose: () => void;
 }
 
-export function Details({ lang, tasks, attempt: { received, task, result }, start, onClose }: Props) {
+export function Details({ tasks, attempt: { received, task, result }, start, onClose }: Props) {
+  const lang = useLang();
   const text = resultsTexts(lang);
   const journal = useMemo(() => unpackWork(received)[task.id]?.journal, [received, task]);
   const [isWorkbenchOpen, setWorkbenchOpen] = useState(false);
@@ -51,19 +51,19 @@ export function Details({ lang, tasks, attempt: { received, task, result }, star
               </Button>
             </p>
           ) : null}
-          <Findings lang={lang} text={text} task={task} result={result} />
+          <Findings text={text} task={task} result={result} />
           {list && actions ? (
             <>
               <h3>{text('actions')}</h3>
               {actions.length > 0 ? (
-                <list.ActionList lang={lang} entries={actions.slice(0, gradedActionCount)} />
+                <list.ActionList entries={actions.slice(0, gradedActionCount)} />
               ) : (
                 <p>{text('actions.none')}</p>
               )}
               {gradedActionCount < actions.length ? (
                 <>
                   <h3>{text('actions.afterPass')}</h3>
-                  <list.ActionList lang={lang} entries={actions.slice(gradedActionCount)} />
+                  <list.ActionList entries={actions.slice(gradedActionCount)} />
                 </>
               ) : null}
             </>
@@ -72,7 +72,6 @@ export function Details({ lang, tasks, attempt: { received, task, result }, star
       </Dialog>
       {isWorkbenchOpen && workbench && start && journal ? (
         <workbench.AttemptWorkbench
-          lang={lang}
           title={title}
           task={task}
           result={result}

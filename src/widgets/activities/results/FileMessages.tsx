@@ -4,11 +4,11 @@ import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { StatusIcon } from '../../ui/drawings/StatusIcon.tsx';
 import { fileProblemText } from '../../ui/files/texts.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import { resultsTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly inbox: Inbox;
   readonly shownId: string | undefined;
 }
@@ -21,7 +21,8 @@ function causeText(lang: Lang, refusal: RejectedFile): string {
     : text('file.too-many', { count: HAND_INS_MAX.toLocaleString(lang) });
 }
 
-export function FileMessages({ lang, inbox, shownId }: Props) {
+export function FileMessages({ inbox, shownId }: Props) {
+  const lang = useLang();
   const text = resultsTexts(lang);
   const { ref, tabIndex } = useScrollStop<HTMLElement>();
   const shown = shownId === undefined ? undefined : inbox.assignments.get(shownId)?.assignment;

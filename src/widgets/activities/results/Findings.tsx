@@ -4,8 +4,8 @@ import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { GradedItem, TaskResult } from '../../../course/assignment/result.ts';
 import { isAttempt } from '../../../course/assignment/table.ts';
 import { PASS_PERCENT } from '../../../course/progress/progress.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { costTexts } from '../drill/costs.ts';
 import { writtenRule } from '../exam/topic-names.ts';
@@ -29,7 +29,8 @@ function ItemState({ text, task, item }: Omit<Props, 'result'> & { readonly item
   );
 }
 
-export function Findings({ lang, text, task, result }: Props & { readonly lang: Lang }) {
+export function Findings({ text, task, result }: Props) {
+  const lang = useLang();
   const { status, items, harms, help, costs, namedCause } = result;
   const met = metText(text, task, result);
   return (

@@ -2,20 +2,19 @@
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import { type Grades, missedItems } from '../../../course/assignment/table.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { isQuestionTask, resultsTexts, taskTitle } from './texts.ts';
 
 const SHOWN_MAX = 8;
 
 interface Props {
-  readonly lang: Lang;
   readonly tasks: readonly AssignedTask[];
   readonly grades: readonly Grades[];
 }
 
-export function MostMissed({ lang, tasks, grades }: Props) {
-  const text = resultsTexts(lang);
+export function MostMissed({ tasks, grades }: Props) {
+  const text = resultsTexts(useLang());
   const missed = missedItems(tasks, grades);
   const lists = [
     { kind: 'goals', items: missed.filter(({ task }) => !isQuestionTask(task)) },

@@ -8,9 +8,9 @@ import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
 import { rowsOf } from '../../../course/assignment/table.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import { fileNameOf } from '../../../course/files/file-name.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { saveFile } from '../../ui/browser/save-file.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import { type Attempt, Details } from './Details.tsx';
 import { startOf } from './grading.ts';
@@ -21,7 +21,6 @@ import { resultsTexts } from './texts.ts';
 import { useGrading } from './useGrading.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly tickets: readonly TicketEntry[];
   readonly id: string;
   readonly assignment: Assignment;
@@ -30,12 +29,13 @@ interface Props {
   readonly onRemove: (received: ReceivedHandIn) => void;
 }
 
-export function Report({ lang, tickets, id, assignment, handIns: all, onRemove }: Props) {
+export function Report({ tickets, id, assignment, handIns: all, onRemove }: Props) {
+  const lang = useLang();
   const text = resultsTexts(lang);
   const { tasks, title } = assignment;
   const rows = useMemo(() => rowsOf(handInsFor({ handIns: all }, id), lang), [all, id]);
   const handIns = useMemo(() => rows.map(({ received }) => received), [rows]);
-  const grading = useGrading({ lang, tickets, assignment, handIns });
+  const grading = useGrading({ tickets, assignment, handIns });
   const { phase, stop, gradesOf, material, revision } = grading;
   const [opened, setOpened] = useState<Attempt>();
   const heading = useRef<HTMLHeadingElement>(null);
@@ -57,7 +57,6 @@ export function Report({ lang, tickets, id, assignment, handIns: all, onRemove }
     return (
       <>
         <ResultsTable
-          lang={lang}
           tasks={tasks}
           rows={rows}
           gradesOf={gradesOf}
@@ -65,7 +64,7 @@ export function Report({ lang, tickets, id, assignment, handIns: all, onRemove }
           onOpen={setOpened}
           onRemove={remove}
         />
-        <MostMissed lang={lang} tasks={tasks} grades={handIns.map(gradesOf)} />
+        <MostMissed tasks={tasks} grades={handIns.map(gradesOf)} />
       </>
     );
   }, [rows, revision, isRunning]);
@@ -112,7 +111,6 @@ export function Report({ lang, tickets, id, assignment, handIns: all, onRemove }
       {rows.length > 0 ? results : null}
       {opened ? (
         <Details
-          lang={lang}
           tasks={tasks}
           attempt={opened}
           start={material && startOf(material, opened.task.id)}

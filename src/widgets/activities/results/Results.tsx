@@ -12,10 +12,10 @@ import {
 } from '../../../course/assignment/inbox.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Select } from '../../ui/controls/Select.tsx';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { FileMessages } from './FileMessages.tsx';
 import './results.css';
@@ -23,11 +23,11 @@ import { resultsTexts, timeText } from './texts.ts';
 import { useInbox } from './useInbox.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly tickets: readonly TicketEntry[];
 }
 
-function Results({ lang, tickets }: Props) {
+function Results({ tickets }: Props) {
+  const lang = useLang();
   const text = resultsTexts(lang);
   const { inbox, setInbox, unread, add } = useInbox();
   const { assignments, handIns, refusals } = inbox;
@@ -49,7 +49,6 @@ function Results({ lang, tickets }: Props) {
   return (
     <div class="results not-content" ref={root}>
       <FileDrop
-        lang={lang}
         label={text('files.choose')}
         accept=".json,application/json,text/plain"
         isMultiple
@@ -82,7 +81,7 @@ function Results({ lang, tickets }: Props) {
           </button>
         ) : null}
       </div>
-      <FileMessages lang={lang} inbox={inbox} shownId={id} />
+      <FileMessages inbox={inbox} shownId={id} />
       {id !== undefined && assignments.size > 1 ? (
         <Select
           id={selectId}
@@ -101,7 +100,6 @@ function Results({ lang, tickets }: Props) {
       ) : null}
       {report && assignment && id !== undefined ? (
         <report.Report
-          lang={lang}
           tickets={tickets}
           id={id}
           assignment={assignment}

@@ -6,8 +6,8 @@ import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
 import { type Grades, type Row, scoreOf, totalOf } from '../../../course/assignment/table.ts';
 import { helpVerdict } from '../../../course/progress/help.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import type { Attempt } from './Details.tsx';
 import { metText, StatusWord } from './Outcome.tsx';
@@ -22,7 +22,6 @@ const UNSCROLLED_ROWS_MAX = 15;
 const EAGER_ROWS_MAX = 100;
 
 interface Shared {
-  readonly lang: Lang;
   readonly tasks: readonly AssignedTask[];
   readonly isRunning: boolean;
   readonly onOpen: (attempt: Attempt) => void;
@@ -68,7 +67,6 @@ function Cell({ text, title, attempt, onOpen }: CellProps) {
 }
 
 function PersonRow({
-  lang,
   tasks,
   row,
   grades,
@@ -76,6 +74,7 @@ function PersonRow({
   onOpen,
   onRemove,
 }: Shared & { readonly row: Row; readonly grades: Grades }) {
+  const lang = useLang();
   const text = resultsTexts(lang);
   const { received, hasNamesake } = row;
   const score = scoreOf(tasks, grades);
@@ -129,12 +128,8 @@ function PersonRow({
   }, [received, hasNamesake, grades, isWaiting]);
 }
 
-function Totals({
-  lang,
-  tasks,
-  grades,
-}: Pick<Shared, 'lang' | 'tasks'> & { readonly grades: readonly Grades[] }) {
-  const text = resultsTexts(lang);
+function Totals({ tasks, grades }: Pick<Shared, 'tasks'> & { readonly grades: readonly Grades[] }) {
+  const text = resultsTexts(useLang());
   const scores = grades.flatMap((one) => scoreOf(tasks, one) ?? []);
   const complete = scores.filter(({ passed, total }) => total > 0 && passed === total);
   return (
@@ -166,8 +161,8 @@ interface Props extends Shared {
 }
 
 export function ResultsTable({ rows, gradesOf, ...shared }: Props) {
-  const { lang, tasks } = shared;
-  const text = resultsTexts(lang);
+  const { tasks } = shared;
+  const text = resultsTexts(useLang());
   const { ref, tabIndex } = useScrollStop<HTMLElement>();
   return (
     <>
@@ -205,7 +200,7 @@ export function ResultsTable({ rows, gradesOf, ...shared }: Props) {
             ))}
           </tbody>
           <tfoot>
-            <Totals lang={lang} tasks={tasks} grades={rows.map(({ received }) => gradesOf(received))} />
+            <Totals tasks={tasks} grades={rows.map(({ received }) => gradesOf(received))} />
           </tfoot>
         </table>
       </section>

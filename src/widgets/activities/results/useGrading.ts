@@ -4,7 +4,7 @@ import type { Assignment } from '../../../course/assignment/assignment.ts';
 import { Gradebook, nextBatch } from '../../../course/assignment/gradebook.ts';
 import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { type Phase, useJob } from '../../ui/job/useJob.ts';
 import { type GradePart, type GradeRequest, type GradingMaterial, loadMaterial } from './grading.ts';
 
@@ -21,13 +21,13 @@ const REDRAW_MS = 1000;
 type StopReason = 'cancelled' | 'broken' | 'unloaded';
 
 interface Input {
-  readonly lang: Lang;
   readonly tickets: readonly TicketEntry[];
   readonly assignment: Assignment;
   readonly handIns: readonly ReceivedHandIn[];
 }
 
-export function useGrading({ lang, tickets, assignment, handIns }: Input) {
+export function useGrading({ tickets, assignment, handIns }: Input) {
+  const lang = useLang();
   const [book] = useState(() => new Gradebook());
   /** Incremented whenever the gradebook changes. */
   const [revision, setRevision] = useState(0);

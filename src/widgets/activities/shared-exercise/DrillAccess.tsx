@@ -10,6 +10,7 @@ import { faultLabel } from '../../../course/exercise/sentence.ts';
 import type { ClusterSpec } from '../../../simulator/scenario.ts';
 import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import type { TaskPaneProps } from '../lab/task-pane-props.ts';
@@ -19,7 +20,8 @@ interface Props extends TaskPaneProps {
   readonly cluster: ClusterSpec;
 }
 
-function HardwareJobMenu({ lang, controller, scene, cluster }: Props) {
+function HardwareJobMenu({ controller, scene, cluster }: Props) {
+  const lang = useLang();
   const text = sharedTexts(lang);
   const jobs = useMemo(() => {
     const wording = { lang, sentences: checkSentences(lang) };
@@ -58,7 +60,7 @@ function HardwareJobMenu({ lang, controller, scene, cluster }: Props) {
 }
 
 export function DrillAccess(props: Props) {
-  const text = sharedTexts(props.lang);
+  const text = sharedTexts(useLang());
   return (
     <>
       <Paragraph class="guide-note" text={text('access.text', { password: ROOT_PASSWORD })} />

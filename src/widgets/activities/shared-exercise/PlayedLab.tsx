@@ -43,7 +43,7 @@ function createLabHost({ setting, lab, start }: Props) {
       title: verdict?.result === 'harmed' ? sharedTexts(lang)('verdict.harmed') : undefined,
       content: (
         <>
-          <StepsVerdict lang={lang} verdict={verdict} />
+          <StepsVerdict verdict={verdict} />
           <p>{setting.ending}</p>
         </>
       ),
@@ -55,9 +55,7 @@ function createLabHost({ setting, lab, start }: Props) {
         <parts.LabTaskPane
           {...props}
           ending={ending}
-          openVerdict={
-            verdict?.status === 'passed' ? undefined : <StepsVerdict lang={lang} verdict={verdict} />
-          }
+          openVerdict={verdict?.status === 'passed' ? undefined : <StepsVerdict verdict={verdict} />}
           extra={isDrill && <DrillAccess {...props} cluster={cluster} />}
         />
       </>
@@ -68,7 +66,7 @@ function createLabHost({ setting, lab, start }: Props) {
     return {
       conceal: isUnsolved,
       picture: isUnsolved ? (
-        <ServerRoom key={scene.runs.value} lang={lang} scene={scene} incident={serverRoomIncident} />
+        <ServerRoom key={scene.runs.value} scene={scene} incident={serverRoomIncident} />
       ) : undefined,
       pane: 'terminal',
       highlight: [],

@@ -13,10 +13,9 @@ interface Props {
 }
 
 export function PlayedTicket({ setting, incident, number = 0 }: Props) {
-  const { lang, lessons, attempt, back, link } = setting;
+  const { lessons, attempt, back, link } = setting;
   return (
     <TicketWorkbench
-      lang={lang}
       lessons={lessons}
       incident={incident}
       number={number}

@@ -1,10 +1,10 @@
 /** The page for shared exercises: runs the exercise encoded in the URL, or asks for a file. */
 import { useEffect, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import type { LessonLinks } from '../drill/FurtherReading.tsx';
@@ -13,14 +13,14 @@ import { EXERCISE_PART, sharedTexts } from './texts.ts';
 import { useFragmentFields } from './useFragmentFields.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly lessons: LessonLinks;
 }
 
 const loadPlayer = () => import('./open.tsx');
 
 /** Asks for an exercise file and encodes it in the URL, so that it survives a reload or a language switch. */
-function ExerciseFilePicker({ lang, problem = '' }: { readonly lang: Lang; readonly problem?: string }) {
+function ExerciseFilePicker({ problem = '' }: { readonly problem?: string }) {
+  const lang = useLang();
   const text = sharedTexts(lang);
   const [message, setMessage] = useState('');
   // Screen readers announce an alert only if its text is set after the element exists.
@@ -40,7 +40,7 @@ function ExerciseFilePicker({ lang, problem = '' }: { readonly lang: Lang; reado
         {message}
       </p>
       <p>{text('intro')}</p>
-      <FileDrop lang={lang} label={text('choose')} accept=".yaml,.yml,.json,.txt" onFiles={open} />
+      <FileDrop label={text('choose')} accept=".yaml,.yml,.json,.txt" onFiles={open} />
       <p>{text('privacy')}</p>
       <p>
         <a href={pagePath(lang, 'trainer/exercise')}>{text('make')}</a>
@@ -49,14 +49,15 @@ function ExerciseFilePicker({ lang, problem = '' }: { readonly lang: Lang; reado
   );
 }
 
-function SharedExercise({ lang, lessons }: Props) {
+function SharedExercise({ lessons }: Props) {
+  const lang = useLang();
   const fields = useFragmentFields(EXERCISE_PART);
   const player = useModule(loadPlayer, Boolean(fields));
-  if (!fields) return <ExerciseFilePicker lang={lang} />;
+  if (!fields) return <ExerciseFilePicker />;
   if (!player) return <p role="status">{sharedTexts(lang)('loading')}</p>;
   const field = fields.file ?? '';
-  const refuse = (problem: string) => <ExerciseFilePicker lang={lang} problem={problem} />;
-  return <player.LinkedExercise key={field} lang={lang} lessons={lessons} field={field} refuse={refuse} />;
+  const refuse = (problem: string) => <ExerciseFilePicker problem={problem} />;
+  return <player.LinkedExercise key={field} lessons={lessons} field={field} refuse={refuse} />;
 }
 
 export default withErrorBoundary(SharedExercise);

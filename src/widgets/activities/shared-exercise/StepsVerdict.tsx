@@ -3,9 +3,9 @@ import { useEffect, useState } from 'preact/hooks';
 import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { TaskRunner } from '../../workbench/scene/task-runner.ts';
 import { Warnings } from '../drill/TicketResult.tsx';
 import { drillTexts } from '../drill/texts.ts';
@@ -38,7 +38,8 @@ export function useOwnVerdict(
   return finished && graded?.marks === finished.marks ? graded?.verdict : undefined;
 }
 
-function Reasons({ lang, verdict }: { readonly lang: Lang; readonly verdict: TaskVerdict }) {
+function Reasons({ verdict }: { readonly verdict: TaskVerdict }) {
+  const lang = useLang();
   const text = resultsTexts(lang);
   const { status, harms = [] } = verdict;
   const noHarm = text(verdict.actionsAfterPass ? 'harms.noneUntilPass' : 'harms.none');
@@ -59,16 +60,11 @@ function Reasons({ lang, verdict }: { readonly lang: Lang; readonly verdict: Tas
   );
 }
 
-export function StepsVerdict({
-  lang,
-  verdict,
-}: {
-  readonly lang: Lang;
-  readonly verdict: TaskVerdict | undefined;
-}) {
+export function StepsVerdict({ verdict }: { readonly verdict: TaskVerdict | undefined }) {
+  const lang = useLang();
   return (
     <div class="played-harms" role="status" {...announced}>
-      {verdict ? <Reasons lang={lang} verdict={verdict} /> : <p>{sharedTexts(lang)('verdict.pending')}</p>}
+      {verdict ? <Reasons verdict={verdict} /> : <p>{sharedTexts(lang)('verdict.pending')}</p>}
     </div>
   );
 }

@@ -12,6 +12,7 @@ import {
 import type { Lang } from '../../../i18n/language.ts';
 import { readText } from '../../ui/files/read-text.ts';
 import { linkWith } from '../../ui/frame/address.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import type { LessonLinks } from '../drill/FurtherReading.tsx';
@@ -42,13 +43,13 @@ function readLink(field: string) {
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly lessons: LessonLinks;
   readonly field: string;
   readonly refuse: (message: string) => ComponentChildren;
 }
 
-export function LinkedExercise({ lang, lessons, field, refuse }: Props) {
+export function LinkedExercise({ lessons, field, refuse }: Props) {
+  const lang = useLang();
   const read = useMemo(() => readLink(field), []);
   if ('problem' in read) return <>{refuse(exerciseProblemText(lang, read))}</>;
   const text = sharedTexts(lang);

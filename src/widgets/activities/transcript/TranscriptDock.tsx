@@ -5,6 +5,7 @@
 
 import { useEffect } from 'preact/hooks';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { closeDock, docked } from '../../workbench/dock.ts';
 import type { WorkbenchProps } from '../../workbench/props.ts';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
@@ -13,13 +14,13 @@ import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import type { TranscriptPlayer } from './player.ts';
 
-interface Props
-  extends Pick<WorkbenchProps, 'lang' | 'name' | 'scene' | 'hosts' | 'view' | 'pane' | 'paneKey'> {
+interface Props extends Pick<WorkbenchProps, 'name' | 'scene' | 'hosts' | 'view' | 'pane' | 'paneKey'> {
   readonly player: TranscriptPlayer;
 }
 
 function TranscriptDock({ player, ...props }: Props) {
-  const { lang, name, scene, hosts } = props;
+  const lang = useLang();
+  const { name, scene, hosts } = props;
   const { link } = useExercise({ scene, name, session: hosts[0] ?? '', isFree: true });
   const isOpen = docked.value === name;
   useEffect(() => {

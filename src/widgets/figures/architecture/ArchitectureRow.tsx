@@ -11,6 +11,7 @@ import {
   minuteClockText,
   type OrderState,
   type Point,
+  useLang,
 } from '../authoring.ts';
 import { type Outcome, REPAIR_S } from './outcomes.ts';
 import { DiskCable, DualNodeLinks, type Row, RowNode, restartedShop, serverOf } from './Row.tsx';
@@ -22,10 +23,11 @@ export const SHUTTER_S = 0.5;
 /** Where the two results stand on a phone, below their headings. */
 const NARROW_COLUMNS = { downtime: 166, loss: 263 } as const;
 
-export function ColumnHeadings({ lang }: Pick<FrameInput, 'lang'>) {
+export function ColumnHeadings() {
+  const text = architectureTexts(useLang());
   return (['downtime', 'loss'] as const).map((name) => (
     <Label key={name} x={NARROW_COLUMNS[name]} y={15} colour="muted">
-      {architectureTexts(lang)(name)}
+      {text(name)}
     </Label>
   ));
 }

@@ -20,7 +20,7 @@ function frame(outcome: Outcome, input: FrameInput): Frame {
   return {
     picture: (
       <>
-        {layout === 'narrow' && <ColumnHeadings lang={lang} />}
+        {layout === 'narrow' && <ColumnHeadings />}
         <ArchitectureRow input={input} row={rowOf(layout, 0)} outcome={outcome} {...progress} />
       </>
     ),

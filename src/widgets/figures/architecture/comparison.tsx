@@ -98,14 +98,14 @@ function Repair({
 }
 
 function ComparisonDrawing({ input, age }: { readonly input: FrameInput; readonly age: number }) {
-  const { lang, layout } = input;
+  const { layout } = input;
   const seconds = realSeconds(input, age);
   const ruleAbove = (at: number) =>
     `M4 ${rowOf(layout, at).top - (layout === 'wide' ? 31 : 24)}H${WIDTHS[layout] - 4}`;
   return (
     <>
       <path d={ruleAbove(1) + ruleAbove(2)} stroke="var(--line)" />
-      {layout === 'narrow' && <ColumnHeadings lang={lang} />}
+      {layout === 'narrow' && <ColumnHeadings />}
       {OUTCOMES.map((outcome, at) => (
         <ArchitectureRow
           key={at}

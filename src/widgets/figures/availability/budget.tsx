@@ -25,6 +25,7 @@ import {
   Squares,
   ToneSign,
   textsOfFigure,
+  useLang,
 } from '../authoring.ts';
 import { FAILOVER_HOURS, REPAIR_HOURS } from './example.ts';
 import { availabilityTexts } from './texts.ts';
@@ -43,7 +44,8 @@ const LAYOUTS = {
 const hoursOf = ({ name }: Action): number => OUTAGE_HOURS[name === 'failover' ? name : 'repair'];
 const totalOf = (outages: readonly Action[]): number => outages.reduce((sum, one) => sum + hoursOf(one), 0);
 
-function Budgets({ lang, hours }: { readonly lang: Lang; readonly hours: number }) {
+function Budgets({ hours }: { readonly hours: number }) {
+  const lang = useLang();
   const text = availabilityTexts(lang);
   return slideClasses.map(({ id, availability, computedHoursPerYear: allowed }, at) => {
     const tone = hours <= allowed ? 'healthy' : 'failed';
@@ -110,7 +112,7 @@ function frame({ lang, layout, time, actions }: FrameInput): Frame {
           <Shop x={63} y={90} open={open} />
         </At>
         <At {...classes}>
-          <Budgets lang={lang} hours={mix(totalOf(past), totalOf(actions), eased(time, failure, CLOSED_S))} />
+          <Budgets hours={mix(totalOf(past), totalOf(actions), eased(time, failure, CLOSED_S))} />
           <Label x={0} y={BASELINES.at(-1) ?? 0} anchor="start" colour="muted">
             {text('budget.key')}
           </Label>

@@ -22,6 +22,7 @@ import {
   sliderValue,
   ToneSign,
   textsOfFigure,
+  useLang,
   WIDTHS,
 } from '../authoring.ts';
 import { FAILOVER_HOURS, MTBF_YEARS, REPAIR_HOURS } from './example.ts';
@@ -91,14 +92,14 @@ function yearlyDowntimeText(unavailability: number): string {
 }
 
 interface YearsProps {
-  readonly lang: Lang;
   readonly width: number;
   readonly mtbf: number;
   readonly mttr: number;
 }
 
 /** The time line, with a bar for each outage. The bars are shifted, so that none stands on its end. */
-function Years({ lang, width, mtbf, mttr }: YearsProps) {
+function Years({ width, mtbf, mttr }: YearsProps) {
+  const lang = useLang();
   const xOf = (year: number): number => (width * year) / SPAN_YEARS;
   const outages = Array.from({ length: SPAN_YEARS / mtbf }, (_, at) => xOf((at + 0.5) * mtbf));
   const height = Math.max(1.5, mttr * UNITS_PER_HOUR);
@@ -170,7 +171,7 @@ function offersFrame(input: FrameInput): Frame {
           {text('offers.average')}
         </Label>
         <At x={MARGIN} y={152}>
-          <Years lang={lang} width={WIDTHS[layout] - 2 * MARGIN} mtbf={mtbf} mttr={mttr} />
+          <Years width={WIDTHS[layout] - 2 * MARGIN} mtbf={mtbf} mttr={mttr} />
         </At>
         {sliders.map((slider) => (
           <SliderTrack key={slider.action} {...slider} />

@@ -78,7 +78,6 @@ export function Pair({ input, servers: { left, right }, off = Number.POSITIVE_IN
       <Server {...left} name="PMX1" state={isOff ? 'off' : 'on'} />
       <Server {...right} name="PMX2" />
       <LabelledShop
-        lang={lang}
         layout={layout}
         server={left}
         open={1 - eased(time, off, 0.5)}

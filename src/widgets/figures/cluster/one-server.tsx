@@ -49,7 +49,7 @@ function frame(input: FrameInput): Frame {
           {common(isOff ? 'customers.turnedAway' : 'customers')}
         </Label>
         <Server {...server} name="PMX1" state={state} />
-        <LabelledShop lang={lang} layout={layout} server={server} open={open} status={status} />
+        <LabelledShop layout={layout} server={server} open={open} status={status} />
       </>
     ),
     result: text(`oneServer.${state}.result`),

@@ -162,7 +162,6 @@ function Nodes({ input }: Props) {
       </Server>
       <Server {...second} name="PMX2" {...lookOf(2)} />
       <LabelledShop
-        lang={lang}
         layout="wide"
         server={second}
         open={isShared ? 1 - eased(age, STORY.reset, FADE_S) : eased(time, rewired, FADE_S)}

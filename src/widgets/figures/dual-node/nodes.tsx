@@ -15,7 +15,6 @@ import {
   GUEST_SIZE,
   Guest,
   Label,
-  type Lang,
   LanPath,
   type Layout,
   linear,
@@ -38,6 +37,7 @@ import {
   timeLapse,
   timeOf,
   twoServers,
+  useLang,
 } from '../authoring.ts';
 import { dualNodeTexts } from './texts.ts';
 
@@ -73,14 +73,14 @@ function layoutOf(layout: Layout) {
 }
 
 interface MemoryProps {
-  readonly lang: Lang;
   readonly server: Box;
   readonly share: number;
   /** The running guests in the order in which they started, each with the part of its memory that it holds. */
   readonly guests: readonly (readonly [name: string, held: number])[];
 }
 
-function Memory({ lang, server, share, guests }: MemoryProps) {
+function Memory({ server, share, guests }: MemoryProps) {
+  const lang = useLang();
   const width = server.width - 14;
   const used = guests.reduce((sum, [, held]) => sum + held * share, 0);
   return (
@@ -189,9 +189,8 @@ function NodesDrawing({ input, age }: { readonly input: FrameInput; readonly age
           {name}
         </Label>
       ))}
-      <Memory lang={lang} server={left} share={share} guests={[[shop, running]]} />
+      <Memory server={left} share={share} guests={[[shop, running]]} />
       <Memory
-        lang={lang}
         server={right}
         share={share}
         guests={[

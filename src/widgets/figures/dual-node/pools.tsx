@@ -9,7 +9,6 @@ import {
   type FrameInput,
   Label,
   LabelledShop,
-  type Lang,
   type Layout,
   liveFigureTexts,
   momentAt,
@@ -18,6 +17,7 @@ import {
   Server,
   timeOf,
   twoServers,
+  useLang,
 } from '../authoring.ts';
 import { dualNodeTexts } from './texts.ts';
 
@@ -39,12 +39,11 @@ function layoutOf(layout: Layout) {
 }
 
 interface PoolProps extends Box {
-  readonly lang: Lang;
   readonly holds: 'disk' | 'replica' | 'nothing';
 }
 
-function Pool({ lang, holds, x, y, width, height }: PoolProps) {
-  const text = dualNodeTexts(lang);
+function Pool({ holds, x, y, width, height }: PoolProps) {
+  const text = dualNodeTexts(useLang());
   const disk = { x: 6, y: 39, width: width - 12, height: 72 };
   const isEmpty = holds === 'nothing';
   return (
@@ -83,16 +82,15 @@ function frame(input: FrameInput): Frame {
         </Label>
         <Server {...left} name="PMX1" />
         <Server {...right} name="PMX2" />
-        <LabelledShop lang={lang} layout={layout} server={left} open={1} status={common('shop.open')} />
+        <LabelledShop layout={layout} server={left} open={1} status={common('shop.open')} />
         <LabelledShop
-          lang={lang}
           layout={layout}
           server={right}
           open={0}
           status={hasReplica ? common('shop.notStarted') : text('pools.cannotStart')}
         />
-        <Pool lang={lang} {...poolOf(left)} holds="disk" />
-        <Pool lang={lang} {...poolOf(right)} holds={hasReplica ? 'replica' : 'nothing'} />
+        <Pool {...poolOf(left)} holds="disk" />
+        <Pool {...poolOf(right)} holds={hasReplica ? 'replica' : 'nothing'} />
         {hasReplica && (
           <path
             d={`M${left.x + left.width + 8} ${arrowY}H${right.x - 8}m-9-8l9 8l-9 8`}

@@ -1,5 +1,5 @@
 /** The parts that both layouts of the wiring plan are drawn with. */
-import { At, Cable, Label, type Lang, LINE_HEIGHT, type Point, textWidth } from '../authoring.ts';
+import { At, Cable, Label, LINE_HEIGHT, type Point, textWidth } from '../authoring.ts';
 
 /** The names and addresses that a lesson's commands use. */
 export interface Addresses {
@@ -9,7 +9,6 @@ export interface Addresses {
 }
 
 export interface PlanProps {
-  readonly lang: Lang;
   readonly addresses?: Addresses | undefined;
 }
 

@@ -11,6 +11,7 @@ import {
   NetworkSwitch,
   QDevice,
   Server,
+  useLang,
 } from '../authoring.ts';
 import { dualNodeTexts } from './texts.ts';
 import {
@@ -32,7 +33,8 @@ const hostOf = ({ qdevice }: Addresses): string => `${qdevice.name}\n${qdevice.a
 
 const WIDE = { rows: [128, 192, 250, 296, 350], top: 72, height: 304, width: 140, middle: 300 } as const;
 
-function WidePlan({ lang, addresses }: PlanProps) {
+function WidePlan({ addresses }: PlanProps) {
+  const lang = useLang();
   const text = dualNodeTexts(lang);
   const { rows, top, height, width, middle } = WIDE;
   const [lan1, lan2, link0, link1, replication] = rows;
@@ -126,7 +128,8 @@ const NARROW = {
   addressShifts: [-22, -21, 25],
 } as const;
 
-function NarrowPlan({ lang, addresses }: PlanProps) {
+function NarrowPlan({ addresses }: PlanProps) {
+  const lang = useLang();
   const text = dualNodeTexts(lang);
   const { columns, top, height, gap } = NARROW;
   const [lan1, lan2, link0, link1, replication] = columns;
@@ -204,7 +207,7 @@ function NarrowPlan({ lang, addresses }: PlanProps) {
   );
 }
 
-function addressesInWords({ lang, addresses }: PlanProps): readonly string[] {
+function addressesInWords(lang: Lang, { addresses }: PlanProps): readonly string[] {
   if (!addresses) return [];
   const text = dualNodeTexts(lang);
   const nodes = NODE_NAMES.map((name, at) => {
@@ -220,7 +223,7 @@ export function wiringPlan(addresses?: Addresses): Figure {
   return {
     texts: (lang) => ({
       title: dualNodeTexts(lang)('wiring.title'),
-      description: [dualNodeTexts(lang)('wiring.description'), ...addressesInWords({ lang, addresses })].join(
+      description: [dualNodeTexts(lang)('wiring.description'), ...addressesInWords(lang, { addresses })].join(
         ' ',
       ),
     }),
@@ -228,7 +231,7 @@ export function wiringPlan(addresses?: Addresses): Figure {
     frame: ({ lang, layout }) => {
       const Plan = layout === 'wide' ? WidePlan : NarrowPlan;
       return {
-        picture: <Plan lang={lang} addresses={addresses} />,
+        picture: <Plan addresses={addresses} />,
         result: dualNodeTexts(lang)(`${caption}.result`),
         detail: dualNodeTexts(lang)(`${caption}.detail`),
       };

@@ -97,7 +97,6 @@ function FailingNode({ input: { lang, layout }, story }: Props) {
         badge={look ?? { tone: 'healthy', text: common('server.quorate') }}
       />
       <LabelledShop
-        lang={lang}
         layout={layout}
         status={status}
         tone={tone}
@@ -130,7 +129,6 @@ function Survivor({ input: { lang, layout }, story }: Props) {
     <>
       <Server {...right} name="PMX2" badge={{ tone: 'healthy', text: common('server.quorate') }} />
       <LabelledShop
-        lang={lang}
         layout={layout}
         {...shops[phase]}
         server={right}

@@ -125,7 +125,6 @@ function MovingShop({ input: { lang, layout }, places: { left, right, list }, cl
   return (
     <g opacity={opacity < 1 ? opacity : undefined}>
       <LabelledShop
-        lang={lang}
         layout={layout}
         server={server}
         open={open}
@@ -170,12 +169,7 @@ export function HaDrawing(props: Props) {
         />
       ))}
       {children}
-      <ResourceList
-        lang={lang}
-        box={list}
-        node={managed > 0 ? node : undefined}
-        isOffered={handleAt === 'list'}
-      />
+      <ResourceList box={list} node={managed > 0 ? node : undefined} isOffered={handleAt === 'list'} />
       <MovingShop {...props} />
       <Crowd {...props} />
       {seconds !== undefined && <Stopwatch {...stopwatch} seconds={seconds} />}

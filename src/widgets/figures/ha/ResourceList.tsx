@@ -1,5 +1,5 @@
 /** The list of HA resources. */
-import { type Box, HaMark, Label, type Lang, type Point } from '../authoring.ts';
+import { type Box, HaMark, Label, type Point, useLang } from '../authoring.ts';
 import { haTexts } from './texts.ts';
 
 export const LIST_HEIGHT = 70;
@@ -8,7 +8,6 @@ export const LIST_HEIGHT = 70;
 export const rowStartOf = ({ x, y }: Box): Point => ({ x: x + 28, y: y + 47 });
 
 interface Props {
-  readonly lang: Lang;
   readonly box: Box;
   /** The node that the shop belongs to. Undefined while the shop is not on the list. */
   readonly node: string | undefined;
@@ -16,8 +15,8 @@ interface Props {
   readonly isOffered: boolean;
 }
 
-export function ResourceList({ lang, box, node, isOffered }: Props) {
-  const text = haTexts(lang);
+export function ResourceList({ box, node, isOffered }: Props) {
+  const text = haTexts(useLang());
   const row = rowStartOf(box);
   const right = box.x + box.width - 12;
   return (

@@ -7,13 +7,13 @@ import {
   coordinates,
   eased,
   Label,
-  type Lang,
   type Layout,
   linear,
   type Point,
   type Route,
   shopFrontOf,
   textWidth,
+  useLang,
 } from '../authoring.ts';
 import { FLIGHT_S, SQUARES, type Story, WRITE_S } from './story.ts';
 import { migrationTexts } from './texts.ts';
@@ -70,14 +70,13 @@ function Squares({ state, centres, size }: SquaresProps) {
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly layout: Layout;
   readonly story: Story;
   /** Seconds of playback since the migration began. */
   readonly elapsedS: number;
 }
 
-interface GridProps extends Pick<Props, 'lang' | 'layout'> {
+interface GridProps extends Pick<Props, 'layout'> {
   readonly server: Box;
   readonly states: readonly SquareState[];
   /** The state that a key below the grid explains. */
@@ -85,8 +84,8 @@ interface GridProps extends Pick<Props, 'lang' | 'layout'> {
   readonly hasKey: boolean;
 }
 
-function Grid({ lang, layout, server, states, keyed, hasKey }: GridProps) {
-  const text = migrationTexts(lang);
+function Grid({ layout, server, states, keyed, hasKey }: GridProps) {
+  const text = migrationTexts(useLang());
   const { top, bottom } = gridSpanOf(layout);
   const size = GRIDS[layout].pitch - 3;
   const middle = server.x + server.width / 2;
@@ -134,7 +133,7 @@ function flightPoint(from: Point, [entry, exit]: Route, to: Point, share: number
 }
 
 export function Memory(props: Props & { readonly left: Box; readonly right: Box; readonly cable: Route }) {
-  const { lang, layout, story, elapsedS, left, right, cable } = props;
+  const { layout, story, elapsedS, left, right, cable } = props;
   const { source, target } = statesAt(story, elapsedS);
   const hasKey = elapsedS < story.switched && story.transfers.some(({ changed }) => elapsedS >= changed);
   const flying = story.transfers
@@ -154,8 +153,8 @@ export function Memory(props: Props & { readonly left: Box; readonly right: Box;
     );
   return (
     <>
-      <Grid lang={lang} layout={layout} server={left} states={source} keyed="changed" hasKey={hasKey} />
-      <Grid lang={lang} layout={layout} server={right} states={target} keyed="stale" hasKey={hasKey} />
+      <Grid layout={layout} server={left} states={source} keyed="changed" hasKey={hasKey} />
+      <Grid layout={layout} server={right} states={target} keyed="stale" hasKey={hasKey} />
       <Squares state="current" size={13} centres={flying} />
       <Squares state="changed" size={13} centres={writes} />
     </>

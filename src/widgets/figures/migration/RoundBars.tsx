@@ -1,6 +1,15 @@
 /** One bar for each round that has begun, as long as the round really takes. */
 import { significant } from '../../../availability/notation/format-number.ts';
-import { At, formatNumber, Label, type Lang, linear, minuteClockText, rounded } from '../authoring.ts';
+import {
+  At,
+  formatNumber,
+  Label,
+  type Lang,
+  linear,
+  minuteClockText,
+  rounded,
+  useLang,
+} from '../authoring.ts';
 import { SHOWN_ROUNDS, type Story } from './story.ts';
 import { migrationTexts } from './texts.ts';
 
@@ -17,14 +26,14 @@ export const timeText = (seconds: number, lang: Lang): string =>
   seconds < 60 ? amountText(seconds, 's', lang) : `${minuteClockText(Math.floor(seconds))}\u00a0min`;
 
 interface Props {
-  readonly lang: Lang;
   readonly story: Story;
   readonly elapsedS: number;
   readonly y: number;
   readonly width: number;
 }
 
-export function RoundBars({ lang, story: { steps, spec, roundCount }, elapsedS, y, width }: Props) {
+export function RoundBars({ story: { steps, spec, roundCount }, elapsedS, y, width }: Props) {
+  const lang = useLang();
   const text = migrationTexts(lang);
   const longest = width - ROOM.name - ROOM.time;
   const hasMore = roundCount > SHOWN_ROUNDS;

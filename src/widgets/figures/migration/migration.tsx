@@ -74,7 +74,6 @@ function MovingShop({ input: { lang, layout }, story, elapsedS }: Props) {
       <EmptyLot x={shopFrontOf(left, layout).x} y={lotY} opacity={moved} />
       <EmptyLot x={shopFrontOf(right, layout).x} y={lotY} opacity={1 - moved} />
       <LabelledShop
-        lang={lang}
         layout={layout}
         server={server}
         open={1}
@@ -102,7 +101,7 @@ function MovingShop({ input: { lang, layout }, story, elapsedS }: Props) {
 
 export function MigrationDrawing(props: Props) {
   const { input, story, elapsedS } = props;
-  const { lang, layout } = input;
+  const { layout } = input;
   const { left, right, cable, barsY } = layoutOf(layout);
   // A link that is ten times as fast is 3.5 units thicker.
   const weight = 1.5 + 3.5 * Math.log10(story.gigabits);
@@ -112,16 +111,8 @@ export function MigrationDrawing(props: Props) {
       <Server {...left} name="PMX1" />
       <Server {...right} name="PMX2" />
       <MovingShop {...props} />
-      <Memory
-        lang={lang}
-        layout={layout}
-        story={story}
-        elapsedS={elapsedS}
-        left={left}
-        right={right}
-        cable={cable}
-      />
-      <RoundBars lang={lang} story={story} elapsedS={elapsedS} y={barsY} width={WIDTHS[layout]} />
+      <Memory layout={layout} story={story} elapsedS={elapsedS} left={left} right={right} cable={cable} />
+      <RoundBars story={story} elapsedS={elapsedS} y={barsY} width={WIDTHS[layout]} />
     </>
   );
 }

@@ -35,7 +35,7 @@ function frame({ lang, layout, time }: FrameInput): Frame {
       <Server {...right} name="PMX2" />
       <EmptyLot x={shopFrontOf(left, layout).x} y={TOP + 44} opacity={moved} />
       <EmptyLot x={shopFrontOf(right, layout).x} y={TOP + 44} opacity={1 - moved} />
-      <LabelledShop lang={lang} layout={layout} server={server} status={status} open={1} />
+      <LabelledShop layout={layout} server={server} status={status} open={1} />
       <Customers x={shopFrontOf(server, layout).x} y={24} />
     </>
   );

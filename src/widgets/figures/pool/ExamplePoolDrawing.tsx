@@ -12,11 +12,11 @@ import {
   Customers,
   Disk,
   Label,
-  type Lang,
   type Layout,
   type Point,
   Shop,
   textWidth,
+  useLang,
   WIDTHS,
 } from '../authoring.ts';
 import { poolTexts } from './texts.ts';
@@ -119,7 +119,6 @@ export function poolTone({ vdevs }: PoolPlan, failed: readonly string[]): 'healt
 }
 
 interface PoolProps {
-  readonly lang: Lang;
   readonly plan: PoolPlan;
   readonly failed?: readonly string[];
   /** Follows the pool's name, such as its size. Without it, only the vdevs are drawn. */
@@ -131,8 +130,8 @@ interface PoolProps {
   readonly isPlain?: boolean | undefined;
 }
 
-export function PoolFrames({ lang, plan, failed = [], note, removed, newBlocks, isPlain }: PoolProps) {
-  const text = poolTexts(lang);
+export function PoolFrames({ plan, failed = [], note, removed, newBlocks, isPlain }: PoolProps) {
+  const text = poolTexts(useLang());
   const { box, vdevs } = plan;
   const tone = poolTone(plan, failed);
   const title = `${text('pool', { name: POOL })} ${note}`;
@@ -215,7 +214,7 @@ export function shopBlockPlace(plan: PoolPlan, layout: Layout, name: string): Po
   return { x: shopDiskLeft(layout) + SHOP_DISK.width / 2 + offset * 34, y: SHOP_DISK.y + 49 };
 }
 
-interface ShopProps extends Pick<PoolProps, 'lang' | 'plan' | 'failed'> {
+interface ShopProps extends Pick<PoolProps, 'plan' | 'failed'> {
   readonly layout: Layout;
   /** The name of the virtual disk. */
   readonly label?: string | undefined;
@@ -223,7 +222,8 @@ interface ShopProps extends Pick<PoolProps, 'lang' | 'plan' | 'failed'> {
   readonly closing?: number;
 }
 
-export function ShopOnPool({ lang, layout, plan, failed = [], label, closing = 1 }: ShopProps) {
+export function ShopOnPool({ layout, plan, failed = [], label, closing = 1 }: ShopProps) {
+  const lang = useLang();
   const left = shopDiskLeft(layout);
   const isDown = poolTone(plan, failed) === 'failed';
   return (

@@ -68,8 +68,8 @@ function frame(input: FrameInput, { vdevs }: Pool, label?: string): Frame {
   return {
     picture: (
       <>
-        <ShopOnPool lang={lang} layout={layout} plan={plan} failed={failed} label={label} closing={share} />
-        <PoolFrames lang={lang} plan={plan} failed={failed} note={kind === 'pool' ? '' : undefined} />
+        <ShopOnPool layout={layout} plan={plan} failed={failed} label={label} closing={share} />
+        <PoolFrames plan={plan} failed={failed} note={kind === 'pool' ? '' : undefined} />
         {share < 1 &&
           partner?.sectors.map(({ label: name }, at) => (
             <Block

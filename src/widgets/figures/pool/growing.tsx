@@ -116,15 +116,8 @@ function frame(input: FrameInput): Frame {
   return {
     picture: (
       <>
-        <ShopOnPool
-          lang={lang}
-          layout={layout}
-          plan={plan}
-          failed={failed}
-          closing={eased(time, failedAt, 0.6)}
-        />
+        <ShopOnPool layout={layout} plan={plan} failed={failed} closing={eased(time, failedAt, 0.6)} />
         <PoolFrames
-          lang={lang}
           plan={
             isWriting
               ? planPool(

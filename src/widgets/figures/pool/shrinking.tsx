@@ -26,14 +26,7 @@ function frame({ lang, layout, actions }: FrameInput): Frame {
   return {
     picture: (
       <>
-        <PoolFrames
-          lang={lang}
-          plan={plan}
-          note=""
-          removed={result.ok ? TARGET : undefined}
-          newBlocks={moved}
-          isPlain
-        />
+        <PoolFrames plan={plan} note="" removed={result.ok ? TARGET : undefined} newBlocks={moved} isPlain />
         <path
           d={`M${from} 170Q${(from + to) / 2} 250 ${to} 170m-1 9l1-9l9 1`}
           fill="none"

@@ -102,14 +102,9 @@ export function PairDrawing(props: Props) {
       <Cable route={cable} cut={mix(before.isCut ? 1 : 0, after.isCut ? 1 : 0, eased(change.age, 0, 0.45))} />
       <Server {...left} name="PMX1" {...nodeLook(lang, change, 1)} />
       <Server {...right} name="PMX2" {...nodeLook(lang, change, 2)} />
-      <LabelledShop lang={lang} layout={layout} server={left} {...shops[0]} />
-      <LabelledShop lang={lang} layout={layout} server={right} {...shops[1]} />
-      <Recount
-        lang={lang}
-        change={change}
-        trays={[trayOf(left, layout), trayOf(right, layout)]}
-        qdevice={qdevice}
-      />
+      <LabelledShop layout={layout} server={left} {...shops[0]} />
+      <LabelledShop layout={layout} server={right} {...shops[1]} />
+      <Recount change={change} trays={[trayOf(left, layout), trayOf(right, layout)]} qdevice={qdevice} />
     </>
   );
 }

@@ -8,6 +8,7 @@ import {
   type ServerState,
   slotOf,
   type Tone,
+  useLang,
   Vote,
   VoteTray,
 } from '../authoring.ts';
@@ -75,7 +76,6 @@ function votersOf({ tallies, situation }: Count, id: number): readonly number[] 
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly change: Change;
   /** The centre of each node's tray, in the order of their IDs. */
   readonly trays: readonly Point[];
@@ -139,8 +139,8 @@ function TravellingVotes({
 }
 
 export function Recount(props: Props) {
-  const { lang, change, trays, unlabelled } = props;
-  const text = quorumTexts(lang);
+  const { change, trays, unlabelled } = props;
+  const text = quorumTexts(useLang());
   const { expected, quorum, tallies } = currentCount(change);
   return (
     <>

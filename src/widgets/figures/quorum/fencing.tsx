@@ -108,7 +108,6 @@ function FencingDrawing({ input, change }: { readonly input: FrameInput; readonl
       <Server {...second} name="PMX2" {...nodeLook(lang, votes, 2)} />
       <Server {...third} name="PMX3" {...nodeLook(lang, votes, 3)} />
       <LabelledShop
-        lang={lang}
         layout={layout}
         server={first}
         open={1 - eased(age, reset, SHUTTER_S)}
@@ -116,7 +115,6 @@ function FencingDrawing({ input, change }: { readonly input: FrameInput; readonl
         tone={isReset ? 'unknown' : undefined}
       />
       <LabelledShop
-        lang={lang}
         layout={layout}
         server={second}
         open={linear(age, started, open - started)}
@@ -132,7 +130,6 @@ function FencingDrawing({ input, change }: { readonly input: FrameInput; readonl
         {text(`fencing.${timer}`)}
       </Label>
       <Recount
-        lang={lang}
         change={votes}
         trays={[
           trayOf(first, layout),

@@ -6,11 +6,11 @@ import {
   type Frame,
   type FrameInput,
   Label,
-  type Lang,
   momentAt,
   nextOf,
   phaseAt,
   textsOfFigure,
+  useLang,
 } from '../authoring.ts';
 import { EqualSign } from './EqualSign.tsx';
 import {
@@ -40,8 +40,8 @@ const isValid = hasChecksumOf(WRITTEN);
 const zfsRead = (onFirst: string) => verifiedRead([onFirst, WRITTEN], isValid);
 
 /** The stored checksum, beside that of the block that was read. */
-function Comparison({ lang, checked }: { readonly lang: Lang; readonly checked: string | undefined }) {
-  const text = mirrorTexts(lang);
+function Comparison({ checked }: { readonly checked: string | undefined }) {
+  const text = mirrorTexts(useLang());
   const tone = checked && isValid(checked) ? 'healthy' : 'failed';
   return (
     <>
@@ -86,7 +86,7 @@ function frame(input: FrameInput): Frame {
           paid={time >= stops.matched ? content : undefined}
           sales={served.flatMap((flip) => zfsRead(flip.content).content ?? [])}
         >
-          <Comparison lang={lang} checked={checked && { first: damaged, second: content }[checked]} />
+          <Comparison checked={checked && { first: damaged, second: content }[checked]} />
         </MirrorDrawing>
         <Trip input={input} cable={0} start={at + FIRST_READ_S} state={stateOf(damaged)}>
           {values.wrong}

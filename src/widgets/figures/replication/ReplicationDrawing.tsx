@@ -64,7 +64,6 @@ function Target({ input, situation: { job, crashAge } }: Props) {
     <>
       <Server {...server} name="PMX2" />
       <LabelledShop
-        lang={lang}
         layout={layout}
         server={lot}
         open={open}
@@ -96,7 +95,6 @@ export function ReplicationDrawing(props: Props) {
       <Cable route={cable} cut={cut} />
       <Server {...source.server} name={isOff ? text('powerless') : 'PMX1'} state={isOff ? 'off' : 'on'} />
       <LabelledShop
-        lang={lang}
         layout={layout}
         server={source.lot}
         open={1 - eased(crashAge, 0, LAPSE.closed)}

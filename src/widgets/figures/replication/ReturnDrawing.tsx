@@ -109,18 +109,12 @@ export function ReturnDrawing(props: Props) {
       <Cable route={cable} />
       <Server {...source.server} name={isOn ? 'PMX1' : text('powerless')} state={isOn ? 'on' : 'off'} />
       <At x={0} y={0} opacity={1 - linear(aside, 0, 0.3)}>
-        <LabelledShop
-          lang={lang}
-          layout={layout}
-          server={source.lot}
-          open={0}
-          status={common('shop.closed')}
-        />
+        <LabelledShop layout={layout} server={source.lot} open={0} status={common('shop.closed')} />
       </At>
       {aside === 1 && job !== 'paused' && <Disk {...source.disk} label={text('return.newDisk')} />}
       <OldDisk {...props} />
       <Server {...target.server} name="PMX2" />
-      <LabelledShop lang={lang} layout={layout} server={target.lot} open={1} status={common('shop.open')} />
+      <LabelledShop layout={layout} server={target.lot} open={1} status={common('shop.open')} />
       {layout === 'wide' && <Customers {...target.customers} />}
       <Disk {...disk} />
       <Label x={disk.x + disk.width / 2} y={disk.y + 27} colour="failed" isBold>

@@ -24,7 +24,6 @@ import {
   HaMark,
   Heartbeats,
   Label,
-  type Lang,
   type Layout,
   liveFigureTexts,
   memoized,
@@ -33,6 +32,7 @@ import {
   Server,
   Shop,
   ToneSign,
+  useLang,
   WIDTHS,
 } from '../authoring.ts';
 import { CUSTOMERS, diskOf, INSIDE, LAN_Y, QDEVICE, routeOf, serverOf } from './layout.ts';
@@ -42,13 +42,13 @@ const SHUTTERS = { open: 1, stuck: 1, booting: 0.4, stopped: 0 } as const;
 const BADGE_TONES = { off: 'unknown', blocked: 'blocked', fenced: 'fenced' } as const;
 
 interface StateProps {
-  readonly lang: Lang;
   readonly layout: Layout;
   readonly game: Game;
   readonly snapshot: Snapshot;
 }
 
-function Node({ lang, layout, game, snapshot, node }: StateProps & { readonly node: NodeName }) {
+function Node({ layout, game, snapshot, node }: StateProps & { readonly node: NodeName }) {
+  const lang = useLang();
   const { state, shop, orders } = snapshot.nodes[node];
   const inside = INSIDE[layout];
   // The shop keeps its lost orders in view, and leaves a place for its newest one.

@@ -11,20 +11,19 @@ import {
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
-import { type Lang, memoized } from '../authoring.ts';
+import { memoized, useLang } from '../authoring.ts';
 import type { LinkedGame } from './link.ts';
 import { gameTexts } from './texts.ts';
 import type { ShownChallenge } from './useChallenge.ts';
 
 interface Props extends ShownChallenge {
-  readonly lang: Lang;
   readonly game: Game;
   readonly onChange: (game: LinkedGame) => void;
 }
 
 /** One challenge at a time, and the safeguards. Skipping keeps the moves, and a solved challenge leads to a new game. */
-export function Header({ lang, game, challenge, isSolved, next, isFinished, onChange }: Props) {
-  const text = gameTexts(lang);
+export function Header({ game, challenge, isSolved, next, isFinished, onChange }: Props) {
+  const text = gameTexts(useLang());
   const [isUnfolded, setUnfolded] = useState(false);
   const number = CHALLENGES.indexOf(challenge) + 1;
   const showNext = ({ detail: clicks }: MouseEvent): void => {
@@ -63,8 +62,9 @@ export function Header({ lang, game, challenge, isSolved, next, isFinished, onCh
 
 const COUNTERS = ['minutes', 'turnedAway', 'missing', 'lost'] as const;
 
-export const Counters = memoized(
-  ({ lang, ...counts }: { readonly lang: Lang } & Readonly<Record<(typeof COUNTERS)[number], number>>) => (
+export const Counters = memoized((counts: Readonly<Record<(typeof COUNTERS)[number], number>>) => {
+  const lang = useLang();
+  return (
     <dl class="game-counters">
       {COUNTERS.map((counter) => (
         <div key={counter} data-harm={(counter !== 'minutes' && counts[counter] > 0) || undefined}>
@@ -73,5 +73,5 @@ export const Counters = memoized(
         </div>
       ))}
     </dl>
-  ),
-);
+  );
+});

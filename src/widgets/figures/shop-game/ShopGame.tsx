@@ -10,7 +10,7 @@ import { Controls } from '../../ui/live-figure/Controls.tsx';
 import { LAYOUTS, useShownLayout } from '../../ui/live-figure/LiveFigure.tsx';
 import { Stage } from '../../ui/live-figure/Stage.tsx';
 import { usePlayback } from '../../ui/live-figure/usePlayback.ts';
-import { type Lang, type Layout, type Moment, timeOf, withErrorBoundary } from '../authoring.ts';
+import { type Layout, type Moment, timeOf, useLang, withErrorBoundary } from '../authoring.ts';
 import { gameFrame, moveText } from './frame.tsx';
 import { HEIGHTS } from './layout.ts';
 import { GAME_ANCHOR, GAME_CODEC, type LinkedGame } from './link.ts';
@@ -21,7 +21,6 @@ import { useChallenge } from './useChallenge.ts';
 import { useRounds } from './useRounds.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly start: Round;
   /** The title of each page that a reason leads to, by its slug. */
   readonly titles: Readonly<Record<string, string>>;
@@ -29,7 +28,8 @@ interface Props {
 
 const NO_STILLS: readonly Moment[] = [];
 
-function ShopGame({ lang, start, titles }: Props) {
+function ShopGame({ start, titles }: Props) {
+  const lang = useLang();
   const text = gameTexts(lang);
   const root = useRef<HTMLDivElement>(null);
   const stages = useRef<HTMLDivElement>(null);
@@ -71,7 +71,7 @@ function ShopGame({ lang, start, titles }: Props) {
   ];
   return (
     <div class="live-player shop-game" ref={root}>
-      <Header lang={lang} game={game} {...asked} onChange={change} />
+      <Header game={game} {...asked} onChange={change} />
       <div class="live-stages" ref={stages}>
         {LAYOUTS.map((layout) => (
           <Stage
@@ -85,7 +85,6 @@ function ShopGame({ lang, start, titles }: Props) {
         ))}
       </div>
       <Counters
-        lang={lang}
         minutes={Math.floor(((played.game.moves.length - 1 + share) * ROUND_S) / 60)}
         turnedAway={snapshot.turnedAway}
         missing={snapshot.missing.length}
@@ -102,7 +101,7 @@ function ShopGame({ lang, start, titles }: Props) {
         </p>
         {notices.map((notice) => notice && <p key={notice}>{notice}</p>)}
       </div>
-      <Controls lang={lang} playback={{ ...playback, steps: [], restart: () => change(NEW_GAME) }} />
+      <Controls playback={{ ...playback, steps: [], restart: () => change(NEW_GAME) }} />
     </div>
   );
 }

@@ -133,7 +133,6 @@ export function gameFrame({ lang, layout, game, round, time, startedAt }: Input)
   return {
     picture: (
       <GameDrawing
-        lang={lang}
         layout={layout}
         game={game}
         snapshot={snapshot}

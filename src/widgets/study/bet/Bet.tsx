@@ -7,6 +7,7 @@ import { readEntry } from '../../../course/progress/saved-progress.ts';
 import { type Architecture, architectures } from '../../../course/three-architectures/architectures.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { WidgetFrame } from '../../ui/frame/WidgetFrame.tsx';
 import { useProgress } from '../../ui/progress/useProgress.ts';
@@ -19,13 +20,13 @@ import { type BetStatus, useBet } from './useBet.ts';
 import './bet.css';
 
 interface Props {
-  readonly lang: Lang;
   readonly id?: string;
   /** The simulated results, shown once the bet is placed. If they are given, the bet covers only the dual node. */
   readonly answers?: Answers | undefined;
 }
 
-function BetWidget({ lang, id = 'wager', answers }: Props) {
+function BetWidget({ id = 'wager', answers }: Props) {
+  const lang = useLang();
   const text = betTexts(lang);
   const {
     draft,
@@ -44,27 +45,24 @@ function BetWidget({ lang, id = 'wager', answers }: Props) {
   if (answers && measured && !placed)
     return (
       <WidgetFrame
-        lang={lang}
         id={id}
         title={text('buildACluster.title')}
         question={text('question')}
-        stage={<BuildAClusterFigures lang={lang} measured={measured} answers={answers} />}
+        stage={<BuildAClusterFigures measured={measured} answers={answers} />}
         summary={text('buildACluster.summary')}
       />
     );
   return (
     <WidgetFrame
-      lang={lang}
       id={id}
       title={text('title')}
       question={text('question')}
       stage={
         <>
           {placed && !isOpen ? (
-            <PlacedBet lang={lang} bet={placed} answers={answers} change={reopen} />
+            <PlacedBet bet={placed} answers={answers} change={reopen} />
           ) : (
             <BetForm
-              lang={lang}
               id={id}
               architectures={betArchitectures}
               draft={draft}

@@ -1,15 +1,14 @@
 /** The form for the learner's bet: a guess of each architecture's downtime and data loss after a power cut. */
 
 import type { Architecture } from '../../../course/three-architectures/architectures.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ArchitecturePicture } from '../../ui/drawings/ArchitecturePicture.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { GuessField } from './GuessField.tsx';
 import { type BetDraft, guessKinds, withGuess } from './model.ts';
 import { betTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly architectures: readonly Architecture[];
   readonly draft: BetDraft;
@@ -19,8 +18,8 @@ interface Props {
   readonly submit: () => void;
 }
 
-export function BetForm({ lang, id, architectures, draft, marksMissing, change, submit }: Props) {
-  const text = betTexts(lang);
+export function BetForm({ id, architectures, draft, marksMissing, change, submit }: Props) {
+  const text = betTexts(useLang());
   return (
     <form
       class="wager-form"
@@ -40,7 +39,6 @@ export function BetForm({ lang, id, architectures, draft, marksMissing, change, 
             {guessKinds.map((kind) => (
               <GuessField
                 key={kind}
-                lang={lang}
                 id={`${id}-${architecture}-${kind}`}
                 label={text(kind)}
                 value={draft[architecture][kind]}

@@ -2,18 +2,18 @@
 import type { Measurement } from '../../../course/progress/sections.ts';
 import { architectures } from '../../../course/three-architectures/architectures.ts';
 import { spanText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { type Answers, guessKinds } from './model.ts';
 import { betTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly measured: Measurement;
   readonly answers: Answers;
 }
 
-export function BuildAClusterFigures({ lang, measured, answers }: Props) {
+export function BuildAClusterFigures({ measured, answers }: Props) {
+  const lang = useLang();
   const text = betTexts(lang);
   return (
     <div class="wager-placed">

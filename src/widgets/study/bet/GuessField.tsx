@@ -6,15 +6,14 @@
 import { accepted, type Checked, type Issue } from '../../../availability/issue.ts';
 import { formatDuration, formatHours, readDuration } from '../../../availability/notation/duration.ts';
 import type { Duration } from '../../../availability/notation/time-unit.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { fieldNote } from '../../ui/controls/reading-note.ts';
 import { TextField } from '../../ui/controls/TextField.tsx';
 import { useDraft } from '../../ui/controls/useDraft.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { guessRange } from './model.ts';
 import { betTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly label: string;
   readonly value: Duration | undefined;
@@ -22,7 +21,8 @@ interface Props {
   readonly onChange: (value: Duration | undefined) => void;
 }
 
-export function GuessField({ lang, id, label, value, issue, onChange }: Props) {
+export function GuessField({ id, label, value, issue, onChange }: Props) {
+  const lang = useLang();
   const format = (guess: Duration | undefined) => (guess ? formatDuration(guess, lang) : '');
   const zeroWords = betTexts(lang)('zeroWords').split(', ');
   const read = (text: string): Checked<Duration | undefined> => {
@@ -39,7 +39,6 @@ export function GuessField({ lang, id, label, value, issue, onChange }: Props) {
   });
   return (
     <TextField
-      lang={lang}
       id={id}
       label={label}
       draft={draft}

@@ -6,21 +6,21 @@
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import { type Architecture, architectures } from '../../../course/three-architectures/architectures.ts';
 import { spanText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { type Answers, architecturesOf, type Bet, type GuessKind, guessKinds } from './model.ts';
 import { betTexts } from './texts.ts';
 import { guessFeedback } from './verdict.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly bet: Bet;
   readonly answers: Answers | undefined;
   readonly change: () => void;
 }
 
-export function PlacedBet({ lang, bet, answers, change }: Props) {
+export function PlacedBet({ bet, answers, change }: Props) {
+  const lang = useLang();
   const text = betTexts(lang);
   const cell = (architecture: Architecture, kind: GuessKind) => {
     const guess = bet[architecture]?.[kind];

@@ -2,24 +2,25 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { GRADES, type Grade } from '../../../course/cards/schedule.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import './cards.css';
+import de from '#content/i18n/cards.de.json' with { type: 'json' };
+import en from '#content/i18n/cards.en.json' with { type: 'json' };
+import { textsFor } from '../../../i18n/texts.ts';
 import type { CardFace } from './faces.ts';
-import { cardTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly card: CardFace;
   /** Shows the meaning first, and asks for the term. */
   readonly isReversed: boolean;
   readonly onGrade: (grade: Grade) => void;
 }
 
-export function Card({ lang, card, isReversed, onGrade }: Props): JSX.Element {
-  const text = cardTexts(lang);
+export function Card({ card, isReversed, onGrade }: Props): JSX.Element {
+  const text = textsFor(useLang(), { de, en });
   const [isTurned, setTurned] = useState(false);
   const goodButton = useRef<HTMLButtonElement>(null);
   // Focus the "good" rating, so that the key that turned the card also moves on.

@@ -2,13 +2,12 @@
 import { useId } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import './offline.css';
 import { megabytes, offlineTexts } from './texts.ts';
 import type { CopyState } from './useOffline.ts';
 
 interface Props {
-  /** Language of the page. */
-  readonly lang: Lang;
   /** Language of the copy. */
   readonly of: Lang;
   readonly copy: CopyState;
@@ -16,7 +15,8 @@ interface Props {
   readonly isSecondary?: boolean;
 }
 
-export function CopyControls({ lang, of, copy, isSecondary }: Props) {
+export function CopyControls({ of, copy, isSecondary }: Props) {
+  const lang = useLang();
   const text = offlineTexts(lang);
   const id = useId();
   const { status, bytes, received } = copy;

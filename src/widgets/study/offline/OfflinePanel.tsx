@@ -4,11 +4,13 @@ import { CircleCheck, CloudDownload, RefreshCw } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';
 import { LANGUAGES, type Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { CopyControls } from './CopyControls.tsx';
 import { offlineTexts } from './texts.ts';
 import { useOffline } from './useOffline.ts';
 
-function OfflinePanel({ lang }: { readonly lang: Lang }) {
+function OfflinePanel() {
+  const lang = useLang();
   const text = offlineTexts(lang);
   const copyOf = useOffline();
   const [isRedirected, setRedirected] = useState(false);
@@ -29,7 +31,7 @@ function OfflinePanel({ lang }: { readonly lang: Lang }) {
           <section key={of} class="offline-card" data-state={copy.status}>
             <Icon size={28} aria-hidden="true" />
             <h2>{text(`language.${of}`)}</h2>
-            <CopyControls lang={lang} of={of} copy={copy} />
+            <CopyControls of={of} copy={copy} />
           </section>
         );
       })}

@@ -1,14 +1,13 @@
 /** The answers to a question for an audience, which replies with one letter. They scale with the font size. */
 import { Check } from 'lucide-preact';
 import type { JSX } from 'preact';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pictureTexts } from './texts.ts';
 import './lettered-answers.css';
 
 export const optionLetter = (at: number): string => String.fromCharCode(65 + at);
 
 interface Props {
-  readonly lang: Lang;
   readonly answers: readonly string[];
   /** The letter of the answer to mark as right. */
   readonly right?: string | undefined;
@@ -16,7 +15,8 @@ interface Props {
   readonly name?: string;
 }
 
-export function LetteredAnswers({ lang, answers, right, name }: Props): JSX.Element {
+export function LetteredAnswers({ answers, right, name }: Props): JSX.Element {
+  const lang = useLang();
   const choice = (letter: string, answer: string) => (
     <label>
       <input type="radio" name={name} value={letter} aria-label={`${letter}: ${answer}`} />

@@ -3,7 +3,7 @@ import { Check } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
 import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
 import { NONE } from '../../../course/quiz/pictures/family.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { LetteredAnswers, optionLetter } from './LetteredAnswers.tsx';
 import { type EventState, PictureStage } from './PictureStage.tsx';
@@ -19,7 +19,6 @@ export interface Choices {
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly question: PictureQuestion;
   readonly choices?: Choices;
   readonly event: EventState;
@@ -27,16 +26,13 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-function Wording({ lang, question, choices, event }: Omit<Props, 'children'>): JSX.Element {
+function Wording({ question, choices, event }: Omit<Props, 'children'>): JSX.Element {
+  const lang = useLang();
   if (choices)
     return (
       <>
         {choices.situation && <p>{choices.situation}</p>}
-        <LetteredAnswers
-          lang={lang}
-          answers={choices.answers}
-          right={event === 'waiting' ? undefined : choices.right}
-        />
+        <LetteredAnswers answers={choices.answers} right={event === 'waiting' ? undefined : choices.right} />
       </>
     );
   const texts = pictureTexts(lang);
@@ -57,10 +53,10 @@ function Wording({ lang, question, choices, event }: Omit<Props, 'children'>): J
 }
 
 export function LetteredPicture({ children, ...props }: Props): JSX.Element {
-  const { lang, question, choices, event } = props;
+  const { question, choices, event } = props;
   return (
     <div class="lettered-picture">
-      <PictureStage lang={lang} question={question} event={event}>
+      <PictureStage question={question} event={event}>
         {({ id, text, right }, at, isInPicture) => {
           const isMarked = right && event !== 'waiting';
           return isInPicture && !choices ? (

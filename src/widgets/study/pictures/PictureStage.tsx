@@ -3,9 +3,9 @@ import type { ComponentChildren, JSX, RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
 import type { Target } from '../../../course/quiz/pictures/family.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import type { Box } from '../../ui/drawings/cast/geometry.ts';
 import { Picture } from '../../ui/drawings/cast/Picture.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import type { Frame, Moment } from '../../ui/live-figure/figure.ts';
 import { nextOf } from '../../ui/live-figure/time.ts';
 import { usePlayback } from '../../ui/live-figure/usePlayback.ts';
@@ -17,7 +17,6 @@ import { DRAWING_WIDTH, EVENT_S } from './drawing.ts';
 export type EventState = 'waiting' | 'playing' | 'over';
 
 interface Props {
-  readonly lang: Lang;
   readonly question: PictureQuestion;
   readonly event: EventState;
   /** The ids of the options that were given as the answer. */
@@ -42,7 +41,8 @@ function useEventTime(event: EventState, stage: RefObject<Element>): number {
   return { waiting: 0, playing: moment.time, over: EVENT_S }[event];
 }
 
-export function PictureStage({ lang, question, event, chosen = [], children }: Props): JSX.Element {
+export function PictureStage({ question, event, chosen = [], children }: Props): JSX.Element {
+  const lang = useLang();
   const stage = useRef<HTMLDivElement>(null);
   const time = useEventTime(event, stage);
   const { picture, height, targets } = loadedDrawing(question.family).draw({

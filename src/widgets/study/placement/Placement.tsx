@@ -3,9 +3,9 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type PlacementModule, questionCount } from '../../../course/advice/placement.ts';
 import { lessonsIn } from '../../../course/progress/learning-path.ts';
 import { nextStep } from '../../../course/progress/next-step.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import type { TitledCourse } from '../progress/outline.ts';
@@ -18,17 +18,16 @@ import { placementTexts } from './texts.ts';
 import { usePlacement } from './usePlacement.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly course: TitledCourse;
   readonly modules: readonly PlacementModule[];
 }
 
-function Placement({ lang, course, modules }: Props) {
+function Placement({ course, modules }: Props) {
+  const lang = useLang();
   const text = placementTexts(lang);
   const quizText = quizTexts(lang);
   const { record } = useProgress();
   const { result, round, question, isReady, hasFailed, isLost, start, cancel, answer } = usePlacement(
-    lang,
     modules,
     course.modules.flatMap(({ lessons }) => lessons).length,
   );
@@ -63,10 +62,9 @@ function Placement({ lang, course, modules }: Props) {
         {hasFailed ? quizText('notice.failed') : isLost ? text('lost') : ''}
       </p>
       {round && isAsking ? (
-        <QuestionScreen lang={lang} at={round.at} count={round.queue.length} onClose={() => setPaused(true)}>
+        <QuestionScreen at={round.at} count={round.queue.length} onClose={() => setPaused(true)}>
           <PlacementQuestion
             key={`${round.seed} ${round.at}`}
-            lang={lang}
             id={`placement-${round.at}`}
             question={question}
             seed={round.seed}
@@ -75,7 +73,7 @@ function Placement({ lang, course, modules }: Props) {
           />
         </QuestionScreen>
       ) : result && !round ? (
-        <PlacementResult lang={lang} course={course} result={result}>
+        <PlacementResult course={course} result={result}>
           {beginButton}
         </PlacementResult>
       ) : (

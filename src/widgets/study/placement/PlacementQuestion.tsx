@@ -4,6 +4,7 @@ import { DONT_KNOW } from '../../../course/advice/placement.ts';
 import { type Answer, grade } from '../../../course/quiz/grade.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import type { QuestionProps } from '../quiz/entry.ts';
 import { QuestionFields } from '../quiz/QuestionFields.tsx';
 import { placementTexts } from './texts.ts';
@@ -14,10 +15,11 @@ interface Props extends QuestionProps {
 }
 
 export function PlacementQuestion({ onAnswer, ...props }: Props) {
-  const text = placementTexts(props.lang);
+  const lang = useLang();
+  const text = placementTexts(lang);
   const [draft, setDraft] = useState<Answer>();
   const [isMissing, setMissing] = useState(false);
-  const isAnswered = draft !== undefined && grade(props.question, draft, props.lang).verdict !== 'unclear';
+  const isAnswered = draft !== undefined && grade(props.question, draft, lang).verdict !== 'unclear';
   return (
     <form
       class="question"

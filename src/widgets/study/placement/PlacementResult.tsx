@@ -7,7 +7,7 @@ import type { PlacementResult as Result } from '../../../course/progress/section
 import { idOfKey } from '../../../course/quiz/key.ts';
 import { parseRound } from '../../../course/quiz/saved-round.ts';
 import { weakestTopic } from '../../../course/quiz/weakest-topic.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { NextStepButton } from '../progress/NextStepButton.tsx';
 import type { TitledCourse } from '../progress/outline.ts';
@@ -19,15 +19,14 @@ import { placementTexts } from './texts.ts';
 const EARLIER_LESSON_COUNT = 38;
 
 interface Props {
-  readonly lang: Lang;
   readonly course: TitledCourse;
   readonly result: Result;
   /** The button that repeats the test. */
   readonly children?: ComponentChildren;
 }
 
-function Parts({ lang, course, result }: Props): JSX.Element {
-  const text = placementTexts(lang);
+function Parts({ course, result }: Props): JSX.Element {
+  const text = placementTexts(useLang());
   return (
     <ul class="plain-list placement-parts">
       {course.path.parts.map((part) => {
@@ -50,7 +49,8 @@ function Parts({ lang, course, result }: Props): JSX.Element {
   );
 }
 
-export function PlacementResult({ lang, course, result, children }: Props): JSX.Element {
+export function PlacementResult({ course, result, children }: Props): JSX.Element {
+  const lang = useLang();
   const text = placementTexts(lang);
   const { right, wrong, unknown, skipped } = result;
   const total = result.lessonCount ?? EARLIER_LESSON_COUNT;
@@ -69,14 +69,13 @@ export function PlacementResult({ lang, course, result, children }: Props): JSX.
   const weakest = course.path.steps.find(({ id }) => id === weakestLesson);
   return (
     <ResultScreen
-      lang={lang}
       score={text('score', { right: right.length, total: keys.length })}
       outcome={text(skipped.length > 0 ? 'summary' : 'summaryNone', { count: skipped.length, total })}
       weakest={weakest && { name: weakest.label, href: pagePath(lang, weakest.slug) }}
-      nextStep={<NextStepButton lang={lang} path={course.path} />}
+      nextStep={<NextStepButton path={course.path} />}
     >
       {isGuessed(result) ? <p>{text('guessed', { wrong: wrong.length, right: right.length })}</p> : null}
-      <Parts lang={lang} course={course} result={result} />
+      <Parts course={course} result={result} />
       <details class="placement-answers">
         <summary>{text('answers')}</summary>
         <p class="question-hint">
@@ -84,7 +83,6 @@ export function PlacementResult({ lang, course, result, children }: Props): JSX.
         </p>
         <AnswerReview
           key={result.finishedAt}
-          lang={lang}
           keys={round?.queue ?? keys}
           missed={missed}
           unanswered={unknown}

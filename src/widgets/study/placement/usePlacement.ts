@@ -13,12 +13,13 @@ import { moduleOfKey } from '../../../course/quiz/key.ts';
 import { byKey } from '../../../course/quiz/local-bank.ts';
 import { currentQuestionId, type Questions, startRound } from '../../../course/quiz/round.ts';
 import { parseRound, toSavedRound } from '../../../course/quiz/saved-round.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import { loadBank, loadQuestions } from '../quiz/load-bank.ts';
 
-export function usePlacement(lang: Lang, modules: readonly PlacementModule[], lessonCount: number) {
+export function usePlacement(modules: readonly PlacementModule[], lessonCount: number) {
+  const lang = useLang();
   const { record, isLoaded } = useProgress();
   const [bank, setBank] = useState<Questions>();
   const [hasFailed, setFailed] = useState(false);

@@ -12,11 +12,11 @@ import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { Picture } from '../../ui/drawings/cast/Picture.tsx';
 import { Server } from '../../ui/drawings/cast/Server.tsx';
 import { Shop } from '../../ui/drawings/cast/Shop.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { loadRound } from './load.ts';
 import { practiceTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** The round that the button would start. Undefined until the record is read, and if a round is begun. */
   readonly plan: Plan | undefined;
   readonly begun: PracticeRound | undefined;
@@ -43,7 +43,8 @@ const CABLE = [
   { x: 152, y: 72 },
 ] as const;
 
-export function Home({ lang, plan, begun, takesFocus, onStart }: Props): JSX.Element {
+export function Home({ plan, begun, takesFocus, onStart }: Props): JSX.Element {
+  const lang = useLang();
   const text = practiceTexts(lang);
   const progress = begun && progressOf(begun);
   const button = useRef<HTMLButtonElement>(null);

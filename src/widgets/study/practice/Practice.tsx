@@ -7,10 +7,10 @@ import { type Plan, planRound } from '../../../course/practice/plan.ts';
 import { isFinished, openRound, readRound, withRound } from '../../../course/practice/practice-round.ts';
 import { puzzleOf } from '../../../course/practice/puzzle.ts';
 import type { SavedProgress } from '../../../course/progress/saved-progress.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { onAddressChange } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { loadWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import PartQuizzes, { type ListedQuiz, QUIZ_ANCHOR } from '../quiz/PartQuizzes.tsx';
@@ -26,7 +26,6 @@ import { LoadingScreen, RoundScreen } from './RoundScreen.tsx';
 import { practiceTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly catalog: Catalog;
   /** The names of the exam's blocks, in their order. */
   readonly blockNames: readonly string[];
@@ -40,7 +39,8 @@ function hasOpenRound(record: SavedProgress, block?: Block): boolean {
 
 const randomSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0] ?? 1;
 
-function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
+function Practice({ catalog, blockNames, quizzes }: Props): JSX.Element {
+  const lang = useLang();
   const text = practiceTexts(lang);
   const { record, isLoaded } = useProgress();
   const [view, setView] = useState<View | 'loading'>();
@@ -99,22 +99,20 @@ function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
     };
   }, []);
 
-  const puzzleBox = <PuzzleBox lang={lang} entries={catalog.pictures} onPlay={playPuzzle} />;
+  const puzzleBox = <PuzzleBox entries={catalog.pictures} onPlay={playPuzzle} />;
   const screen = (): JSX.Element => {
-    if (view === 'loading') return <LoadingScreen lang={lang} onClose={close} />;
+    if (view === 'loading') return <LoadingScreen onClose={close} />;
     if (view?.kind === 'puzzle') {
       const actions = { onClose: close, onStart: () => start(), onDamaged: () => show({ kind: 'damaged' }) };
-      return (
-        <PuzzleScreen key={view.key} lang={lang} entries={catalog.pictures} caseKey={view.key} {...actions} />
-      );
+      return <PuzzleScreen key={view.key} entries={catalog.pictures} caseKey={view.key} {...actions} />;
     }
     if (view?.kind === 'round' && practice)
       return isFinished(practice) ? (
-        <RoundResult {...{ lang, catalog, practice, blockNames }} onMore={() => start()} onClose={close}>
+        <RoundResult {...{ catalog, practice, blockNames }} onMore={() => start()} onClose={close}>
           {puzzleBox}
         </RoundResult>
       ) : (
-        <RoundScreen key={practice.round.seed} lang={lang} practice={practice} onClose={close} />
+        <RoundScreen key={practice.round.seed} practice={practice} onClose={close} />
       );
     return (
       <div class="practice-home">
@@ -122,7 +120,6 @@ function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
           {view?.kind === 'damaged' ? text('damaged') : ''}
         </p>
         <Home
-          lang={lang}
           plan={view && isLoaded && !hasOpenRound(record) ? planFor() : undefined}
           begun={openRound(record, Date.now())}
           takesFocus={changes.current > 1}
@@ -130,7 +127,7 @@ function Practice({ lang, catalog, blockNames, quizzes }: Props): JSX.Element {
         />
         <section>
           <h2>{text('readiness')}</h2>
-          <Readiness lang={lang} blockNames={blockNames} onPractise={start} />
+          <Readiness blockNames={blockNames} onPractise={start} />
         </section>
         {puzzleBox}
         <section id={QUIZ_ANCHOR}>

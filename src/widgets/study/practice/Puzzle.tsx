@@ -7,10 +7,10 @@ import { hasPractisedToday } from '../../../course/practice/today.ts';
 import { readSection, type SavedProgress } from '../../../course/progress/saved-progress.ts';
 import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
 import type { PictureEntry } from '../../../course/quiz/pictures/entry.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button, LinkButton } from '../../ui/controls/Button.tsx';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { frameTexts } from '../../ui/frame/frame-texts.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
@@ -22,11 +22,11 @@ import { LoadingScreen } from './RoundScreen.tsx';
 import { practiceTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly entries: readonly PictureEntry[];
 }
 
-export function PuzzleBox({ lang, entries, onPlay }: Props & { readonly onPlay: () => void }): JSX.Element {
+export function PuzzleBox({ entries, onPlay }: Props & { readonly onPlay: () => void }): JSX.Element {
+  const lang = useLang();
   const text = practiceTexts(lang);
   const state = puzzleState(useProgress().record, Date.now());
   const link = async (): Promise<string> => {
@@ -62,21 +62,15 @@ const isLearner = (record: SavedProgress): boolean =>
   readRound(record) !== undefined ||
   (['tour', 'lessons', 'placement'] as const).some((section) => readSection(record, section).size > 0);
 
-export function PuzzleScreen({
-  lang,
-  entries,
-  caseKey,
-  onClose,
-  onStart,
-  onDamaged,
-}: ScreenProps): JSX.Element {
+export function PuzzleScreen({ entries, caseKey, onClose, onStart, onDamaged }: ScreenProps): JSX.Element {
+  const lang = useLang();
   const text = practiceTexts(lang);
-  const item = useItem(lang, caseKey);
+  const item = useItem(caseKey);
   const [settled, setSettled] = useState<Answer>();
   useEffect(() => {
     if (item === 'unknown') onDamaged();
   }, [item]);
-  if (typeof item !== 'object' || !('type' in item)) return <LoadingScreen lang={lang} onClose={onClose} />;
+  if (typeof item !== 'object' || !('type' in item)) return <LoadingScreen onClose={onClose} />;
 
   // A link may hold the puzzle of another day.
   const settle = async (answer: Answer): Promise<void> => {
@@ -91,9 +85,8 @@ export function PuzzleScreen({
       progressStore.update((record) => withPuzzleResult(record, isRightAnswer(item, answer), nowMs));
   };
   return (
-    <QuestionScreen lang={lang} at={0} count={1} onClose={onClose}>
+    <QuestionScreen at={0} count={1} onClose={onClose}>
       <QuestionForm
-        lang={lang}
         id="puzzle"
         question={item}
         seed={0}

@@ -4,20 +4,19 @@ import type { JSX } from 'preact';
 import { BLOCKS, type Block, isInBlock, SHORT_COURSE_PERCENT } from '../../../course/exam/blueprint.ts';
 import type { PracticeRound } from '../../../course/practice/practice-round.ts';
 import { RATINGS, readinessOf } from '../../../course/practice/readiness.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import { practiceTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly blockNames: readonly string[];
   /** If given, only the blocks that this round asked are shown, with their change. */
   readonly after?: PracticeRound;
   readonly onPractise?: (block: Block) => void;
 }
 
-export function Readiness({ lang, blockNames, after, onPractise }: Props): JSX.Element {
-  const text = practiceTexts(lang);
+export function Readiness({ blockNames, after, onPractise }: Props): JSX.Element {
+  const text = practiceTexts(useLang());
   const { record, isLoaded } = useProgress();
   const ratings = readinessOf(record, Date.now());
   const rows = BLOCKS.map((block, at) => {

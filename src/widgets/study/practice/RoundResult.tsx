@@ -5,8 +5,8 @@ import type { Catalog } from '../../../course/practice/catalog.ts';
 import type { PracticeRound } from '../../../course/practice/practice-round.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
 import { weakestTopic } from '../../../course/quiz/weakest-topic.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { NextStepButton } from '../progress/NextStepButton.tsx';
 import { ResultScreen, topicOf } from '../quiz/ResultScreen.tsx';
 import { quizTexts } from '../quiz/texts.ts';
@@ -16,7 +16,6 @@ import { Readiness } from './Readiness.tsx';
 import { practiceTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly catalog: Catalog;
   readonly practice: PracticeRound;
   readonly blockNames: readonly string[];
@@ -37,7 +36,8 @@ function weakestKey({ pictures, lessons }: Catalog, { asked, round }: PracticeRo
 }
 
 export function RoundResult(props: Props): JSX.Element {
-  const { lang, catalog, practice, blockNames, onMore, onClose, children } = props;
+  const lang = useLang();
+  const { catalog, practice, blockNames, onMore, onClose, children } = props;
   const text = practiceTexts(lang);
   const screen = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -47,17 +47,16 @@ export function RoundResult(props: Props): JSX.Element {
     screen.current?.querySelector('h2')?.focus({ preventScroll: true });
   }, []);
   const { size, missed } = practice.round;
-  const weakest = useItem(lang, weakestKey(catalog, practice));
+  const weakest = useItem(weakestKey(catalog, practice));
   return (
     <div class="quiz practice-result" ref={screen}>
       <ResultScreen
-        lang={lang}
         score={quizTexts(lang)('score', { right: Math.max(0, size - missed.length), count: size })}
         outcome={text(missed.length > 0 ? 'enough' : 'allRight')}
         weakest={typeof weakest === 'object' && 'type' in weakest ? topicOf(weakest, lang) : undefined}
-        nextStep={<NextStepButton lang={lang} />}
+        nextStep={<NextStepButton />}
       >
-        <Readiness lang={lang} blockNames={blockNames} after={practice} />
+        <Readiness blockNames={blockNames} after={practice} />
         {children}
         <div class="button-row">
           <Button onClick={onMore}>{text('more')}</Button>

@@ -5,8 +5,8 @@ import { type PracticeRound, progressOf } from '../../../course/practice/practic
 import { withNextItem, withoutItem, withPracticeAnswer, withRating } from '../../../course/practice/steps.ts';
 import { matchesQuestionType } from '../../../course/quiz/grade.ts';
 import { currentQuestionId } from '../../../course/quiz/round.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import { Card } from '../cards/Card.tsx';
 import { QuestionForm } from '../quiz/QuestionForm.tsx';
@@ -16,25 +16,26 @@ import { preloadItems, useItem } from './load.ts';
 import { practiceTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly practice: PracticeRound;
   readonly onClose: () => void;
 }
 
-export function LoadingScreen({ lang, onClose }: Omit<Props, 'practice'>): JSX.Element {
+export function LoadingScreen({ onClose }: Omit<Props, 'practice'>): JSX.Element {
+  const lang = useLang();
   return (
-    <QuestionScreen lang={lang} at={0} count={1} onClose={onClose}>
+    <QuestionScreen at={0} count={1} onClose={onClose}>
       <p role="status">{quizTexts(lang)('loading')}</p>
     </QuestionScreen>
   );
 }
 
-export function RoundScreen({ lang, practice, onClose }: Props): JSX.Element {
+export function RoundScreen({ practice, onClose }: Props): JSX.Element {
+  const lang = useLang();
   const text = practiceTexts(lang);
   const { round, puzzle } = practice;
   const key = currentQuestionId(round) ?? '';
   const settled = round.given[key];
-  const item = useItem(lang, key);
+  const item = useItem(key);
   const question = typeof item === 'object' && 'type' in item ? item : undefined;
   const isLost = item === 'unknown' || (question && settled && !matchesQuestionType(question, settled));
   useEffect(() => {
@@ -50,7 +51,6 @@ export function RoundScreen({ lang, practice, onClose }: Props): JSX.Element {
       return (
         <Card
           key={at}
-          lang={lang}
           card={item}
           isReversed={key !== item.id}
           onGrade={(grade) => progressStore.update((record) => withRating(record, key, grade, Date.now()))}
@@ -59,7 +59,6 @@ export function RoundScreen({ lang, practice, onClose }: Props): JSX.Element {
     return (
       <QuestionForm
         key={`${at} ${key}`}
-        lang={lang}
         id={`practice-${at}`}
         question={item}
         seed={round.seed}
@@ -79,7 +78,7 @@ export function RoundScreen({ lang, practice, onClose }: Props): JSX.Element {
     );
   };
   return (
-    <QuestionScreen lang={lang} at={at} count={count} onClose={onClose}>
+    <QuestionScreen at={at} count={count} onClose={onClose}>
       {body()}
     </QuestionScreen>
   );

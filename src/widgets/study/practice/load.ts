@@ -8,6 +8,7 @@ import { moduleOfKey } from '../../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { loadWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { type CardFace, loadCardFaces } from '../cards/faces.ts';
 import { loadCases, loadQuestions } from '../quiz/load-bank.ts';
 
@@ -26,7 +27,8 @@ export function preloadItems(lang: Lang, keys: readonly string[]): void {
 }
 
 /** Undefined until the item has arrived. */
-export function useItem(lang: Lang, key: string | undefined): LoadedItem | undefined {
+export function useItem(key: string | undefined): LoadedItem | undefined {
+  const lang = useLang();
   const [loaded, setLoaded] = useState<ReadonlyMap<string, LoadedItem>>(new Map());
   useLayoutEffect(() => {
     if (key === undefined) return;

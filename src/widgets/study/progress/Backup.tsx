@@ -2,10 +2,10 @@
 import { Download, Trash2 } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { FILE_MEGABYTES_MAX } from '../../../course/progress/file.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import './backup.css';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
@@ -32,7 +32,8 @@ const PAGES = {
   deck: 'presenter/builder',
 } as const;
 
-function Message({ lang, outcome }: { readonly lang: Lang; readonly outcome: Outcome }) {
+function Message({ outcome }: { readonly outcome: Outcome }) {
+  const lang = useLang();
   const text = importTexts(lang);
   if (outcome.code === 'otherKind')
     return (
@@ -46,8 +47,8 @@ function Message({ lang, outcome }: { readonly lang: Lang; readonly outcome: Out
   return <>{progressTexts(lang)(`said.${code}`, { limit: FILE_MEGABYTES_MAX, count })}</>;
 }
 
-function Backup({ lang }: { readonly lang: Lang }) {
-  const text = progressTexts(lang);
+function Backup() {
+  const text = progressTexts(useLang());
   const { record, isLoaded } = useProgress();
   const [outcome, setOutcome] = useState<Outcome>();
   const [isConfirmingDelete, setConfirmingDelete] = useState(false);
@@ -68,18 +69,12 @@ function Backup({ lang }: { readonly lang: Lang }) {
           <Trash2 /> {text('delete')}
         </Button>
       </fieldset>
-      <FileDrop
-        lang={lang}
-        label={text('import')}
-        accept=".json,application/json,text/plain"
-        onFiles={onFiles}
-      />
+      <FileDrop label={text('import')} accept=".json,application/json,text/plain" onFiles={onFiles} />
       <p role="status" data-error={outcome?.isError}>
-        {outcome ? <Message lang={lang} outcome={outcome} /> : ''}
+        {outcome ? <Message outcome={outcome} /> : ''}
       </p>
       {pending ? (
         <ImportPreview
-          lang={lang}
           pending={pending}
           record={record}
           onClose={(isConfirmed) => {

@@ -5,7 +5,7 @@
 import { placementScore } from '../../../course/advice/placement.ts';
 import { readEntry, type SavedProgress } from '../../../course/progress/saved-progress.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { progressTexts } from './texts.ts';
 
 /** The topics of that test, each with the ids of its questions. */
@@ -21,12 +21,11 @@ const TOPICS = [
 ] as const;
 
 interface Props {
-  readonly lang: Lang;
   readonly record: SavedProgress;
 }
 
-export function EarlierPlacement({ lang, record }: Props) {
-  const text = progressTexts(lang);
+export function EarlierPlacement({ record }: Props) {
+  const text = progressTexts(useLang());
   const result = readEntry(record, 'placement', 'result');
   // Only results from version 0.3.0 lack a `round`.
   if (!result || result.round) return null;

@@ -2,9 +2,10 @@
 import { useMemo, useRef } from 'preact/hooks';
 import { importChanges } from '../../../course/progress/import-changes.ts';
 import type { SavedProgress } from '../../../course/progress/saved-progress.ts';
-import { type Lang, LOCALES } from '../../../i18n/language.ts';
+import { LOCALES } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Dialog } from '../../ui/frame/Dialog.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import type { PendingImport } from './backup-actions.ts';
 import { importTexts } from './import-texts.ts';
@@ -12,13 +13,13 @@ import { importTexts } from './import-texts.ts';
 const COLUMNS = ['kind', 'before', 'after', 'replaced'] as const;
 
 interface Props {
-  readonly lang: Lang;
   readonly pending: PendingImport;
   readonly record: SavedProgress;
   readonly onClose: (isConfirmed: boolean) => void;
 }
 
-export function ImportPreview({ lang, pending, record, onClose }: Props) {
+export function ImportPreview({ pending, record, onClose }: Props) {
+  const lang = useLang();
   const text = importTexts(lang);
   const { kinds, exam } = useMemo(() => importChanges(record, pending.record), [record, pending]);
   const isConfirmed = useRef(false);

@@ -4,13 +4,13 @@ import { useEffect, useState } from 'preact/hooks';
 import type { LearningPath } from '../../../course/progress/learning-path.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import { type LabOrigin, linkAfterActivity, pathInPackage } from './next-link.ts';
 import { pathTexts } from './path-texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly from?: LabOrigin | undefined;
   /** The learning path, if the page already has it. Otherwise it is downloaded. */
   readonly path?: LearningPath;
@@ -31,7 +31,8 @@ async function loadPath(lang: Lang): Promise<LearningPath> {
  * Links to the learner's next step. Until the learning path has loaded, or if that fails, it links to the course
  * page, which names the same step.
  */
-export function NextStepButton({ lang, from, path: known, isSkip, isPrimary = true }: Props): JSX.Element {
+export function NextStepButton({ from, path: known, isSkip, isPrimary = true }: Props): JSX.Element {
+  const lang = useLang();
   const { record, isLoaded } = useProgress();
   const [path, setPath] = useState(known);
   useEffect(() => {

@@ -8,9 +8,9 @@ import { hoursOf } from '../../../availability/notation/time-unit.ts';
 import { readEntry, type SavedProgress } from '../../../course/progress/saved-progress.ts';
 import type { Measurement } from '../../../course/progress/sections.ts';
 import { spanText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import { readBet } from '../bet/model.ts';
@@ -28,7 +28,6 @@ export interface Tool {
 }
 
 interface Props {
-  readonly lang: Lang;
   /** The downtime and data loss of the course's reference run, simulated at build time. */
   readonly reference: Measurement;
   readonly tools: readonly Tool[];
@@ -49,7 +48,8 @@ function betOf(record: SavedProgress): Measurement | undefined {
   return { downtimeS: hoursOf(downtime) * 3600, lostS: hoursOf(lostData) * 3600 };
 }
 
-function Comparison({ lang, reference, record }: Props & { readonly record: SavedProgress }) {
+function Comparison({ reference, record }: Props & { readonly record: SavedProgress }) {
+  const lang = useLang();
   const text = progressTexts(lang);
   const [figure, setFigure] = useState<keyof Measurement>('downtimeS');
   const bet = betOf(record);
@@ -104,7 +104,7 @@ function Comparison({ lang, reference, record }: Props & { readonly record: Save
 }
 
 function OwnResults(props: Props) {
-  const text = progressTexts(props.lang);
+  const text = progressTexts(useLang());
   const { record } = useProgress();
   const link = (href: string, label: string, isDone: boolean) => (
     <a href={href} data-done={isDone}>

@@ -4,9 +4,9 @@ import { lessonsToRepeat, moduleLevel } from '../../../course/advice/levels.ts';
 import { savedAssignmentIds } from '../../../course/assignment/saved-ids.ts';
 import { isQuizPassed } from '../../../course/progress/progress.ts';
 import { readEntry } from '../../../course/progress/saved-progress.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
 import { EarlierPlacement } from './EarlierPlacement.tsx';
@@ -16,11 +16,11 @@ import { Totals } from './Totals.tsx';
 import { progressTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly course: TitledCourse;
 }
 
-function Progress({ lang, course }: Props) {
+function Progress({ course }: Props) {
+  const lang = useLang();
   const text = progressTexts(lang);
   const { record } = useProgress();
   const { steps, parts, shortCourseQuiz } = course.path;
@@ -43,7 +43,7 @@ function Progress({ lang, course }: Props) {
           <LinkButton href={pagePath(lang, 'assignment')}>{text('assignments')}</LinkButton>
         </p>
       ) : null}
-      <Totals lang={lang} course={course} record={record} />
+      <Totals course={course} record={record} />
       {lists
         .filter(([, items]) => items.length > 0)
         .map(([name, items]) => (
@@ -64,7 +64,7 @@ function Progress({ lang, course }: Props) {
           {text('openedLast')} <a href={pagePath(lang, openedLast.slug)}>{openedLast.label}</a>
         </p>
       )}
-      <EarlierPlacement lang={lang} record={record} />
+      <EarlierPlacement record={record} />
     </div>
   );
 }

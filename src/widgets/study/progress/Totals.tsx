@@ -12,12 +12,12 @@ import { readEntry, readSection, type SavedProgress } from '../../../course/prog
 import type { Section } from '../../../course/progress/sections.ts';
 import { bestExam } from '../../../course/progress/standing.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import type { TitledCourse } from './outline.ts';
 import { progressTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly course: TitledCourse;
   readonly record: SavedProgress;
 }
@@ -26,7 +26,7 @@ interface Props {
  * Returns the exam's tile, with the best results of all attempts. A grade restored from a learning management system
  * (LMS) has no attempt. The build's tasks are left out, because starting it over discards them.
  */
-function examTile({ lang, record }: Props) {
+function examTile(lang: Lang, { record }: Props) {
   const text = progressTexts(lang);
   const grade = bestExam(record);
   const attempts = readAttempts(record);
@@ -43,7 +43,7 @@ function examTile({ lang, record }: Props) {
   return { value: grade ? text(grade.isPassed ? 'passed' : 'failed') : '–', notes };
 }
 
-function drillTile({ lang, course, record }: Props) {
+function drillTile(lang: Lang, { course, record }: Props) {
   const text = progressTexts(lang);
   const ids = course.drills;
   const tally = drillTally(record, ids);
@@ -57,7 +57,7 @@ function drillTile({ lang, course, record }: Props) {
  * Returns the tile for the check of output pasted from the learner's own machines, or no tile if they have not run
  * that check.
  */
-function hardwareTiles({ lang, record }: Props) {
+function hardwareTiles(lang: Lang, { record }: Props) {
   const text = progressTexts(lang);
   return [...readSection(record, 'pasted').values()].slice(0, 1).map(({ met, unmet, unseen, byHand }) => {
     const total = met.length + unmet.length + unseen.length;
@@ -69,7 +69,7 @@ function hardwareTiles({ lang, record }: Props) {
 }
 
 /** Lessons of an earlier release that have since been merged still count as read, beside today's lessons. */
-function lessonTile({ lang, course, record }: Props) {
+function lessonTile(lang: Lang, { course, record }: Props) {
   const text = progressTexts(lang);
   const lessons = course.modules.flatMap((module) => module.lessons);
   const done = lessons.filter(({ id }) => readEntry(record, 'lessons', id)).length;
@@ -82,14 +82,15 @@ function lessonTile({ lang, course, record }: Props) {
 }
 
 export function Totals(props: Props) {
-  const { lang, course, record } = props;
+  const lang = useLang();
+  const { course, record } = props;
   const text = progressTexts(lang);
   const labIds = course.modules.flatMap(({ lessons }) =>
     lessons.flatMap(({ labs }) => labs.map(({ id }) => id)),
   );
   const labs = countIn(record, 'labs', labIds);
   const guideLabs = countIn(record, 'labs', course.guideLabs);
-  const lessons = lessonTile(props);
+  const lessons = lessonTile(lang, props);
   const buildACluster = labStatus(record, course.path.buildACluster.id);
   const shortCourseIds = course.path.steps.filter((step) => step.core).map(({ id }) => id);
   const core = countIn(record, 'lessons', shortCourseIds);
@@ -121,15 +122,15 @@ export function Totals(props: Props) {
       value: labs.done,
       notes: [text('of', { total: labs.total }), text('guideLabs', { ...guideLabs })],
     },
-    { slug: 'drills', name: 'drills', ...drillTile(props) },
+    { slug: 'drills', name: 'drills', ...drillTile(lang, props) },
     {
       slug: 'practice',
       name: 'cards',
       value: cards.filter((card) => 'last_review' in card).length,
       notes: [text('learned', { learned: cards.length })],
     },
-    { slug: 'exam/final', name: 'exam', ...examTile(props) },
-    ...hardwareTiles(props),
+    { slug: 'exam/final', name: 'exam', ...examTile(lang, props) },
+    ...hardwareTiles(lang, props),
   ] as const;
   return (
     <ul class="plain-list progress-totals">

@@ -4,14 +4,13 @@
  */
 import type { ComponentChildren } from 'preact';
 import type { Grade } from '../../../course/quiz/grade.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { announced } from '../../ui/announce/announced.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { AnswerState } from './answer-state.ts';
 import { quizTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly text: string;
   /** Undefined before grading, and for the options that need no comment. */
   readonly state?: AnswerState | undefined;
@@ -27,8 +26,8 @@ interface Props {
   readonly children?: ComponentChildren;
 }
 
-export function AnswerCard({ lang, text, state, mark, part, why, solution, children }: Props) {
-  const texts = quizTexts(lang);
+export function AnswerCard({ text, state, mark, part, why, solution, children }: Props) {
+  const texts = quizTexts(useLang());
   const Line = children ? 'label' : 'div';
   return (
     <div class="answer-card" data-state={state}>
@@ -65,11 +64,11 @@ interface VerdictProps {
   readonly verdict?: Grade['verdict'] | undefined;
   /** A hint after the verdict, or the reason why there is no verdict. */
   readonly hint?: string | undefined;
-  readonly lang: Lang;
 }
 
 /** The verdict above the cards. Render it before there is a verdict, so that screen readers announce it. */
-export function Verdict({ lang, id, verdict, hint }: VerdictProps) {
+export function Verdict({ id, verdict, hint }: VerdictProps) {
+  const lang = useLang();
   return (
     <p class="question-verdict" id={id} role="status" {...announced} data-state={verdict}>
       {verdict === 'right' || verdict === 'wrong' ? <strong>{quizTexts(lang)(verdict)}</strong> : null}

@@ -5,8 +5,8 @@ import { useState } from 'preact/hooks';
 import { type Answer, isSkipped } from '../../../course/quiz/grade.ts';
 import { moduleOfKey } from '../../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import './answer-review.css';
 import { QuestionReview } from './QuestionReview.tsx';
@@ -14,7 +14,6 @@ import { quizTexts } from './texts.ts';
 import { WithQuestions } from './WithQuestions.tsx';
 
 interface Props {
-  readonly lang: Lang;
   readonly keys: readonly string[];
   readonly missed: readonly string[];
   readonly seed: number;
@@ -29,7 +28,6 @@ interface Props {
 const ICONS = { right: Check, wrong: X, skipped: Minus };
 
 function Item({
-  lang,
   keys,
   missed,
   seed,
@@ -37,7 +35,7 @@ function Item({
   unanswered,
   question,
 }: Props & { readonly question: LocalQuestion }): JSX.Element {
-  const text = quizTexts(lang);
+  const text = quizTexts(useLang());
   const [isOpen, setOpen] = useState(false);
   const number = keys.indexOf(question.id) + 1;
   const answer = answers?.[question.id];
@@ -58,7 +56,6 @@ function Item({
         {isOpen ? (
           <div class="quiz">
             <QuestionReview
-              lang={lang}
               question={question}
               seed={seed}
               answer={answer}
@@ -74,14 +71,14 @@ function Item({
 }
 
 export function AnswerReview(props: Props): JSX.Element {
-  const { lang, keys, missed, modules = [...new Set(keys.map(moduleOfKey))] } = props;
-  const text = quizTexts(lang);
+  const { keys, missed, modules = [...new Set(keys.map(moduleOfKey))] } = props;
+  const text = quizTexts(useLang());
   const [showsAll, setShowsAll] = useState(missed.length === 0);
   return (
     <section class="answer-review">
       <h2>{text('review.title')}</h2>
       <Checkbox label={text('review.showAll')} value={showsAll} onChange={setShowsAll} />
-      <WithQuestions lang={lang} keys={keys} modules={modules}>
+      <WithQuestions keys={keys} modules={modules}>
         {(questions) => (
           <ul class="plain-list">
             {keys

@@ -4,10 +4,10 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { isObject } from '../../../course/base/json.ts';
 import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
 import { type PictureEntry, pictureQuestion } from '../../../course/quiz/pictures/entry.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { progressStore } from '../../ui/progress/store.ts';
 import { loadDrawing, loadedDrawing } from '../pictures/load-drawing.ts';
 import { pictureTexts } from '../pictures/texts.ts';
@@ -17,7 +17,6 @@ import { QuestionForm } from './QuestionForm.tsx';
 type Entry = Omit<PictureEntry, 'levels' | 'only'>;
 
 interface Props {
-  readonly lang: Lang;
   readonly entry: Entry;
 }
 
@@ -29,7 +28,8 @@ function storedAnswer({ id, example }: Entry): Answer | undefined {
   return Array.isArray(chosen) && chosen.length > 0 ? { kind: 'choice', chosen } : undefined;
 }
 
-function LessonPicture({ lang, entry }: Props): JSX.Element {
+function LessonPicture({ entry }: Props): JSX.Element {
+  const lang = useLang();
   const question = useMemo(
     () => pictureQuestion(entry.example, entry, loadedDrawing(entry.family).family, lang),
     [entry, lang],
@@ -51,7 +51,6 @@ function LessonPicture({ lang, entry }: Props): JSX.Element {
     <div ref={box}>
       <QuestionForm
         key={attempt}
-        lang={lang}
         id={`check-${entry.id}`}
         question={question}
         seed={0}

@@ -4,6 +4,7 @@
  */
 import { useState } from 'preact/hooks';
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { plain } from '../../ui/text/backticks.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { EntryProps } from './entry.ts';
@@ -12,11 +13,11 @@ import { RowFeedback } from './RowFeedback.tsx';
 import { quizTexts } from './texts.ts';
 
 export function MatchEntry(props: EntryProps<'match', 'match'>) {
-  const { lang, question, seed, id, graded, onChange } = props;
-  const text = quizTexts(lang);
+  const { question, seed, id, graded, onChange } = props;
+  const text = quizTexts(useLang());
   const [dragged, setDragged] = useState<number>();
   const { rights } = props.answer;
-  if (graded) return <RowFeedback lang={lang} graded={graded} />;
+  if (graded) return <RowFeedback graded={graded} />;
   const order = shownOrder(question, seed);
   const unassigned = order.filter((place) => !rights.includes(place));
   return (

@@ -4,6 +4,7 @@
 import type { SettledGrade } from '../../../course/quiz/grade.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { answerNote } from '../../ui/controls/reading-note.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { AnswerCard } from './AnswerCard.tsx';
 import type { EntryProps } from './entry.ts';
 import { typedText, valueText } from './model.ts';
@@ -11,21 +12,23 @@ import { quizTexts } from './texts.ts';
 
 type Props = EntryProps<'numeric', 'number'>;
 
-function NumberFeedback({ lang, question, answer, graded }: Props & { readonly graded: SettledGrade }) {
+function NumberFeedback({ question, answer, graded }: Props & { readonly graded: SettledGrade }) {
+  const lang = useLang();
   const { value, unit, why } = question;
   const typed = typedText(answer.typed, unit);
   return (
     <div class="answer-cards">
-      {typed ? <AnswerCard lang={lang} state={graded.verdict} text={typed} why={graded.why} /> : null}
+      {typed ? <AnswerCard state={graded.verdict} text={typed} why={graded.why} /> : null}
       {graded.verdict === 'wrong' ? (
-        <AnswerCard lang={lang} state="missed" text={valueText(value, unit, lang)} why={why} />
+        <AnswerCard state="missed" text={valueText(value, unit, lang)} why={why} />
       ) : null}
     </div>
   );
 }
 
 export function NumberEntry(props: Props) {
-  const { lang, question, answer, id, graded, onChange } = props;
+  const lang = useLang();
+  const { question, answer, id, graded, onChange } = props;
   const text = quizTexts(lang);
   const { unit } = question;
   const note = answerNote(answer.typed, lang, unit);

@@ -1,5 +1,6 @@
 /** The options of a choice question, numbered for keyboard shortcuts. */
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { AnswerCard } from './AnswerCard.tsx';
 import { optionState } from './answer-state.ts';
 import type { ChoiceType, EntryProps } from './entry.ts';
@@ -7,7 +8,8 @@ import { withOption } from './model.ts';
 import { quizTexts } from './texts.ts';
 
 export function Options(props: EntryProps<ChoiceType, 'choice'>) {
-  const { lang, question, seed, id, graded, isRejected, onChange } = props;
+  const lang = useLang();
+  const { question, seed, id, graded, isRejected, onChange } = props;
   const { chosen } = props.answer;
   const allowsMultipleAnswers = question.type === 'multiple';
   return (
@@ -22,7 +24,6 @@ export function Options(props: EntryProps<ChoiceType, 'choice'>) {
           return (
             <AnswerCard
               key={optionIndex}
-              lang={lang}
               text={option.text}
               state={isMarked ? optionState(option.right, isChosen) : undefined}
               why={graded && option.why}

@@ -5,6 +5,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { plain } from '../../ui/text/backticks.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { EntryProps } from './entry.ts';
@@ -14,8 +15,8 @@ import { quizTexts } from './texts.ts';
 
 type Direction = -1 | 1;
 
-export function OrderEntry({ lang, question, answer, graded, onChange }: EntryProps<'order', 'order'>) {
-  const text = quizTexts(lang);
+export function OrderEntry({ question, answer, graded, onChange }: EntryProps<'order', 'order'>) {
+  const text = quizTexts(useLang());
   const list = useRef<HTMLOListElement>(null);
   const [dragged, setDragged] = useState<number>();
   const [pressed, setPressed] = useState<{ readonly item: number; readonly step: Direction }>();
@@ -25,7 +26,7 @@ export function OrderEntry({ lang, question, answer, graded, onChange }: EntryPr
     if (pressed)
       list.current?.querySelector<HTMLElement>(`[data-move="${pressed.item} ${pressed.step}"]`)?.focus();
   }, [pressed, order]);
-  if (graded) return <RowFeedback lang={lang} graded={graded} />;
+  if (graded) return <RowFeedback graded={graded} />;
 
   const move = (from: number, to: number, step: Direction) => {
     setPressed({ item: order[from] ?? 0, step });

@@ -4,10 +4,10 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { readEntry } from '../../../course/progress/saved-progress.ts';
 import { parseRound } from '../../../course/quiz/saved-round.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { linkCodec, whole } from '../../ui/controls/link-fields.ts';
 import { anchorInAddress } from '../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useLinkedSettings } from '../../ui/frame/useLinkedSettings.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useProgress } from '../../ui/progress/useProgress.ts';
@@ -20,7 +20,6 @@ export interface ListedQuiz extends Omit<QuizSpec, 'lang'> {
 }
 
 interface Props {
-  readonly lang: Lang;
   /** The mixed quiz of earlier releases, and then those of the parts. Links name a quiz by its position. */
   readonly quizzes: readonly ListedQuiz[];
 }
@@ -31,7 +30,8 @@ export const QUIZ_ANCHOR = 'quiz';
 const MIXED = 0;
 const NONE_OPEN = -1;
 
-function PartQuizzes({ lang, quizzes }: Props): JSX.Element {
+function PartQuizzes({ quizzes }: Props): JSX.Element {
+  const lang = useLang();
   const text = quizTexts(lang);
   const { record, isLoaded } = useProgress();
   const fields = { part: whole(0, quizzes.length - 1) };

@@ -5,8 +5,8 @@ import { useState } from 'preact/hooks';
 import type { Answer, Grade } from '../../../course/quiz/grade.ts';
 import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
 import { NONE, type Target } from '../../../course/quiz/pictures/family.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { announced } from '../../ui/announce/announced.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { PictureStage } from '../pictures/PictureStage.tsx';
 import { pictureTexts } from '../pictures/texts.ts';
@@ -16,7 +16,6 @@ import { QuestionFieldset } from './QuestionFieldset.tsx';
 import { quizTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly question: PictureQuestion;
   readonly label?: string | undefined;
@@ -41,7 +40,8 @@ function reasonOf({ options, cause }: PictureQuestion, given: readonly Target[])
 const BADGES = { right: Check, wrong: X, missed: Check, leftOut: CircleAlert };
 
 export function PictureFields(props: Props): JSX.Element {
-  const { lang, id, question, label, answer, verdict, onChange, children } = props;
+  const lang = useLang();
+  const { id, question, label, answer, verdict, onChange, children } = props;
   const { options, isMultiple } = question;
   const [text, quizText] = [pictureTexts(lang), quizTexts(lang)];
   const isSettled = verdict === 'right' || verdict === 'wrong';
@@ -107,7 +107,6 @@ export function PictureFields(props: Props): JSX.Element {
     <QuestionFieldset class="picture-question" label={label} question={question.question} overlay={overlay}>
       <PictureStage
         key={replays}
-        lang={lang}
         question={question}
         event={!isSettled ? 'waiting' : props.isSkipped ? 'over' : 'playing'}
         chosen={isSettled ? given.map((option) => option.id) : []}

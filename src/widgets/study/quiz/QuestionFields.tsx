@@ -1,6 +1,7 @@
 /** A question and the fields for its answer. It shows no feedback unless it is given a grade. */
 import type { ComponentChildren } from 'preact';
 import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Entry } from './Entry.tsx';
 import type { QuestionProps } from './entry.ts';
 import { blankAnswer } from './model.ts';
@@ -20,7 +21,8 @@ interface Props extends QuestionProps {
 }
 
 export function QuestionFields({ label, answer, graded, children, ...props }: Props) {
-  const { lang, question, seed } = props;
+  const lang = useLang();
+  const { question, seed } = props;
   return (
     <QuestionFieldset label={label} question={question.question}>
       {question.type === 'read-output' ? (

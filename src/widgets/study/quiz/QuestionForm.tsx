@@ -5,6 +5,7 @@ import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { loadWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pictureTexts } from '../pictures/texts.ts';
 import { Verdict } from './AnswerCard.tsx';
 import type { QuestionProps } from './entry.ts';
@@ -33,7 +34,8 @@ interface FormProps extends Props {
 }
 
 function Form(props: FormProps): JSX.Element {
-  const { lang, id, question, seed, label, isPrimary = true, settled, onSettle, children } = props;
+  const lang = useLang();
+  const { id, question, seed, label, isPrimary = true, settled, onSettle, children } = props;
   const text = quizTexts(lang);
   const [draft, setDraft] = useState<Answer>(() => blankAnswer(question, seed));
   const [unclear, setUnclear] = useState<Grade>();
@@ -82,7 +84,7 @@ function Form(props: FormProps): JSX.Element {
     event.stopPropagation();
     setSkipped(true);
   };
-  const fields = { lang, id, label, answer: settled ?? draft, onChange: change };
+  const fields = { id, label, answer: settled ?? draft, onChange: change };
   return (
     <form
       class="question"
@@ -103,7 +105,7 @@ function Form(props: FormProps): JSX.Element {
           onReplay={() => setSkipped(false)}
         >
           {graded ? (
-            <QuestionLinks lang={lang} question={question}>
+            <QuestionLinks question={question}>
               {twin ? (
                 <button type="button" class="button-link" onClick={() => props.onTwin(twin.key)}>
                   {twin.label}
@@ -116,13 +118,12 @@ function Form(props: FormProps): JSX.Element {
         <>
           <QuestionFields {...fields} question={question} seed={seed} graded={graded}>
             <Verdict
-              lang={lang}
               id={`${id}-verdict`}
               verdict={shownGrade?.verdict}
               hint={ungradableMessage(question, shownGrade, lang)}
             />
           </QuestionFields>
-          {graded ? <QuestionLinks lang={lang} question={question} /> : null}
+          {graded ? <QuestionLinks question={question} /> : null}
         </>
       )}
       <div class="quiz-actions" ref={actionsRef} onClickCapture={skipEvent}>
@@ -146,7 +147,8 @@ interface PlayedTwin {
 }
 
 export function QuestionForm(props: Props): JSX.Element {
-  const { lang, question, settled } = props;
+  const lang = useLang();
+  const { question, settled } = props;
   const [played, setPlayed] = useState<PlayedTwin>();
   const twin = settled && played?.ofKey === question.id ? played : undefined;
   const onTwin = async (key: string): Promise<void> => {

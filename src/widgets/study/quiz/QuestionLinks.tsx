@@ -1,18 +1,18 @@
 /** Links shown after an answer: to the section that teaches the topic, and to the scenario in the sandbox. */
 import type { ComponentChildren, JSX } from 'preact';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { quizTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly question: LocalQuestion;
   /** Stands before the links. */
   readonly children?: ComponentChildren;
 }
 
-export function QuestionLinks({ lang, question, children }: Props): JSX.Element | null {
+export function QuestionLinks({ question, children }: Props): JSX.Element | null {
+  const lang = useLang();
   const { place, anchor, watch } = question;
   const text = quizTexts(lang);
   if (!place && !watch && !children) return null;

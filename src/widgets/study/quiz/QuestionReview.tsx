@@ -1,5 +1,6 @@
 /** A question whose answer is final: the verdict, the correct answer and the reasons. */
 import { type Answer, finalGrade, isSkipped } from '../../../course/quiz/grade.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Verdict } from './AnswerCard.tsx';
 import type { QuestionProps } from './entry.ts';
 import { QuestionFields } from './QuestionFields.tsx';
@@ -15,16 +16,17 @@ interface Props extends QuestionProps {
 }
 
 export function QuestionReview(props: Props) {
-  const { lang, question, storedVerdict } = props;
+  const lang = useLang();
+  const { question, storedVerdict } = props;
   const answer = isSkipped(question, props.answer) ? undefined : props.answer;
   const graded = finalGrade(question, answer, lang);
   const verdict = answer ? graded.verdict : storedVerdict;
   return (
     <div class="question" data-verdict={storedVerdict ?? graded.verdict}>
       <QuestionFields {...props} answer={answer} graded={graded} onChange={() => undefined}>
-        <Verdict lang={lang} verdict={verdict} hint={verdict ? undefined : quizTexts(lang)('unanswered')} />
+        <Verdict verdict={verdict} hint={verdict ? undefined : quizTexts(lang)('unanswered')} />
       </QuestionFields>
-      <QuestionLinks lang={lang} question={question} />
+      <QuestionLinks question={question} />
     </div>
   );
 }

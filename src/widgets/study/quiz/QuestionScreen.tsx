@@ -2,13 +2,12 @@
 import { X } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import './question-screen.css';
 import { quizTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** The question's position, counted from 0. */
   readonly at: number;
   readonly count: number;
@@ -18,8 +17,8 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-export function QuestionScreen({ lang, at, count, onClose, children }: Props): JSX.Element {
-  const text = quizTexts(lang);
+export function QuestionScreen({ at, count, onClose, children }: Props): JSX.Element {
+  const text = quizTexts(useLang());
   const screen = useRef<HTMLDivElement>(null);
   const focusedAt = useRef<number>();
   // A question may arrive after its screen, so this looks for it after each render. The button that led here is gone.

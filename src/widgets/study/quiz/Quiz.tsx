@@ -56,10 +56,9 @@ function Quiz(props: Props): JSX.Element {
     if (round && isAsking) {
       const { at, queue, pass, seed } = round;
       return (
-        <QuestionScreen lang={lang} at={at} count={queue.length} onClose={onClose ?? (() => setPaused(true))}>
+        <QuestionScreen at={at} count={queue.length} onClose={onClose ?? (() => setPaused(true))}>
           <QuestionForm
             key={`${seed} ${pass} ${at}`}
-            lang={lang}
             id={`quiz-${at}`}
             question={question}
             seed={seed}
@@ -79,7 +78,7 @@ function Quiz(props: Props): JSX.Element {
         quiz === SHORT_COURSE_QUIZ && lessons.every((id) => readEntry(record, 'lessons', id));
       return (
         <Result
-          {...{ lang, round, questions, best, endsShortCourse, onClose }}
+          {...{ round, questions, best, endsShortCourse, onClose }}
           title={onClose && title}
           onRetry={retry}
           onRestart={start}

@@ -4,8 +4,8 @@ import { isQuizPassed, passMark } from '../../../course/progress/progress.ts';
 import type { Score } from '../../../course/progress/sections.ts';
 import { type Questions, type Round, wrongIds } from '../../../course/quiz/round.ts';
 import { weakestTopic } from '../../../course/quiz/weakest-topic.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { NextStepButton } from '../progress/NextStepButton.tsx';
 import { QuestionLinks } from './QuestionLinks.tsx';
@@ -13,7 +13,6 @@ import { ResultScreen, topicOf } from './ResultScreen.tsx';
 import { quizTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** Names the quiz where the page's title does not. */
   readonly title: string | undefined;
   readonly round: Round;
@@ -27,7 +26,8 @@ interface Props {
 }
 
 export function Result(props: Props): JSX.Element {
-  const { lang, title, round, questions, best, endsShortCourse, onRetry, onRestart, onClose } = props;
+  const lang = useLang();
+  const { title, round, questions, best, endsShortCourse, onRetry, onRestart, onClose } = props;
   const text = quizTexts(lang);
   const questionsOf = (keys: readonly string[]) => keys.flatMap((key) => questions.get(key) ?? []);
   const missed = questionsOf(round.missed);
@@ -54,12 +54,11 @@ export function Result(props: Props): JSX.Element {
   const again = needsRetry ? action('retry', onRetry, true) : action('restart', onRestart, true);
   return (
     <ResultScreen
-      lang={lang}
       title={title}
       score={text('score', { right, count: round.size })}
       outcome={hasEverPassed ? passText : text('notPassed')}
       weakest={weakest && topicOf(weakest, lang)}
-      nextStep={needsRetry || needsRestart ? again : <NextStepButton lang={lang} />}
+      nextStep={needsRetry || needsRestart ? again : <NextStepButton />}
     >
       {round.pass > 1 ? <p>{canRetry ? text.plural('stillWrong', wrong) : text('allRight')}</p> : null}
       {hasEverPassed ? null : <p>{text('passMark', { count: passMark(round.size) })}</p>}
@@ -72,7 +71,7 @@ export function Result(props: Props): JSX.Element {
                 <p>
                   <InlineMarkdown text={question.question} />
                 </p>
-                <QuestionLinks lang={lang} question={question} />
+                <QuestionLinks question={question} />
               </li>
             ))}
           </ul>

@@ -2,6 +2,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { pictureTexts } from '../pictures/texts.ts';
 import './quiz.css';
@@ -23,7 +24,6 @@ export function topicOf(question: LocalQuestion, lang: Lang): Topic | undefined 
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly title?: string | undefined;
   readonly score: string;
   /** What the score means for the learner. */
@@ -34,15 +34,8 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-export function ResultScreen({
-  lang,
-  title,
-  score,
-  outcome,
-  weakest,
-  nextStep,
-  children,
-}: Props): JSX.Element {
+export function ResultScreen({ title, score, outcome, weakest, nextStep, children }: Props): JSX.Element {
+  const lang = useLang();
   return (
     <div class="quiz-result">
       {title ? <p class="question-hint">{title}</p> : null}

@@ -3,24 +3,23 @@
  * reason.
  */
 import type { SettledGrade } from '../../../course/quiz/grade.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { AnswerCard } from './AnswerCard.tsx';
 import { optionState } from './answer-state.ts';
 import { quizTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly graded: SettledGrade;
 }
 
-export function RowFeedback({ lang, graded }: Props) {
+export function RowFeedback({ graded }: Props) {
+  const lang = useLang();
   return (
     <div class="answer-cards">
       {graded.notes.map(({ label, text, chosen, isRight, why }, at) => (
         <AnswerCard
           key={text}
-          lang={lang}
           part={label ?? quizTexts(lang)('step', { n: at + 1 })}
           text={chosen || text}
           state={chosen ? optionState(isRight, true) : 'missed'}

@@ -5,20 +5,20 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Questions } from '../../../course/quiz/round.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { loadQuestions } from './load-bank.ts';
 import { quizTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly keys: readonly string[];
   /** The modules that the keys may come from. */
   readonly modules: readonly string[];
   readonly children: (questions: Questions) => ComponentChildren;
 }
 
-export function WithQuestions({ lang, keys, modules, children }: Props) {
+export function WithQuestions({ keys, modules, children }: Props) {
+  const lang = useLang();
   const text = quizTexts(lang);
   const [state, setState] = useState<Questions | 'loading' | 'failed'>('loading');
   useEffect(() => {

@@ -1,10 +1,8 @@
 /** The props shared by the answer inputs of all question types. */
 import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Lang } from '../../../i18n/language.ts';
 
 export interface QuestionProps {
-  readonly lang: Lang;
   /** Prefix of the fields' ids; unique on the page. */
   readonly id: string;
   readonly question: LocalQuestion;

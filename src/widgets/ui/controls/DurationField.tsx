@@ -5,7 +5,8 @@ import { type Checked, type Issue, type Range, rangeIssue, refused } from '../..
 import { formatDuration, formatHours, readDuration } from '../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import { type Duration, hoursOf, type TimeUnit } from '../../../availability/notation/time-unit.ts';
-import { type Lang, separators } from '../../../i18n/language.ts';
+import { separators } from '../../../i18n/language.ts';
+import { useLang } from '../frame/lang.ts';
 import { fieldNote } from './reading-note.ts';
 import { SelectInput } from './Select.tsx';
 import { TextField } from './TextField.tsx';
@@ -18,7 +19,6 @@ export interface AlternativeNotation {
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly label: string;
   readonly value: Duration;
@@ -42,7 +42,8 @@ interface Props {
 }
 
 export function DurationField(props: Props) {
-  const { lang, id, label, value, range, units, onChange } = props;
+  const lang = useLang();
+  const { id, label, value, range, units, onChange } = props;
   const text = sharedTexts(lang);
   const read = (typed: string): Checked<Duration> => {
     const result = props.alternative?.read(typed) ?? readDuration(typed, lang, value.unit, range);
@@ -62,7 +63,6 @@ export function DurationField(props: Props) {
   const formattedValue = formatDuration(value, lang);
   return (
     <TextField
-      lang={lang}
       id={id}
       label={label}
       draft={draft}

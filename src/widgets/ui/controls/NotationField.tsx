@@ -4,14 +4,12 @@
  */
 import type { ComponentChildren } from 'preact';
 import type { Issue } from '../../../availability/issue.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import type { FieldNotation } from './issue-text.ts';
 import { TextField } from './TextField.tsx';
 import { type DraftOptions, useDraft } from './useDraft.ts';
 
 /** The props shared by all number fields. */
 export interface NumberFieldProps {
-  readonly lang: Lang;
   readonly id: string;
   readonly label: string;
   readonly value: number;

@@ -5,6 +5,7 @@ import type { Range } from '../../../availability/issue.ts';
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import { readQuantity } from '../../../availability/notation/quantity.ts';
 import type { Unit } from '../../../availability/notation/units.ts';
+import { useLang } from '../frame/lang.ts';
 import { NotationField, type NumberFieldProps } from './NotationField.tsx';
 import { fieldNote } from './reading-note.ts';
 
@@ -16,13 +17,14 @@ interface Props extends NumberFieldProps {
 }
 
 export function NumberField({ range, unit = '', ...field }: Props) {
-  const format = (number: number) => formatNumber(number, field.lang, exact);
+  const lang = useLang();
+  const format = (number: number) => formatNumber(number, lang, exact);
   return (
     <NotationField
       {...field}
       format={format}
-      read={(text) => readQuantity(text, field.lang, unit, range)}
-      explain={(text) => fieldNote(text, field.lang, unit, range)}
+      read={(text) => readQuantity(text, lang, unit, range)}
+      explain={(text) => fieldNote(text, lang, unit, range)}
       notation={{ limit: format, example: format(2.5) }}
       inputMode="decimal"
     />

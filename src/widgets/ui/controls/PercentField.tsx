@@ -3,6 +3,7 @@ import type { Range } from '../../../availability/issue.ts';
 import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
 import { formatPercentExactly, percentOf, readPercent } from '../../../availability/notation/percent.ts';
 import { noBreakSpace, separators } from '../../../i18n/language.ts';
+import { useLang } from '../frame/lang.ts';
 import { NotationField, type NumberFieldProps } from './NotationField.tsx';
 
 interface Props extends NumberFieldProps {
@@ -13,7 +14,7 @@ interface Props extends NumberFieldProps {
 }
 
 export function PercentField({ range, readsShares, ...field }: Props) {
-  const { lang } = field;
+  const lang = useLang();
   const digits = significant(15);
   return (
     <NotationField

@@ -1,6 +1,6 @@
 /** Buttons that load ready-made settings. The one in use is marked. */
 
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../frame/lang.ts';
 import type { LinkedSettings } from '../frame/useLinkedSettings.ts';
 import { Button } from './Button.tsx';
 import { stepTexts } from './step-texts.ts';
@@ -8,7 +8,6 @@ import './fields.css';
 import './steps.css';
 
 interface Props<Settings, Name extends string> {
-  readonly lang: Lang;
   readonly linked: Pick<LinkedSettings<Settings>, 'holds' | 'change'>;
   readonly presets: Readonly<Record<Name, NoInfer<Settings>>>;
   /** The presets to offer. Defaults to all. */
@@ -24,7 +23,8 @@ interface Props<Settings, Name extends string> {
 }
 
 export function Presets<Settings, Name extends string>(props: Props<Settings, Name>) {
-  const { lang, linked, presets, label, legend } = props;
+  const lang = useLang();
+  const { linked, presets, label, legend } = props;
   const { names = Object.keys(presets) as Name[], isCurrent = linked.holds } = props;
   return (
     <fieldset class="choice presets" aria-label={legend ? undefined : stepTexts(lang)('examples')}>

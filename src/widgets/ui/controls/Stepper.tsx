@@ -1,12 +1,11 @@
 /** Back, Next and numbered buttons for moving through a fixed sequence of steps. */
 import { ChevronLeft, ChevronRight } from 'lucide-preact';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../frame/lang.ts';
 import { Button } from './Button.tsx';
 import './steps.css';
 import { stepTexts } from './step-texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** A short name for each step. */
   readonly labels: readonly string[];
   /** The current step, as an index into `labels`. */
@@ -14,8 +13,8 @@ interface Props {
   readonly onChange: (at: number) => void;
 }
 
-export function Stepper({ lang, labels, at, onChange }: Props) {
-  const text = stepTexts(lang);
+export function Stepper({ labels, at, onChange }: Props) {
+  const text = stepTexts(useLang());
   const exists = (step: number) => step >= 0 && step < labels.length;
   // Uses `aria-disabled`, so that Back and Next keep the focus at the first and last step.
   const moveTo = (step: number) => ({

@@ -1,7 +1,7 @@
 /** A labelled text input with its validation error, note and hint, linked by `aria-describedby`. */
 import type { ComponentChildren } from 'preact';
 import type { Issue } from '../../../availability/issue.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../frame/lang.ts';
 import './fields.css';
 import { announced } from '../announce/announced.ts';
 import { type FieldNotation, issueText } from './issue-text.ts';
@@ -9,7 +9,6 @@ import { sharedTexts } from './texts.ts';
 import type { Draft } from './useDraft.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly label: string;
   readonly draft: Pick<Draft<unknown>, 'text' | 'issue' | 'note' | 'type' | 'settle'>;
@@ -27,7 +26,8 @@ interface Props {
 }
 
 export function TextField(props: Props) {
-  const { lang, id, label, draft, notation, lastValidText, hint, suffix } = props;
+  const lang = useLang();
+  const { id, label, draft, notation, lastValidText, hint, suffix } = props;
   const text = sharedTexts(lang);
   const issue = draft.issue ?? props.issue;
   const describedBy = [

@@ -4,6 +4,7 @@ import { accepted, type Checked, rangeIssue, refused } from '../../../availabili
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import { readQuantity } from '../../../availability/notation/quantity.ts';
 import type { Unit } from '../../../availability/notation/units.ts';
+import { useLang } from '../frame/lang.ts';
 import { NotationField, type NumberFieldProps } from './NotationField.tsx';
 import { fieldNote } from './reading-note.ts';
 
@@ -15,9 +16,10 @@ interface Props extends NumberFieldProps {
 }
 
 export function WholeNumberField({ minimum, maximum, unit = '', ...field }: Props) {
-  const format = (number: number) => formatNumber(number, field.lang, exact);
+  const lang = useLang();
+  const format = (number: number) => formatNumber(number, lang, exact);
   const read = (text: string): Checked<number> => {
-    const number = readQuantity(text, field.lang, unit);
+    const number = readQuantity(text, lang, unit);
     if (!number.ok) return number;
     if (!Number.isInteger(number.value)) return refused({ code: 'not-whole', value: number.value });
     const issue = rangeIssue(number.value, { minimum, maximum });
@@ -28,7 +30,7 @@ export function WholeNumberField({ minimum, maximum, unit = '', ...field }: Prop
       {...field}
       format={format}
       read={read}
-      explain={(text) => fieldNote(text, field.lang, unit, {})}
+      explain={(text) => fieldNote(text, lang, unit, {})}
       notation={{ limit: format, example: format(minimum) }}
       inputMode="numeric"
     />

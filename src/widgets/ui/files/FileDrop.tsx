@@ -1,21 +1,21 @@
 /** A file picker button that also accepts files dropped anywhere on the page. Use at most one per page. */
 import { Upload } from 'lucide-preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../controls/Button.tsx';
+import { useLang } from '../frame/lang.ts';
 import './file-drop.css';
 import { fileTexts } from './texts.ts';
 
 /** With `isMultiple`, the file picker lets the user select several files at once. */
 interface Props {
-  readonly lang: Lang;
   readonly label: string;
   readonly accept: string;
   readonly isMultiple?: boolean;
   readonly onFiles: (files: readonly File[]) => void;
 }
 
-export function FileDrop({ lang, label, accept, isMultiple = false, onFiles }: Props) {
+export function FileDrop({ label, accept, isMultiple = false, onFiles }: Props) {
+  const lang = useLang();
   const picker = useRef<HTMLInputElement>(null);
   const latest = useRef(onFiles);
   latest.current = onFiles;

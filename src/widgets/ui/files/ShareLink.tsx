@@ -5,21 +5,21 @@
 import de from '#content/i18n/share-link.de.json' with { type: 'json' };
 import en from '#content/i18n/share-link.en.json' with { type: 'json' };
 import { SAFE_LINK_LENGTH } from '../../../course/files/packed.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';
 import { LinkButton } from '../controls/Button.tsx';
 import { CopyButton } from '../frame/CopyButton.tsx';
+import { useLang } from '../frame/lang.ts';
 import { pagePath } from '../frame/page-path.ts';
 import { publicAddress, reachOf } from '../frame/public-address.ts';
 import './share-link.css';
 
 interface Props {
-  readonly lang: Lang;
   /** The link's path on this site, without the origin. */
   readonly path: string;
 }
 
-export function ShareLink({ lang, path }: Props) {
+export function ShareLink({ path }: Props) {
+  const lang = useLang();
   const text = textsFor(lang, { de, en });
   const link = publicAddress(path);
   const reach = reachOf(link);

@@ -2,8 +2,8 @@
 import { type ComponentChild, Fragment } from 'preact';
 import type { Expression, Quantity } from '../../../availability/expression.ts';
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { sharedTexts } from '../controls/texts.ts';
+import { useLang } from '../frame/lang.ts';
 import { binomialTerms } from './chunks.ts';
 import { precedenceOf } from './precedence.ts';
 import { quantityText } from './quantity-text.ts';
@@ -12,20 +12,20 @@ import { quantityText } from './quantity-text.ts';
 export type Shown = 'symbols' | 'numbers';
 
 export interface MathProps {
-  readonly lang: Lang;
   readonly shown: Shown;
   readonly expression: Expression;
 }
 
-export function ExpressionMath({ lang, shown, expression }: MathProps) {
+export function ExpressionMath({ shown, expression }: MathProps) {
+  const lang = useLang();
   const part = (inner: Expression, outerPrecedence = 0) => (
-    <Bracketed lang={lang} shown={shown} expression={inner} binding={outerPrecedence} />
+    <Bracketed shown={shown} expression={inner} binding={outerPrecedence} />
   );
   switch (expression.kind) {
     case 'number':
       return <mn>{formatNumber(expression.value, lang, exact)}</mn>;
     case 'quantity':
-      return <QuantityMath lang={lang} shown={shown} quantity={expression} />;
+      return <QuantityMath shown={shown} quantity={expression} />;
     case 'sum':
       return <Joined operator="+" parts={expression.of.map((inner) => part(inner, 1))} />;
     case 'product':
@@ -108,12 +108,12 @@ function Minimum({ parts }: { readonly parts: readonly ComponentChild[] }) {
 }
 
 interface QuantityProps {
-  readonly lang: Lang;
   readonly shown: Shown;
   readonly quantity: Quantity;
 }
 
-export function QuantityMath({ lang, shown, quantity }: QuantityProps) {
+export function QuantityMath({ shown, quantity }: QuantityProps) {
+  const lang = useLang();
   if (shown === 'numbers') return <mn>{quantityText(quantity, lang)}</mn>;
   const symbol = <mi mathvariant={quantity.symbol.length > 1 ? 'normal' : undefined}>{quantity.symbol}</mi>;
   if (quantity.of === undefined) return symbol;

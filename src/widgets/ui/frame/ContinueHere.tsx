@@ -5,13 +5,12 @@
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import de from '#content/i18n/ownership.de.json' with { type: 'json' };
 import en from '#content/i18n/ownership.en.json' with { type: 'json' };
-import type { Lang } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';
+import { useLang } from './lang.ts';
 import './continue-here.css';
 import type { Ownership } from '../progress/ownership.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** The id of the widget's element, which gets the focus when it reappears. */
   readonly id: string;
   readonly ownership: Ownership;
@@ -23,8 +22,8 @@ function focusWidget(id: string): void {
   if (document.activeElement === document.body) widget?.focus({ preventScroll: true });
 }
 
-export function ContinueHere({ lang, id, ownership }: Props) {
-  const text = textsFor(lang, { de, en });
+export function ContinueHere({ id, ownership }: Props) {
+  const text = textsFor(useLang(), { de, en });
   const messageId = useId();
   const button = useRef<HTMLButtonElement>(null);
   useLayoutEffect(() => {

@@ -1,19 +1,17 @@
 /** Catches a widget's errors and shows a message with a retry button, so that the rest of the page keeps working. */
-import type { ComponentChildren, FunctionComponent } from 'preact';
+import type { FunctionComponent } from 'preact';
 import { Component } from 'preact';
 import type { Lang } from '../../../i18n/language.ts';
 import { frameTexts } from './frame-texts.ts';
-
-interface Props {
-  readonly lang: Lang;
-  readonly children: ComponentChildren;
-}
+import { LangContext } from './lang.ts';
 
 interface State {
   readonly message: string | null;
 }
 
-class ErrorBoundary extends Component<Props, State> {
+export class ErrorBoundary extends Component<object, State> {
+  static override contextType = LangContext;
+  declare context: Lang;
   override state: State = { message: null };
 
   static override getDerivedStateFromError(error: unknown): State {
@@ -22,7 +20,7 @@ class ErrorBoundary extends Component<Props, State> {
 
   override render() {
     if (this.state.message === null) return this.props.children;
-    const text = frameTexts(this.props.lang);
+    const text = frameTexts(this.context);
     return (
       <div class="widget-broken" role="alert">
         <p>{text('broken')}</p>
@@ -35,20 +33,26 @@ class ErrorBoundary extends Component<Props, State> {
   }
 }
 
-type Prepare<Props> = (props: Props, island: HTMLElement) => Promise<Partial<Props>>;
+/** The props of an island: those of its component, and its language. */
+type IslandProps<Props> = Props & { readonly lang: Lang };
+
+type Prepare<Props> = (props: IslandProps<Props>, island: HTMLElement) => Promise<Partial<Props>>;
 
 /**
- * Protects a component, including its own hooks and render function. Every island needs it, and a test checks that:
+ * Makes a component the root of an island: provides the `lang` prop to `useLang`, and protects the component, including
+ * its own hooks and render function. Every island needs it, and a test checks that:
  * `export default withErrorBoundary(Calculator)`. For `prepare`, see `site/client/island-renderer.ts`.
  */
-export function withErrorBoundary<Props extends { lang: Lang }>(
+export function withErrorBoundary<Props extends object>(
   Widget: FunctionComponent<Props> & { readonly prepare?: Prepare<NoInfer<Props>> },
   prepare: Prepare<Props> | undefined = Widget.prepare,
-): FunctionComponent<Props> {
-  const Protected = (props: Props) => (
-    <ErrorBoundary lang={props.lang}>
-      <Widget {...props} />
-    </ErrorBoundary>
+): FunctionComponent<IslandProps<Props>> {
+  const Protected = (props: IslandProps<Props>) => (
+    <LangContext.Provider value={props.lang}>
+      <ErrorBoundary>
+        <Widget {...props} />
+      </ErrorBoundary>
+    </LangContext.Provider>
   );
   return Object.assign(Protected, { prepare });
 }

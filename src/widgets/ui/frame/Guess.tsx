@@ -3,9 +3,9 @@
  * result.
  */
 import { useRef, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import { announced } from '../announce/announced.ts';
 import { frameTexts } from './frame-texts.ts';
+import { useLang } from './lang.ts';
 
 export interface GuessProps {
   /** Two to four short answers to the widget's question, by id. */
@@ -23,15 +23,14 @@ export interface GuessProps {
 }
 
 export function Guess({
-  lang,
   options,
   outcome,
   reason,
   isOffTrack,
   onGuess,
   onReset,
-}: GuessProps & { readonly lang: Lang; readonly onReset: () => void }) {
-  const text = frameTexts(lang);
+}: GuessProps & { readonly onReset: () => void }) {
+  const text = frameTexts(useLang());
   const [guess, setGuess] = useState<string>();
   const first = useRef<string | undefined>(undefined);
   first.current ??= outcome;

@@ -13,7 +13,6 @@ import { WidgetFrame, type WidgetFrameProps } from './WidgetFrame.tsx';
 interface Props<Settings>
   extends Pick<
     WidgetFrameProps,
-    | 'lang'
     | 'summary'
     | 'controls'
     | 'terminal'
@@ -70,7 +69,6 @@ export function LinkedFrame<Settings>(props: Props<Settings>) {
         guess && linked.phase !== 'linked' ? (
           <Guess
             key={linked.round}
-            lang={frame.lang}
             {...guess}
             onReset={restartGuess}
             outcome={linked.phase === 'changed' ? guess.outcome : undefined}

@@ -1,7 +1,7 @@
 /** A link from a widget to a terminal that is set up with the widget's current state. */
 
-import type { Lang } from '../../../i18n/language.ts';
 import { frameTexts } from './frame-texts.ts';
+import { useLang } from './lang.ts';
 
 export interface TerminalLink {
   readonly href: string;
@@ -9,8 +9,8 @@ export interface TerminalLink {
   readonly lines: readonly string[];
 }
 
-export function TryInTerminal({ lang, href, lines }: TerminalLink & { readonly lang: Lang }) {
-  const text = frameTexts(lang);
+export function TryInTerminal({ href, lines }: TerminalLink) {
+  const text = frameTexts(useLang());
   return (
     <>
       <a href={href}>{text('terminal')}</a>

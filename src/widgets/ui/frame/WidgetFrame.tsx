@@ -4,12 +4,12 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { withErrorBoundary } from './ErrorBoundary.tsx';
+import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { frameTexts } from './frame-texts.ts';
+import { useLang } from './lang.ts';
 import './frame.css';
 import './compact.css';
 import './staging.css';
-import type { Lang } from '../../../i18n/language.ts';
 import { allowForKey, announce } from '../announce/announce.ts';
 import { announceChanges } from '../announce/announced.ts';
 import { MoreControls } from './MoreControls.tsx';
@@ -18,7 +18,6 @@ import type { SettingsPhase } from './useLinkedSettings.ts';
 import { WidgetMenu } from './WidgetMenu.tsx';
 
 export interface WidgetFrameProps {
-  readonly lang: Lang;
   /** Unique on the page; anchor of the frame and, usually, the widget's key in the fragment. */
   readonly id: string;
   readonly title: string;
@@ -58,7 +57,7 @@ export interface WidgetFrameProps {
 }
 
 export function WidgetFrame(props: WidgetFrameProps) {
-  const text = frameTexts(props.lang);
+  const text = frameTexts(useLang());
   const heading = `${props.id}-title`;
   return (
     <section
@@ -83,7 +82,12 @@ export function WidgetFrame(props: WidgetFrameProps) {
           {props.notice ?? text('damagedLink')}
         </p>
       ) : null}
-      <Content {...props} />
+      {/* If the content fails, Reset stays available. A restart alone would read the same settings from the link again. */}
+      <ErrorBoundary>
+        {props.presets ? <div class="widget-presets">{props.presets}</div> : null}
+        <Body {...props} />
+        {props.details}
+      </ErrorBoundary>
       <p class={`widget-happened${props.isCompact ? ' sr-only' : ''}`}>
         <span class="widget-happened-label">{text('happened')}</span>
         <Summary text={props.summary} />
@@ -95,7 +99,7 @@ export function WidgetFrame(props: WidgetFrameProps) {
       ) : null}
       <footer class="widget-foot">
         {props.actions}
-        {props.terminal ? <TryInTerminal lang={props.lang} {...props.terminal} /> : null}
+        {props.terminal ? <TryInTerminal {...props.terminal} /> : null}
         {props.onReset || props.link ? <WidgetMenu {...props} /> : null}
       </footer>
       <span id={`${props.id}-enter`} ref={describeTextFields} hidden>
@@ -143,20 +147,12 @@ function Summary({ text }: { readonly text: string }) {
   );
 }
 
-/** If the content fails, Reset stays available. A restart alone would read the same settings from the link again. */
-const Content = withErrorBoundary((props: WidgetFrameProps) => (
-  <>
-    {props.presets ? <div class="widget-presets">{props.presets}</div> : null}
-    <Body {...props} />
-    {props.details}
-  </>
-));
-
 function Body(props: WidgetFrameProps) {
+  const lang = useLang();
   const stage = <div class="widget-stage">{props.stage}</div>;
   const controls = props.controls ? (
     <fieldset class="widget-controls">
-      <legend class="sr-only">{frameTexts(props.lang)('controls')}</legend>
+      <legend class="sr-only">{frameTexts(lang)('controls')}</legend>
       {props.controls}
     </fieldset>
   ) : null;

@@ -1,8 +1,8 @@
 /** A widget's menu with Reset, Copy link and Copy embed code. What was copied is confirmed beside its button. */
 import { Ellipsis } from 'lucide-preact';
-import type { Lang } from '../../../i18n/language.ts';
 import { embedCode, embedTexts } from './embed-code.ts';
 import { frameTexts } from './frame-texts.ts';
+import { useLang } from './lang.ts';
 import { Menu } from './Menu.tsx';
 import { useCopy } from './useCopy.tsx';
 
@@ -10,7 +10,6 @@ import { useCopy } from './useCopy.tsx';
 const CREDIT_HEIGHT = 80;
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly title: string;
   readonly onReset?: (() => void) | undefined;
@@ -18,7 +17,8 @@ interface Props {
   readonly linkCopied?: string | undefined;
 }
 
-export function WidgetMenu({ lang, id, title, onReset, link, linkCopied }: Props) {
+export function WidgetMenu({ id, title, onReset, link, linkCopied }: Props) {
+  const lang = useLang();
   const text = frameTexts(lang);
   const embedText = embedTexts(lang);
   const { copy, clear, message, field } = useCopy();

@@ -3,7 +3,7 @@ import { Pause, Play, RotateCcw } from 'lucide-preact';
 import { useId } from 'preact/hooks';
 import { Button } from '../controls/Button.tsx';
 import { memoized } from '../drawings/cast/memoized.ts';
-import type { Setting } from './figure.ts';
+import { useLang } from '../frame/lang.ts';
 import { Icon } from './Stage.tsx';
 import { currentStep, type Step } from './steps.ts';
 import { liveFigureTexts } from './texts.ts';
@@ -12,14 +12,14 @@ import type { Playback } from './usePlayback.ts';
 /** So many dots fit beside the other controls. A longer story shows those around the current one. */
 const MOST_DOTS = { wide: 12, narrow: 7 } as const;
 
-interface DotsProps extends Pick<Setting, 'lang'>, Pick<Playback, 'goTo'> {
+interface DotsProps extends Pick<Playback, 'goTo'> {
   readonly steps: readonly Step[];
   readonly current: number;
 }
 
 /** Radio buttons are one stop of the Tab key, and the arrow keys go back and forth. */
-const Dots = memoized(({ lang, steps, current, goTo }: DotsProps) => {
-  const text = liveFigureTexts(lang);
+const Dots = memoized(({ steps, current, goTo }: DotsProps) => {
+  const text = liveFigureTexts(useLang());
   const name = useId();
   const isAmong = (count: number, at: number): boolean => {
     const first = Math.max(0, Math.min(current - Math.floor(count / 2), steps.length - count));
@@ -46,8 +46,8 @@ const Dots = memoized(({ lang, steps, current, goTo }: DotsProps) => {
   );
 });
 
-export function Controls({ lang, playback }: Pick<Setting, 'lang'> & { readonly playback: Playback }) {
-  const text = liveFigureTexts(lang);
+export function Controls({ playback }: { readonly playback: Playback }) {
+  const text = liveFigureTexts(useLang());
   const { isPaused, canMove, frame, steps, goTo } = playback;
   const showsPlay = isPaused && canMove;
   const pauseLabel = text(showsPlay ? 'play' : 'pause');
@@ -76,9 +76,7 @@ export function Controls({ lang, playback }: Pick<Setting, 'lang'> & { readonly 
       >
         <Icon icon={RotateCcw} /> <span>{text('again')}</span>
       </Button>
-      {steps.length > 1 && (
-        <Dots lang={lang} steps={steps} current={currentStep(steps, playback)} goTo={goTo} />
-      )}
+      {steps.length > 1 && <Dots steps={steps} current={currentStep(steps, playback)} goTo={goTo} />}
     </div>
   );
 }

@@ -80,8 +80,8 @@ function LiveFigure({
         <b>{frame.result}</b> {!isPlaying && frame.detail}
       </p>
       <p class="live-last">{lastResult && liveFigureTexts(setting.lang)('last', { result: lastResult })}</p>
-      <Spoken lang={setting.lang} playback={playback} frameAt={frameAt} prompt={prompt.text} />
-      <Controls lang={setting.lang} playback={playback} />
+      <Spoken playback={playback} frameAt={frameAt} prompt={prompt.text} />
+      <Controls playback={playback} />
     </div>
   );
 }

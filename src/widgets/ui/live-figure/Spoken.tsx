@@ -1,19 +1,20 @@
 /** What a screen reader hears of a figure. Each paragraph is spoken when it appears or changes. */
 import { useMemo } from 'preact/hooks';
 import { announced } from '../announce/announced.ts';
-import type { Frame, Moment, Setting } from './figure.ts';
+import { useLang } from '../frame/lang.ts';
+import type { Frame, Moment } from './figure.ts';
 import { pressesOf } from './steps.ts';
 import { liveFigureTexts } from './texts.ts';
 import type { Playback } from './usePlayback.ts';
 
-interface Props extends Pick<Setting, 'lang'> {
+interface Props {
   readonly playback: Playback;
   readonly frameAt: (moment: Moment) => Frame;
   readonly prompt: string;
 }
 
-export function Spoken({ lang, playback: { moment, frame, isSettled, isPlaying }, frameAt, prompt }: Props) {
-  const text = liveFigureTexts(lang);
+export function Spoken({ playback: { moment, frame, isSettled, isPlaying }, frameAt, prompt }: Props) {
+  const text = liveFigureTexts(useLang());
   const press = pressesOf(moment.actions).at(-1);
   const earlier = useMemo(
     () =>

@@ -6,7 +6,7 @@ import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { tabOf } from '../../../course/web-interface/browser.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { browserOf } from '../browser.ts';
 import { focusTerminal } from '../focus.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
@@ -16,7 +16,6 @@ import { HighlightContext } from '../web-interface/highlight.ts';
 import WebInterface from '../web-interface/WebInterface.tsx';
 
 interface Props extends OutputOptions {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly front: string;
   readonly terminals: TerminalController;
@@ -45,7 +44,8 @@ function focusShell({ target, currentTarget }: MouseEvent & { readonly currentTa
 }
 
 export function BrowserPane(props: Props) {
-  const { lang, scene, front, highlight, outputFrom } = props;
+  const lang = useLang();
+  const { scene, front, highlight, outputFrom } = props;
   return (
     <div data-pane="web" onClickCapture={focusShell}>
       <HighlightContext.Provider value={highlight}>

@@ -5,6 +5,7 @@
 
 import { clockText } from '../../../i18n/duration.ts';
 import { QDeviceMark } from '../../ui/drawings/GuestMark.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Building } from '../picture/Building.tsx';
 import { type Controls, Part, PowerButton, StatusIcon } from '../picture/Part.tsx';
 import { PictureFrame, type PictureProps } from '../picture/PictureFrame.tsx';
@@ -48,13 +49,12 @@ function SmallNode({ controls, node }: { readonly controls: Controls; readonly n
 }
 
 interface NetworksProps extends Pick<ClusterView, 'nodes' | 'networks'> {
-  readonly lang: Props['lang'];
   readonly controls: Controls;
 }
 
 /** Shows each network's status and faulty cables. A node without any working cable gets one line instead. */
-function SmallNetworks({ lang, controls, nodes, networks }: NetworksProps) {
-  const text = workbenchTexts(lang);
+function SmallNetworks({ controls, nodes, networks }: NetworksProps) {
+  const text = workbenchTexts(useLang());
   const cutOff = cutOffNodes({ nodes, networks });
   const link = (item: Item, label: string) => (
     <Part key={item.key} controls={controls} item={item} class="small-link">
@@ -114,11 +114,11 @@ function Counters({ summary }: { readonly summary: Summary }) {
   );
 }
 
-export function SmallPicture({ lang, scene, canFault = true, conceal = false, initial, adapt }: Props) {
+export function SmallPicture({ scene, canFault = true, conceal = false, initial, adapt }: Props) {
+  const lang = useLang();
   const text = workbenchTexts(lang);
   const picture = usePicture(
     scene,
-    lang,
     loadModel,
     (model, world) => {
       const view = model.clusterView(world, lang, conceal);
@@ -129,7 +129,7 @@ export function SmallPicture({ lang, scene, canFault = true, conceal = false, in
   );
   return (
     <section class="small-picture" aria-label={text('smallPicture')}>
-      <PictureFrame lang={lang} kind="cluster" canFault={canFault} picture={picture}>
+      <PictureFrame kind="cluster" canFault={canFault} picture={picture}>
         {({ nodes, witnesses, networks, summary }, controls) => (
           <>
             <div class="small-nodes">
@@ -143,7 +143,7 @@ export function SmallPicture({ lang, scene, canFault = true, conceal = false, in
                   <QDeviceMark isStorage={witness.isStorage} />
                 </Part>
               ))}
-              <SmallNetworks lang={lang} controls={controls} nodes={nodes} networks={networks} />
+              <SmallNetworks controls={controls} nodes={nodes} networks={networks} />
             </div>
             {summary && !conceal ? <Counters summary={summary} /> : null}
           </>

@@ -1,6 +1,5 @@
 /** Renders a click path: the steps that perform a task in the web interface. */
-import type { Lang } from '../../../i18n/language.ts';
-import { CommandLine } from '../task-pane/CommandLine.tsx';
+import { CommandLine, PlainCommandLine } from '../task-pane/CommandLine.tsx';
 import './click-path.css';
 import { ARROW, type PathStep } from './step.ts';
 
@@ -12,7 +11,7 @@ interface Props {
    */
   readonly detail: 'where' | 'commands' | 'all';
   /** Set beside a terminal, where a click inserts a command. */
-  readonly lang?: Lang | undefined;
+  readonly canInsert?: boolean;
 }
 
 /** Merges the steps with the same location, and the Shell steps with the same reason, into one hint each. */
@@ -34,8 +33,9 @@ function hintsOf(steps: readonly PathStep[], keepsCommands: boolean): PathStep[]
 function Step({
   step,
   isNoteNew,
-  lang,
-}: { readonly step: PathStep; readonly isNoteNew: boolean } & Pick<Props, 'lang'>) {
+  canInsert,
+}: { readonly step: PathStep; readonly isNoteNew: boolean } & Pick<Props, 'canInsert'>) {
+  const Command = canInsert ? CommandLine : PlainCommandLine;
   const { tab, crumbs, groups, submit, command, note } = step;
   const labels = crumbs.map(({ label }) => label);
   const hasFields = groups.length > 0;
@@ -55,13 +55,13 @@ function Step({
         </div>
       ))}
       {hasFields && <b class="click-path-line">→ {submit}</b>}
-      {command && <CommandLine lang={lang} host={command.host} line={command.text} />}
+      {command && <Command host={command.host} line={command.text} />}
       {note !== undefined && isNoteNew && <small class="click-path-line">{note}</small>}
     </li>
   );
 }
 
-export function ClickPath({ steps, detail, lang }: Props) {
+export function ClickPath({ steps, detail, canInsert }: Props) {
   const shown = detail === 'all' ? steps : hintsOf(steps, detail === 'commands');
   return (
     <ol class={shown.length === 1 ? 'click-path is-single' : 'click-path'}>
@@ -69,7 +69,7 @@ export function ClickPath({ steps, detail, lang }: Props) {
         <Step
           key={at}
           step={step}
-          lang={lang}
+          canInsert={canInsert}
           isNoteNew={shown.findIndex(({ note }) => note === step.note) === at}
         />
       ))}

@@ -3,16 +3,18 @@
  * `<Begin>`.
  */
 import { useEffect, useId, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import { canHaveCeph, NODES_MAX, topologiesOf } from '../../../simulator/scenarios/custom-cluster-name.ts';
 import { DEFAULT_RELEASE } from '../../../simulator/scenarios/release-name.ts';
 import { RELEASES } from '../../../simulator/scenarios/releases.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import '../../ui/controls/fields.css';
 import { Select } from '../../ui/controls/Select.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import '../../ui/frame/frame.css';
+import de from '#content/i18n/cluster-form.de.json' with { type: 'json' };
+import en from '#content/i18n/cluster-form.en.json' with { type: 'json' };
 import type { Start } from '../../../course/start/start.ts';
-import type { Texts } from '../../../i18n/texts.ts';
+import { type Texts, textsFor } from '../../../i18n/texts.ts';
 import { initialPart } from '../../ui/frame/saved-part.ts';
 import { loadSceneFromLink } from '../scene/linked-run.ts';
 import { openScene } from '../scene/page-scenes.ts';
@@ -20,17 +22,15 @@ import { applyChosenRelease } from '../scene/release.ts';
 import { useResetConfirmation } from '../useResetConfirmation.tsx';
 import './begin.css';
 import { type Choices, canHaveGuests, choicesOf, normaliseChoices, startOf } from './start.ts';
-import { type BeginText, beginTexts } from './texts.ts';
 
 interface BeginProps {
-  readonly lang: Lang;
   /** The name of the scene to rebuild, which the form shares with a terminal on the page. */
   readonly scene: string;
   readonly scenario: string;
 }
 
 interface FieldProps {
-  readonly text: Texts<BeginText>;
+  readonly text: Texts<keyof typeof de>;
   readonly start: Choices;
   readonly change: (part: Partial<Choices>) => void;
 }
@@ -110,8 +110,9 @@ function StorageFields({ text, start, change }: FieldProps) {
   );
 }
 
-function Begin({ lang, scene: name, scenario }: BeginProps) {
-  const text = beginTexts(lang);
+function Begin({ scene: name, scenario }: BeginProps) {
+  const lang = useLang();
+  const text = textsFor(lang, { de, en });
   const scene = openScene(name, { scenario, lang, programs: 'on-demand' });
   /** Choices that the reader has made but not submitted yet. They are kept when another run begins. */
   const [draft, setDraft] = useState<Choices | undefined>();
@@ -127,7 +128,7 @@ function Begin({ lang, scene: name, scenario }: BeginProps) {
   }, [runCount]);
   useEffect(() => setIsHydrated(true), []);
 
-  const { ask, dialog } = useResetConfirmation(lang, scene);
+  const { ask, dialog } = useResetConfirmation(scene);
   const begin = (origin: Start) => {
     setBuildStatus('building');
     // Building takes a moment, so let the status message render first.

@@ -5,6 +5,7 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { clockText, spanText } from '../../../i18n/duration.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import './cluster.css';
 import './guests.css';
 import { announced } from '../../ui/announce/announced.ts';
@@ -39,11 +40,8 @@ function finalCounters({ counters }: Summary): readonly Counter[] {
   return isOver ? counters.filter(({ id }) => id === 'downtime' || id === 'lost') : [];
 }
 
-function Readout({
-  lang,
-  summary,
-  description,
-}: Pick<Props, 'lang' | 'description'> & { readonly summary: Summary }) {
+function Readout({ summary, description }: Pick<Props, 'description'> & { readonly summary: Summary }) {
+  const lang = useLang();
   // Announce a sentence when it is new, not each time its countdown ticks.
   const announcement = useMemo(() => summary.text, [summary.key]);
   return (
@@ -107,10 +105,10 @@ interface Props extends PictureProps {
 }
 
 export function ClusterPicture(props: Props) {
-  const { lang, scene, canFault = true, conceal = false, initial, adapt, description, belowGuests } = props;
+  const lang = useLang();
+  const { scene, canFault = true, conceal = false, initial, adapt, description, belowGuests } = props;
   const picture = usePicture(
     scene,
-    lang,
     loadModel,
     (model, world) => {
       const view = model.clusterView(world, lang, conceal);
@@ -120,12 +118,12 @@ export function ClusterPicture(props: Props) {
     initial,
   );
   return (
-    <PictureFrame lang={lang} kind="cluster" canFault={canFault} picture={picture}>
+    <PictureFrame kind="cluster" canFault={canFault} picture={picture}>
       {(view, controls) => (
         <div class="pic-cluster" style={countsOf(view)}>
           <Diagram view={view} controls={controls} belowGuests={belowGuests} />
           {view.summary && !conceal ? (
-            <Readout lang={lang} summary={view.summary} description={description} />
+            <Readout summary={view.summary} description={description} />
           ) : (
             <p class="pic-readout pic-concealed">{controls.text('concealed')}</p>
           )}

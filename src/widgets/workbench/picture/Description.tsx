@@ -1,7 +1,7 @@
 /** A text description of the cluster's state, with a forecast of when guests that are down will run again. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import { StatusIcon } from '../../ui/drawings/StatusIcon.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useThrottledView } from '../scene/useThrottledView.ts';
@@ -9,7 +9,8 @@ import { workbenchTexts } from '../texts.ts';
 import './description.css';
 import { useForecast } from './useForecast.ts';
 
-export function Description({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
+export function Description({ scene }: { readonly scene: ClusterScene }) {
+  const lang = useLang();
   const ref = useRef<HTMLElement>(null);
   // Always a tab stop, because the text grows and shrinks while the cluster runs.
   const tabIndex = 0;

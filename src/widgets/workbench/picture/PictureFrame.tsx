@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { FaultMenu, type OpenMenu } from './FaultMenu.tsx';
 import type { Controls } from './Part.tsx';
 import './picture.css';
@@ -13,7 +13,6 @@ import { usePartFocus } from './usePartFocus.ts';
 import type { Picture, PictureScene } from './usePicture.ts';
 
 export interface PictureProps {
-  readonly lang: Lang;
   readonly scene: PictureScene;
   /** Whether the user can inject and repair faults by clicking the picture's parts. Default: true. */
   readonly canFault?: boolean | undefined;
@@ -21,15 +20,14 @@ export interface PictureProps {
 }
 
 interface Props<View> {
-  readonly lang: Lang;
   readonly kind: 'cluster' | 'pool';
   readonly canFault: boolean;
   readonly picture: Picture<View>;
   readonly children: (view: View, controls: Controls) => ComponentChildren;
 }
 
-export function PictureFrame<View>({ lang, kind, canFault, picture, children }: Props<View>) {
-  const text = pictureTexts(lang);
+export function PictureFrame<View>({ kind, canFault, picture, children }: Props<View>) {
+  const text = pictureTexts(useLang());
   const [menu, setMenu] = useState<OpenMenu>();
   const { view, error } = picture;
   const controls: Controls = {

@@ -4,6 +4,7 @@ import { LevelMeter } from '../../ui/drawings/Meter.tsx';
 import { Disks, Vdev, Vdevs } from '../../ui/drawings/Pool.tsx';
 import { Status, StatusIcon } from '../../ui/drawings/StatusIcon.tsx';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { type Controls, Part } from './Part.tsx';
 import { PictureFrame, type PictureProps } from './PictureFrame.tsx';
 import './pool.css';
@@ -67,16 +68,16 @@ function Pool({ controls, pool }: { readonly controls: Controls; readonly pool: 
 }
 
 export function PoolPicture(props: PictureProps & { readonly host: string }) {
-  const { lang, scene, host, canFault = true, conceal = false } = props;
+  const lang = useLang();
+  const { scene, host, canFault = true, conceal = false } = props;
   const picture = usePicture(
     scene,
-    lang,
     loadPoolModel,
     (model, world) => model.poolView(world, host, lang, conceal),
     [host, conceal],
   );
   return (
-    <PictureFrame lang={lang} kind="pool" canFault={canFault} picture={picture}>
+    <PictureFrame kind="pool" canFault={canFault} picture={picture}>
       {({ pools, otherDisks }, controls) => (
         <div class="pic-pools" tabIndex={canFault ? undefined : 0}>
           {pools.length === 0 && <p class="pic-no-pool">{controls.text('pool.none', { host })}</p>}

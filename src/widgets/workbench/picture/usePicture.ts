@@ -5,10 +5,10 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import type { World } from '../../../simulator/cluster.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import type { FaultAction } from './view.ts';
 
@@ -50,7 +50,6 @@ export async function loadModel(): Promise<Model> {
 
 export function usePicture<Module, View>(
   scene: PictureScene,
-  lang: Lang,
   /** Loads the code that `build` needs. It is called only once the scene has a World. */
   load: () => Promise<Module>,
   build: (module: Module, world: World) => View,
@@ -58,6 +57,7 @@ export function usePicture<Module, View>(
   /** A prerendered view to begin with. The first update is then delayed, so that a waiting command runs first. */
   initial?: View,
 ): Picture<View> {
+  const lang = useLang();
   const [view, setView] = useState(initial);
   const isInitial = useRef(initial !== undefined);
   const [error, setError] = useState<string>();

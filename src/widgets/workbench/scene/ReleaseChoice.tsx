@@ -1,20 +1,19 @@
 /** A drop-down for the Proxmox VE release that runs on the nodes. */
 import { useId } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import { RELEASES, splitRelease } from '../../../simulator/scenarios/releases.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import type { ClusterScene } from './page-scenes.ts';
 import { chooseRelease } from './release.ts';
 import { sceneTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
   /** Asks before the restart discards work. */
   readonly ask: (restart: () => void) => void;
 }
 
-export function ReleaseChoice({ lang, scene, ask }: Props) {
-  const text = sceneTexts(lang);
+export function ReleaseChoice({ scene, ask }: Props) {
+  const text = sceneTexts(useLang());
   const id = useId();
   // Subscribe to `runs`, because `scene.scenario` is not a signal.
   void scene.runs.value;

@@ -1,6 +1,6 @@
 /** The scene's status line: progress of a setup or replay, and errors with a way to retry. */
 import { useEffect, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import type { Notice } from './notice.ts';
 import { noticeText } from './notice-text.ts';
 import type { ClusterScene } from './page-scenes.ts';
@@ -26,14 +26,13 @@ function useIsSlow(isBusy: boolean): boolean {
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
   /** Whether to offer a Cancel button. Cancelling a replay leaves the run at an earlier state. */
   readonly canCancel?: boolean;
 }
 
-export function SceneNotice({ lang, scene, canCancel = true }: Props) {
-  const text = sceneTexts(lang);
+export function SceneNotice({ scene, canCancel = true }: Props) {
+  const text = sceneTexts(useLang());
   const keptRun = scene.keptRun.value;
   const notice = scene.notice.value ?? keptRun;
   const isKept = keptRun !== undefined && notice === keptRun;

@@ -1,16 +1,15 @@
 /** The checklist of goals for a lab step or a troubleshooting ticket. */
 import { Square, SquareCheck } from 'lucide-preact';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { workbenchTexts } from '../texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly goals: readonly { readonly text: string; readonly isMet: boolean }[];
 }
 
-export function Goals({ lang, goals }: Props) {
-  const text = workbenchTexts(lang);
+export function Goals({ goals }: Props) {
+  const text = workbenchTexts(useLang());
   if (goals.length === 0) return null;
   return (
     <ul class="guide-goals" aria-label={text('goals')}>

@@ -1,7 +1,7 @@
 /** The Help button. Its label names the kind of help that the next click gives. */
 
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { workbenchTexts } from '../texts.ts';
 
 export interface HelpOffer {
@@ -11,13 +11,12 @@ export interface HelpOffer {
 }
 
 interface Props {
-  readonly lang: Lang;
   /** The help that the next click gives; undefined when all help has been given. */
   readonly offer: HelpOffer | undefined;
 }
 
-export function HelpButton({ lang, offer }: Props) {
-  const text = workbenchTexts(lang);
+export function HelpButton({ offer }: Props) {
+  const text = workbenchTexts(useLang());
   return (
     // Not `disabled`, which would drop the keyboard focus. A double click must not skip to the next kind of help.
     <Button class="guide-help" aria-disabled={!offer} onClick={({ detail }) => detail <= 1 && offer?.give()}>

@@ -1,8 +1,8 @@
 /** Shows the learner's position among the steps, as a menu and a progress bar. */
 import { Check, ChevronDown, Circle } from 'lucide-preact';
 import { Fragment } from 'preact';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { Menu } from '../../ui/frame/Menu.tsx';
 import { workbenchTexts } from '../texts.ts';
 
@@ -16,14 +16,14 @@ interface MenuStep {
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly label: string;
   readonly steps: readonly MenuStep[];
   readonly shown: number;
   readonly onShow: (index: number) => void;
 }
 
-export function StepMenu({ lang, label, steps, shown, onShow }: Props) {
+export function StepMenu({ label, steps, shown, onShow }: Props) {
+  const lang = useLang();
   const item = ({ title, chapter, isDone }: MenuStep, index: number, close: () => void) => (
     <Fragment key={index}>
       {chapter ? <p>{chapter}</p> : null}

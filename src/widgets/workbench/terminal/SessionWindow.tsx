@@ -2,8 +2,8 @@
 
 import { ArrowDownToLine, ArrowUpToLine } from 'lucide-preact';
 import { useCallback, useState } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { KeyRow } from './KeyRow.tsx';
 import type { OutputOptions } from './line-style.ts';
@@ -27,7 +27,6 @@ const ROWS_MIN = 4;
 const WORD_COLUMNS = 8;
 
 interface Props extends OutputOptions {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly terminals: TerminalController;
   readonly hosts: readonly string[];
@@ -47,9 +46,9 @@ interface Props extends OutputOptions {
 }
 
 export function SessionWindow(props: Props) {
-  const { lang, scene, terminals, hosts, host, screen, panelId, highlight, outputFrom, hideStates } = props;
+  const { scene, terminals, hosts, host, screen, panelId, highlight, outputFrom, hideStates } = props;
   const { isStaged = false } = props;
-  const text = terminalTexts(lang);
+  const text = terminalTexts(useLang());
   const view = useSessionView(scene, host, outputFrom);
   const [size, setSize] = useState<ScreenSize>();
   const usesXterm = screen.kind === 'rich';

@@ -1,7 +1,7 @@
 /** The terminal's entries in the workbench menu. */
 
-import type { Lang } from '../../../i18n/language.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { ReportDifference } from './ReportDifference.tsx';
 import { terminalTexts } from './texts.ts';
@@ -9,7 +9,6 @@ import type { ScreenChoice } from './useScreenChoice.ts';
 import { useSessionView } from './useSessionView.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly host: string;
   readonly screen: ScreenChoice;
@@ -18,8 +17,8 @@ interface Props {
   readonly onScreenChange: () => void;
 }
 
-export function TerminalActions({ lang, scene, host, screen, link, onScreenChange }: Props) {
-  const text = terminalTexts(lang);
+export function TerminalActions({ scene, host, screen, link, onScreenChange }: Props) {
+  const text = terminalTexts(useLang());
   const view = useSessionView(scene, host);
   const other = screen.kind === 'plain' ? 'rich' : 'plain';
   return (

@@ -2,11 +2,11 @@
 
 import type { Lang } from '../../../i18n/language.ts';
 import type { Texts } from '../../../i18n/texts.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import type { ShownOutage, StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly text: Texts<TimelineText>;
   readonly story: StoryView;
 }
@@ -22,7 +22,8 @@ function outageText(text: Texts<TimelineText>, lang: Lang, outage: ShownOutage):
   return lost === undefined ? downtimeText : `${downtimeText} ${text('lost', { span: lost })}`;
 }
 
-export function Outages({ lang, text, story: { outages } }: Props) {
+export function Outages({ text, story: { outages } }: Props) {
+  const lang = useLang();
   if (outages.length === 0) return <p>{text('noOutage')}</p>;
   return (
     <ul class="timeline-outages">

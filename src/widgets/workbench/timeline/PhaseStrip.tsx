@@ -3,9 +3,9 @@
  * cluster.
  */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLang } from '../../ui/frame/lang.ts';
 import '../../ui/drawings/tones.css';
 import { clockText } from '../../../i18n/duration.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useShownTime } from '../scene/shown-time.ts';
 import { type Phase, phasesOf, positionAt, segmentsOf, timeAt } from './phases.ts';
@@ -16,7 +16,6 @@ const SLIDER_STEPS = 200;
 const NAMES_MAX = 2;
 
 interface Props {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly phases: readonly Phase[] | undefined;
   readonly isShown: boolean;
@@ -38,8 +37,8 @@ function useWidthEm() {
   return { list, widthEm };
 }
 
-export function PhaseStrip({ lang, scene, phases, isShown }: Props) {
-  const text = timelineTexts(lang);
+export function PhaseStrip({ scene, phases, isShown }: Props) {
+  const text = timelineTexts(useLang());
   const startMs = scene.startMs.value;
   // Re-render at the clock's display rate, but compute with exact times.
   const shownTime = useShownTime(scene).nowMs;

@@ -4,7 +4,7 @@
  */
 
 import { useRef } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useShownTime } from '../scene/shown-time.ts';
@@ -19,29 +19,28 @@ import { useWhatIfRun } from './useWhatIfRun.ts';
 import { WhatIf } from './WhatIf.tsx';
 
 interface Props {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly story: StoryView;
 }
 
-export function StoryDetails({ lang, scene, story }: Props) {
-  const text = timelineTexts(lang);
+export function StoryDetails({ scene, story }: Props) {
+  const text = timelineTexts(useLang());
   const { nowMs } = useShownTime(scene);
   const root = useRef<HTMLDivElement>(null);
   const isShown = useIsShown(root);
   const shownMs = isShown ? nowMs.value : nowMs.peek();
-  const comparison = useWhatIfRun(scene, lang, story.startMs, isShown);
+  const comparison = useWhatIfRun(scene, story.startMs, isShown);
   const hasFault = story.steps.length > 0;
   return (
     <div class="timeline" ref={root}>
-      {hasFault && <Outages lang={lang} text={text} story={story} />}
+      {hasFault && <Outages text={text} story={story} />}
       <Steps
         steps={story.events}
         startMs={story.originMs}
         rewind={{ label: (time) => text('rewind', { time }), to: (atMs) => scene.rewindTo(atMs) }}
       />
       {hasFault && <Lanes text={text} story={story} range={timeRangeOf(story)} shownMs={shownMs} />}
-      {hasFault && <WhatIf lang={lang} text={text} story={story} comparison={comparison} />}
+      {hasFault && <WhatIf text={text} story={story} comparison={comparison} />}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 /** The workbench's timeline: the phases of the run, and on request the event list. The picture has the caption. */
 
 import { useRef } from 'preact/hooks';
-import type { Lang } from '../../../i18n/language.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
@@ -12,7 +12,6 @@ import './timeline-pane.css';
 import { useStory } from './useStory.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly conceal?: boolean;
   readonly selectPhases?: ((phases: readonly Phase[]) => readonly Phase[]) | undefined;
@@ -21,11 +20,11 @@ interface Props {
   readonly onToggle: () => void;
 }
 
-export function TimelinePane({ lang, scene, conceal, selectPhases, hasDetails, onToggle }: Props) {
-  const text = timelineTexts(lang);
+export function TimelinePane({ scene, conceal, selectPhases, hasDetails, onToggle }: Props) {
+  const text = timelineTexts(useLang());
   const root = useRef<HTMLDivElement>(null);
   const isShown = useIsShown(root);
-  const latest = useStory(scene, lang, isShown);
+  const latest = useStory(scene, isShown);
   const story = conceal ? undefined : latest;
   const Details = useModule(() => import('./StoryDetails.tsx'), hasDetails)?.StoryDetails;
   const isInPast = scene.isInPast.value;
@@ -47,7 +46,6 @@ export function TimelinePane({ lang, scene, conceal, selectPhases, hasDetails, o
         ) : null}
       </div>
       <PhaseStrip
-        lang={lang}
         scene={scene}
         isShown={isShown}
         phases={story && (selectPhases?.(story.phases) ?? story.phases)}
@@ -55,11 +53,7 @@ export function TimelinePane({ lang, scene, conceal, selectPhases, hasDetails, o
       {hasDetails || Details ? (
         // Stays mounted once opened, so that a run kept for comparison is not lost.
         <div class="tl-details" hidden={!hasDetails}>
-          {story ? (
-            Details && <Details lang={lang} scene={scene} story={story} />
-          ) : (
-            <p>{text('noDetails')}</p>
-          )}
+          {story ? Details && <Details scene={scene} story={story} /> : <p>{text('noDetails')}</p>}
         </div>
       ) : null}
     </div>

@@ -1,7 +1,6 @@
 /** The what-if comparison: an alternative run, drawn below the current one at the same scale. */
 import { useEffect, useRef } from 'preact/hooks';
 import type { WhatIfChange } from '../../../course/run/what-if.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import type { Texts } from '../../../i18n/texts.ts';
 import { Lanes } from './Lanes.tsx';
 import { alignTimeRange, timeRangeOf } from './lanes.ts';
@@ -12,7 +11,6 @@ import type { TimelineText } from './texts.ts';
 import type { Comparison, WhatIfView } from './useWhatIfRun.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly text: Texts<TimelineText>;
   readonly story: StoryView;
   readonly comparison: Comparison;
@@ -29,7 +27,7 @@ function questionOf(text: Texts<TimelineText>, change: WhatIfChange): string {
   return text(QUESTIONS[change.kind], 'host' in change ? { host: change.host } : {});
 }
 
-function OtherRun({ lang, text, story, comparison, other }: Props & { readonly other: WhatIfView }) {
+function OtherRun({ text, story, comparison, other }: Props & { readonly other: WhatIfView }) {
   const { difference } = other.whatIfRun;
   const title = difference ? questionOf(text, difference) : text('asKept');
   const root = useRef<HTMLDivElement>(null);
@@ -46,7 +44,7 @@ function OtherRun({ lang, text, story, comparison, other }: Props & { readonly o
             story={other.story}
             range={alignTimeRange(timeRangeOf(other.story), timeRangeOf(story))}
           />
-          <Outages lang={lang} text={text} story={other.story} />
+          <Outages text={text} story={other.story} />
           <details>
             <summary>{text('otherSteps')}</summary>
             <Steps steps={other.story.steps} startMs={other.story.originMs} />

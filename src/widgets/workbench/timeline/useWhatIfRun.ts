@@ -2,8 +2,8 @@
 
 import { useState } from 'preact/hooks';
 import type { WhatIfChange } from '../../../course/run/what-if.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useThrottledView } from '../scene/useThrottledView.ts';
 import type { StoryView } from './story-view.ts';
@@ -26,7 +26,8 @@ export interface Comparison {
   readonly close: () => void;
 }
 
-export function useWhatIfRun(scene: ClusterScene, lang: Lang, faultMs: number, isShown: boolean): Comparison {
+export function useWhatIfRun(scene: ClusterScene, faultMs: number, isShown: boolean): Comparison {
+  const lang = useLang();
   const [whatIfRun, setWhatIfRun] = useState<WhatIfRun | undefined>(undefined);
   const changes =
     useThrottledView(

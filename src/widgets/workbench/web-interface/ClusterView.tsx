@@ -2,8 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { type TreeView, withTab } from '../../../course/web-interface/browser.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { initialPart } from '../../ui/frame/saved-part.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { BrowserTabs } from '../BrowserTabs.tsx';
@@ -13,7 +13,6 @@ import './cluster-view.css';
 import { useNodes } from './useNodes.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** The name of the scene (simulated cluster) to show, which it shares with a terminal on the page. */
   readonly scene: string;
   readonly scenario: string;
@@ -26,7 +25,8 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-function ClusterView({ lang, scene: name, scenario, hosts, title, view, children }: Props) {
+function ClusterView({ scene: name, scenario, hosts, title, view, children }: Props) {
+  const lang = useLang();
   const scene = openScene(name, { scenario, lang, pace: '10', programs: 'on-demand' });
   const nodes = useNodes(scene, hosts);
   // Keep the active tab in local state, so that a workbench of the same scene keeps showing its terminal.
@@ -49,7 +49,7 @@ function ClusterView({ lang, scene: name, scenario, hosts, title, view, children
       </p>
       {WebInterface ? (
         <div class="cluster-view-browser">
-          <BrowserTabs lang={lang} scene={scene} nodes={nodes} front={host} onTab={setChosen} />
+          <BrowserTabs scene={scene} nodes={nodes} front={host} onTab={setChosen} />
           <WebInterface lang={lang} scene={scene} host={host} onTab={setChosen} />
         </div>
       ) : (

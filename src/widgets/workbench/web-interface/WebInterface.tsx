@@ -5,9 +5,9 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { type TreeView, tabOf, withTab } from '../../../course/web-interface/browser.ts';
 import { makeGesture } from '../../../course/web-interface/make-gesture.ts';
 import { isWebInterfaceUp } from '../../../course/web-interface/press.ts';
-import type { Lang } from '../../../i18n/language.ts';
 import { latestRequest, requestError } from '../../../shell/requests.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../ui/frame/lang.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
 import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
@@ -28,7 +28,6 @@ import { watchRequests } from './watch-requests.ts';
 import './web-interface.css';
 
 interface Props {
-  readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly host: string;
   /** The content of the selected node's Shell page. If omitted, that page is marked as not simulated. */
@@ -39,7 +38,8 @@ interface Props {
   readonly outputFrom?: number | undefined;
 }
 
-function WebInterface({ lang, scene, host, shell, onTab, outputFrom = 0 }: Props) {
+function WebInterface({ scene, host, shell, onTab, outputFrom = 0 }: Props) {
+  const lang = useLang();
   const text = useMemo(() => clusterViewTexts(lang), [lang]);
   const root = useRef<HTMLDivElement>(null);
   const { state, marker, isScripted } = browserOf(scene);

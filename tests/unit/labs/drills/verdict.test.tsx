@@ -1,8 +1,9 @@
 /** A ticket says beforehand what is judged, and its debrief gives one verdict. */
-import { render } from 'preact-render-to-string';
+
 import { expect, it } from 'vitest';
 import { TicketBrief } from '../../../../src/widgets/activities/drill/TicketBrief.tsx';
 import { TicketResult } from '../../../../src/widgets/activities/drill/TicketResult.tsx';
+import { htmlIn } from '../../support/language.ts';
 import { incidentFor } from './play.ts';
 
 const FACTS = {
@@ -16,11 +17,11 @@ const FACTS = {
 };
 const resultOf = (found: object, lang: 'de' | 'en' = 'en') => {
   const closing = { help: { hints: 0, solutions: 0 }, debrief: { ...FACTS, isRestored: true, ...found } };
-  return render(<TicketResult lang={lang} closing={closing} />);
+  return htmlIn(lang, <TicketResult closing={closing} />);
 };
 
 it('says beside the goals that redundancy is checked too', () => {
-  const html = render(<TicketBrief lang="en" incident={incidentFor('vm-start-1', 1)} met={[]} />);
+  const html = htmlIn('en', <TicketBrief incident={incidentFor('vm-start-1', 1)} met={[]} />);
   expect(html).toMatch(/<\/ul><\/div><p [^>]+>The debrief also checks [^<]+redundancy/);
 });
 

@@ -1,9 +1,10 @@
 /** How a lesson comes to count as read, its questions, and the notice about a record that cannot be saved. */
+
 import { fireEvent, getByText } from '@testing-library/preact/pure';
-import { renderToString } from 'preact-render-to-string';
 import { describe, expect, it, vi } from 'vitest';
 import { readSection } from '../../../../src/course/progress/saved-progress.ts';
 import { idOfKey } from '../../../../src/course/quiz/key.ts';
+import { htmlIn } from '../../support/language.ts';
 import '../../../../src/site/client/lesson-question.ts';
 import { trackReadingProgress } from '../../../../src/site/client/reading-progress.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
@@ -102,7 +103,7 @@ describe('a lesson’s question', () => {
     element.dataset.question = idOfKey(question.id);
     element.dataset.messages = JSON.stringify({ ...ungradableAnswerMessages(question, 'de'), ...verdicts });
     element.innerHTML = `<script type="application/json">${JSON.stringify(question)}</script>
-      <form><p class="question-verdict"></p>${renderToString(<LessonAnswerCards lang="de" name="check" question={question} />)}</form>`;
+      <form><p class="question-verdict"></p>${htmlIn('de', <LessonAnswerCards name="check" question={question} />)}</form>`;
     return element;
   }
 

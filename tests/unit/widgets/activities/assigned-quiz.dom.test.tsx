@@ -2,16 +2,22 @@ import { expect, it } from 'vitest';
 import { byKey } from '../../../../src/course/quiz/local-bank.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
 import { AssignedQuiz } from '../../../../src/widgets/activities/assignment/learner/questions/AssignedQuiz.tsx';
+import { inLanguage } from '../../support/language.ts';
 import { open, shown } from '../explorables/widget-page.ts';
 
 const questions = byKey(localBank('en', 'M3'));
 const keys = [...questions.keys()].slice(0, 2);
-const sheet = { lang: 'en', keys, questions, seed: 1, backHref: '#', change: () => undefined };
+const sheet = { keys, questions, seed: 1, backHref: '#', change: () => undefined };
 
 it('states the pass mark with the first question only', () => {
-  open(<AssignedQuiz {...sheet} work={{ at: 0, answers: {} }} />);
+  open(inLanguage('en', <AssignedQuiz {...sheet} work={{ at: 0, answers: {} }} />));
   expect(shown('legend')).toMatch(/To pass, you need \d+ %/);
   expect(document.activeElement.localName).toBe('legend');
-  open(<AssignedQuiz {...sheet} work={{ at: 1, answers: { [keys[0]]: { kind: 'choice', chosen: [0] } } }} />);
+  open(
+    inLanguage(
+      'en',
+      <AssignedQuiz {...sheet} work={{ at: 1, answers: { [keys[0]]: { kind: 'choice', chosen: [0] } } }} />,
+    ),
+  );
   expect(shown('legend')).not.toContain('To pass');
 });

@@ -1,7 +1,7 @@
-import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { FIGURES } from '../../../../src/widgets/figures/availability/AvailabilityFigures.tsx';
 import { momentAt, momentWith } from '../../../../src/widgets/ui/live-figure/time.ts';
+import { htmlIn } from '../../support/language.ts';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 
 const plain = (text) => text.replace(/\s/g, ' ');
@@ -52,7 +52,7 @@ it.each([
   ['repair', [8, 8, 53, 6]],
   ['failover', [1, 1, 4, 4]],
 ])('a %s fills red squares of each budget', (outage, counts) => {
-  const drawn = render(frameOf(FIGURES.budget, restAfter(FIGURES.budget, outage)).picture);
+  const drawn = htmlIn('en', frameOf(FIGURES.budget, restAfter(FIGURES.budget, outage)).picture);
   const red = [...drawn.matchAll(/<path d="((?:M[^"z]+z)+)" fill="var\(--failed\)"/g)];
   expect(red.map(([, path]) => path.split('M').length - 1)).toEqual(counts);
 });

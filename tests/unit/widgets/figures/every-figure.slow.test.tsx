@@ -1,11 +1,12 @@
 /** What holds for every live figure, in each frame that a reader can step to. */
-import { render } from 'preact-render-to-string';
+
 import { describe, expect, it } from 'vitest';
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
 import { figureNamed, WIDTHS } from '../../../../src/widgets/ui/live-figure/figure.ts';
 import { promptOf } from '../../../../src/widgets/ui/live-figure/prompt.ts';
 import { advance } from '../../../../src/widgets/ui/live-figure/reading.ts';
 import { currentStep, stepsOf } from '../../../../src/widgets/ui/live-figure/steps.ts';
+import { htmlIn } from '../../support/language.ts';
 import { frameOf, reachableMoments, stopsFrom } from './frames.ts';
 
 const MODULES = import.meta.glob('../../../../src/widgets/figures/*/*Figures.tsx', { eager: true });
@@ -56,7 +57,7 @@ describe.each(FIGURES)('%s', (_, figure) => {
       const { picture, result, detail } = frameOf(figure, moment, lang, layout);
       expect(result).not.toBe('');
       expect(`${result} ${detail}`.length, result).toBeLessThanOrEqual(LONGEST_SENTENCE);
-      expect(`${result} ${detail} ${render(picture)}`).not.toMatch(/[{}]|undefined|NaN|Infinity/);
+      expect(`${result} ${detail} ${htmlIn(lang, picture)}`).not.toMatch(/[{}]|undefined|NaN|Infinity/);
     }
   });
 

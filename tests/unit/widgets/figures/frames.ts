@@ -1,6 +1,7 @@
 /** Operates a live figure as a reader does, without a browser. */
-import { render } from 'preact-render-to-string';
+
 import { HA_TIMEOUTS } from '../../../../src/site/figures/worked/failover-plan.ts';
+import { htmlIn } from '../../support/language.ts';
 
 const START = { time: 0, actions: [] };
 const MOST_STOPS = 60;
@@ -9,8 +10,8 @@ export const frameOf = (figure, moment, lang = 'en', layout = 'wide') =>
   figure.frame({ ...moment, lang, layout, timeouts: HA_TIMEOUTS });
 
 /** The texts in a frame's picture, in the order in which they are drawn. */
-export const textsIn = ({ picture }) =>
-  [...render(picture).matchAll(/<text[^>]*>([^<]+)</g)].map(([, text]) => text);
+export const textsIn = ({ picture }, lang = 'en') =>
+  [...htmlIn(lang, picture).matchAll(/<text[^>]*>([^<]+)</g)].map(([, text]) => text);
 
 /** This moment and each stop after it, until the figure rests. */
 export function stopsFrom(figure, moment) {

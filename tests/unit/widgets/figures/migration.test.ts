@@ -1,10 +1,11 @@
 /** The figures on live migration beside the simulator's pre-copy. */
-import { render } from 'preact-render-to-string';
+
 import { describe, expect, it } from 'vitest';
 import { precopy } from '../../../../src/simulator/migration/memory.ts';
 import { FIGURES } from '../../../../src/widgets/figures/migration/MigrationFigures.tsx';
 import { SQUARES, storyOf } from '../../../../src/widgets/figures/migration/story.ts';
 import { momentWith } from '../../../../src/widgets/ui/live-figure/time.ts';
+import { htmlIn } from '../../support/language.ts';
 import { frameOf, restAfter, textsIn } from './frames.ts';
 
 /** The simulator caps its bandwidth, so all three sizes are scaled down alike, which keeps the times. */
@@ -19,7 +20,7 @@ const simulated = ({ spec }) =>
 
 /** The squares of a state, in the grids and in their key. */
 function squaresIn({ picture }, state) {
-  const paths = render(picture).matchAll(new RegExp(`data-squares="${state}"><path d="([^"]*)"`, 'g'));
+  const paths = htmlIn('en', picture).matchAll(new RegExp(`data-squares="${state}"><path d="([^"]*)"`, 'g'));
   return [...paths].map(([, path]) => path.split('M').length - 1);
 }
 

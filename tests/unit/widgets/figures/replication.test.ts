@@ -1,9 +1,10 @@
 /** The replication figures beside the full simulator. */
-import { render } from 'preact-render-to-string';
+
 import { describe, expect, it } from 'vitest';
 import { localJobs } from '../../../../src/simulator/replication/due.ts';
 import { FIGURES } from '../../../../src/widgets/figures/replication/ReplicationFigures.tsx';
 import { startPair, type, wait } from '../../simulator/guests-on-zfs.ts';
+import { htmlIn } from '../../support/language.ts';
 import { frameOf, restAfter, stopsFrom, textsIn, withAction } from './frames.ts';
 
 const START = { time: 0, actions: [] };
@@ -43,7 +44,9 @@ describe('the figure on a crash', () => {
   it.each([200, 3600, 86_400])('keeps its numbers short and its picture small after %d seconds', (time) => {
     const frame = frameOf(figure, { time, actions: [] });
     expect(textsIn(frame).filter((text) => /^\d{3,}$/.test(text))).toEqual([]);
-    expect(render(frame.picture).length).toBeLessThan(2 * render(frameOf(figure, START).picture).length);
+    expect(htmlIn('en', frame.picture).length).toBeLessThan(
+      2 * htmlIn('en', frameOf(figure, START).picture).length,
+    );
   });
 
   it('shows slides a crash after, before and during a run', () => {

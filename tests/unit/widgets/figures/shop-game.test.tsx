@@ -1,4 +1,3 @@
-import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { MOVES_MAX, NEW_GAME } from '../../../../src/course/models/shop-game/game.ts';
 import { playGame } from '../../../../src/course/models/shop-game/play.ts';
@@ -7,6 +6,7 @@ import { LANGUAGES } from '../../../../src/i18n/language.ts';
 import { gameFrame } from '../../../../src/widgets/figures/shop-game/frame.tsx';
 import { GAME_CODEC } from '../../../../src/widgets/figures/shop-game/link.ts';
 import { gameTexts } from '../../../../src/widgets/figures/shop-game/texts.ts';
+import { htmlIn } from '../../support/language.ts';
 
 const frameOf = (moves, time, lang = 'en', layout = 'wide') => {
   const game = { without: [], moves };
@@ -27,7 +27,7 @@ describe('a frame of the game', () => {
   });
 
   it('crosses out the orders that go with the last disk, and says what is left', () => {
-    const crossesIn = ({ picture }) => render(picture).split('stroke-dasharray="2 3"').length - 1;
+    const crossesIn = ({ picture }) => htmlIn('en', picture).split('stroke-dasharray="2 3"').length - 1;
     const end = frameOf(['disk1a', 'disk1b'], 60);
     expect(end.result).toBe('The shop is closed. 3 orders are lost for good.');
     expect(end.detail).toContain('Only the replica on PMX2 is left.');
@@ -44,7 +44,7 @@ describe('a frame of the game', () => {
       for (const moves of [[], ['pmx1', 'disk2a', 'lan2b', 'link0', 'replication', 'qcable', 'qdevice']]) {
         const { handles, picture } = frameOf(moves, 1, lang, layout);
         expect(new Set(handles.map(({ name }) => name)).size).toBe(15);
-        expect(render(picture)).not.toMatch(/undefined|NaN/);
+        expect(htmlIn(lang, picture)).not.toMatch(/undefined|NaN/);
         for (const one of handles) {
           expect(one.name.toLowerCase()).toContain(one.label.toLowerCase());
           const near = handles.filter(({ x, y }) => Math.hypot(x - one.x, y - one.y) < 44);

@@ -1,5 +1,5 @@
 /** How a slide plays a figure from one stage to the next. */
-import { render } from 'preact-render-to-string';
+
 import { describe, expect, it } from 'vitest';
 import { lessonComponents } from '../../../../src/site/build/lesson-imports.ts';
 import { stateOf } from '../../../../src/site/figures/live/Stills.tsx';
@@ -7,6 +7,7 @@ import { motionTo } from '../../../../src/widgets/ui/live-figure/motion.ts';
 import { momentAt, sliderValue } from '../../../../src/widgets/ui/live-figure/time.ts';
 import { componentSource } from '../../support/component-source.ts';
 import { figureOf } from '../../support/figure-views.tsx';
+import { htmlIn } from '../../support/language.ts';
 import { frameOf } from './frames.ts';
 
 const COMPONENTS = [...lessonComponents()].flatMap(([name, file]) => {
@@ -32,7 +33,7 @@ it.each(Object.entries(MODULES))('every state of %s can be played to', (_, { FIG
   for (const figure of Object.values(FIGURES))
     for (const state of figure.states ?? figure.stills)
       for (const moment of played(figure, state).filter((_, at) => at % 4 === 0))
-        expect(render(frameOf(figure, moment).picture)).not.toMatch(/undefined|NaN|Infinity/);
+        expect(htmlIn('en', frameOf(figure, moment).picture)).not.toMatch(/undefined|NaN|Infinity/);
 });
 
 describe('a stage', () => {

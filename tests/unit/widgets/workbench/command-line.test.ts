@@ -1,12 +1,15 @@
 import { h } from 'preact';
-import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
-import { CommandLine, TextWithCommands } from '../../../../src/widgets/workbench/task-pane/CommandLine.tsx';
+import {
+  PlainCommandLine,
+  TextWithCommands,
+} from '../../../../src/widgets/workbench/task-pane/CommandLine.tsx';
+import { htmlIn } from '../../support/language.ts';
 
 it('makes a button of each quoted command, and of no other code', () => {
   const commands = ['PMX1', 'PMX2'].map((host) => ({ kind: 'command' as const, host, text: 'poweroff' }));
   const text = 'On PMX2: `poweroff`. Then on PMX1: `poweroff`. Leave `tank` alone.';
-  const html = render(h(TextWithCommands, { lang: 'en', text, commands }));
+  const html = htmlIn('en', h(TextWithCommands, { text, commands }));
   expect(html.match(/data-insert=.*? data-host="\w+"/g)).toEqual([
     'data-insert="poweroff" data-host="PMX2"',
     'data-insert="poweroff" data-host="PMX1"',
@@ -14,12 +17,12 @@ it('makes a button of each quoted command, and of no other code', () => {
 });
 
 it('shows a command as text where there is no terminal', () => {
-  expect(render(h(CommandLine, { host: 'PMX1', line: 'uptime' }))).not.toContain('<button');
+  expect(htmlIn('en', h(PlainCommandLine, { host: 'PMX1', line: 'uptime' }))).not.toContain('<button');
 });
 
 it('keeps brackets and punctuation with the command that they touch', () => {
   const commands = [{ kind: 'command' as const, host: 'PMX1', text: 'pct migrate 101 PMX2' }];
-  const html = render(h(TextWithCommands, { lang: 'en', text: 'Move it (`pct migrate`). Wait.', commands }));
+  const html = htmlIn('en', h(TextWithCommands, { text: 'Move it (`pct migrate`). Wait.', commands }));
   expect(html).toMatch(
     /^Move it <span [^>]+>\(<button [^>]+"pct migrate".*<\/button><span>\)\.<\/span><\/span> Wait\.$/,
   );

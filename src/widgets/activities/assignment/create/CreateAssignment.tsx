@@ -5,6 +5,7 @@ import type { TaskChoice } from '#course/assignment/choice.ts';
 import { type Draft, EMPTY_DRAFT, finalizeDraft, isEmptyDraft, withTask } from '#course/assignment/draft.ts';
 import type { NewTask, TrainerSyllabus } from '#course/assignment/syllabus.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import '../../../ui/controls/fields.css';
 import type { Lang } from '#i18n/language.ts';
 import { ownAssignments } from '../../../ui/files/document-store.ts';
@@ -36,7 +37,6 @@ export interface Preset {
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly syllabus: TrainerSyllabus;
   /** Ready-made assignments, keyed by the value of the link field `preset`. */
   readonly presets: Readonly<Record<string, Preset>>;
@@ -59,7 +59,8 @@ function withTasks(lang: Lang, before: Draft, tasks: readonly (NewTask | string)
   return { draft, notices };
 }
 
-function CreateAssignment({ lang, syllabus, presets }: Props) {
+function CreateAssignment({ syllabus, presets }: Props) {
+  const lang = useLang();
   const text = createAssignmentTexts(lang);
   const { draft, isLoaded, isDamaged, current, save } = useStoredDraft();
   const [notices, setNotices] = useState<readonly Notice[]>([]);
@@ -158,9 +159,8 @@ function CreateAssignment({ lang, syllabus, presets }: Props) {
               onInput={(event) => change({ ...current(), note: event.currentTarget.value })}
             />
           </label>
-          <TaskPicker lang={lang} syllabus={syllabus} onTasks={add}>
+          <TaskPicker syllabus={syllabus} onTasks={add}>
             <FileDrop
-              lang={lang}
               label={text('openFiles')}
               accept=".yaml,.yml,.json,.txt"
               isMultiple
@@ -170,7 +170,7 @@ function CreateAssignment({ lang, syllabus, presets }: Props) {
           </TaskPicker>
         </div>
         <div class="assignment-stack">
-          <DraftTasks lang={lang} draft={draft} onChange={change} />
+          <DraftTasks draft={draft} onChange={change} />
           <div class="button-row">
             <Button isPrimary onClick={share}>
               {text('share')}
@@ -184,7 +184,6 @@ function CreateAssignment({ lang, syllabus, presets }: Props) {
         </div>
       </fieldset>
       <SharedList
-        lang={lang}
         shared={shared}
         onShow={setAssignmentInDialog}
         onReuse={requestReplacement}
@@ -196,11 +195,7 @@ function CreateAssignment({ lang, syllabus, presets }: Props) {
         }}
       />
       {assignmentInDialog && (
-        <ShareDialog
-          lang={lang}
-          assignment={assignmentInDialog}
-          onClose={() => setAssignmentInDialog(undefined)}
-        />
+        <ShareDialog assignment={assignmentInDialog} onClose={() => setAssignmentInDialog(undefined)} />
       )}
       {replacement && (
         <Confirm

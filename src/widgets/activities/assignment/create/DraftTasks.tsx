@@ -3,13 +3,12 @@ import { ArrowDown, ArrowUp, X } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { AssignedTask } from '#course/assignment/assignment.ts';
 import { type Draft, withMovedTask } from '#course/assignment/draft.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { taskSummaryText, totalText } from '../texts.ts';
 import { createAssignmentTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly draft: Draft;
   readonly onChange: (draft: Draft) => void;
 }
@@ -19,7 +18,8 @@ const MOVES = [
   { name: 'down', by: 1, Icon: ArrowDown },
 ] as const;
 
-export function DraftTasks({ lang, draft, onChange }: Props) {
+export function DraftTasks({ draft, onChange }: Props) {
+  const lang = useLang();
   const text = createAssignmentTexts(lang);
   const { tasks } = draft;
   const [lastAction, setLastAction] = useState<{ readonly said: string; readonly focus: string }>();

@@ -4,6 +4,7 @@ import type { NewTask } from '#course/assignment/syllabus.ts';
 import type { Lang } from '#i18n/language.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { ownExercises } from '../../../ui/files/document-store.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { assignmentTexts } from '../texts.ts';
 import { customExerciseTask } from './new-task.ts';
@@ -11,7 +12,6 @@ import { AddForm } from './pickers.tsx';
 import { createAssignmentTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly onTasks: (tasks: readonly (NewTask | string)[]) => void;
 }
 
@@ -23,14 +23,15 @@ async function customExerciseOptions(lang: Lang) {
   return (await Promise.all(options)).toReversed();
 }
 
-export function ExercisePicker({ lang, onTasks }: Props) {
+export function ExercisePicker({ onTasks }: Props) {
+  const lang = useLang();
   const text = createAssignmentTexts(lang);
   const [options, setOptions] = useState<Awaited<ReturnType<typeof customExerciseOptions>>>();
   const [chosen, setChosen] = useState<string>();
   useEffect(() => void customExerciseOptions(lang).then(setOptions), []);
   const id = chosen ?? options?.[0]?.value;
   return options && id !== undefined ? (
-    <AddForm lang={lang} onAdd={async () => onTasks([await customExerciseTask(lang, id)])}>
+    <AddForm onAdd={async () => onTasks([await customExerciseTask(lang, id)])}>
       <Select
         id="composer-exercise"
         label={assignmentTexts(lang)('kind.exercise')}

@@ -3,11 +3,11 @@ import { Download } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import { type Assignment, assignmentId, writeAssignment } from '#course/assignment/assignment.ts';
 import { packFile } from '#course/files/packed.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Button, LinkButton } from '../../../ui/controls/Button.tsx';
 import { ShareLink } from '../../../ui/files/ShareLink.tsx';
 import { Dialog } from '../../../ui/frame/Dialog.tsx';
 import { fragmentTo } from '../../../ui/frame/fragment.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { publicAddress } from '../../../ui/frame/public-address.ts';
 import { ASSIGNMENT_FRAGMENT_KEY, resultsPath } from '../links.ts';
@@ -16,12 +16,12 @@ import { saveAssignmentFile } from './shared-assignments.ts';
 import { createAssignmentTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly assignment: Assignment;
   readonly onClose: () => void;
 }
 
-export function ShareDialog({ lang, assignment, onClose }: Props) {
+export function ShareDialog({ assignment, onClose }: Props) {
+  const lang = useLang();
   const text = createAssignmentTexts(lang);
   const page = publicAddress(pagePath(lang, 'assignment'));
   const fragment = useMemo(
@@ -30,7 +30,7 @@ export function ShareDialog({ lang, assignment, onClose }: Props) {
   );
   return (
     <Dialog title={assignment.title} close={assignmentTexts(lang)('close')} onClose={onClose}>
-      <ShareLink lang={lang} path={pagePath(lang, 'assignment') + fragment} />
+      <ShareLink path={pagePath(lang, 'assignment') + fragment} />
       <div class="assignment-stack">
         <p>
           <strong>{text('keepFile')}</strong> {text('fileUse', { page })}

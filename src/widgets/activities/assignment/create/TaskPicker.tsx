@@ -2,8 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { NewTask, TrainerSyllabus } from '#course/assignment/syllabus.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { assignmentTexts } from '../texts.ts';
 import { ExercisePicker } from './ExercisePicker.tsx';
 import { taskFromChoice } from './new-task.ts';
@@ -21,14 +21,14 @@ const PICKERS = {
 };
 
 interface Props {
-  readonly lang: Lang;
   readonly syllabus: TrainerSyllabus;
   /** Receives the new tasks. A string in place of a task is an error message. */
   readonly onTasks: (tasks: readonly (NewTask | string)[]) => void;
   readonly children: ComponentChildren;
 }
 
-export function TaskPicker({ lang, syllabus, onTasks, children }: Props) {
+export function TaskPicker({ syllabus, onTasks, children }: Props) {
+  const lang = useLang();
   const [kind, setKind] = useState<(typeof KINDS)[number]>('lesson');
   const Picker = kind === 'exercise' ? undefined : PICKERS[kind];
   return (
@@ -42,12 +42,11 @@ export function TaskPicker({ lang, syllabus, onTasks, children }: Props) {
       />
       {Picker ? (
         <Picker
-          lang={lang}
           syllabus={syllabus}
           onChoose={async (choice) => onTasks([await taskFromChoice(lang, syllabus, choice)])}
         />
       ) : (
-        <ExercisePicker lang={lang} onTasks={onTasks} />
+        <ExercisePicker onTasks={onTasks} />
       )}
       {children}
     </div>

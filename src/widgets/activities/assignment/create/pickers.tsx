@@ -9,22 +9,22 @@ import { PASS_PERCENT } from '#course/progress/progress.ts';
 import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { assignmentTexts } from '../texts.ts';
 import { createAssignmentTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly syllabus: TrainerSyllabus;
   readonly onChoose: (choice: TaskChoice) => void;
 }
 
 interface FormProps {
-  readonly lang: Lang;
   readonly onAdd: () => void;
   readonly children: ComponentChildren;
 }
 
-export function AddForm({ lang, onAdd, children }: FormProps) {
+export function AddForm({ onAdd, children }: FormProps) {
+  const lang = useLang();
   return (
     <form
       class="assignment-stack"
@@ -46,10 +46,11 @@ export function AddForm({ lang, onAdd, children }: FormProps) {
 const withMinutes = (lang: Lang, title: string, minutes: number) =>
   `${title} (${assignmentTexts(lang)('minutes', { minutes })})`;
 
-export function LessonPicker({ lang, syllabus: { lessons }, onChoose }: Props) {
+export function LessonPicker({ syllabus: { lessons }, onChoose }: Props) {
+  const lang = useLang();
   const [lesson, setLesson] = useState(lessons[0]?.id ?? '');
   return (
-    <AddForm lang={lang} onAdd={() => onChoose({ kind: 'lesson', lesson })}>
+    <AddForm onAdd={() => onChoose({ kind: 'lesson', lesson })}>
       <Select
         id="composer-lesson"
         label={assignmentTexts(lang)('kind.lesson')}
@@ -65,10 +66,11 @@ export function LessonPicker({ lang, syllabus: { lessons }, onChoose }: Props) {
   );
 }
 
-export function LabPicker({ lang, syllabus: { labs }, onChoose }: Props) {
+export function LabPicker({ syllabus: { labs }, onChoose }: Props) {
+  const lang = useLang();
   const [lab, setLab] = useState(labs[0]?.id ?? '');
   return (
-    <AddForm lang={lang} onAdd={() => onChoose({ kind: 'lab', lab })}>
+    <AddForm onAdd={() => onChoose({ kind: 'lab', lab })}>
       <Select
         id="composer-lab"
         label={assignmentTexts(lang)('kind.lab')}
@@ -90,8 +92,8 @@ const ANY = '';
  * The form for adding a troubleshooting drill: by its ticket (the symptom) and cause, or by a case number that
  * encodes both.
  */
-export function DrillPicker({ lang, syllabus: { tickets }, onChoose }: Props) {
-  const text = createAssignmentTexts(lang);
+export function DrillPicker({ syllabus: { tickets }, onChoose }: Props) {
+  const text = createAssignmentTexts(useLang());
   const [{ ticket, drill }, setChosen] = useState({ ticket: tickets[0]?.id ?? BY_NUMBER, drill: ANY });
   const [number, setNumber] = useState('');
   const selectedTicket = tickets.find(({ id }) => id === ticket);
@@ -99,7 +101,7 @@ export function DrillPicker({ lang, syllabus: { tickets }, onChoose }: Props) {
     ? { kind: 'drill', ticket, drill: drill === ANY ? undefined : drill }
     : { kind: 'case', number };
   return (
-    <AddForm lang={lang} onAdd={() => onChoose(choice)}>
+    <AddForm onAdd={() => onChoose(choice)}>
       <Select
         id="composer-ticket"
         label={text('ticket')}
@@ -138,14 +140,15 @@ export function DrillPicker({ lang, syllabus: { tickets }, onChoose }: Props) {
   );
 }
 
-export function QuizPicker({ lang, syllabus: { parts, modules }, onChoose }: Props) {
+export function QuizPicker({ syllabus: { parts, modules }, onChoose }: Props) {
+  const lang = useLang();
   const text = createAssignmentTexts(lang);
   const [chosen, setChosen] = useState(parts[0]?.id ?? ANY);
   const choice: TaskChoice = parts.some(({ id }) => id === chosen)
     ? { kind: 'part', part: chosen }
     : { kind: 'quiz', module: chosen === ANY ? undefined : chosen };
   return (
-    <AddForm lang={lang} onAdd={() => onChoose(choice)}>
+    <AddForm onAdd={() => onChoose(choice)}>
       <Select
         id="composer-quiz"
         label={text('part')}
@@ -162,9 +165,10 @@ export function QuizPicker({ lang, syllabus: { parts, modules }, onChoose }: Pro
   );
 }
 
-export function ExamPicker({ lang, onChoose }: Props) {
+export function ExamPicker({ onChoose }: Props) {
+  const lang = useLang();
   return (
-    <AddForm lang={lang} onAdd={() => onChoose({ kind: 'exam' })}>
+    <AddForm onAdd={() => onChoose({ kind: 'exam' })}>
       <p>{createAssignmentTexts(lang)('examHint', { count: EXAM_SIZE })}</p>
     </AddForm>
   );

@@ -8,6 +8,7 @@ import type { Lang } from '#i18n/language.ts';
 import { FileDrop } from '../../../ui/files/FileDrop.tsx';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { progressStore } from '../../../ui/progress/store.ts';
 import { useProgress } from '../../../ui/progress/useProgress.ts';
 import '../assignment.css';
@@ -22,7 +23,6 @@ import { QuestionTask } from './QuestionTask.tsx';
 import { taskRows } from './task-rows.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly syllabus: Syllabus;
   readonly tickets: readonly TicketEntry[];
 }
@@ -44,7 +44,8 @@ function viewFromUrl(lang: Lang): View {
   return opened;
 }
 
-function Assignments({ lang, syllabus, tickets }: Props) {
+function Assignments({ syllabus, tickets }: Props) {
+  const lang = useLang();
   const text = assignmentTexts(lang);
   const { record, isLoaded } = useProgress();
   const [view, setView] = useState<View>({ notices: [] });
@@ -90,14 +91,13 @@ function Assignments({ lang, syllabus, tickets }: Props) {
       <Notices notices={isMissing ? [{ text: text('missing'), isProblem: true }] : view.notices} />
       {!context ? (
         <SavedAssignmentList
-          lang={lang}
           syllabus={syllabus}
           record={record}
           isLoaded={isLoaded}
           onOpen={show}
           onRemove={remove}
         >
-          <FileDrop lang={lang} label={text('openFile')} accept=".json,.txt" isMultiple onFiles={openFiles} />
+          <FileDrop label={text('openFile')} accept=".json,.txt" isMultiple onFiles={openFiles} />
         </SavedAssignmentList>
       ) : row && 'questions' in row.task ? (
         <QuestionTask key={`${id}/${view.task}`} context={context} title={row.title} task={row.task} />

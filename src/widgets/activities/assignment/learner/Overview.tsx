@@ -8,9 +8,9 @@ import { workKey } from '#course/assignment/saved.ts';
 import type { TicketEntry } from '#course/drill/tickets.ts';
 import { withLessonRead } from '#course/progress/added-lessons.ts';
 import { writtenAt } from '#course/progress/saved-progress.ts';
-import type { Lang } from '#i18n/language.ts';
 import { LinkButton } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { useModule } from '../../../ui/frame/useModule.ts';
 import { progressStore } from '../../../ui/progress/store.ts';
 import { assignmentTexts, taskSummaryText, totalText } from '../texts.ts';
@@ -37,7 +37,6 @@ const ICONS = {
 };
 
 interface RowProps {
-  readonly lang: Lang;
   readonly row: TaskRow;
   readonly verdicts: OwnVerdicts;
 }
@@ -52,9 +51,9 @@ function shownStatus({ row: { task, status }, verdicts }: RowProps): keyof typeo
 }
 
 function Status(props: RowProps) {
-  const { lang, row, verdicts } = props;
+  const { row, verdicts } = props;
   const { task, title, status, required = [] } = row;
-  const text = assignmentTexts(lang);
+  const text = assignmentTexts(useLang());
   if (task.kind === 'lesson' && status !== 'unknown')
     return (
       <Checkbox
@@ -82,7 +81,8 @@ function Status(props: RowProps) {
   );
 }
 
-function Row({ lang, row, verdicts }: RowProps) {
+function Row({ row, verdicts }: RowProps) {
+  const lang = useLang();
   const text = assignmentTexts(lang);
   const { task, title, href, status } = row;
   const reason = status === 'done' ? verdicts.byTask.get(task.id)?.reason : undefined;
@@ -97,7 +97,7 @@ function Row({ lang, row, verdicts }: RowProps) {
         {status === 'unknown' && <p class="assignment-facts">{text('unknownTask')}</p>}
         {reason ? <p class="assignment-facts">{reason}</p> : null}
       </div>
-      <Status lang={lang} row={row} verdicts={verdicts} />
+      <Status row={row} verdicts={verdicts} />
     </li>
   );
 }
@@ -152,7 +152,7 @@ export function Overview({ context, tickets, onList, onRemove }: Props) {
           )}
           <ol class="plain-list assignment-rows is-numbered" aria-label={text('tasks')}>
             {rows.map((row) => (
-              <Row key={row.task.id} lang={lang} row={row} verdicts={verdicts} />
+              <Row key={row.task.id} row={row} verdicts={verdicts} />
             ))}
           </ol>
           {tasks.some((task) => task.kind !== 'lesson' && !('questions' in task)) ? (
@@ -165,7 +165,7 @@ export function Overview({ context, tickets, onList, onRemove }: Props) {
         <button type="button" class="button-link" onClick={onList}>
           {text('all')}
         </button>
-        <RemoveButton lang={lang} title={title} onRemove={() => onRemove(id)} />
+        <RemoveButton title={title} onRemove={() => onRemove(id)} />
       </div>
     </>
   );

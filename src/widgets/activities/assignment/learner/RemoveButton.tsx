@@ -1,17 +1,16 @@
 /** A button that removes an assignment and the work on it, after confirmation. */
 import { useState } from 'preact/hooks';
-import type { Lang } from '#i18n/language.ts';
 import { Confirm } from '../../../ui/controls/Confirm.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { assignmentTexts } from '../texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly title: string;
   readonly onRemove: () => void;
 }
 
-export function RemoveButton({ lang, title, onRemove }: Props) {
-  const text = assignmentTexts(lang);
+export function RemoveButton({ title, onRemove }: Props) {
+  const text = assignmentTexts(useLang());
   const [isConfirming, setConfirming] = useState(false);
   return (
     <>

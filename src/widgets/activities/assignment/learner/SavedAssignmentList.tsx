@@ -2,25 +2,27 @@
 import type { ComponentChildren } from 'preact';
 import { savedAssignment } from '#course/assignment/saved.ts';
 import { savedAssignmentIds } from '#course/assignment/saved-ids.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { assignmentTexts, timeText } from '../texts.ts';
 import { RemoveButton } from './RemoveButton.tsx';
 import { type AssignmentContext, doneText, taskRows } from './task-rows.ts';
 
-interface Props extends Pick<AssignmentContext, 'lang' | 'syllabus' | 'record'> {
+interface Props extends Pick<AssignmentContext, 'syllabus' | 'record'> {
   readonly isLoaded: boolean;
   readonly onOpen: (id: string) => void;
   readonly onRemove: (id: string) => void;
   readonly children: ComponentChildren;
 }
 
-function Row({ lang, syllabus, record, id, onOpen, onRemove }: Props & { readonly id: string }) {
+function Row({ syllabus, record, id, onOpen, onRemove }: Props & { readonly id: string }) {
+  const lang = useLang();
   const assignment = savedAssignment(record, id);
   if (!assignment) {
     const text = assignmentTexts(lang);
     return (
       <li>
         <p>{text('unreadable')}</p>
-        <RemoveButton lang={lang} title={id} onRemove={() => onRemove(id)} />
+        <RemoveButton title={id} onRemove={() => onRemove(id)} />
       </li>
     );
   }
@@ -38,8 +40,8 @@ function Row({ lang, syllabus, record, id, onOpen, onRemove }: Props & { readonl
 }
 
 export function SavedAssignmentList(props: Props) {
-  const { lang, record, isLoaded, children } = props;
-  const text = assignmentTexts(lang);
+  const { record, isLoaded, children } = props;
+  const text = assignmentTexts(useLang());
   const ids = savedAssignmentIds(record).toReversed();
   return (
     <>

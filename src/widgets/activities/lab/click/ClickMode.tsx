@@ -6,6 +6,7 @@ import type { VNode } from 'preact';
 import type { Step } from '#course/exercise/exercise.ts';
 import { commandsOf } from '#course/script/script.ts';
 import type { ClickPathMove } from '#course/web-interface/path.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { ClickPath } from '../../../workbench/click-path/ClickPath.tsx';
 import { describePath } from '../../../workbench/click-path/describe.ts';
 import type { TaskPaneProps } from '../task-pane-props.ts';
@@ -19,10 +20,11 @@ interface Props extends TaskPaneProps {
   readonly clicks: ClickTracker;
 }
 
-function Path({ lang, controller, scene, clicks, detail }: Props & { readonly detail: 'commands' | 'all' }) {
+function Path({ controller, scene, clicks, detail }: Props & { readonly detail: 'commands' | 'all' }) {
+  const lang = useLang();
   return scene.world ? (
     <ClickPath
-      lang={lang}
+      canInsert
       detail={detail}
       steps={describePath(clicks.moves, scene.world, lang, controller.step?.buttons)}
     />
@@ -50,7 +52,7 @@ export function hintsOf(step: Step, props: Props): readonly (string | VNode)[] {
 
 /** Shows where in the web interface the step is done, and each command that has no click. This does not count as a hint. */
 export function StepLocation({ step, ...props }: Props & { readonly step: Step }) {
-  const text = clickTexts(props.lang);
+  const text = clickTexts(useLang());
   const kinds = props.clicks.moves.map(({ kind }) => kind);
   if (kinds.every((kind) => kind === 'line')) return null;
   const { guided } = props.controller.lab;

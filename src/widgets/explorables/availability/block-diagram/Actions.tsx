@@ -5,14 +5,13 @@
 import { addInParallel, blockLimit } from '#course/models/block-diagram/edit.ts';
 import { isWorking } from '#course/models/block-diagram/failure.ts';
 import { blockCount, findNode, type Group, nameOf } from '#course/models/block-diagram/tree.ts';
-import type { Lang } from '#i18n/language.ts';
 import { announced } from '../../../ui/announce/announced.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { blockDiagramTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly root: Group;
   readonly selectedId: string;
   readonly failedIds: readonly string[];
@@ -20,8 +19,8 @@ interface Props {
   readonly fail: (ids: readonly string[]) => void;
 }
 
-export function Actions({ lang, root, selectedId, failedIds, change, fail }: Props) {
-  const text = blockDiagramTexts(lang);
+export function Actions({ root, selectedId, failedIds, change, fail }: Props) {
+  const text = blockDiagramTexts(useLang());
   const isFailed = failedIds.includes(selectedId);
   const isUp = isWorking(root, failedIds);
   return (

@@ -4,11 +4,11 @@
  */
 import { useState } from 'preact/hooks';
 import { formatHours } from '#availability/notation/duration.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './block-diagram.css';
 import { moveBeside } from '#course/models/block-diagram/edit.ts';
@@ -27,12 +27,12 @@ import { blockDiagramTexts } from './texts.ts';
 import { useDragging } from './useDragging.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly preset?: BlockDiagramPreset;
   readonly id?: string;
 }
 
-function BlockDiagram({ lang, preset = 'chain', id = 'block-builder' }: Props) {
+function BlockDiagram({ preset = 'chain', id = 'block-builder' }: Props) {
+  const lang = useLang();
   const text = blockDiagramTexts(lang);
   const presets = presetDiagrams(text);
   const linked = useLinkedSettings(capacityCodec(id, presets[preset]));
@@ -71,7 +71,6 @@ function BlockDiagram({ lang, preset = 'chain', id = 'block-builder' }: Props) {
   const isFromLink = linked.phase === 'linked';
   const examples = (
     <Presets
-      lang={lang}
       linked={linked}
       presets={presets}
       label={(name) => text(`preset.${name}`)}
@@ -80,7 +79,6 @@ function BlockDiagram({ lang, preset = 'chain', id = 'block-builder' }: Props) {
   );
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={text}
       isCompact
@@ -90,23 +88,18 @@ function BlockDiagram({ lang, preset = 'chain', id = 'block-builder' }: Props) {
       more={
         <>
           {!isFromLink && examples}
-          <Editor lang={lang} id={id} root={root} selectedId={selectedId} change={change} select={select} />
+          <Editor id={id} root={root} selectedId={selectedId} change={change} select={select} />
           {isFromLink && examples}
           <Disclosure title={text('details')}>
-            <Findings lang={lang} root={root} view={view} />
+            <Findings root={root} view={view} />
           </Disclosure>
         </>
       }
       summary={`${selectionText(lang, root, wanted)} ${summaryText(lang, view)}`.trim()}
     >
       <div class="bb-top">
-        <Total
-          lang={lang}
-          view={view}
-          savedHours={duplicate?.diagram === diagram ? duplicate.savedHours : 0}
-        />
+        <Total view={view} savedHours={duplicate?.diagram === diagram ? duplicate.savedHours : 0} />
         <Actions
-          lang={lang}
           root={root}
           selectedId={selectedId}
           failedIds={failedIds}
@@ -116,7 +109,6 @@ function BlockDiagram({ lang, preset = 'chain', id = 'block-builder' }: Props) {
       </div>
       <div class="bb-diagram">
         <DiagramView
-          lang={lang}
           group={root}
           view={view}
           selectedId={selectedId}

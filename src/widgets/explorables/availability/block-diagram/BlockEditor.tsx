@@ -4,25 +4,24 @@ import { accepted } from '#availability/issue.ts';
 import { durationIn, hoursOf, readableUnit, type TimeUnit } from '#availability/notation/time-unit.ts';
 import { asAvailability, asRepair } from '#course/models/block-diagram/model.ts';
 import { nameLimit } from '#course/models/block-diagram/notation.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
 import { TextField } from '../../../ui/controls/TextField.tsx';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { blockDiagramTexts } from './texts.ts';
 
 const units: readonly TimeUnit[] = ['s', 'min', 'h', 'd', 'a'];
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly block: Block;
   readonly change: (change: { readonly name?: string; readonly rating?: Rating }) => void;
 }
 
-export function BlockEditor({ lang, id, block, change }: Props) {
-  const text = blockDiagramTexts(lang);
+export function BlockEditor({ id, block, change }: Props) {
+  const text = blockDiagramTexts(useLang());
   const name = useDraft<string>({
     value: block.name,
     format: (value) => value,
@@ -46,9 +45,8 @@ export function BlockEditor({ lang, id, block, change }: Props) {
           change({ rating: by === 'repair' ? asRepair(block.rating) : asAvailability(block) })
         }
       />
-      <RatingFields lang={lang} id={id} block={block} change={change} />
+      <RatingFields id={id} block={block} change={change} />
       <TextField
-        lang={lang}
         id={`${id}-name`}
         label={text('name')}
         draft={name}
@@ -59,12 +57,11 @@ export function BlockEditor({ lang, id, block, change }: Props) {
   );
 }
 
-function RatingFields({ lang, id, block: { rating }, change }: Props) {
-  const text = blockDiagramTexts(lang);
+function RatingFields({ id, block: { rating }, change }: Props) {
+  const text = blockDiagramTexts(useLang());
   if (rating.by === 'availability')
     return (
       <PercentField
-        lang={lang}
         id={`${id}-a`}
         label={text('a')}
         value={rating.availability}
@@ -78,7 +75,6 @@ function RatingFields({ lang, id, block: { rating }, change }: Props) {
       {(['mttf', 'mttr'] as const).map((kind) => (
         <DurationField
           key={kind}
-          lang={lang}
           id={`${id}-${kind}`}
           label={text(kind)}
           value={toReadableDuration(rating[`${kind}Hours`])}

@@ -4,14 +4,13 @@ import type { Diagram } from '#availability/diagram.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
 import type { BlockDiagramView } from '#course/models/block-diagram/model.ts';
 import { type Group, nameOf } from '#course/models/block-diagram/tree.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { groupRule } from './group-rule.ts';
 import { blockDiagramTexts } from './texts.ts';
 import type { Dragging } from './useDragging.ts';
 
 export interface DiagramViewProps {
-  readonly lang: Lang;
   readonly view: BlockDiagramView;
   readonly selectedId: string;
   readonly failedIds: readonly string[];
@@ -34,7 +33,8 @@ function Node({
   axis,
   ...shared
 }: DiagramViewProps & { readonly node: Diagram; readonly axis: 'row' | 'column' }) {
-  const { dragging, lang, view } = shared;
+  const lang = useLang();
+  const { dragging, view } = shared;
   const side = dragging.target?.id === node.id && dragging.draggedId !== node.id ? dragging.target.side : '';
   const handlers = dragging.handlersOf(node.id, axis);
   const value = view.result.nodes[node.id];
@@ -55,7 +55,7 @@ function Node({
           onClick={() => shared.select(node.id)}
         >
           <span class="bb-name">{node.name}</span> <span class="num bb-a">{availability}</span>
-          {view.best?.blockId === node.id ? <BestImprovementBadge lang={lang} /> : null}
+          {view.best?.blockId === node.id ? <BestImprovementBadge /> : null}
         </button>
       </li>
     );
@@ -79,7 +79,8 @@ function Node({
   );
 }
 
-function BestImprovementBadge({ lang }: { readonly lang: Lang }) {
+function BestImprovementBadge() {
+  const lang = useLang();
   return (
     <span class="bb-gain">
       <Status tone="degraded">{blockDiagramTexts(lang)('gain')}</Status>

@@ -18,16 +18,15 @@ import {
   nameOf,
   positionOf,
 } from '#course/models/block-diagram/tree.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { BlockEditor } from './BlockEditor.tsx';
 import { GroupEditor } from './GroupEditor.tsx';
 import { palette, paletteBlock } from './presets.ts';
 import { blockDiagramTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly root: Group;
   readonly selectedId: string;
@@ -35,8 +34,8 @@ interface Props {
   readonly select: (id: string) => void;
 }
 
-export function Editor({ lang, id, root, selectedId, change, select }: Props) {
-  const text = blockDiagramTexts(lang);
+export function Editor({ id, root, selectedId, change, select }: Props) {
+  const text = blockDiagramTexts(useLang());
   const node = findNode(root, selectedId);
   const place = positionOf(root, selectedId);
   if (!node || !place) return null;
@@ -58,15 +57,9 @@ export function Editor({ lang, id, root, selectedId, change, select }: Props) {
       </legend>
       <div class="field-grid" key={node.id}>
         {node.kind === 'block' ? (
-          <BlockEditor
-            lang={lang}
-            id={fieldId}
-            block={node}
-            change={(part) => change(setBlock(root, node.id, part))}
-          />
+          <BlockEditor id={fieldId} block={node} change={(part) => change(setBlock(root, node.id, part))} />
         ) : (
           <GroupEditor
-            lang={lang}
             id={fieldId}
             group={node}
             setKind={(kind) => change(setKind(root, node.id, kind))}

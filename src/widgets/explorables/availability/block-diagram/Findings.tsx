@@ -9,14 +9,13 @@ import { formatHours } from '#availability/notation/duration.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
 import type { BlockDiagramView } from '#course/models/block-diagram/model.ts';
 import { findNode, type Group } from '#course/models/block-diagram/tree.ts';
-import type { Lang } from '#i18n/language.ts';
 import { FormulaStep } from '../../../ui/formula/FormulaStep.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { blockDiagramTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly root: Group;
   readonly view: BlockDiagramView;
 }
@@ -26,7 +25,8 @@ interface TotalProps extends Omit<Props, 'root'> {
   readonly savedHours: number;
 }
 
-export function Total({ lang, view, savedHours }: TotalProps) {
+export function Total({ view, savedHours }: TotalProps) {
+  const lang = useLang();
   const text = blockDiagramTexts(lang);
   const saved = savedHours > 0 && text('justSaved', { hours: formatHours(savedHours, lang) });
   return (
@@ -45,8 +45,8 @@ export function Total({ lang, view, savedHours }: TotalProps) {
   );
 }
 
-export function Findings({ lang, root, view }: Props) {
-  const text = blockDiagramTexts(lang);
+export function Findings({ root, view }: Props) {
+  const text = blockDiagramTexts(useLang());
   return (
     <div class="bb-findings">
       <div class="bb-way">
@@ -54,19 +54,19 @@ export function Findings({ lang, root, view }: Props) {
         {view.steps.map(({ step, name }) => (
           <FormulaStep
             key={step.symbol}
-            lang={lang}
             step={step}
             subject={quantity('A', step.value, 'ratio', name ?? text('service'))}
           />
         ))}
         <p class="widget-note bb-note">{text('assumption')}</p>
       </div>
-      <ImportanceTable lang={lang} root={root} view={view} />
+      <ImportanceTable root={root} view={view} />
     </div>
   );
 }
 
-function ImportanceTable({ lang, root, view }: Props) {
+function ImportanceTable({ root, view }: Props) {
+  const lang = useLang();
   const text = blockDiagramTexts(lang);
   return (
     <div>

@@ -2,22 +2,22 @@
 import type { Redundant } from '#availability/diagram.ts';
 import { formatPercent } from '#availability/notation/percent.ts';
 import type { Group } from '#course/models/block-diagram/tree.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { blockDiagramTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly group: Group;
   readonly setKind: (kind: Group['kind']) => void;
   readonly setRule: (change: Partial<Pick<Redundant, 'required' | 'beta'>>) => void;
 }
 
-export function GroupEditor({ lang, id, group, setKind, setRule }: Props) {
+export function GroupEditor({ id, group, setKind, setRule }: Props) {
+  const lang = useLang();
   const text = blockDiagramTexts(lang);
   return (
     <>
@@ -31,7 +31,6 @@ export function GroupEditor({ lang, id, group, setKind, setRule }: Props) {
       {group.kind === 'redundant' ? (
         <>
           <WholeNumberField
-            lang={lang}
             id={`${id}-required`}
             label={text('required')}
             value={group.required}
@@ -40,7 +39,6 @@ export function GroupEditor({ lang, id, group, setKind, setRule }: Props) {
             onChange={(required) => setRule({ required })}
           />
           <PercentField
-            lang={lang}
             id={`${id}-beta`}
             label={text('beta')}
             hint={text('betaHint')}

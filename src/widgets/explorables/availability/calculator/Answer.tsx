@@ -13,6 +13,7 @@ import { TextField } from '../../../ui/controls/TextField.tsx';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { DOWNTIME_UNITS, downtimeRange, readDowntime } from './downtime-entry.ts';
 import type { ResultProps } from './props.ts';
 import { ServiceField } from './ServiceField.tsx';
@@ -33,7 +34,8 @@ export function Answer(props: ResultProps): JSX.Element {
 }
 
 export function Periods(props: ResultProps): JSX.Element {
-  const { lang, linked, view } = props;
+  const lang = useLang();
+  const { linked, view } = props;
   const { month, service } = linked.settings;
   const text = calculatorTexts(lang);
   const note = text('periods.note', { ...summarize(lang, linked.settings, view) });
@@ -50,18 +52,19 @@ export function Periods(props: ResultProps): JSX.Element {
   );
 }
 
-function Before({ lang, value }: { readonly lang: Lang; readonly value: string | undefined }) {
+function Before({ value }: { readonly value: string | undefined }) {
+  const lang = useLang();
   return value && <span class="calc-before">{calculatorTexts(lang)('before', { value })}</span>;
 }
 
-function Availability({ lang, linked, shownState, view }: ResultProps): JSX.Element {
+function Availability({ linked, shownState, view }: ResultProps): JSX.Element {
+  const lang = useLang();
   const { settings } = linked;
   const shown = shownAvailability(settings, view.value.unavailability);
   const { enter, restore, listeners } = useEdit(linked);
   return (
     <div class="calc-availability" {...listeners}>
       <PercentField
-        lang={lang}
         id={`${linked.id}-goal`}
         label={calculatorTexts(lang)('availability')}
         value={shown}
@@ -72,7 +75,7 @@ function Availability({ lang, linked, shownState, view }: ResultProps): JSX.Elem
         isCalculated
       />
       <p class="calc-line">
-        <Before lang={lang} value={summarizeBefore(lang, shownState)?.availability} />
+        <Before value={summarizeBefore(lang, shownState)?.availability} />
       </p>
     </div>
   );
@@ -85,7 +88,8 @@ function downtimeLabel(lang: Lang, period: Period, { month, service }: Calculato
   return period === 'day' && service ? text('service.day') : sharedTexts(lang)(`period.${period}`);
 }
 
-function Downtime({ lang, linked, shownState, view, period }: ResultProps & { readonly period: Period }) {
+function Downtime({ linked, shownState, view, period }: ResultProps & { readonly period: Period }) {
+  const lang = useLang();
   const { settings } = linked;
   const { availability, unavailability } = view.value;
   const { enter, restore, listeners } = useEdit(linked);
@@ -106,7 +110,6 @@ function Downtime({ lang, linked, shownState, view, period }: ResultProps & { re
   return (
     <div class={`calc-${period}`} {...listeners}>
       <TextField
-        lang={lang}
         id={`${linked.id}-per-${period}`}
         label={downtimeLabel(lang, period, settings)}
         draft={draft}
@@ -119,7 +122,7 @@ function Downtime({ lang, linked, shownState, view, period }: ResultProps & { re
       />
       <p class="calc-line">
         {hours >= 1 / 60 && <span class="calc-detail">{durationText(hours * 3_600)}</span>}{' '}
-        {period === 'year' && <Before lang={lang} value={summarizeBefore(lang, shownState)?.year} />}
+        {period === 'year' && <Before value={summarizeBefore(lang, shownState)?.year} />}
       </p>
     </div>
   );

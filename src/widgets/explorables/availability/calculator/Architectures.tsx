@@ -5,6 +5,7 @@ import { REPLICATION_MINUTES } from '#course/models/architecture/mean-times.ts';
 import { durationText } from '#i18n/duration.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { ARCHITECTURE_RESULTS, talkText } from './architecture-results.ts';
 import { withBaseline } from './comparison.ts';
@@ -12,7 +13,8 @@ import type { PartProps } from './props.ts';
 import { calculatorPresets, exampleOf } from './settings.ts';
 import { calculatorTexts } from './texts.ts';
 
-export function Architectures({ lang, linked, isTool }: PartProps): JSX.Element {
+export function Architectures({ linked, isTool }: PartProps): JSX.Element {
+  const lang = useLang();
   const text = calculatorTexts(lang);
   const { settings } = linked;
   return (

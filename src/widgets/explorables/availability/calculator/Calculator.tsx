@@ -1,9 +1,9 @@
 /** The availability calculator: availability, downtime, MTBF and MTTR can each be entered, and the others follow. */
 import type { JSX } from 'preact';
 import { calculate } from '#course/models/calculator/model.ts';
-import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { InlineMarkdown } from '../../../ui/text/InlineMarkdown.tsx';
@@ -24,7 +24,6 @@ import { calculatorTexts } from './texts.ts';
 import { toolCodec } from './tool-link.ts';
 
 interface CalculatorProps {
-  readonly lang: Lang;
   readonly preset?: CalculatorPreset;
   /** The widget's id in the URL. Set it only if a page has two calculators. */
   readonly id?: string;
@@ -32,23 +31,18 @@ interface CalculatorProps {
   readonly isTool?: boolean;
 }
 
-function Calculator({
-  lang,
-  preset = 'server',
-  id = 'calculator',
-  isTool = false,
-}: CalculatorProps): JSX.Element {
+function Calculator({ preset = 'server', id = 'calculator', isTool = false }: CalculatorProps): JSX.Element {
+  const lang = useLang();
   const text = calculatorTexts(lang);
   const initial = calculatorPresets[preset];
   const linked = useLinkedSettings((isTool ? toolCodec : calculatorCodec)(id, initial));
   const state = linked.settings;
   const view = calculate(state);
   const shownState = isTool ? { ...state, baseline: ownBaseline(state, initial) } : state;
-  const parts = { lang, linked, shownState, isTool };
+  const parts = { linked, shownState, isTool };
   const result = view.kind === 'result' && { ...parts, view };
   return (
     <LinkedFrame
-      lang={lang}
       linked={{ ...linked, link: () => linked.link(shareable(state)) }}
       text={text}
       question={questionText(lang, preset, state)}
@@ -74,7 +68,8 @@ function Calculator({
   );
 }
 
-function Explanation({ lang, shownState, isTool, view }: ResultProps): JSX.Element {
+function Explanation({ shownState, isTool, view }: ResultProps): JSX.Element {
+  const lang = useLang();
   const text = calculatorTexts(lang);
   const erratum = isTool ? undefined : erratumText(lang, shownState);
   return (

@@ -12,13 +12,15 @@ import {
 } from '#course/models/calculator/model.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { applyDefinitions } from './entry.ts';
 import type { PartProps } from './props.ts';
 import { calculatorTexts } from './texts.ts';
 import { useOpenedByLink } from './useOpenedByLink.ts';
 
 export function Definitions(props: PartProps & { readonly view: CalculatorView }): JSX.Element {
-  const { lang, linked, view } = props;
+  const lang = useLang();
+  const { linked, view } = props;
   const text = calculatorTexts(lang);
   const { settings, field } = linked;
   const yearHours = countedHours('year', settings);

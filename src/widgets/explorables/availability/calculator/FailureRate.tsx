@@ -12,6 +12,7 @@ import { announced } from '../../../ui/announce/announced.ts';
 import { type AlternativeNotation, DurationField } from '../../../ui/controls/DurationField.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import type { PartProps } from './props.ts';
 import { calculatorTexts } from './texts.ts';
 import { useOpenedByLink } from './useOpenedByLink.ts';
@@ -39,7 +40,8 @@ export function rateNotation(lang: Lang): AlternativeNotation {
   };
 }
 
-export function FailureRate({ lang, linked }: PartProps): JSX.Element {
+export function FailureRate({ linked }: PartProps): JSX.Element {
+  const lang = useLang();
   const text = calculatorTexts(lang);
   const { settings, field } = linked;
   const { devices = 1, period = { value: 1, unit: 'a' } } = settings;
@@ -51,7 +53,6 @@ export function FailureRate({ lang, linked }: PartProps): JSX.Element {
       <div class="calc-fields">
         <WholeNumberField
           {...field('devices')}
-          lang={lang}
           label={text('rate.devices')}
           value={devices}
           minimum={1}
@@ -59,7 +60,6 @@ export function FailureRate({ lang, linked }: PartProps): JSX.Element {
         />
         <DurationField
           {...field('period')}
-          lang={lang}
           label={text('rate.period')}
           value={period}
           range={timeRange}

@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import type { Expression } from '#availability/expression.ts';
 import { repairOf } from '#course/models/calculator/values.ts';
 import { ExpressionMath } from '../../../ui/formula/ExpressionMath.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import type { ResultProps } from './props.ts';
 import { summarize } from './sentences.ts';
 
@@ -25,17 +26,18 @@ function withMtbf(expression: Expression): Expression {
   }
 }
 
-export function Formula({ lang, linked: { settings }, view }: ResultProps): JSX.Element | null {
+export function Formula({ linked: { settings }, view }: ResultProps): JSX.Element | null {
+  const lang = useLang();
   const expression = repairOf(settings).steps.at(-1)?.expression;
   if (!expression) return null;
   return (
     <div class="calc-formula">
       <math>
-        <ExpressionMath lang={lang} shown="symbols" expression={withMtbf(expression)} />
+        <ExpressionMath shown="symbols" expression={withMtbf(expression)} />
         <mo>=</mo>
       </math>
       <math>
-        <ExpressionMath lang={lang} shown="numbers" expression={expression} />
+        <ExpressionMath shown="numbers" expression={expression} />
       </math>
       <math>
         {/* A calculated time is rounded. */}

@@ -7,6 +7,7 @@ import { Customers } from '../../../ui/drawings/cast/Customer.tsx';
 import { Picture } from '../../../ui/drawings/cast/Picture.tsx';
 import { Shop } from '../../../ui/drawings/cast/Shop.tsx';
 import { SQUARES_WIDTH, Squares } from '../../../ui/drawings/Squares.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import type { ResultProps } from './props.ts';
 import { calculatorTexts } from './texts.ts';
 
@@ -14,7 +15,8 @@ import { calculatorTexts } from './texts.ts';
 const SQUARES = 48;
 const COLUMNS = 24;
 
-export function Outages({ lang, linked: { settings }, view }: ResultProps): JSX.Element {
+export function Outages({ linked: { settings }, view }: ResultProps): JSX.Element {
+  const lang = useLang();
   const text = calculatorTexts(lang);
   const hours = { one: hoursOf(shownTime('mttr', settings)), year: view.annualHours };
   const squareHours = Math.ceil(Math.max(hours.one, hours.year) / SQUARES);

@@ -4,6 +4,7 @@ import { timeUnits } from '#availability/notation/time-unit.ts';
 import { type CalculatorView, timeRange } from '#course/models/calculator/model.ts';
 import { shownTime } from '#course/models/calculator/values.ts';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import type { Offer } from './comparison.ts';
 import { entryIssue } from './entry.ts';
 import { rateNotation } from './FailureRate.tsx';
@@ -24,7 +25,8 @@ export function Sentence(props: Props): JSX.Element {
   );
 }
 
-function Time({ lang, linked, view, time }: Props & { readonly time: Offer }): JSX.Element {
+function Time({ linked, view, time }: Props & { readonly time: Offer }): JSX.Element {
+  const lang = useLang();
   const text = calculatorTexts(lang);
   const { settings } = linked;
   const { enter, restore, listeners } = useEdit(linked);
@@ -33,7 +35,6 @@ function Time({ lang, linked, view, time }: Props & { readonly time: Offer }): J
     <div data-calculated={settings.sought === time} {...listeners}>
       <span>{text(`sentence.${time}`)}</span>
       <DurationField
-        lang={lang}
         id={`${linked.id}-${time}`}
         label={text(isMtbf ? `mtbf.${settings.convention}` : 'mttr')}
         value={shownTime(time, settings)}

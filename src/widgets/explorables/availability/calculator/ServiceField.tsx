@@ -6,11 +6,13 @@ import { countedHours } from '#course/models/calculator/model.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { TextField } from '../../../ui/controls/TextField.tsx';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { applyDefinitions } from './entry.ts';
 import type { PartProps } from './props.ts';
 import { calculatorTexts } from './texts.ts';
 
-export function ServiceField({ lang, linked }: PartProps): JSX.Element {
+export function ServiceField({ linked }: PartProps): JSX.Element {
+  const lang = useLang();
   const text = calculatorTexts(lang);
   const { settings } = linked;
   const always = text('service.always');
@@ -29,7 +31,6 @@ export function ServiceField({ lang, linked }: PartProps): JSX.Element {
   };
   return (
     <TextField
-      lang={lang}
       id={`${linked.id}-service`}
       label={text('service')}
       draft={draft}

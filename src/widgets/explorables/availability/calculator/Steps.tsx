@@ -7,6 +7,7 @@ import { formatHours, spellDuration } from '#availability/notation/duration.ts';
 import { type CalculatorSettings, calculate } from '#course/models/calculator/model.ts';
 import { shownTime } from '#course/models/calculator/values.ts';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../../ui/text/InlineMarkdown.tsx';
 import { applyEntry } from './entry.ts';
 import { isSameCalculation, settingsOf } from './fields.ts';
@@ -17,10 +18,10 @@ import './slide.css';
 import { calculatorTexts } from './texts.ts';
 
 export function Steps({
-  lang,
   linked,
   initial,
 }: PartProps & { readonly initial: CalculatorSettings }): JSX.Element {
+  const lang = useLang();
   const text = calculatorTexts(lang);
   const slow = calculatorPresets['slow-repair'];
   const fourNines = settingsOf(applyEntry(initial, { of: 'availability', value: 0.9999 }));

@@ -6,6 +6,7 @@ import { countedHours, soughtKinds, timeRange } from '#course/models/calculator/
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Ruler } from '../nines-ruler/Ruler.tsx';
 import { OFFERS, toggleOffer } from './comparison.ts';
 import { chooseSought } from './entry.ts';
@@ -18,7 +19,8 @@ import { useEdit } from './useEdit.ts';
 import { useOpenedByLink } from './useOpenedByLink.ts';
 
 export function Target(props: ResultProps): JSX.Element {
-  const { lang, linked, shownState, view } = props;
+  const { linked, shownState, view } = props;
+  const lang = useLang();
   const text = calculatorTexts(lang);
   const { settings } = linked;
   const { enter, listeners } = useEdit(linked);
@@ -30,7 +32,6 @@ export function Target(props: ResultProps): JSX.Element {
     >
       <div class="calc-scale" {...listeners}>
         <Ruler
-          lang={lang}
           unavailability={view.value.unavailability}
           comparison={{
             before: summarizeBefore(lang, shownState)?.unavailability,

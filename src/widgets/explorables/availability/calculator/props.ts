@@ -1,10 +1,8 @@
 import type { CalculatorResult } from '#course/models/calculator/model.ts';
-import type { Lang } from '#i18n/language.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import type { CalculatorState } from './comparison.ts';
 
 export interface PartProps {
-  readonly lang: Lang;
   readonly linked: LinkedSettings<CalculatorState>;
   /** `linked.settings`, without the baseline if this page shows no comparison with it. */
   readonly shownState: CalculatorState;

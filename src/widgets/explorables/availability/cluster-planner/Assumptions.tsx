@@ -4,11 +4,13 @@ import { useEffect, useState } from 'preact/hooks';
 import { ASSUMPTIONS, type Assumptions as Assumed } from '#course/models/cluster-planner/needs.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { AmountField, type PlannerProps } from './Fields.tsx';
 import { ASSUMED, assumedIn, CIRCUMSTANCES, RULES_OF_THUMB } from './settings.ts';
 import { plannerTexts, timeText, withSymbol } from './texts.ts';
 
-export function Assumptions({ lang, linked }: PlannerProps): JSX.Element {
+export function Assumptions({ linked }: PlannerProps): JSX.Element {
+  const lang = useLang();
   const text = plannerTexts(lang);
   const { settings } = linked;
   // The fields exist only once they are asked for, because the browser would examine all of them on each key press.
@@ -22,7 +24,7 @@ export function Assumptions({ lang, linked }: PlannerProps): JSX.Element {
     const kind = ASSUMED[key];
     const field = { ...linked.field(key), label: text(`assumed.${key}`), hint: text(`source.${key}`) };
     if (!('values' in kind))
-      return <AmountField key={key} {...field} lang={lang} amount={kind} example={ASSUMPTIONS[key]} />;
+      return <AmountField key={key} {...field} amount={kind} example={ASSUMPTIONS[key]} />;
     const options = kind.values.map((value) => ({ value, label: withSymbol(lang, value, kind.symbol) }));
     return <Select key={key} {...field} options={options} />;
   };

@@ -7,6 +7,7 @@ import { Button } from '../../../ui/controls/Button.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Assumptions } from './Assumptions.tsx';
@@ -20,7 +21,6 @@ import { plannerTexts } from './texts.ts';
 import { answerOf, tooLargeAnswer } from './verdict.ts';
 
 interface Props {
-  readonly lang: Lang;
   /** Makes it the compact planner of a lesson or slide, with these examples. */
   readonly preset?: Preset;
   /** The fragments that open the sandbox on each architecture, as its first server loses power. */
@@ -35,7 +35,8 @@ function chooserNotice(lang: Lang, { unused }: Settings): string | undefined {
   );
 }
 
-function ClusterPlanner({ lang, preset, plugRuns }: Props): JSX.Element {
+function ClusterPlanner({ preset, plugRuns }: Props): JSX.Element {
+  const lang = useLang();
   const text = plannerTexts(lang);
   const linked = useLinkedSettings(plannerCodec(preset));
   const { settings } = linked;
@@ -44,10 +45,9 @@ function ClusterPlanner({ lang, preset, plugRuns }: Props): JSX.Element {
   const { headline, reason } = plan ? answerOf(lang, plan) : tooLargeAnswer(lang, settings, excess);
   const best = plan?.recommended;
   const isTool = preset === undefined;
-  const shared = { lang, linked };
   return (
     <LinkedFrame
-      {...shared}
+      linked={linked}
       text={text}
       isCompact
       stageClass={isTool ? 'plan plan-proposal prints-alone' : 'plan'}
@@ -56,7 +56,7 @@ function ClusterPlanner({ lang, preset, plugRuns }: Props): JSX.Element {
       presets={
         preset && (
           <Presets
-            {...shared}
+            linked={linked}
             presets={EXAMPLES}
             names={PRESETS[preset]}
             label={(name) => text(`example.${name}`)}
@@ -65,10 +65,10 @@ function ClusterPlanner({ lang, preset, plugRuns }: Props): JSX.Element {
       }
       actions={preset && <a href={toolPath(lang, settings)}>{text('openTool')}</a>}
     >
-      {isTool && plan && <PrintedHead {...shared} plan={plan} />}
+      {isTool && plan && <PrintedHead linked={linked} plan={plan} />}
       <div key={linked.round} class="plan-form">
-        <Sentences {...shared} />
-        <Assumptions {...shared} />
+        <Sentences linked={linked} />
+        <Assumptions linked={linked} />
       </div>
       <div class="plan-answer">
         <p>
@@ -83,14 +83,14 @@ function ClusterPlanner({ lang, preset, plugRuns }: Props): JSX.Element {
           </Button>
         )}
       </div>
-      {plan && <Comparison key={`options-${linked.round}`} {...shared} plan={plan} isCompact={!isTool} />}
+      {plan && <Comparison key={`options-${linked.round}`} linked={linked} plan={plan} isCompact={!isTool} />}
       {isTool && plan && (
         <>
           <div key={linked.round} class="plan-cost">
-            <PriceField {...shared} name="hourlyCost" label={text('hourlyCost')} />
+            <PriceField linked={linked} name="hourlyCost" label={text('hourlyCost')} />
           </div>
-          <PartsAndGaps {...shared} plan={plan} />
-          <PrintedFoot {...shared} />
+          <PartsAndGaps linked={linked} plan={plan} />
+          <PrintedFoot linked={linked} />
         </>
       )}
     </LinkedFrame>

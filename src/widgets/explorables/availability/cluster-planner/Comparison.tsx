@@ -4,6 +4,7 @@ import type { Option, Plan } from '#course/models/cluster-planner/plan.ts';
 import { ArchitecturePicture } from '../../../ui/drawings/ArchitecturePicture.tsx';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { type PlannerProps, PriceField } from './Fields.tsx';
 import { optionFigures } from './figures.ts';
 import { cellsOf, ROWS, type Row } from './rows.ts';
@@ -21,7 +22,8 @@ interface Props extends PlannerProps {
   readonly isCompact: boolean;
 }
 
-function Column({ lang, linked, plan, option, isCompact }: Props & { readonly option: Option }): JSX.Element {
+function Column({ linked, plan, option, isCompact }: Props & { readonly option: Option }): JSX.Element {
+  const lang = useLang();
   const { architecture, memory } = option;
   const figures = optionFigures(lang, plan, option);
   const text = plannerTexts(lang);
@@ -75,12 +77,7 @@ function Column({ lang, linked, plan, option, isCompact }: Props & { readonly op
           <div data-row="price">
             <dt>{text('row.price')}</dt>
             <dd>
-              <PriceField
-                lang={lang}
-                linked={linked}
-                name={architecture}
-                label={`${text('row.price')}: ${name}`}
-              />
+              <PriceField linked={linked} name={architecture} label={`${text('row.price')}: ${name}`} />
               <b class="plan-printed">{price && moneyText(lang, price)}</b>
             </dd>
           </div>
@@ -99,6 +96,7 @@ function Column({ lang, linked, plan, option, isCompact }: Props & { readonly op
 }
 
 export function Comparison(props: Props): JSX.Element {
+  const lang = useLang();
   const money = props.linked.settings.hourlyCost ? (['price', 'cost'] as const) : (['price'] as const);
   const rows = props.isCompact ? COMPACT_ROWS : [...ROWS, ...money];
   return (
@@ -107,7 +105,7 @@ export function Comparison(props: Props): JSX.Element {
         <p />
         {rows.map((row) => (
           <p key={row} data-row={row}>
-            {plannerTexts(props.lang)(`row.${row}`)}
+            {plannerTexts(lang)(`row.${row}`)}
           </p>
         ))}
       </div>

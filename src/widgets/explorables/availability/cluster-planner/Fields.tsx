@@ -1,18 +1,17 @@
 /** The planner's fields for an amount and for a price. */
 import type { JSX } from 'preact';
 import { readQuantity } from '#availability/notation/quantity.ts';
-import type { Lang } from '#i18n/language.ts';
 import { NotationField, type NumberFieldProps } from '../../../ui/controls/NotationField.tsx';
 import { fieldNote } from '../../../ui/controls/reading-note.ts';
 import { TextField } from '../../../ui/controls/TextField.tsx';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { amountText, type Money, readMoney } from './notation.ts';
 import type { Amount, PriceKey, Settings } from './settings.ts';
 import { moneyText, withSymbol } from './texts.ts';
 
 export interface PlannerProps {
-  readonly lang: Lang;
   readonly linked: LinkedSettings<Settings>;
 }
 
@@ -26,7 +25,7 @@ export function AmountField({
   example,
   ...field
 }: AmountProps): JSX.Element {
-  const { lang } = field;
+  const lang = useLang();
   const format = (value: number): string => withSymbol(lang, value, symbol);
   return (
     <NotationField
@@ -50,7 +49,8 @@ interface PriceProps extends PlannerProps {
   readonly label: string;
 }
 
-export function PriceField({ lang, linked, name, label }: PriceProps): JSX.Element {
+export function PriceField({ linked, name, label }: PriceProps): JSX.Element {
+  const lang = useLang();
   const { id, value, onChange } = linked.field(name);
   const format = (money: Money | undefined): string => (money ? moneyText(lang, money) : '');
   const draft = useDraft({ value, onChange, format, read: (typed) => readMoney(typed, lang) });
@@ -60,7 +60,6 @@ export function PriceField({ lang, linked, name, label }: PriceProps): JSX.Eleme
   };
   return (
     <TextField
-      lang={lang}
       id={id}
       label={label}
       draft={draft}

@@ -3,9 +3,10 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { needsSpare } from '#course/models/cluster-planner/needs.ts';
 import type { Plan } from '#course/models/cluster-planner/plan.ts';
-import { type Lang, LOCALES } from '#i18n/language.ts';
+import { LOCALES } from '#i18n/language.ts';
 import { readStorage } from '../../../ui/browser/web-storage.ts';
 import { QrCode } from '../../../ui/drawings/QrCode.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { publicAddress } from '../../../ui/frame/public-address.ts';
 import { usePrinting } from '../../../ui/frame/usePrinting.ts';
@@ -33,7 +34,8 @@ const PARTS = {
   ceph: ['buy.ceph', 'buy.boot.ceph', 'buy.ssds', 'buy.network.ceph', 'buy.backup'],
 } as const;
 
-export function PartsAndGaps({ lang, plan }: Props): JSX.Element {
+export function PartsAndGaps({ plan }: Props): JSX.Element {
+  const lang = useLang();
   const text = plannerTexts(lang);
   const { recommended } = plan;
   const figures = recommended ? optionFigures(lang, plan, recommended) : planFigures(lang, plan);
@@ -68,7 +70,8 @@ export function PartsAndGaps({ lang, plan }: Props): JSX.Element {
 }
 
 /** The presenter's company and logo, and the date. They are read for each print. Undefined in the build. */
-function useSender(lang: Lang): Record<'company' | 'logo' | 'date', string> | undefined {
+function useSender(): Record<'company' | 'logo' | 'date', string> | undefined {
+  const lang = useLang();
   const [isRunning, setRunning] = useState(false);
   useEffect(() => setRunning(true), []);
   const isPrinting = usePrinting();
@@ -80,10 +83,11 @@ function useSender(lang: Lang): Record<'company' | 'logo' | 'date', string> | un
   }, [isRunning, isPrinting, lang]);
 }
 
-export function PrintedHead({ lang, plan }: Props): JSX.Element {
+export function PrintedHead({ plan }: Props): JSX.Element {
+  const lang = useLang();
   const text = plannerTexts(lang);
   const { vms, memoryGb } = plan.needs;
-  const sender = useSender(lang);
+  const sender = useSender();
   const figures = { ...planFigures(lang, plan), memory: withSymbol(lang, memoryGb, 'GB') };
   return (
     <div class="plan-printed plan-letterhead">
@@ -97,9 +101,10 @@ export function PrintedHead({ lang, plan }: Props): JSX.Element {
   );
 }
 
-export function PrintedFoot({ lang, linked: { settings } }: PlannerProps): JSX.Element {
+export function PrintedFoot({ linked: { settings } }: PlannerProps): JSX.Element {
+  const lang = useLang();
   const text = plannerTexts(lang);
-  const address = useSender(lang) && publicAddress(toolPath(lang, settings));
+  const address = useSender() && publicAddress(toolPath(lang, settings));
   // A PDF drops links to its own page, so this one differs from the page by its query.
   const href = address?.replace('#', location.search ? '#' : '?proposal#');
   const isPrinting = usePrinting();

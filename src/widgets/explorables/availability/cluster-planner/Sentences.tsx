@@ -2,6 +2,7 @@
 import type { ComponentChild, JSX } from 'preact';
 import { SelectInput } from '../../../ui/controls/Select.tsx';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { AmountField, type PlannerProps } from './Fields.tsx';
 import { EXAMPLES, LIMITS, VMS, WORKLOAD } from './settings.ts';
 import { plannerTexts, timeText } from './texts.ts';
@@ -10,12 +11,12 @@ import { plannerTexts, timeText } from './texts.ts';
 const withFields = (sentence: string, fields: Readonly<Record<string, JSX.Element>>): ComponentChild[] =>
   sentence.split(/\{(\w+)\}/).map((part, at) => (at % 2 === 0 ? part : fields[part]));
 
-export function Sentences({ lang, linked }: PlannerProps): JSX.Element {
+export function Sentences({ linked }: PlannerProps): JSX.Element {
+  const lang = useLang();
   const text = plannerTexts(lang);
   const amount = (key: keyof typeof WORKLOAD): JSX.Element => (
     <AmountField
       {...linked.field(key)}
-      lang={lang}
       label={text(key)}
       amount={WORKLOAD[key]}
       example={EXAMPLES.factory[key]}
@@ -29,7 +30,7 @@ export function Sentences({ lang, linked }: PlannerProps): JSX.Element {
     />
   );
   const fields = {
-    vms: <WholeNumberField {...linked.field('vms')} {...VMS} lang={lang} label={text('vms')} />,
+    vms: <WholeNumberField {...linked.field('vms')} {...VMS} label={text('vms')} />,
     memory: amount('memoryGb'),
     data: amount('dataTb'),
     rto: limit('rtoMinutes'),

@@ -1,13 +1,13 @@
 /** Lets the reader fail components to find the single points of failure, then add redundancy to remove them. */
 
 import { outcomeOf, QDEVICE_PLACES, singlePointsOf } from '#course/models/architecture/failure-points.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Drawing, SERVICE_TONES, type View } from './Drawing.tsx';
 import './failure-points.css';
@@ -50,8 +50,8 @@ function Score({ view: { text, outcome, found }, total }: { readonly view: View;
   );
 }
 
-function FailurePoints({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
-  const text = failureTexts(lang);
+function FailurePoints({ topic }: { readonly topic: Topic }) {
+  const text = failureTexts(useLang());
   const linked = useLinkedSettings(codecFor(topic));
   const { settings } = linked;
   const change = (changes: Partial<Settings>) => linked.change(withChanges(settings, changes));
@@ -89,7 +89,6 @@ function FailurePoints({ lang, topic }: { readonly lang: Lang; readonly topic: T
     );
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={(name) => text(name === 'noScript' ? name : `${topic}.${name}`)}
       guess={{
@@ -101,7 +100,6 @@ function FailurePoints({ lang, topic }: { readonly lang: Lang; readonly topic: T
       more={
         <>
           <Presets
-            lang={lang}
             linked={linked}
             presets={EXAMPLES}
             label={(name) => text(`example.${name}`)}

@@ -4,20 +4,20 @@
  */
 
 import { formatHours } from '#availability/notation/duration.ts';
-import type { Lang } from '#i18n/language.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { CellPicture } from './CellPicture.tsx';
 import type { RulerSettings, RulerView } from './model.ts';
 import { rulerTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly settings: RulerSettings;
   readonly view: RulerView;
 }
 
-export function DowntimeGrids({ lang, id, settings, view }: Props) {
+export function DowntimeGrids({ id, settings, view }: Props) {
+  const lang = useLang();
   const text = rulerTexts(lang);
   const downtime = formatHours(view.downtimeHours, lang);
   const hours = text(`hours.${settings.period}`);

@@ -2,18 +2,18 @@
 import { slideClassOf } from '#availability/classes.ts';
 import { formatHours } from '#availability/notation/duration.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
-import type { Lang } from '#i18n/language.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import type { RulerSettings, RulerView } from './model.ts';
 import { rulerTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly settings: RulerSettings;
   readonly view: RulerView;
 }
 
-export function Headline({ lang, settings, view }: Props) {
+export function Headline({ settings, view }: Props) {
+  const lang = useLang();
   const label = rulerTexts(lang)('headline', {
     period: sharedTexts(lang)(`period.${settings.period}`),
     availability: formatAvailability(view.unavailability, lang),

@@ -1,9 +1,9 @@
 /** Shows how much downtime a given number of nines allows per year, month or week. */
-import type { Lang } from '#i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { PercentField } from '../../../ui/controls/PercentField.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { DowntimeGrids } from './DowntimeGrids.tsx';
 import { ANSWERS, allowedDowntimeAnswer } from './guess.ts';
@@ -17,12 +17,12 @@ import { TalkFigures } from './TalkFigures.tsx';
 import { rulerTexts } from './texts.ts';
 
 interface NinesRulerProps {
-  readonly lang: Lang;
   readonly preset?: RulerPreset;
   readonly id?: string;
 }
 
-function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerProps) {
+function NinesRuler({ preset = 'year', id = 'nines-ruler' }: NinesRulerProps) {
+  const lang = useLang();
   const text = rulerTexts(lang);
   const linked = useLinkedSettings(rulerCodec(id, preset));
   const { settings, update, field } = linked;
@@ -30,7 +30,6 @@ function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerPro
   const move = (availability: number) => update({ availability });
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={text}
       isCompact
@@ -42,7 +41,6 @@ function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerPro
       stageClass="ruler-stage"
       controls={
         <Ruler
-          lang={lang}
           unavailability={view.unavailability}
           valueText={valueText(lang, settings, view)}
           onChange={move}
@@ -53,7 +51,6 @@ function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerPro
           <div class="field-grid">
             <PercentField
               {...field('availability')}
-              lang={lang}
               label={text('field')}
               range={availabilityRange}
               readsShares
@@ -64,13 +61,13 @@ function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerPro
               options={rulerPeriods.map((value) => ({ value, label: text(`period.${value}`) }))}
             />
           </div>
-          <TalkFigures lang={lang} />
+          <TalkFigures />
         </>
       }
       summary={summaryText(lang, settings, view)}
     >
-      <Headline lang={lang} settings={settings} view={view} />
-      <DowntimeGrids lang={lang} id={id} settings={settings} view={view} />
+      <Headline settings={settings} view={view} />
+      <DowntimeGrids id={id} settings={settings} view={view} />
     </LinkedFrame>
   );
 }

@@ -4,14 +4,13 @@ import { type SlideClass, slideClasses } from '#availability/classes.ts';
 import { formatHours } from '#availability/notation/duration.ts';
 import { formatPercentExactly } from '#availability/notation/percent.ts';
 import { fromAvailability } from '#availability/step.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import './ruler.css';
 import { availabilityAt, CLASS_SCALE, NINES_SCALE, positionOf, sliderStepOf, stepCount } from './scale.ts';
 import { rulerTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly unavailability: number;
   readonly valueText: string;
   readonly onChange: (availability: number) => void;
@@ -29,8 +28,8 @@ interface Props {
 const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
 export function Ruler(props: Props): JSX.Element {
-  const { lang, unavailability, comparison } = props;
-  const text = rulerTexts(lang);
+  const { unavailability, comparison } = props;
+  const text = rulerTexts(useLang());
   const scale = comparison ? CLASS_SCALE : NINES_SCALE;
   const now = positionOf(unavailability, scale);
   const earlier = comparison?.before ?? unavailability;
@@ -91,12 +90,12 @@ export function Ruler(props: Props): JSX.Element {
 }
 
 function ClassLabel({
-  lang,
   unavailability,
   comparison,
   onChange,
   row,
 }: Props & { readonly row: SlideClass }): JSX.Element {
+  const lang = useLang();
   const limit = fromAvailability(row.availability).unavailability;
   return (
     <Button

@@ -6,12 +6,13 @@ import { slideClasses } from '#availability/classes.ts';
 import { formatDuration } from '#availability/notation/duration.ts';
 import { significant } from '#availability/notation/format-number.ts';
 import { formatPercentExactly } from '#availability/notation/percent.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { rulerTexts } from './texts.ts';
 
-export function TalkFigures({ lang }: { readonly lang: Lang }) {
+export function TalkFigures() {
+  const lang = useLang();
   const text = rulerTexts(lang);
   const hours = (value: number) => formatDuration({ value, unit: 'h' }, lang, significant(3));
   return (

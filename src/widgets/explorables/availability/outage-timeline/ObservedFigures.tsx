@@ -8,13 +8,14 @@ import { formatHours } from '#availability/notation/duration.ts';
 import { exact, formatNumber } from '#availability/notation/format-number.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
 import type { Readings, TimelineView } from '#course/models/outage-timeline/model.ts';
-import type { Lang } from '#i18n/language.ts';
 import { FormulaStep } from '../../../ui/formula/FormulaStep.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { hoursText } from './summary.ts';
 import { timelineTexts } from './texts.ts';
 
-export function ObservedFigures({ lang, view }: { readonly lang: Lang; readonly view: TimelineView }) {
+export function ObservedFigures({ view }: { readonly view: TimelineView }) {
+  const lang = useLang();
   const text = timelineTexts(lang);
   const { observed } = view;
   const hours = (value: number | undefined) => (value === undefined ? text('none') : hoursText(value, lang));
@@ -31,7 +32,8 @@ export function ObservedFigures({ lang, view }: { readonly lang: Lang; readonly 
  * Computes the availability from one stated MTBF twice: by the intended definition (`asMeant`) and by the other one
  * (`misread`). The definitions differ in whether the MTBF includes the repair time.
  */
-export function MtbfComparison({ lang, readings }: { readonly lang: Lang; readonly readings: Readings }) {
+export function MtbfComparison({ readings }: { readonly readings: Readings }) {
+  const lang = useLang();
   const text = timelineTexts(lang);
   const { asMeant, misread } = readings;
   const mtbf = hoursText(readings.statedMtbfHours, lang);
@@ -39,7 +41,7 @@ export function MtbfComparison({ lang, readings }: { readonly lang: Lang; readon
     return (
       <div class="tl-readings">
         <p>{text('asMeant', { mtbf })}</p>
-        <FinalStep lang={lang} result={asMeant} />
+        <FinalStep result={asMeant} />
         <p>{text('misreadImpossible', { mtbf })}</p>
       </div>
     );
@@ -47,16 +49,16 @@ export function MtbfComparison({ lang, readings }: { readonly lang: Lang; readon
   return (
     <div class="tl-readings">
       <p>{text('asMeant', { mtbf })}</p>
-      <FinalStep lang={lang} result={asMeant} />
+      <FinalStep result={asMeant} />
       <p>{text('misread', { mtbf })}</p>
-      <FinalStep lang={lang} result={misread} />
+      <FinalStep result={misread} />
       <p class="widget-subtitle">{text('difference', { difference: formatHours(difference, lang) })}</p>
     </div>
   );
 }
 
 /** Shows the last step of the calculation, which yields the availability. */
-function FinalStep({ lang, result }: { readonly lang: Lang; readonly result: Readings['asMeant'] }) {
+function FinalStep({ result }: { readonly result: Readings['asMeant'] }) {
   const step = result.steps.at(-1);
-  return step ? <FormulaStep lang={lang} step={step} /> : null;
+  return step ? <FormulaStep step={step} /> : null;
 }

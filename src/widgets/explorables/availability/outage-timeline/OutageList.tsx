@@ -7,22 +7,21 @@ import {
   startRange,
   type TimelineSettings,
 } from '#course/models/outage-timeline/model.ts';
-import type { Lang } from '#i18n/language.ts';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { RowList } from '../../../ui/controls/RowList.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { timelineTexts } from './texts.ts';
 
 const units: readonly TimeUnit[] = ['min', 'h', 'd'];
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly settings: TimelineSettings;
   readonly change: (settings: TimelineSettings) => void;
 }
 
-export function OutageList({ lang, id, settings, change }: Props) {
-  const text = timelineTexts(lang);
+export function OutageList({ id, settings, change }: Props) {
+  const text = timelineTexts(useLang());
   const { outages } = settings;
   return (
     <RowList
@@ -41,7 +40,6 @@ export function OutageList({ lang, id, settings, change }: Props) {
       {(outage, edit, number) => (
         <>
           <DurationField
-            lang={lang}
             id={`${id}-start-${number}`}
             label={text('start', { number })}
             value={outage.start}
@@ -50,7 +48,6 @@ export function OutageList({ lang, id, settings, change }: Props) {
             onChange={(start) => edit({ start })}
           />
           <DurationField
-            lang={lang}
             id={`${id}-length-${number}`}
             label={text('length', { number })}
             value={outage.length}

@@ -2,13 +2,13 @@
 import type { TimeUnit } from '#availability/notation/time-unit.ts';
 import { splitLongest } from '#course/models/outage-timeline/edit.ts';
 import { evaluateTimeline, maximumOutages, recordRange } from '#course/models/outage-timeline/model.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { TRENDS, trendAfterSplit } from './guess.ts';
 import { OutageList } from './OutageList.tsx';
@@ -22,19 +22,18 @@ import { MtbfComparison, ObservedFigures } from './ObservedFigures.tsx';
 const recordUnits: readonly TimeUnit[] = ['h', 'd', 'a'];
 
 interface Props {
-  readonly lang: Lang;
   readonly preset?: TimelinePreset;
   readonly id?: string;
 }
 
-function OutageTimeline({ lang, preset = 'tight', id = 'timeline-scale' }: Props) {
+function OutageTimeline({ preset = 'tight', id = 'timeline-scale' }: Props) {
+  const lang = useLang();
   const text = timelineTexts(lang);
   const linked = useLinkedSettings(timelineCodec(id, timelinePresets[preset]));
   const { settings, change, field } = linked;
   const view = evaluateTimeline(settings);
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={text}
       isCompact
@@ -45,16 +44,14 @@ function OutageTimeline({ lang, preset = 'tight', id = 'timeline-scale' }: Props
       more={
         <div class="tl-controls">
           <div class="widget-stack">
-            <OutageList lang={lang} id={id} settings={settings} change={change} />
+            <OutageList id={id} settings={settings} change={change} />
             <DurationField
               {...field('record')}
-              lang={lang}
               label={text('record')}
               range={recordRange}
               units={recordUnits}
             />
             <Presets
-              lang={lang}
               linked={linked}
               presets={timelinePresets}
               label={(name) => text(`preset.${name}`)}
@@ -70,14 +67,14 @@ function OutageTimeline({ lang, preset = 'tight', id = 'timeline-scale' }: Props
                 label: text(`convention.${value}`),
               }))}
             />
-            {view.readings ? <MtbfComparison lang={lang} readings={view.readings} /> : null}
+            {view.readings ? <MtbfComparison readings={view.readings} /> : null}
           </div>
         </div>
       }
       summary={summaryText(lang, settings, view)}
     >
       <div class="tl-top">
-        <ObservedFigures lang={lang} view={view} />
+        <ObservedFigures view={view} />
         <Button
           disabled={settings.outages.length >= maximumOutages || settings.outages.length === 0}
           onClick={() => change(splitLongest(settings))}
@@ -85,7 +82,7 @@ function OutageTimeline({ lang, preset = 'tight', id = 'timeline-scale' }: Props
           {text('split')}
         </Button>
       </div>
-      <Strips lang={lang} settings={settings} view={view} change={change} />
+      <Strips settings={settings} view={view} change={change} />
     </LinkedFrame>
   );
 }

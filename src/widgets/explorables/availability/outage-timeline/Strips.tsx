@@ -11,19 +11,20 @@ import {
   toFieldDuration,
 } from '#course/models/outage-timeline/model.ts';
 import type { Lang } from '#i18n/language.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Strip } from './Strip.tsx';
 import { hoursText } from './summary.ts';
 import { timelineTexts } from './texts.ts';
 import { useDrawing } from './useDrawing.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly settings: TimelineSettings;
   readonly view: TimelineView;
   readonly change: (settings: TimelineSettings) => void;
 }
 
-export function Strips({ lang, settings, view, change }: Props) {
+export function Strips({ settings, view, change }: Props) {
+  const lang = useLang();
   const text = timelineTexts(lang);
   const { recordHours, observed } = view;
   const { drawn, handlers } = useDrawing({

@@ -3,6 +3,7 @@ import '../../../ui/drawings/meter.css';
 import { formatHours } from '#availability/notation/duration.ts';
 import type { Architecture } from '#course/three-architectures/architectures.ts';
 import type { Lang } from '#i18n/language.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { ArchitectureTable } from '../three-architectures/ArchitectureTable.tsx';
 import { comparisonTexts } from '../three-architectures/texts.ts';
@@ -10,7 +11,6 @@ import { bins, type DowntimeStatistics } from './model.ts';
 import { yearsTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly rows: readonly {
     readonly architecture: Architecture;
     readonly simulated: DowntimeStatistics | undefined;
@@ -27,7 +27,8 @@ function binName(lang: Lang, { id, upToHours }: (typeof bins)[number]): string {
     : text('bin.upTo', { time: formatHours(upToHours, lang) });
 }
 
-export function Bars({ lang, rows }: Props) {
+export function Bars({ rows }: Props) {
+  const lang = useLang();
   const text = yearsTexts(lang);
   return (
     <div class="years-bars">
@@ -53,7 +54,8 @@ export function Bars({ lang, rows }: Props) {
   );
 }
 
-export function Counts({ lang, rows }: Props) {
+export function Counts({ rows }: Props) {
+  const lang = useLang();
   const text = yearsTexts(lang);
   const names = bins.map((bin) => binName(lang, bin));
   return (

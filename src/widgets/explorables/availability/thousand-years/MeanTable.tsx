@@ -4,19 +4,19 @@
  */
 import { formatHours } from '#availability/notation/duration.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
-import type { Lang } from '#i18n/language.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { ArchitectureTable } from '../three-architectures/ArchitectureTable.tsx';
 import { comparisonTexts } from '../three-architectures/texts.ts';
 import { type DowntimeStatistics, type Expectation, hoursOf, unavailabilityOf } from './model.ts';
 import { yearsTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly rows: readonly (Expectation & { readonly simulated: DowntimeStatistics | undefined })[];
   readonly beside: 'formula' | 'slide';
 }
 
-export function MeanTable({ lang, rows, beside }: Props) {
+export function MeanTable({ rows, beside }: Props) {
+  const lang = useLang();
   const text = yearsTexts(lang);
   const expectedText = (unavailability: number) =>
     text('value', {

@@ -2,11 +2,11 @@
 import { formatHours } from '#availability/notation/duration.ts';
 import { exact, formatNumber } from '#availability/notation/format-number.ts';
 import { architectures } from '#course/three-architectures/architectures.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { JobBar } from '../../../ui/job/JobBar.tsx';
 import { comparisonTexts } from '../three-architectures/texts.ts';
 import { Bars, Counts } from './Distribution.tsx';
@@ -18,11 +18,11 @@ import { useYears } from './useYears.ts';
 import './years.css';
 
 interface YearsProps {
-  readonly lang: Lang;
   readonly id?: string;
 }
 
-function Years({ lang, id = 'years' }: YearsProps) {
+function Years({ id = 'years' }: YearsProps) {
+  const lang = useLang();
   const text = yearsTexts(lang);
   const { linked, request, job, rows, play } = useYears(id);
   const { field } = linked;
@@ -42,7 +42,6 @@ function Years({ lang, id = 'years' }: YearsProps) {
       : text(`happened.${phase}`);
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={text}
       stageClass="widget-stack years"
@@ -69,16 +68,16 @@ function Years({ lang, id = 'years' }: YearsProps) {
               options={witnessMonitoringModes.map((value) => ({ value, label: text(`witness.${value}`) }))}
             />
           </div>
-          <MeanTable lang={lang} rows={rows} beside="formula" />
-          <Counts lang={lang} rows={rows} />
+          <MeanTable rows={rows} beside="formula" />
+          <Counts rows={rows} />
           <Disclosure title={text('talk')}>
-            <MeanTable lang={lang} rows={rows} beside="slide" />
+            <MeanTable rows={rows} beside="slide" />
           </Disclosure>
         </>
       }
       summary={summary}
     >
-      <Bars lang={lang} rows={rows} />
+      <Bars rows={rows} />
       <JobBar
         phase={phase}
         progress={done / (request.years * architectures.length)}

@@ -1,10 +1,10 @@
 /** The editable list of faults, each with its kind and time. */
 import type { TimeUnit } from '#availability/notation/time-unit.ts';
 import { faultKinds } from '#course/three-architectures/timeline.ts';
-import type { Lang } from '#i18n/language.ts';
 import { DurationField } from '../../../ui/controls/DurationField.tsx';
 import { RowList } from '../../../ui/controls/RowList.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { faultsMax, faultTimeRange, type PlannedFault } from './settings.ts';
 import { comparisonTexts } from './texts.ts';
 
@@ -12,14 +12,13 @@ const units: readonly TimeUnit[] = ['s', 'min', 'h'];
 const firstFault: PlannedFault = { kind: 'node', at: { value: 4, unit: 'min' } };
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly value: readonly PlannedFault[];
   readonly onChange: (faults: readonly PlannedFault[]) => void;
 }
 
-export function FaultList({ lang, id, value: faults, onChange }: Props) {
-  const text = comparisonTexts(lang);
+export function FaultList({ id, value: faults, onChange }: Props) {
+  const text = comparisonTexts(useLang());
   return (
     <RowList
       legend={text('faults')}
@@ -44,7 +43,6 @@ export function FaultList({ lang, id, value: faults, onChange }: Props) {
             onChange={(kind) => edit({ kind })}
           />
           <DurationField
-            lang={lang}
             id={`${id}-at-${number}`}
             label={text('at', { number })}
             value={fault.at}

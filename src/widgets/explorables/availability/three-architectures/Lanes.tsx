@@ -6,10 +6,10 @@ import { useState } from 'preact/hooks';
 import { architectures } from '#course/three-architectures/architectures.ts';
 import type { Timeline } from '#course/three-architectures/timeline.ts';
 import { clockText } from '#i18n/duration.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Lane, type Span } from '../../../ui/chart/Lanes.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { ticksOf, wholeAxis, zoomedAxisOf } from './axis.ts';
 import type { TimeRange } from './result.ts';
@@ -18,7 +18,6 @@ import { comparisonTexts } from './texts.ts';
 import type { ShownResults } from './useComparison.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly timeline: Timeline;
   readonly results: ShownResults;
 }
@@ -31,7 +30,8 @@ const LOST = { tone: 'degraded', pattern: 'lined' } as const;
 const spansOf = (ranges: readonly TimeRange[] = [], look: typeof OUTAGE | typeof LOST): Span[] =>
   ranges.map(({ sinceS, untilS }) => ({ from: sinceS, to: untilS, ...look }));
 
-function Marks({ lang, timeline, results, plot }: Props & { readonly plot: Plot }) {
+function Marks({ timeline, results, plot }: Props & { readonly plot: Plot }) {
+  const lang = useLang();
   const hasNameColumn = plot.left >= NAME_WIDTH;
   const height = hasNameColumn ? 28 : 18;
   const faults = timeline.faults
@@ -63,7 +63,8 @@ function Marks({ lang, timeline, results, plot }: Props & { readonly plot: Plot 
   );
 }
 
-export function Lanes({ lang, timeline, results }: Props) {
+export function Lanes({ timeline, results }: Props) {
+  const lang = useLang();
   const text = comparisonTexts(lang);
   const [isZoomed, setZoomed] = useState(false);
   const whole = wholeAxis(timeline, results);
@@ -82,7 +83,7 @@ export function Lanes({ lang, timeline, results }: Props) {
         height={architectures.length * ROW + 26}
         nameWidth={NAME_WIDTH}
       >
-        {(plot) => <Marks lang={lang} timeline={timeline} results={results} plot={plot} />}
+        {(plot) => <Marks timeline={timeline} results={results} plot={plot} />}
       </Chart>
       <Legend
         entries={[

@@ -7,13 +7,13 @@ import { exact, formatNumber } from '#availability/notation/format-number.ts';
 import { type Architecture, architectures } from '#course/three-architectures/architectures.ts';
 import type { Lang } from '#i18n/language.ts';
 import type { Bet } from '../../../study/bet/model.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { ArchitectureTable } from './ArchitectureTable.tsx';
 import type { ArchitectureResult } from './result.ts';
 import { comparisonTexts } from './texts.ts';
 import type { ShownResults } from './useComparison.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly results: ShownResults;
   /**
    * Why a row has no result: there is no fault (`healthy`), the simulation is pending (`waiting`), or it ended
@@ -25,7 +25,8 @@ interface Props {
 
 const columns = ['architecture', 'downtime', 'lost', 'reason'] as const;
 
-export function ResultTable({ lang, results, absent, bet }: Props) {
+export function ResultTable({ results, absent, bet }: Props) {
+  const lang = useLang();
   const text = comparisonTexts(lang);
   return (
     <ArchitectureTable
@@ -35,7 +36,7 @@ export function ResultTable({ lang, results, absent, bet }: Props) {
       {architectures.map((each) => (
         <tr key={each}>
           <th scope="row">{text(`architecture.${each}`)}</th>
-          <Cells lang={lang} result={results[each]} absent={absent} />
+          <Cells result={results[each]} absent={absent} />
           {bet ? <td data-label={text('wager')}>{betText(lang, bet, each)}</td> : null}
         </tr>
       ))}
@@ -53,11 +54,12 @@ function betText(lang: Lang, bet: Bet, architecture: Architecture): string {
   });
 }
 
-interface CellsProps extends Pick<Props, 'lang' | 'absent'> {
+interface CellsProps extends Pick<Props, 'absent'> {
   readonly result: ArchitectureResult | null | undefined;
 }
 
-function Cells({ lang, result, absent }: CellsProps) {
+function Cells({ result, absent }: CellsProps) {
+  const lang = useLang();
   const text = comparisonTexts(lang);
   if (!result) return <td colSpan={3}>{text(result === null ? 'notHit' : absent)}</td>;
   const { downtimeS, downtime, isBack, lostRecords, lostTime, reason } = result;

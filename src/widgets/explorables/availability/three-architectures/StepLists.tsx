@@ -1,12 +1,12 @@
 /** A collapsible list of events for each architecture. */
 import { architectures } from '#course/three-architectures/architectures.ts';
-import type { Lang } from '#i18n/language.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Steps } from '../../../workbench/timeline/Steps.tsx';
 import { comparisonTexts } from './texts.ts';
 import type { ShownResults } from './useComparison.ts';
 
-export function StepLists({ lang, results }: { readonly lang: Lang; readonly results: ShownResults }) {
-  const text = comparisonTexts(lang);
+export function StepLists({ results }: { readonly results: ShownResults }) {
+  const text = comparisonTexts(useLang());
   return (
     <>
       {architectures.map((each) => {

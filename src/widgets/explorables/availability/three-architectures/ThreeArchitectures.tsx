@@ -4,7 +4,6 @@
  */
 import { architectures } from '#course/three-architectures/architectures.ts';
 import { masterLocations, presetNames } from '#course/three-architectures/timeline.ts';
-import type { Lang } from '#i18n/language.ts';
 import { usePlacedBet } from '../../../study/bet/usePlacedBet.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
@@ -13,6 +12,7 @@ import { Select } from '../../../ui/controls/Select.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { JobBar } from '../../../ui/job/JobBar.tsx';
 import './three-architectures.css';
 import { FaultList } from './FaultList.tsx';
@@ -27,7 +27,6 @@ import { comparisonTexts } from './texts.ts';
 import { useComparison } from './useComparison.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly id?: string;
   /** The result of preset F3 (a power cut), simulated at build time. */
   readonly initial: ComparisonResult;
@@ -36,9 +35,10 @@ interface Props {
 /** The fault presets that a presenter's clicker steps through, in the order of the slide's speaker notes. */
 const PRESENTATION_PRESETS = ['F3', 'F9', 'F8'] as const;
 
-function ThreeArchitectures({ lang, id = 'arena', initial }: Props) {
+function ThreeArchitectures({ id = 'arena', initial }: Props) {
+  const lang = useLang();
   const text = comparisonTexts(lang);
-  const { linked, timeline, job, play, results, isInitial } = useComparison(id, lang, initial);
+  const { linked, timeline, job, play, results, isInitial } = useComparison(id, initial);
   const { settings, change, field } = linked;
   const preset = presetOf(settings);
   const learnerEstimate = usePlacedBet();
@@ -47,7 +47,6 @@ function ThreeArchitectures({ lang, id = 'arena', initial }: Props) {
   const isDone = isInitial || job.phase === 'done';
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={text}
       isCompact
@@ -58,13 +57,13 @@ function ThreeArchitectures({ lang, id = 'arena', initial }: Props) {
       stageClass="widget-stack arena"
       details={
         <Disclosure title={text('edit')}>
-          <FaultList lang={lang} {...field('faults')} />
+          <FaultList {...field('faults')} />
           <Choice
             {...field('master')}
             legend={text('master')}
             options={masterLocations.map((value) => ({ value, label: text(`master.${value}`) }))}
           />
-          <StepLists lang={lang} results={results} />
+          <StepLists results={results} />
         </Disclosure>
       }
       summary={
@@ -100,9 +99,8 @@ function ThreeArchitectures({ lang, id = 'arena', initial }: Props) {
           run={play}
         />
       </div>
-      <Lanes lang={lang} timeline={timeline} results={results} />
+      <Lanes timeline={timeline} results={results} />
       <ResultTable
-        lang={lang}
         results={results}
         absent={
           isHealthy ? 'healthy' : job.phase === 'idle' || job.phase === 'running' ? 'waiting' : 'missing'

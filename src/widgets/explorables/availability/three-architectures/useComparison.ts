@@ -4,7 +4,7 @@
  */
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { Architecture } from '#course/three-architectures/architectures.ts';
-import type { Lang } from '#i18n/language.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { useJob } from '../../../ui/job/useJob.ts';
 import type { ComparisonPart, ComparisonRequest } from './request.ts';
@@ -24,7 +24,8 @@ export type ShownResults = Readonly<Partial<Record<Architecture, ArchitectureRes
  * Holds the settings and simulates them whenever they change. `initial` is the prerendered result of preset F3, a
  * power cut.
  */
-export function useComparison(id: string, lang: Lang, initial: ComparisonResult) {
+export function useComparison(id: string, initial: ComparisonResult) {
+  const lang = useLang();
   const codec = useMemo(() => comparisonCodec(id, presetSettings('F3')), [id]);
   const linked = useLinkedSettings(codec);
   const job = useJob<ComparisonRequest, ComparisonPart>('arena');

@@ -1,7 +1,6 @@
 /** Ceph's placement and write path, or its behaviour when nodes and disks fail. */
 import '../../../workbench/picture/picture.css';
 import '../../../ui/controls/fields.css';
-import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import './ceph-explorer.css';
 import { FailureTest } from './FailureTest.tsx';
@@ -9,8 +8,8 @@ import type { Topic } from './settings.ts';
 import './side.css';
 import { WritePath } from './WritePath.tsx';
 
-function CephExplorer({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
-  return topic === 'write' ? <WritePath lang={lang} /> : <FailureTest lang={lang} />;
+function CephExplorer({ topic }: { readonly topic: Topic }) {
+  return topic === 'write' ? <WritePath /> : <FailureTest />;
 }
 
 export default withErrorBoundary(CephExplorer);

@@ -12,7 +12,6 @@ import {
   OUT_SECONDS,
   POOL_SIZE,
 } from '#course/models/architecture/ceph-model.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
@@ -20,6 +19,7 @@ import { CountMeter } from '../../../ui/drawings/Meter.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { Wires } from '../../../ui/drawings/Wires.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Client } from './Client.tsx';
 import { failureAnswerOf } from './guess.ts';
@@ -63,8 +63,8 @@ function Network({ nodes, state }: { readonly nodes: number; readonly state: Cep
   );
 }
 
-export function FailureTest({ lang }: { readonly lang: Lang }) {
-  const text = cephTexts(lang);
+export function FailureTest() {
+  const text = cephTexts(useLang());
   const linked = useLinkedSettings(codecFor('failure'));
   const { settings } = linked;
   const { nodes, minSize } = settings;
@@ -74,7 +74,6 @@ export function FailureTest({ lang }: { readonly lang: Lang }) {
   const byState = [...Map.groupBy(state.groups, (group) => group.state)];
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={(name) => text(name === 'noScript' ? name : `failure.${name}`)}
       stageClass="widget-stack widget-pinned"
@@ -85,7 +84,7 @@ export function FailureTest({ lang }: { readonly lang: Lang }) {
       }}
       more={
         <div class="cx-examples">
-          <Presets lang={lang} linked={linked} presets={EXAMPLES} label={(name) => text(`example.${name}`)} />
+          <Presets linked={linked} presets={EXAMPLES} label={(name) => text(`example.${name}`)} />
           <Checkbox
             label={text('minSize')}
             value={minSize === 1}

@@ -1,11 +1,11 @@
 /** Follows one write from the VM to three OSDs and back. */
 
 import { groupOfObject } from '#course/models/architecture/ceph-model.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Arrows } from './Arrows.tsx';
 import { Client } from './Client.tsx';
@@ -20,8 +20,8 @@ import { cephTexts } from './texts.ts';
  */
 const LEGS = [undefined, 'client', 'replicas', 'replicas', 'client'] as const;
 
-export function WritePath({ lang }: { readonly lang: Lang }) {
-  const text = cephTexts(lang);
+export function WritePath() {
+  const text = cephTexts(useLang());
   const linked = useLinkedSettings(codecFor('write'));
   const { settings } = linked;
   const { nodes, object, step } = settings;
@@ -33,7 +33,6 @@ export function WritePath({ lang }: { readonly lang: Lang }) {
   const isDone = name === 'acknowledge';
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={(key) => text(key === 'noScript' ? key : `write.${key}`)}
       stageClass="widget-stack widget-pinned"
@@ -59,7 +58,6 @@ export function WritePath({ lang }: { readonly lang: Lang }) {
       }
     >
       <Stepper
-        lang={lang}
         labels={STEPS.map((one) => text(`step.${one}`))}
         at={step}
         onChange={(at) => linked.update({ step: at })}

@@ -8,9 +8,9 @@ import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { fragmentTo } from '../../../ui/frame/fragment.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import '../timed.css';
 import { secondsText } from '#i18n/duration.ts';
-import type { Lang } from '#i18n/language.ts';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
@@ -36,7 +36,8 @@ function clickerSteps(setup: Setup): readonly Settings[] {
   ];
 }
 
-function FailoverExplorer({ lang, ...setup }: Setup & { readonly lang: Lang }) {
+function FailoverExplorer(setup: Setup) {
+  const lang = useLang();
   const { topic } = setup;
   const text = failoverTexts(lang);
   const linked = useLinkedSettings(codecFor(setup));
@@ -64,7 +65,6 @@ function FailoverExplorer({ lang, ...setup }: Setup & { readonly lang: Lang }) {
   );
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={(key) => text(key === 'noScript' ? key : `${topic}.${key}`)}
       stageClass="drawing widget-stack widget-pinned timed"
@@ -73,7 +73,6 @@ function FailoverExplorer({ lang, ...setup }: Setup & { readonly lang: Lang }) {
       more={
         <>
           <Presets
-            lang={lang}
             linked={linked}
             presets={presetsFor(setup)}
             label={(name) => text(`preset.${name}`)}

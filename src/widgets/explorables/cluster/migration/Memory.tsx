@@ -1,14 +1,14 @@
 /** Draws the guest's memory pages on the source and target nodes of a live migration. */
 import { MoveRight } from 'lucide-preact';
-import type { Lang } from '#i18n/language.ts';
 import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { COLUMNS, type MigrationState, ROWS } from './model.ts';
 import { PAGE_STATES, Pages } from './Pages.tsx';
 import { migrationTexts } from './texts.ts';
 
-export function Memory({ lang, moment }: { readonly lang: Lang; readonly moment: MigrationState }) {
-  const text = migrationTexts(lang);
+export function Memory({ moment }: { readonly moment: MigrationState }) {
+  const text = migrationTexts(useLang());
   const { phase, throttle } = moment;
   const tones: Readonly<Record<MigrationState['phase'], Tone>> = {
     copy: throttle > 0 ? 'degraded' : 'healthy',

@@ -14,8 +14,8 @@ import { Player } from '../../../ui/controls/Player.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import '../timed.css';
-import type { Lang } from '#i18n/language.ts';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { withUnit } from '../../../ui/text/units.ts';
@@ -26,16 +26,8 @@ import { codec, PRESETS, RANGES } from './settings.ts';
 import { describeMigration, migrationTexts } from './texts.ts';
 
 /** Draws each pre-copy round as a bar whose width is its duration and whose height is the data sent. */
-function Rounds({
-  lang,
-  plan,
-  plot,
-}: {
-  readonly lang: Lang;
-  readonly plan: MigrationPlan;
-  readonly plot: Plot;
-}) {
-  const text = migrationTexts(lang);
+function Rounds({ plan, plot }: { readonly plan: MigrationPlan; readonly plot: Plot }) {
+  const text = migrationTexts(useLang());
   return (
     <>
       {plan.rounds.map(({ startS, lengthS, sentGiB, throttle }, index) => {
@@ -79,7 +71,8 @@ const STEPS = [
   ...Object.values(PRESETS).slice(1),
 ];
 
-function MigrationExplorer({ lang }: { readonly lang: Lang }) {
+function MigrationExplorer() {
+  const lang = useLang();
   const text = migrationTexts(lang);
   const linked = useLinkedSettings(codec);
   const { settings } = linked;
@@ -92,7 +85,6 @@ function MigrationExplorer({ lang }: { readonly lang: Lang }) {
   const bandwidth = withUnit(lang, gibPerSecond(settings.network), 'GiB/s');
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={text}
       stageClass="drawing widget-stack widget-pinned timed"
@@ -104,7 +96,6 @@ function MigrationExplorer({ lang }: { readonly lang: Lang }) {
       more={
         <>
           <Presets
-            lang={lang}
             linked={linked}
             presets={PRESETS}
             label={(name) => text(`preset.${name}`)}
@@ -117,7 +108,7 @@ function MigrationExplorer({ lang }: { readonly lang: Lang }) {
         </>
       }
     >
-      <Memory lang={lang} moment={moment} />
+      <Memory moment={moment} />
       <div class="mx-bottom">
         <Chart
           description={text('chart.description', {
@@ -137,7 +128,7 @@ function MigrationExplorer({ lang }: { readonly lang: Lang }) {
           {(plot) => (
             <>
               <Cursor x={plot.x(moment.seconds)} top={plot.top + 4} bottom={plot.bottom} />
-              <Rounds lang={lang} plan={plan} plot={plot} />
+              <Rounds plan={plan} plot={plot} />
             </>
           )}
         </Chart>

@@ -5,8 +5,8 @@
 import { useState } from 'preact/hooks';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import '../../../workbench/picture/picture.css';
-import type { Lang } from '#i18n/language.ts';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Drawing } from './Drawing.tsx';
@@ -19,7 +19,8 @@ import { Setup } from './Setup.tsx';
 import { codecFor, PRESETS, type Settings, TOPICS, type Topic } from './settings.ts';
 import { describeFile, describeOutcome, quorumTexts } from './texts.ts';
 
-function QuorumExplorer({ lang, topic }: { readonly lang: Lang; readonly topic: Topic }) {
+function QuorumExplorer({ topic }: { readonly topic: Topic }) {
+  const lang = useLang();
   const text = quorumTexts(lang);
   const linked = useLinkedSettings(codecFor(topic));
   const { settings } = linked;
@@ -44,7 +45,6 @@ function QuorumExplorer({ lang, topic }: { readonly lang: Lang; readonly topic: 
     : describeOutcome(lang, view.outcome);
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={(key) => text(key === 'noScript' ? key : `${topic}.${key}`)}
       stageClass="widget-stack widget-pinned qx"
@@ -58,7 +58,6 @@ function QuorumExplorer({ lang, topic }: { readonly lang: Lang; readonly topic: 
         isEditable && (
           <>
             <Presets
-              lang={lang}
               linked={linked}
               presets={PRESETS}
               label={(name) => text(`preset.${name}`)}

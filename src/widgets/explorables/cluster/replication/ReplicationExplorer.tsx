@@ -2,10 +2,10 @@
 
 import { durationText } from '#i18n/duration.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import '../../../ui/drawings/drawing.css';
 import '../timed.css';
-import type { Lang } from '#i18n/language.ts';
 import { Chart } from '../../../ui/chart/Chart.tsx';
 import { NO_SCALE } from '../../../ui/chart/Lanes.tsx';
 import { Button } from '../../../ui/controls/Button.tsx';
@@ -23,12 +23,12 @@ import { describeLoss, replicationTexts } from './texts.ts';
 const TICKS = [0, 1 / 3, 2 / 3, 1].map((share) => share * HOUR_S);
 
 interface LossProps {
-  readonly lang: Lang;
   readonly hour: ReplicationHour;
   readonly isHealthy: boolean;
 }
 
-function Loss({ lang, hour, isHealthy }: LossProps) {
+function Loss({ hour, isHealthy }: LossProps) {
+  const lang = useLang();
   const text = replicationTexts(lang);
   const figures = [
     ['LastSync', clockText(hour.lastSyncS)],
@@ -48,7 +48,8 @@ function Loss({ lang, hour, isHealthy }: LossProps) {
   return <Figures class="rx-figures" figures={[[text('lost'), lost], ...figures]} />;
 }
 
-function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
+function ReplicationExplorer() {
+  const lang = useLang();
   const text = replicationTexts(lang);
   const linked = useLinkedSettings(codec);
   const { settings } = linked;
@@ -60,7 +61,6 @@ function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
   const { step } = RANGES.crash;
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={text}
       stageClass="drawing widget-stack widget-pinned timed"
@@ -71,7 +71,7 @@ function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
       }}
       more={
         <>
-          <Presets lang={lang} linked={linked} presets={PRESETS} label={(name) => text(`preset.${name}`)} />
+          <Presets linked={linked} presets={PRESETS} label={(name) => text(`preset.${name}`)} />
           <div class="timed-controls">
             {slider('interval', durationText(settings.interval * 60))}
             {slider('load', withUnit(lang, settings.load, 'MB/s'))}
@@ -79,7 +79,7 @@ function ReplicationExplorer({ lang }: { readonly lang: Lang }) {
         </>
       }
     >
-      <Loss lang={lang} hour={hour} isHealthy={isHealthy} />
+      <Loss hour={hour} isHealthy={isHealthy} />
       <Chart
         description={text('description')}
         x={{

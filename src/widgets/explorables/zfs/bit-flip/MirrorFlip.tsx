@@ -3,6 +3,7 @@
  * account balance.
  */
 import type { ComponentChildren } from 'preact';
+import { useLang } from '../../../ui/frame/lang.ts';
 import '../../../ui/drawings/disk.css';
 import { shortChecksum } from '#course/models/storage/block-checksum.ts';
 import {
@@ -12,7 +13,6 @@ import {
   type Mirrors,
   WRITTEN,
 } from '#course/models/storage/mirrors.ts';
-import type { Lang } from '#i18n/language.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
@@ -156,13 +156,12 @@ function ZfsLane({ view }: { readonly view: View }) {
   );
 }
 
-function MirrorFlip({ lang }: { readonly lang: Lang }) {
-  const text = bitFlipTexts(lang);
+function MirrorFlip() {
+  const text = bitFlipTexts(useLang());
   const { linked, actions, run, isFull } = useActionLog(mirrorCodec);
   const view = { text, run, state: actions.reduce(applyToMirrors, INTACT_MIRRORS) };
   return (
     <BlockFrame
-      lang={lang}
       linked={linked}
       isFull={isFull}
       title={text('mirror.title')}

@@ -20,13 +20,13 @@ import {
   type TreeBlock,
   versionOf,
 } from '#course/models/storage/checksum-tree.ts';
-import type { Lang } from '#i18n/language.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { Status, StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { BlockFrame, Moves, Result } from '../block-parts/parts.tsx';
 import { blockInFocus, isQuestionPool, TREE_PRESETS, treeCodec, treeOutcome } from './settings.ts';
 import { type BitFlipTexts, bitFlipTexts, COPY_TONES } from './texts.ts';
@@ -185,8 +185,8 @@ function Drawing({ view }: { readonly view: View }) {
   );
 }
 
-function TreeFlip({ lang }: { readonly lang: Lang }) {
-  const text = bitFlipTexts(lang);
+function TreeFlip() {
+  const text = bitFlipTexts(useLang());
   const { linked, actions, run, isFull } = useActionLog(treeCodec);
   const tree = actions.reduce(applyToTree, INTACT_TREE);
   const focus = blockInFocus(actions);
@@ -194,7 +194,6 @@ function TreeFlip({ lang }: { readonly lang: Lang }) {
   const isDamaged = tree.blocks.get(focus)?.[0]?.content !== contentOf(focus);
   return (
     <BlockFrame
-      lang={lang}
       linked={linked}
       isFull={isFull}
       title={text('tree.title')}

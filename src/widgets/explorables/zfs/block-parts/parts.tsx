@@ -3,7 +3,6 @@
 import type { ComponentChildren } from 'preact';
 import de from '#content/i18n/block-parts.de.json' with { type: 'json' };
 import en from '#content/i18n/block-parts.en.json' with { type: 'json' };
-import type { Lang } from '#i18n/language.ts';
 import { textsFor } from '#i18n/texts.ts';
 import { ACTIONS_MAX } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
@@ -11,11 +10,11 @@ import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Status, type Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './parts.css';
 
 interface FrameProps<Settings, Name extends string> {
-  readonly lang: Lang;
   readonly linked: LinkedSettings<Settings>;
   readonly title: string;
   readonly question: string;
@@ -32,18 +31,17 @@ interface FrameProps<Settings, Name extends string> {
 
 /** The common frame of these widgets: title, question, presets and a summary `sentence` around the drawing. */
 export function BlockFrame<Settings, Name extends string>(props: FrameProps<Settings, Name>) {
-  const { lang, linked, presets, title, question } = props;
-  const text = textsFor(lang, { de, en });
+  const { linked, presets, title, question } = props;
+  const text = textsFor(useLang(), { de, en });
   const frameTexts = { title, question, noScript: text('noScript') };
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={(key) => frameTexts[key]}
       guess={props.guess}
       more={
         <div class="widget-stack blk">
-          <Presets lang={lang} linked={linked} presets={presets} label={props.presetLabel} />
+          <Presets linked={linked} presets={presets} label={props.presetLabel} />
           {props.more}
         </div>
       }

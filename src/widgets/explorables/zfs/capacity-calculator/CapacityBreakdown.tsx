@@ -1,6 +1,6 @@
 /** Lists the steps of a ZFS pool's capacity calculation, each with its formula and size. */
 
-import type { Lang } from '#i18n/language.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import type { CapacityStep } from './capacity-steps.ts';
 
@@ -9,13 +9,8 @@ function signed(bytes: number, isTotal: boolean, write: (bytes: number) => strin
   return isTotal ? write(bytes) : `${bytes < 0 ? '−' : '+'}${write(Math.abs(bytes))}`;
 }
 
-export function CapacityBreakdown({
-  lang,
-  steps,
-}: {
-  readonly lang: Lang;
-  readonly steps: readonly CapacityStep[];
-}) {
+export function CapacityBreakdown({ steps }: { readonly steps: readonly CapacityStep[] }) {
+  const lang = useLang();
   return (
     <ol class="plain-list vb-way">
       {steps.map(({ key, label, how, bytes, isTotal }) => (

@@ -3,10 +3,10 @@ import { useMemo } from 'preact/hooks';
 import { capacityAdapter } from '#course/models/capacity-calculator/adapter.ts';
 import { capacityViewOf } from '#course/models/capacity-calculator/model.ts';
 import { type CapacityPreset, presetDesigns } from '#course/models/capacity-calculator/presets.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { MoreInColumn } from '../../../ui/frame/MoreInColumn.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/scene/zfs-sandbox-link.ts';
@@ -28,24 +28,23 @@ import { capacityTexts } from './texts.ts';
 import './capacity-calculator.css';
 
 interface Props {
-  readonly lang: Lang;
   readonly preset?: CapacityPreset;
   readonly id?: string;
   /** On its own page, the layout follows the recommendation. A lesson is about one layout, and keeps it. */
   readonly isTool?: boolean;
 }
 
-function CapacityCalculator({ lang, preset = 'six-raidz2', id = 'vdev-builder', isTool = false }: Props) {
+function CapacityCalculator({ preset = 'six-raidz2', id = 'vdev-builder', isTool = false }: Props) {
+  const lang = useLang();
   const text = capacityTexts(lang);
   const codec = capacityCodec(id, presetDesigns[preset]);
   const hasPredictionQuestion = codec.initial === QUESTION_DESIGN;
   const linked = useLinkedSettings(hasPredictionQuestion ? { ...codec, opening: QUESTION_DESIGN } : codec);
   const { settings: design } = linked;
-  const { pool, notice } = usePoolHandover(lang, linked, capacityAdapter);
+  const { pool, notice } = usePoolHandover(linked, capacityAdapter);
   const capacityView = useMemo(() => capacityViewOf(design), [design]);
   const start = capacityStart(design);
-  const common = { lang, linked };
-  const result = capacityView.kind === 'result' ? { lang, view: capacityView } : undefined;
+  const result = capacityView.kind === 'result' ? capacityView : undefined;
   const noResult = <p>{text(capacityView.kind === 'empty' ? 'emptyPool' : 'impossibleTitle')}</p>;
   const guess = {
     options: { all: text('guess.all'), most: text('guess.most'), half: text('guess.half') },
@@ -53,31 +52,30 @@ function CapacityCalculator({ lang, preset = 'six-raidz2', id = 'vdev-builder', 
   };
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={text}
       question={text(hasPredictionQuestion ? 'question' : 'questionOpen')}
       {...(hasPredictionQuestion && { guess })}
       isCompact
       notice={notice}
-      presets={<DiskFields {...common} isTool={isTool} />}
-      headline={result ? <Headline {...result} /> : noResult}
+      presets={<DiskFields linked={linked} isTool={isTool} />}
+      headline={result ? <Headline view={result} /> : noResult}
       details={
         <Disclosure title={text('details')} note={text('detailsNote')}>
-          {result ? <Panels {...result} design={design} /> : noResult}
+          {result ? <Panels view={result} design={design} /> : noResult}
         </Disclosure>
       }
       stageClass="widget-stack vb"
       controls={
         <div class="widget-stack">
-          <LayoutTable key={linked.round} {...common} />
-          <MoreInColumn lang={lang} linked={linked}>
+          <LayoutTable key={linked.round} linked={linked} />
+          <MoreInColumn linked={linked}>
             <div>
               <Disclosure title={text('custom')} note={text('customNote')}>
-                <DesignRows {...common} />
+                <DesignRows linked={linked} />
               </Disclosure>
               <Disclosure title={text('command')} note="zpool create">
-                <CommandField {...common} />
+                <CommandField linked={linked} />
               </Disclosure>
               <Disclosure
                 title={text('settings')}
@@ -86,7 +84,7 @@ function CapacityCalculator({ lang, preset = 'six-raidz2', id = 'vdev-builder', 
                   ashift: design.ashift,
                 })}
               >
-                <Properties {...common} />
+                <Properties linked={linked} />
               </Disclosure>
             </div>
           </MoreInColumn>
@@ -95,11 +93,11 @@ function CapacityCalculator({ lang, preset = 'six-raidz2', id = 'vdev-builder', 
       summary={summaryText(lang, design, capacityView)}
       terminal={start && { ...terminalLink(lang, start), lines: [] }}
     >
-      <Refusals lang={lang} design={design} problems={capacityView.problems} />
+      <Refusals design={design} problems={capacityView.problems} />
       {design.vdevs.length > 0 && (
-        <DesignBoard key={linked.round} lang={lang} design={design} used={pool.used} isValid={!!result} />
+        <DesignBoard key={linked.round} design={design} used={pool.used} isValid={!!result} />
       )}
-      {result && <Comparison {...result} design={design} pool={pool} />}
+      {result && <Comparison view={result} design={design} pool={pool} />}
     </LinkedFrame>
   );
 }

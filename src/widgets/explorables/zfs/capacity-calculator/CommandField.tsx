@@ -5,13 +5,15 @@ import type { Design } from '#course/models/pool-setup/design.ts';
 import { announced } from '../../../ui/announce/announced.ts';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { ForceNote } from '../pool-setup/ForceNote.tsx';
 import type { EditorProps } from './props.ts';
 import { issueSentence } from './refusal-text.ts';
 import { capacityTexts } from './texts.ts';
 
-export function CommandField({ lang, linked }: EditorProps) {
+export function CommandField({ linked }: EditorProps) {
+  const lang = useLang();
   const { id, settings: design, change } = linked;
   const text = capacityTexts(lang);
   const command = writeCommand(design);
@@ -61,7 +63,7 @@ export function CommandField({ lang, linked }: EditorProps) {
         )}
         <div {...announced}>{draft.note && <p class="field-hint field-note">{draft.note}</p>}</div>
       </div>
-      <ForceNote lang={lang} commands={[command]} />
+      <ForceNote commands={[command]} />
       <div class="copy-row">
         <CopyButton
           key={command}

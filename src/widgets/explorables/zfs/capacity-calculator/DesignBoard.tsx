@@ -3,10 +3,10 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { poolState } from '#course/models/capacity-calculator/failure.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';
-import type { Lang } from '#i18n/language.ts';
 import { diskName } from '#simulator/hardware/disk-name.ts';
 import { announced } from '../../../ui/announce/announced.ts';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
 import type { Part } from '../pool-drawing/parts.ts';
@@ -14,7 +14,6 @@ import { designGroups, TONES } from './groups.ts';
 import { capacityTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly design: Design;
   /** The pool's usage in percent. */
   readonly used: number;
@@ -24,7 +23,8 @@ interface Props {
 
 const ROWS = 3;
 
-export function DesignBoard({ lang, design, used, isValid }: Props): JSX.Element {
+export function DesignBoard({ design, used, isValid }: Props): JSX.Element {
+  const lang = useLang();
   const text = capacityTexts(lang);
   const [failure, setFailure] = useState<{
     readonly vdevs: Design['vdevs'];
@@ -57,10 +57,9 @@ export function DesignBoard({ lang, design, used, isValid }: Props): JSX.Element
             isValid && <span class="widget-note">{text('drawing')}</span>
           )}
         </p>
-        <PoolLegend lang={lang} groups={groups} />
+        <PoolLegend groups={groups} />
       </div>
       <PoolDrawing
-        lang={lang}
         label={text('pool', { name: design.pool })}
         groups={groups}
         scale={scale}

@@ -5,13 +5,15 @@ import { type Design, maxRackSlots } from '#course/models/pool-setup/design.ts';
 import { vdevKinds } from '#course/models/pool-setup/edit.ts';
 import { writeRack, writeVdevs } from '#course/models/pool-setup/notation.ts';
 import { diskCount, type PoolRows, toRows, withRows } from '#course/models/pool-setup/rows.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { ONE_MIRROR, RowsEditor } from '../pool-setup/RowsEditor.tsx';
 import type { EditorProps } from './props.ts';
 import { capacityTexts } from './texts.ts';
 
 const keyOf = ({ rack, vdevs }: Design): string => `${writeRack(rack)} ${writeVdevs(vdevs)}`;
 
-export function DesignRows({ lang, linked }: EditorProps): JSX.Element {
+export function DesignRows({ linked }: EditorProps): JSX.Element {
+  const lang = useLang();
   const { id, settings: design, change } = linked;
   // A design lists single disks first, but a row must stay in its place while it is being edited.
   const [edited, setEdited] = useState<{ readonly rows: PoolRows; readonly key: string }>();
@@ -19,7 +21,6 @@ export function DesignRows({ lang, linked }: EditorProps): JSX.Element {
   return (
     <div class="vb-rows">
       <RowsEditor
-        lang={lang}
         id={id}
         legend={capacityTexts(lang)('pool', { name: design.pool })}
         kinds={vdevKinds}

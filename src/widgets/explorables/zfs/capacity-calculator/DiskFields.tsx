@@ -6,6 +6,7 @@ import { followRecommendation } from '#course/models/capacity-calculator/recomme
 import { blockSizeKinds, type Design, maxRackSlots } from '#course/models/pool-setup/design.ts';
 import { type DiskRow, diskRow, sizesOf } from '#course/models/pool-setup/rows.ts';
 import { Select } from '../../../ui/controls/Select.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { SizeField } from '../pool-setup/RowFields.tsx';
 import { TWO_DISKS } from '../pool-setup/RowsEditor.tsx';
 import { setupTexts } from '../pool-setup/texts.ts';
@@ -13,11 +14,8 @@ import { BlockSize } from './Properties.tsx';
 import type { EditorProps } from './props.ts';
 import { capacityTexts } from './texts.ts';
 
-export function DiskFields({
-  lang,
-  linked,
-  isTool,
-}: EditorProps & { readonly isTool: boolean }): JSX.Element {
+export function DiskFields({ linked, isTool }: EditorProps & { readonly isTool: boolean }): JSX.Element {
+  const lang = useLang();
   const text = capacityTexts(lang);
   const { id, settings: design, change } = linked;
   // Successive entries start from the same design, so that typing the 1 of 12 does not lose its layout.
@@ -45,7 +43,6 @@ export function DiskFields({
       />
       <span>{text.plural('sentence.size', row.count)}</span>
       <SizeField
-        lang={lang}
         id={`${id}-disks`}
         row={row}
         remainingDisks={maxRackSlots - otherDisks - row.count}
@@ -60,7 +57,7 @@ export function DiskFields({
         options={blockSizeKinds.map((value) => ({ value, label: text(`owner.${value}`) }))}
       />
       <span>{text('sentence.block')}</span>
-      <BlockSize lang={lang} linked={linked} />
+      <BlockSize linked={linked} />
     </fieldset>
   );
 }

@@ -5,6 +5,7 @@ import type { CapacityResult } from '#course/models/capacity-calculator/model.ts
 import type { Lang } from '#i18n/language.ts';
 import type { SurvivalChance } from '#simulator/zfs/vdev/survival.ts';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { shareText } from './labels.ts';
 import { capacityTexts } from './texts.ts';
@@ -14,14 +15,14 @@ const rowLimit = 8;
 const countLimit = 1_000_000n;
 
 interface Props {
-  readonly lang: Lang;
   readonly view: CapacityResult;
   readonly hasDraid: boolean;
   /** Whether the pool has log, cache or spare disks. */
   readonly hasOtherDisks: boolean;
 }
 
-export function Failures({ lang, view, hasDraid, hasOtherDisks }: Props) {
+export function Failures({ view, hasDraid, hasOtherDisks }: Props) {
+  const lang = useLang();
   const text = capacityTexts(lang);
   const { chances, survival } = view;
   const shown = chances.slice(0, rowLimit);

@@ -7,10 +7,10 @@ import type { CapacityResult } from '#course/models/capacity-calculator/model.ts
 import { ASSUMPTIONS } from '#course/models/cluster-planner/needs.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';
 import type { SharedPool } from '#course/models/pool-setup/handover.ts';
-import type { Lang } from '#i18n/language.ts';
 import { LinkButton } from '../../../ui/controls/Button.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { encodeFields, formatFragment } from '../../../ui/frame/fragment.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
@@ -24,11 +24,11 @@ import { capacityTexts } from './texts.ts';
 const PLAN_SHARE = ASSUMPTIONS.zfsFillPercent / 100;
 
 interface Props {
-  readonly lang: Lang;
   readonly view: CapacityResult;
 }
 
-export function Headline({ lang, view }: Props): JSX.Element {
+export function Headline({ view }: Props): JSX.Element {
+  const lang = useLang();
   const text = capacityTexts(lang);
   const bytes = effectiveBytes(view.capacity);
   const usable = (
@@ -48,7 +48,8 @@ export function Headline({ lang, view }: Props): JSX.Element {
 }
 
 export function Comparison(props: Props & { readonly design: Design; readonly pool: SharedPool }) {
-  const { lang, design, pool } = props;
+  const lang = useLang();
+  const { design, pool } = props;
   const { capacity, speed } = props.view;
   const text = capacityTexts(lang);
   const bytes = effectiveBytes(capacity);

@@ -14,6 +14,7 @@ import { problemsOf } from '#course/models/pool-setup/problems.ts';
 import { isData } from '#course/models/pool-setup/purpose.ts';
 import type { Lang } from '#i18n/language.ts';
 import { announced } from '../../../ui/announce/announced.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 import { mayFailText, percentText, speedText } from './labels.ts';
@@ -43,7 +44,8 @@ function notesOf(lang: Lang, design: Design, isRecommended: boolean): ComponentC
   ]);
 }
 
-function Results({ lang, design }: { readonly lang: Lang; readonly design: Design }): JSX.Element {
+function Results({ design }: { readonly design: Design }): JSX.Element {
+  const lang = useLang();
   const text = capacityTexts(lang);
   const view = capacityViewOf(design);
   if (view.kind !== 'result') return <td colSpan={COLUMNS.length - 1}>{text('impossibleMove')}</td>;
@@ -59,7 +61,8 @@ function Results({ lang, design }: { readonly lang: Lang; readonly design: Desig
   );
 }
 
-function Recommended({ lang, layout, reason }: Recommendation & { readonly lang: Lang }): JSX.Element {
+function Recommended({ layout, reason }: Recommendation): JSX.Element {
+  const lang = useLang();
   const text = capacityTexts(lang);
   const vdevs = layout.vdevs.filter(isData);
   const name = describeVdevs(lang, vdevs);
@@ -73,7 +76,8 @@ function Recommended({ lang, layout, reason }: Recommendation & { readonly lang:
   );
 }
 
-export function LayoutTable({ lang, linked }: EditorProps): JSX.Element {
+export function LayoutTable({ linked }: EditorProps): JSX.Element {
+  const lang = useLang();
   const { id, settings: design, change } = linked;
   const text = capacityTexts(lang);
   const listed = layoutsOf(design);
@@ -89,7 +93,7 @@ export function LayoutTable({ lang, linked }: EditorProps): JSX.Element {
     recommended && recommended.reason !== 'noRedundancy' && layoutKey(recommended.layout);
   return (
     <>
-      {recommended && <Recommended lang={lang} {...recommended} />}
+      {recommended && <Recommended {...recommended} />}
       <div class="vb-layouts widget-later" hidden={current === ''}>
         <Table
           label={text('layouts')}
@@ -110,7 +114,7 @@ export function LayoutTable({ lang, linked }: EditorProps): JSX.Element {
                     </span>
                   </label>
                 </th>
-                <Results lang={lang} design={layout} />
+                <Results design={layout} />
               </tr>
             );
           })}

@@ -5,23 +5,23 @@
 import type { ShownMove } from '#course/models/capacity-calculator/model.ts';
 import { moveCommand } from '#course/models/capacity-calculator/move-command.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';
-import type { Lang } from '#i18n/language.ts';
 import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { refusalText } from './refusal-text.ts';
 import { type CapacityText, capacityTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly design: Design;
   readonly moves: readonly ShownMove[];
 }
 
-export function NextMoves({ lang, design, moves }: Props) {
+export function NextMoves({ design, moves }: Props) {
+  const lang = useLang();
   const text = capacityTexts(lang);
   return (
     <>
-      <BootWarning lang={lang} />
+      <BootWarning />
       <ul class="plain-list vb-moves">
         {moves.map((move) => (
           <li key={`${move.kind}${move.vdev}`}>

@@ -3,8 +3,8 @@ import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
 import type { CapacityResult } from '#course/models/capacity-calculator/model.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';
 import { isEssential } from '#course/models/pool-setup/purpose.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { Failures } from './Failures.tsx';
 import { NextMoves } from './NextMoves.tsx';
@@ -15,7 +15,6 @@ import { SectorGrid, SectorLegend } from './SectorGrid.tsx';
 import { capacityTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly design: Design;
   readonly view: CapacityResult;
 }
@@ -23,7 +22,8 @@ interface Props {
 /** The maximum number of distinct vdev geometries for which a block is drawn. */
 const blockLimit = 3;
 
-export function Panels({ lang, design, view }: Props) {
+export function Panels({ design, view }: Props) {
+  const lang = useLang();
   const text = capacityTexts(lang);
   const { capacity, survival, moves } = view;
   const [block] = capacity.blocks;
@@ -43,12 +43,12 @@ export function Panels({ lang, design, view }: Props) {
         }
       >
         {capacity.blocks.slice(0, blockLimit).map((facts) => (
-          <SectorGrid key={JSON.stringify(facts.vdev)} lang={lang} block={facts} />
+          <SectorGrid key={JSON.stringify(facts.vdev)} block={facts} />
         ))}
-        <SectorLegend lang={lang} />
+        <SectorLegend />
       </Disclosure>
       <Disclosure title={text('way')} note={decimalText(effectiveBytes(capacity), lang)} isOpen>
-        <CapacityBreakdown lang={lang} steps={capacityStepsOf(lang, design, capacity)} />
+        <CapacityBreakdown steps={capacityStepsOf(lang, design, capacity)} />
       </Disclosure>
       <Disclosure
         title={text('failures')}
@@ -58,14 +58,13 @@ export function Panels({ lang, design, view }: Props) {
         )}
       >
         <Failures
-          lang={lang}
           view={view}
           hasOtherDisks={!design.vdevs.every(isEssential)}
           hasDraid={design.vdevs.some(({ layout }) => layout.type === 'draid')}
         />
       </Disclosure>
       <Disclosure title={text('next')} note={text('nextSummary', values)}>
-        <NextMoves lang={lang} design={design} moves={moves} />
+        <NextMoves design={design} moves={moves} />
       </Disclosure>
     </div>
   );

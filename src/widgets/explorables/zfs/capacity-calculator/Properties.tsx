@@ -5,6 +5,7 @@ import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { NumberField } from '../../../ui/controls/NumberField.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import type { EditorProps } from './props.ts';
 import { capacityTexts } from './texts.ts';
@@ -16,7 +17,8 @@ const minRecommendedAshift = 12;
 /** The smallest block size offered. Blocks below 4 KiB make sense only below ashift 12. */
 const minShownBlockBytes = 4096;
 
-export function BlockSize({ lang, linked }: EditorProps) {
+export function BlockSize({ linked }: EditorProps) {
+  const lang = useLang();
   const { id, settings: design, update } = linked;
   const text = capacityTexts(lang);
   const size = blockBytes(design);
@@ -38,7 +40,8 @@ export function BlockSize({ lang, linked }: EditorProps) {
   );
 }
 
-export function Properties({ lang, linked }: EditorProps) {
+export function Properties({ linked }: EditorProps) {
+  const lang = useLang();
   const { settings: design, field } = linked;
   const text = capacityTexts(lang);
   const ashifts = [...new Set([...usualAshifts, design.ashift])];
@@ -47,7 +50,6 @@ export function Properties({ lang, linked }: EditorProps) {
       <div class="field-grid">
         <NumberField
           {...field('ratio')}
-          lang={lang}
           label={text('ratio')}
           range={compressionRatioRange}
           hint={text('ratioHint')}

@@ -2,20 +2,20 @@
 
 import type { Design } from '#course/models/pool-setup/design.ts';
 import type { Problems, VdevProblem } from '#course/models/pool-setup/problems.ts';
-import type { Lang } from '#i18n/language.ts';
 import { overridableText, specErrorText } from '#shell/programs/zpool/spec-text.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { ProgramOutput, Verdict } from '../../../ui/drawings/Verdict.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { refusalText, replicationSentence } from './refusal-text.ts';
 import { capacityTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly design: Design;
   readonly problems: Problems;
 }
 
-export function Refusals({ lang, design, problems }: Props) {
+export function Refusals({ design, problems }: Props) {
+  const lang = useLang();
   const text = capacityTexts(lang);
   const { impossible, overridable } = problems;
   if (impossible.length > 0) {

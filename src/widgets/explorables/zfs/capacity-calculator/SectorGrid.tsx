@@ -4,6 +4,7 @@ import type { BlockFacts } from '#course/models/capacity-calculator/capacity.ts'
 import type { Lang } from '#i18n/language.ts';
 import { blockSectors } from '#simulator/zfs/blocks/sectors.ts';
 import type { Geometry } from '#simulator/zfs/vdev/layout.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
@@ -21,7 +22,6 @@ const [fullColumns, letterColumns] = [8, 16] as const;
 const letters = { data: 'D', parity: 'P', padding: '' } as const;
 
 interface Props {
-  readonly lang: Lang;
   readonly block: BlockFacts;
 }
 
@@ -49,7 +49,8 @@ function shapeName(lang: Lang, { layout, disks }: Geometry): string {
   return `${kind} × ${disks}`;
 }
 
-export function SectorGrid({ lang, block }: Props) {
+export function SectorGrid({ block }: Props) {
+  const lang = useLang();
   const text = capacityTexts(lang);
   const { vdev, physicalBytes, logicalBytes, chargedBytes } = block;
   const sectors = blockSectors(vdev, physicalBytes);
@@ -102,8 +103,8 @@ export function SectorGrid({ lang, block }: Props) {
 }
 
 /** The legend for the sectors' colours and letters. */
-export function SectorLegend({ lang }: { readonly lang: Lang }) {
-  const text = capacityTexts(lang);
+export function SectorLegend() {
+  const text = capacityTexts(useLang());
   return (
     <Legend
       entries={(['data', 'parity', 'padding'] as const).map((kind) => ({

@@ -6,14 +6,13 @@ import type { JSX } from 'preact';
 import { type AddMove, VDEV_TYPES } from '#course/models/expand-pool/move.ts';
 import type { Pool } from '#course/models/expand-pool/pool.ts';
 import { isData, type Purpose, purposeOf, purposes } from '#course/models/pool-setup/purpose.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { SelectInput } from '../../../ui/controls/Select.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { suggestType } from './draft.ts';
 import { toolTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly pool: Pool;
   readonly move: AddMove;
   readonly onChange: (move: AddMove) => void;
@@ -24,8 +23,8 @@ const CHOICES = [...VDEV_TYPES, ...purposes.filter((purpose) => purpose !== 'dat
 const isType = (choice: AddMove['type'] | Purpose): choice is AddMove['type'] =>
   purposes.every((purpose) => purpose !== choice);
 
-export function AddOptions({ lang, pool, move, onChange }: Props): JSX.Element {
-  const text = toolTexts(lang);
+export function AddOptions({ pool, move, onChange }: Props): JSX.Element {
+  const text = toolTexts(useLang());
   const { verb, disks } = move;
   // A forced command must not stay forced when it becomes a different one.
   const choose = (choice: AddMove['type'] | Purpose): void => {

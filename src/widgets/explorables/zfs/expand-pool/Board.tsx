@@ -100,7 +100,6 @@ export function Board({ tool }: { readonly tool: Tool }): JSX.Element {
       onKeyDownCapture={({ key }) => key === 'Escape' && setInput({ draft: EMPTY_DRAFT })}
     >
       <PoolDrawing
-        lang={lang}
         label={tool.named(toolTexts(lang)('pool', { name: POOL }))}
         groups={groups}
         scale={pool.scale}

@@ -1,24 +1,23 @@
 /** Commands as a shell shows them, with the answer of `zpool` if it refuses. */
 import type { JSX } from 'preact';
-import type { Lang } from '#i18n/language.ts';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { ForceNote } from '../pool-setup/ForceNote.tsx';
 import { toolTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly lines: readonly string[];
   /** What the button copies, which also has the feature flags. Without it, there is no button. */
   readonly copied: readonly string[] | undefined;
   readonly refusal?: string | undefined;
 }
 
-export function Commands({ lang, lines, copied, refusal }: Props): JSX.Element | null {
-  const text = toolTexts(lang);
+export function Commands({ lines, copied, refusal }: Props): JSX.Element | null {
+  const text = toolTexts(useLang());
   if (lines.length === 0 && !refusal) return null;
   return (
     <>
-      <ForceNote lang={lang} commands={lines} />
+      <ForceNote commands={lines} />
       <div class="pool-commands copy-row">
         <p lang="en">
           {lines.length > 0 && <code>{lines.join('\n')}</code>} {refusal && <samp>{refusal}</samp>}

@@ -88,7 +88,7 @@ export function RealPool({ tool: { lang, linked } }: { readonly tool: Tool }): J
   const text = extraTexts(lang);
   return (
     <>
-      <BootWarning lang={lang} />
+      <BootWarning />
       <p>
         {text('real.backup')} {!linked.settings.names && text('real.names')}
       </p>
@@ -122,11 +122,7 @@ export function Details({ tool }: { readonly tool: Tool }): JSX.Element {
       </ul>
       {settings.level === 'free' && (
         <p class="copy-row">
-          <TryInTerminal
-            lang={lang}
-            {...terminalLink(lang, sandboxStart(view.change?.next ?? settings))}
-            lines={[]}
-          />
+          <TryInTerminal {...terminalLink(lang, sandboxStart(view.change?.next ?? settings))} lines={[]} />
         </p>
       )}
     </>

@@ -5,11 +5,11 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { LEVEL_IDS } from '#course/models/expand-pool/levels.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { useModule } from '../../../ui/frame/useModule.ts';
 import { BackToOptions, Choices, UsageField } from './Choices.tsx';
@@ -29,7 +29,6 @@ import './expand-pool.css';
 import './board.css';
 
 interface Props {
-  readonly lang: Lang;
   readonly codec: SettingsCodec<Settings>;
   /** The forms and the planner, from a page that needs them at once. Otherwise they load on demand. */
   readonly extras?: Extras;
@@ -70,10 +69,11 @@ function Links({ tool }: { readonly tool: Tool }): JSX.Element {
   );
 }
 
-export function ExpandPool({ lang, codec, extras: given, hasClickerSteps, guess }: Props): JSX.Element {
+export function ExpandPool({ codec, extras: given, hasClickerSteps, guess }: Props): JSX.Element {
+  const lang = useLang();
   const text = toolTexts(lang);
   const [panel, setPanel] = useState<'form' | 'paste'>();
-  const tool = useTool(lang, codec, given);
+  const tool = useTool(codec, given);
   const paste = useModule(loadPaste, panel === 'paste');
   const { linked, view, extras } = tool;
   const { settings } = linked;
@@ -136,7 +136,6 @@ export function ExpandPool({ lang, codec, extras: given, hasClickerSteps, guess 
   };
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={text}
       {...(guess && { guess: guess(settings), question: text('question.guess') })}

@@ -2,13 +2,11 @@
 import type { JSX } from 'preact';
 import type { Game } from '#course/models/expand-pool/game.ts';
 import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
-import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { ExpandPool } from './ExpandPool.tsx';
 import { toolCodec } from './settings.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly level?: Game['level'];
   readonly id?: string;
   /** For a slide: the presenter's clicker steps through the expansion options. The manual fixes the attribute's name. */
@@ -16,13 +14,12 @@ interface Props {
 }
 
 function ExpansionGame({
-  lang,
   hasWays = false,
   level = hasWays ? 'free' : 'protect',
   id = 'expansion-game',
 }: Props): JSX.Element {
   const codec = toolCodec(id, { level, setup: EXAMPLE, version: '2.4', moves: [] });
-  return <ExpandPool lang={lang} codec={codec} hasClickerSteps={hasWays} />;
+  return <ExpandPool codec={codec} hasClickerSteps={hasWays} />;
 }
 
 export default withErrorBoundary(ExpansionGame);

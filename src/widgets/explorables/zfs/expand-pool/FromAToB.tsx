@@ -1,20 +1,18 @@
 /** The tag `<FromAToB>`: opens "Expand a ZFS pool" on "Plan any layout", with an example pool and target. */
 import type { JSX } from 'preact';
 import { type PuzzleName, puzzles } from '#course/models/expand-pool/plan-request.ts';
-import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { ExpandPool } from './ExpandPool.tsx';
 import { EXTRAS } from './extras.ts';
 import { planCodec } from './plan-link.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly puzzle?: PuzzleName;
   readonly id?: string;
 }
 
-function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: Props): JSX.Element {
-  return <ExpandPool lang={lang} codec={planCodec(id, puzzles[puzzle])} extras={EXTRAS} />;
+function FromAToB({ puzzle = 'expand', id = 'from-a-to-b' }: Props): JSX.Element {
+  return <ExpandPool codec={planCodec(id, puzzles[puzzle])} extras={EXTRAS} />;
 }
 
 export default withErrorBoundary(FromAToB);

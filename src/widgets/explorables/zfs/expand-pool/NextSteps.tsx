@@ -125,7 +125,6 @@ export function NextSteps({ tool }: Props): JSX.Element {
     >
       {draft.move?.verb === 'add' && (
         <AddOptions
-          lang={lang}
           pool={position.pool}
           move={draft.move}
           onChange={(move) => tool.setInput({ draft: { selected: [], move } })}
@@ -135,7 +134,6 @@ export function NextSteps({ tool }: Props): JSX.Element {
       <CommandNotes tool={tool} steps={isRefused ? [] : steps} />
       <Commands
         key={script(steps).join()}
-        lang={lang}
         lines={script(steps.filter(isShown))}
         copied={position.goal || isRefused ? undefined : script(steps)}
         refusal={refusal && tool.named(refusal)}

@@ -51,10 +51,10 @@ function NewPool({ tool, task, rebuild }: NewPoolProps): JSX.Element {
           <p>
             {text('move.create')} <Status tone="degraded">{text('move.erases')}</Status>
           </p>
-          <Commands lang={lang} lines={lines} copied={lines} />
+          <Commands lines={lines} copied={lines} />
         </>
       )}
-      <BootWarning lang={lang} />
+      <BootWarning />
     </Disclosure>
   );
 }

@@ -62,7 +62,7 @@ export function PoolForm({ tool: { lang, linked } }: { readonly tool: Tool }): J
     if (next !== setup) linked.change({ ...withSetup(settings, next), names, marks: undefined });
   };
   const room = maxRackSlots - diskCount([...form.vdevs, ...form.free]);
-  const rows = { lang, knownSizes: setup.rack.filter(Boolean) };
+  const rows = { knownSizes: setup.rack.filter(Boolean) };
   return (
     <div class="setup-fields">
       <div>
@@ -107,7 +107,6 @@ export function PoolForm({ tool: { lang, linked } }: { readonly tool: Tool }): J
       />
       <div class="setup-row">
         <WholeNumberField
-          lang={lang}
           id={`${id}-used`}
           label={label('used')}
           unit="%"
@@ -140,7 +139,6 @@ export function TargetForm({
     <RowsEditor
       kinds={vdevKinds}
       {...linked.field('wanted')}
-      lang={lang}
       legend={extraTexts(lang)('wanted')}
       remainingDisks={MAX_DISKS - diskCount(target)}
       knownSizes={linked.settings.setup.rack.filter(Boolean)}

@@ -20,7 +20,5 @@ export function PrintedExpansion({
   label: string;
 }): JSX.Element {
   const view = gameViewOf(tool.view.position, { draft: EMPTY_DRAFT }, option);
-  return (
-    <PoolDrawing lang={tool.lang} label={label} groups={groupsOf(tool.lang, view)} scale={view.pool.scale} />
-  );
+  return <PoolDrawing label={label} groups={groupsOf(tool.lang, view)} scale={view.pool.scale} />;
 }

@@ -7,6 +7,7 @@ import { isRefused, removalOf } from '#course/models/expand-pool/other-changes.t
 import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { ExpandPool } from './ExpandPool.tsx';
 import { EXTRAS } from './extras.ts';
 import { REMOVALS, removalCodec } from './removal-link.ts';
@@ -14,7 +15,6 @@ import type { Settings } from './settings.ts';
 import { toolTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly preset?: keyof typeof REMOVALS;
   readonly id?: string;
 }
@@ -32,12 +32,12 @@ export function removalGuess(lang: Lang, initial: Settings, current: Settings): 
   };
 }
 
-function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: Props): JSX.Element {
+function RemoveCheck({ preset = 'mirrors', id = 'remove-check' }: Props): JSX.Element {
+  const lang = useLang();
   const codec = removalCodec(id, REMOVALS[preset]);
-  if (preset !== 'mirrors') return <ExpandPool lang={lang} codec={codec} extras={EXTRAS} />;
+  if (preset !== 'mirrors') return <ExpandPool codec={codec} extras={EXTRAS} />;
   return (
     <ExpandPool
-      lang={lang}
       // Only with an `opening` state does the frame track the reader's first change, which the question waits for.
       codec={{ ...codec, opening: codec.initial }}
       extras={EXTRAS}

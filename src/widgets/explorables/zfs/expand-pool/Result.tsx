@@ -19,11 +19,7 @@ const PINNED_SHARE = 0.56;
 
 /** Claiming space changes no disk, so the warning about the boot loader would not apply. */
 const BootNote = ({ tool: { lang, option } }: { readonly tool: Tool }): JSX.Element =>
-  option?.kind === 'claim' ? (
-    <p class="widget-note">{toolTexts(lang)('rest.boot')}</p>
-  ) : (
-    <BootWarning lang={lang} />
-  );
+  option?.kind === 'claim' ? <p class="widget-note">{toolTexts(lang)('rest.boot')}</p> : <BootWarning />;
 
 export function Result({ tool, facts, feedback: { tone, title, body } }: Props): JSX.Element {
   const root = useRef<HTMLDivElement>(null);

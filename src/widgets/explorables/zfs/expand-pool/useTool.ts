@@ -12,8 +12,8 @@ import { type OtherChange, otherChangesOf } from '#course/models/expand-pool/oth
 import { SLOT_NAMES } from '#course/models/expand-pool/own-pool.ts';
 import { anonymised, withRealNames } from '#course/models/expand-pool/real-names.ts';
 import type { PoolAdapter } from '#course/models/pool-setup/handover.ts';
-import type { Lang } from '#i18n/language.ts';
 import { smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { useModule } from '../../../ui/frame/useModule.ts';
 import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
@@ -81,15 +81,12 @@ function useAnswers(settings: Settings, extras: Extras | undefined) {
   };
 }
 
-export function useTool(
-  lang: Lang,
-  codec: SettingsCodec<Settings>,
-  given: Extras | undefined,
-): ToolWithExtras {
+export function useTool(codec: SettingsCodec<Settings>, given: Extras | undefined): ToolWithExtras {
+  const lang = useLang();
   const { linked, sharing } = usePrivateNames(codec);
   const { settings } = linked;
   const { names, setup } = settings;
-  const { notice } = usePoolHandover(lang, linked, adapterFor(codec.initial));
+  const { notice } = usePoolHandover(linked, adapterFor(codec.initial));
   const [needsExtras, setNeedsExtras] = useState(false);
   const loaded = useModule(importExtras, !given && (needsExtras || settings.question === 'plan'));
   const extras = given ?? loaded?.EXTRAS;

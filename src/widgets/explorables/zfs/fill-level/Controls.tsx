@@ -6,26 +6,25 @@
 import { searches } from '#course/models/fill-level/metaslab-store.ts';
 import type { FillSettings } from '#course/models/fill-level/model.ts';
 import { fileKindNames } from '#course/models/fill-level/workload.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { MoreInColumn } from '../../../ui/frame/MoreInColumn.tsx';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { MAX_DELETED_PERCENT, nextSeed } from './settings.ts';
 import { fillTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly linked: LinkedSettings<FillSettings>;
 }
 
-export function Controls({ lang, linked }: Props) {
+export function Controls({ linked }: Props) {
   const { settings, update, field } = linked;
-  const text = fillTexts(lang);
+  const text = fillTexts(useLang());
   const { level, deleted } = settings;
   return (
     <div class="widget-stack fl-controls">
@@ -36,7 +35,7 @@ export function Controls({ lang, linked }: Props) {
         valueText={text('levelValue', { level })}
       />
       <ClickerSteps values={[60, 80, 90, 95]} current={level} onChange={field('level').onChange} />
-      <MoreInColumn lang={lang} linked={linked}>
+      <MoreInColumn linked={linked}>
         <Slider
           {...field('deleted')}
           label={text('deleted')}

@@ -1,9 +1,9 @@
 /** Shows how a ZFS pool fills up metaslab by metaslab, and how much space deleting frees. */
 import { useMemo, useState } from 'preact/hooks';
-import type { Lang } from '#i18n/language.ts';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { terminalLink } from '../../../workbench/scene/zfs-sandbox-link.ts';
 import { Controls } from './Controls.tsx';
@@ -21,11 +21,11 @@ import { summaryText } from './summary.ts';
 import { fillTexts } from './texts.ts';
 
 interface FillLevelProps {
-  readonly lang: Lang;
   readonly id?: string;
 }
 
-function FillLevel({ lang, id = 'fill-level' }: FillLevelProps) {
+function FillLevel({ id = 'fill-level' }: FillLevelProps) {
+  const lang = useLang();
   const text = fillTexts(lang);
   const codec = fillCodec(id);
   const linked = useLinkedSettings({ ...codec, opening: codec.initial });
@@ -37,7 +37,6 @@ function FillLevel({ lang, id = 'fill-level' }: FillLevelProps) {
   const chosen = selectedMetaslab ?? view.active;
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={text}
       guess={{
@@ -45,21 +44,21 @@ function FillLevel({ lang, id = 'fill-level' }: FillLevelProps) {
         outcome: bestFitOutcome(settings, run),
       }}
       isCompact
-      headline={<Headline lang={lang} view={view} />}
+      headline={<Headline view={view} />}
       stageClass="widget-stack fl"
-      controls={<Controls lang={lang} linked={linked} />}
+      controls={<Controls linked={linked} />}
       details={
         <Disclosure title={text('one')}>
-          <OneMetaslab lang={lang} id={id} view={view} chosen={chosen} choose={choose} />
+          <OneMetaslab id={id} view={view} chosen={chosen} choose={choose} />
         </Disclosure>
       }
       summary={summaryText(lang, view)}
       onReset={() => choose(undefined)}
       terminal={terminalLink(lang, fillStart)}
     >
-      <LevelBar lang={lang} view={view} />
-      <MetaslabMap lang={lang} view={view} chosen={chosen} />
-      <Listings lang={lang} view={view} />
+      <LevelBar view={view} />
+      <MetaslabMap view={view} chosen={chosen} />
+      <Listings view={view} />
     </LinkedFrame>
   );
 }

@@ -2,11 +2,12 @@
 
 import { formatPercent } from '#availability/notation/percent.ts';
 import type { FillView } from '#course/models/fill-level/model.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { fillTexts } from './texts.ts';
 
-export function Headline({ lang, view }: { readonly lang: Lang; readonly view: FillView }) {
+export function Headline({ view }: { readonly view: FillView }) {
+  const lang = useLang();
   const text = fillTexts(lang);
   if (view.isFull)
     return (

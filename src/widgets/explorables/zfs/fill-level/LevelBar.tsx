@@ -3,14 +3,15 @@
 import '../../../ui/drawings/meter.css';
 import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
 import type { FillView } from '#course/models/fill-level/model.ts';
-import type { Lang } from '#i18n/language.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';
 
 const marks = [80, 90] as const;
 
-export function LevelBar({ lang, view }: { readonly lang: Lang; readonly view: FillView }) {
+export function LevelBar({ view }: { readonly view: FillView }) {
+  const lang = useLang();
   const text = fillTexts(lang);
   const end = formatNumber(view.endPercent, lang, upToDecimals(1));
   const share = (bytes: number) => `${(bytes * 100) / view.sizeBytes}%`;

@@ -1,13 +1,13 @@
 /** The pool's figures as `zpool list` and `zfs list -o space` report them, with their column headings. */
 
 import type { FillView } from '#course/models/fill-level/model.ts';
-import type { Lang } from '#i18n/language.ts';
 import { nicebytes } from '#simulator/zfs/texts/nicenum.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { fillTexts } from './texts.ts';
 
-export function Listings({ lang, view }: { readonly lang: Lang; readonly view: FillView }) {
-  const text = fillTexts(lang);
+export function Listings({ view }: { readonly view: FillView }) {
+  const text = fillTexts(useLang());
   return (
     <div class="fl-listings widget-later">
       <Listing

@@ -5,6 +5,7 @@
 
 import type { FillView } from '#course/models/fill-level/model.ts';
 import type { Lang } from '#i18n/language.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';
@@ -28,12 +29,12 @@ function mapSentence(lang: Lang, { metaslabs, metaslabBytes, bySize }: FillView)
 }
 
 interface Props {
-  readonly lang: Lang;
   readonly view: FillView;
   readonly chosen: number;
 }
 
-export function MetaslabMap({ lang, view, chosen }: Props) {
+export function MetaslabMap({ view, chosen }: Props) {
+  const lang = useLang();
   const text = fillTexts(lang);
   const { metaslabs, metaslabBytes } = view;
   return (

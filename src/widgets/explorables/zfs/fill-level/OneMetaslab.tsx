@@ -3,6 +3,7 @@
 import type { FillView, MetaslabView } from '#course/models/fill-level/model.ts';
 import type { Lang } from '#i18n/language.ts';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { fillTexts } from './texts.ts';
 
@@ -10,14 +11,14 @@ import { fillTexts } from './texts.ts';
 const width = 1000;
 
 interface Props {
-  readonly lang: Lang;
   readonly id: string;
   readonly view: FillView;
   readonly chosen: number;
   readonly choose: (at: number) => void;
 }
 
-export function OneMetaslab({ lang, id, view, chosen, choose }: Props) {
+export function OneMetaslab({ id, view, chosen, choose }: Props) {
+  const lang = useLang();
   const text = fillTexts(lang);
   const metaslab = view.metaslabs[chosen];
   if (!metaslab) return null;
@@ -46,7 +47,6 @@ export function OneMetaslab({ lang, id, view, chosen, choose }: Props) {
       </svg>
       <p>{describeMetaslab(lang, view, chosen, metaslab)}</p>
       <WholeNumberField
-        lang={lang}
         id={`${id}-metaslab`}
         label={text('oneNumber')}
         value={chosen}

@@ -5,12 +5,11 @@ import { LifeBuoy, NotebookPen, Tags, Zap } from 'lucide-preact';
 import type { JSX } from 'preact';
 import { rowsOf, type Scale } from '#course/models/pool-setup/blocks.ts';
 import type { Purpose } from '#course/models/pool-setup/purpose.ts';
-import type { Lang } from '#i18n/language.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import type { DrawnDisk } from './parts.ts';
 import { diskSizeText, drawingTexts, unusedText } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly disk: DrawnDisk;
   readonly purpose: Purpose;
   readonly scale: Scale;
@@ -21,7 +20,8 @@ interface Props {
 
 const SYMBOLS = { data: undefined, special: Tags, log: NotebookPen, cache: Zap, spare: LifeBuoy };
 
-export function DiskFace({ lang, disk, purpose, scale, lostBlocks, action }: Props): JSX.Element {
+export function DiskFace({ disk, purpose, scale, lostBlocks, action }: Props): JSX.Element {
+  const lang = useLang();
   const { name, sizeBytes, usableBytes = sizeBytes, sectors = [], state } = disk;
   const rows = rowsOf(sizeBytes, scale);
   const usableRows = rowsOf(usableBytes, scale);

@@ -7,7 +7,6 @@ import type { ComponentProps, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Scale } from '#course/models/pool-setup/blocks.ts';
 import { isAuxiliary, purposeOf } from '#course/models/pool-setup/purpose.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Disk, Disks, Vdev, Vdevs } from '../../../ui/drawings/Pool.tsx';
 import { DiskFace } from './DiskFace.tsx';
 import { beginDrag, type DragHandlers } from './drag.ts';
@@ -16,7 +15,6 @@ import './pool-drawing.css';
 import './sectors.css';
 
 interface Props {
-  readonly lang: Lang;
   readonly label: string;
   readonly groups: readonly DrawnGroup[];
   readonly scale: Scale;
@@ -46,7 +44,7 @@ function moveFocus(event: JSX.TargetedKeyboardEvent<HTMLElement>): void {
 }
 
 function Group({ group, ...props }: Props & { readonly group: DrawnGroup }): JSX.Element {
-  const { lang, scale, isCompact, lostBlocks = [], selected = [], actionAt, onPick } = props;
+  const { scale, isCompact, lostBlocks = [], selected = [], actionAt, onPick } = props;
   const { name, kind, title, note, problem, tone, disks, bay } = group;
   const groupPart: Part = { kind: 'group', name };
   const bayPart: Part = { kind: 'bay', name };
@@ -87,7 +85,6 @@ function Group({ group, ...props }: Props & { readonly group: DrawnGroup }): JSX
               selection={selectionOf(part, isCompact && at > 0 ? -1 : 0)}
             >
               <DiskFace
-                lang={lang}
                 disk={disk}
                 purpose={purposeOf(group)}
                 scale={scale}

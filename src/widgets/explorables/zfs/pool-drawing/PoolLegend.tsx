@@ -1,17 +1,16 @@
 /** The legend of the pool drawing. It lists the kinds of sector shown: data, parity and padding. */
 import type { JSX } from 'preact';
-import type { Lang } from '#i18n/language.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import type { DrawnGroup } from './parts.ts';
 import { drawingTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly groups: readonly DrawnGroup[];
 }
 
-export function PoolLegend({ lang, groups }: Props): JSX.Element {
-  const text = drawingTexts(lang);
+export function PoolLegend({ groups }: Props): JSX.Element {
+  const text = drawingTexts(useLang());
   const sectors = groups.flatMap(({ disks }) => disks.flatMap((disk) => disk.sectors ?? []));
   const entries = [{ swatch: 'pool-sector', label: text('data') }];
   const letters = new Set(sectors.filter(({ isParity }) => isParity).map(({ label }) => label.charAt(0)));

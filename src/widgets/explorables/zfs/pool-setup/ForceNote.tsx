@@ -1,17 +1,16 @@
 /** Names every check that the options of these commands turn off. It belongs beside any command for copying. */
 import type { JSX } from 'preact';
 import { overridesIn } from '#course/models/pool-setup/force.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { setupTexts } from './texts.ts';
 
 interface Props {
-  readonly lang: Lang;
   readonly commands: readonly string[];
 }
 
-export function ForceNote({ lang, commands }: Props): JSX.Element {
-  const text = setupTexts(lang);
+export function ForceNote({ commands }: Props): JSX.Element {
+  const text = setupTexts(useLang());
   // The sentence on adding a vdev also names all that is turned off when a pool is created.
   const kinds = overridesIn(commands).filter((kind, _, all) => kind !== 'create' || !all.includes('add'));
   return (

@@ -5,17 +5,16 @@ import type { VdevKind } from '#course/models/pool-setup/edit.ts';
 import { isAuxiliary, isData } from '#course/models/pool-setup/purpose.ts';
 import { isRepeatable } from '#course/models/pool-setup/row-groups.ts';
 import { type DiskRow, layoutOfRow, requiredDisks, type VdevRow } from '#course/models/pool-setup/rows.ts';
-import type { Lang } from '#i18n/language.ts';
 import { issueText } from '../../../ui/controls/issue-text.ts';
 import { Select, SelectInput } from '../../../ui/controls/Select.tsx';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { readSizes, sizesText, sizeText } from './size-notation.ts';
 import { setupTexts } from './texts.ts';
 import './pool-setup.css';
 
 export interface RowContext {
-  readonly lang: Lang;
   readonly id: string;
   /** The vdev types to choose from. If absent, the row describes plain disks and has no type field. */
   readonly kinds?: readonly VdevKind[] | undefined;
@@ -47,7 +46,8 @@ const KINDS_WITHOUT_PARITY = ['stripe', 'mirror'] as const;
 const SEVERAL_NUMBERS = /\d[\s/]+\d|\d\D+\d+\D+\d/;
 
 export function SizeField(props: Omit<Props, 'name'>): JSX.Element {
-  const { lang, id, row, knownSizes, onChange } = props;
+  const lang = useLang();
+  const { id, row, knownSizes, onChange } = props;
   const text = setupTexts(lang);
   const draft = useDraft({
     value: row.sizes,
@@ -93,7 +93,8 @@ export function SizeField(props: Omit<Props, 'name'>): JSX.Element {
   );
 }
 
-function DraidFields({ lang, id, row, onChange }: Props): JSX.Element | null {
+function DraidFields({ id, row, onChange }: Props): JSX.Element | null {
+  const lang = useLang();
   const layout = layoutOfRow({ kind: 'stripe', ...row });
   if (layout.type !== 'draid') return null;
   const { data, spares } = layout;
@@ -114,8 +115,8 @@ function DraidFields({ lang, id, row, onChange }: Props): JSX.Element | null {
 }
 
 export function RowFields(props: Props): JSX.Element {
-  const { lang, id, row, repeat = 1, remainingDisks, onChange, onRepeat } = props;
-  const text = setupTexts(lang);
+  const { id, row, repeat = 1, remainingDisks, onChange, onRepeat } = props;
+  const text = setupTexts(useLang());
   const { kind = 'stripe', count } = row;
   const kinds = isAuxiliary(row) ? undefined : isData(row) ? props.kinds : KINDS_WITHOUT_PARITY;
   const minDisks = kinds && requiredDisks({ kind, count });

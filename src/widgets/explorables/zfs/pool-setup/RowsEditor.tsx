@@ -14,6 +14,7 @@ import {
 import { type DiskRow, layoutOfRow, type VdevRow } from '#course/models/pool-setup/rows.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { RowList } from '../../../ui/controls/RowList.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { purposeName, purposeRule } from './purpose-text.ts';
 import { type RowContext, RowFields } from './RowFields.tsx';
 import { setupTexts } from './texts.ts';
@@ -35,8 +36,9 @@ interface Props<Row extends AnyRow> extends RowContext {
 }
 
 export function RowsEditor<Row extends AnyRow>(props: Props<Row>): JSX.Element {
+  const lang = useLang();
   const { legend, value: rows, onChange, firstRow, children, ...context } = props;
-  const { lang, id, kinds, remainingDisks } = context;
+  const { id, kinds, remainingDisks } = context;
   const text = setupTexts(lang);
   // Rows that the reader is editing stay apart even if they become equal.
   const [edited, setEdited] = useState<readonly RowGroup<Row>[]>([]);

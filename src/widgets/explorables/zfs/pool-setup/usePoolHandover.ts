@@ -4,9 +4,9 @@
  */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { PoolAdapter, SetupProblem, SharedPool } from '#course/models/pool-setup/handover.ts';
-import type { Lang } from '#i18n/language.ts';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
 import { formatFragment, parseFragment, readPart, withPart } from '../../../ui/frame/fragment.ts';
+import { useLang } from '../../../ui/frame/lang.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { withChecksum } from './checksum.ts';
 import { currentPool, decodePool, encodePool, POOL_FRAGMENT_KEY } from './pool-link.ts';
@@ -40,7 +40,6 @@ function linkTabs(id: string, pool: SharedPool, isUnchanged: boolean): void {
 }
 
 export function usePoolHandover<Settings extends object>(
-  lang: Lang,
   linked: LinkedSettings<Settings>,
   adapter: PoolAdapter<Settings>,
 ): Handover {
@@ -74,7 +73,7 @@ export function usePoolHandover<Settings extends object>(
   const forwardedPool = (problem && received.pool) ?? pool;
   useLayoutEffect(() => linkTabs(id, forwardedPool, forwardedPool === received.pool));
 
-  const text = setupTexts(lang);
+  const text = setupTexts(useLang());
   if (problem) return { pool, notice: text(`handover.${problem}`, { limit: adapter.maxDisks }) };
   if (pool !== received.pool) return { pool, notice: undefined };
   const notes = [pool.isWidened && text('handover.widened'), pool.isPartial && text('handover.partial')];

@@ -5,6 +5,7 @@
 
 import { Plug, Unplug } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
+import { useLang } from '../../../ui/frame/lang.ts';
 import '../../../ui/drawings/disk.css';
 import {
   NEW_STRIPE,
@@ -16,7 +17,6 @@ import {
   type StripeFailure,
   type StripeRead,
 } from '#course/models/storage/interrupted-write.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
@@ -196,14 +196,13 @@ function StripeMoves({ view: { text, failure, change } }: { readonly view: View 
   );
 }
 
-function StripeCut({ lang }: { readonly lang: Lang }) {
-  const text = powerCutTexts(lang);
+function StripeCut() {
+  const text = powerCutTexts(useLang());
   const linked = useLinkedSettings<StripeFailure>(stripeCodec);
   const failure = linked.settings;
   const view: View = { text, failure, change: linked.update };
   return (
     <BlockFrame
-      lang={lang}
       linked={linked}
       title={text('stripe.title')}
       question={text('stripe.question', { from: OLD_STRIPE[0] ?? 0, to: NEW_STRIPE[0] ?? 0 })}
@@ -223,7 +222,6 @@ function StripeCut({ lang }: { readonly lang: Lang }) {
           <div class="blk-controls cut-moment">
             <span>{text('moment')}</span>
             <Stepper
-              lang={lang}
               labels={STRIPE_STEPS.map((step) => text(`stripe.${step}`))}
               at={failure.step}
               onChange={(step) => view.change({ step, isPowered: false })}

@@ -3,11 +3,11 @@
  * the next import.
  */
 import { TXG_STEPS, txgAfter, WRITE_MODES } from '#course/models/storage/interrupted-write.ts';
-import type { Lang } from '#i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame } from '../block-parts/parts.tsx';
 import './power-cut.css';
@@ -15,8 +15,8 @@ import { TXG_PRESETS, txgCodec, txgOutcome } from './settings.ts';
 import { ORDER, ShopPicture, TreePicture } from './TxgPictures.tsx';
 import { powerCutTexts } from './texts.ts';
 
-function TxgCut({ lang }: { readonly lang: Lang }) {
-  const text = powerCutTexts(lang);
+function TxgCut() {
+  const text = powerCutTexts(useLang());
   const linked = useLinkedSettings(txgCodec);
   const { step, mode, isPowered } = linked.settings;
   const after = txgAfter(step, mode);
@@ -24,7 +24,6 @@ function TxgCut({ lang }: { readonly lang: Lang }) {
   const name = TXG_STEPS[step] ?? 'open';
   return (
     <BlockFrame
-      lang={lang}
       linked={linked}
       title={text('txg.title')}
       question={text('txg.question', { order: ORDER })}
@@ -51,7 +50,6 @@ function TxgCut({ lang }: { readonly lang: Lang }) {
           </Button>
         </span>
         <Stepper
-          lang={lang}
           labels={TXG_STEPS.map((one) => text(`txg.${one}`))}
           at={step}
           onChange={(next) => linked.update({ step: next })}

@@ -2,6 +2,7 @@
 
 import type { Lang } from '#i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import '../../../ui/drawings/disk.css';
 import { fixedDecimals, formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
@@ -140,10 +141,10 @@ function Curve({ view: { text, setup, rebuild, values } }: Props) {
   );
 }
 
-function RebuildRisk({ lang }: { readonly lang: Lang }) {
+function RebuildRisk() {
   const linked = useLinkedSettings<RebuildSettings>(codec);
   const setup = linked.settings;
-  const view = viewOf(lang, setup);
+  const view = viewOf(useLang(), setup);
   const { text, rebuild, values } = view;
   const slider = (name: keyof typeof STOPS, valueText: string) => (
     <Slider
@@ -155,7 +156,6 @@ function RebuildRisk({ lang }: { readonly lang: Lang }) {
   );
   return (
     <BlockFrame
-      lang={lang}
       linked={linked}
       title={text('title')}
       question={text('question')}

@@ -14,12 +14,13 @@ import {
   TOTAL_BLOCKS,
   VAR_QUOTA,
 } from '#course/models/storage/shared-space.ts';
-import { type Lang, LOCALES } from '#i18n/language.ts';
+import { LOCALES } from '#i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame, Lane } from '../block-parts/parts.tsx';
 import './pool-space.css';
@@ -70,7 +71,8 @@ function Side({ text, name, demand, stored, areas }: SideProps) {
   );
 }
 
-function PoolSpace({ lang }: { readonly lang: Lang }) {
+function PoolSpace() {
+  const lang = useLang();
   const text = sharedBlockTexts(lang);
   const linked = useLinkedSettings(poolCodec);
   const demand = linked.settings;
@@ -95,7 +97,6 @@ function PoolSpace({ lang }: { readonly lang: Lang }) {
   );
   return (
     <BlockFrame
-      lang={lang}
       linked={linked}
       title={text('pool.title')}
       question={text('pool.question')}

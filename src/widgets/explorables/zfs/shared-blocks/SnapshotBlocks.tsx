@@ -11,12 +11,12 @@ import {
   POSITIONS,
   spaceOf,
 } from '#course/models/storage/shared-blocks.ts';
-import type { Lang } from '#i18n/language.ts';
 import { useActionLog } from '../../../ui/controls/action-log.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { indices } from '../../../ui/controls/indices.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { BlockFrame, Moves } from '../block-parts/parts.tsx';
 import { BlockTable } from './BlockTable.tsx';
 import { SNAPSHOT_PRESETS, snapshotCodec, snapshotOutcome } from './settings.ts';
@@ -25,8 +25,8 @@ import { describePool, sharedBlockTexts } from './texts.ts';
 
 const COMMANDS = ['rollback', 'clone', 'send', 'delete'] as const;
 
-function SnapshotBlocks({ lang }: { readonly lang: Lang }) {
-  const text = sharedBlockTexts(lang);
+function SnapshotBlocks() {
+  const text = sharedBlockTexts(useLang());
   const { linked, actions, run, isFull } = useActionLog(snapshotCodec);
   const moves = useRef<HTMLDivElement>(null);
   const pool = actions.reduce(applyToPool, NEW_POOL);
@@ -47,7 +47,6 @@ function SnapshotBlocks({ lang }: { readonly lang: Lang }) {
   };
   return (
     <BlockFrame
-      lang={lang}
       linked={linked}
       isFull={isFull}
       title={text('snapshots.title')}

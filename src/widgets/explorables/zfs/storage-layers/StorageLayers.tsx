@@ -12,10 +12,10 @@ import {
   type Trace,
   traceFault,
 } from '#course/models/architecture/storage-layers.ts';
-import type { Lang } from '#i18n/language.ts';
 import { textsFor } from '#i18n/texts.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { useLang } from '../../../ui/frame/lang.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { codec, layersOutcome, type Selection } from './settings.ts';
 import './storage-layers.css';
@@ -38,16 +38,8 @@ function nameOf(stack: Stack, layer: Layer) {
   return layer === 'controller' && stack === 'zfsHba' ? 'hba' : layer;
 }
 
-function Column({
-  lang,
-  stack,
-  fault,
-}: {
-  readonly lang: Lang;
-  readonly stack: Stack;
-  readonly fault: Selection;
-}) {
-  const text = textsFor(lang, { de, en });
+function Column({ stack, fault }: { readonly stack: Stack; readonly fault: Selection }) {
+  const text = textsFor(useLang(), { de, en });
   const trace = fault === 'none' ? HEALTHY : traceFault(stack, fault);
   const origin = fault === 'none' ? undefined : ORIGINS[fault];
   const layers = LAYERS.filter((layer) => stack === 'ext4' || layer !== 'volumes');
@@ -84,13 +76,12 @@ function Column({
   );
 }
 
-function StorageLayers({ lang }: { readonly lang: Lang }) {
-  const text = textsFor(lang, { de, en });
+function StorageLayers() {
+  const text = textsFor(useLang(), { de, en });
   const linked = useLinkedSettings(codec);
   const fault = linked.settings;
   return (
     <LinkedFrame
-      lang={lang}
       linked={linked}
       text={text}
       stageClass="widget-pinned"
@@ -116,7 +107,7 @@ function StorageLayers({ lang }: { readonly lang: Lang }) {
           ))}
         </fieldset>
         {STACKS.map((stack) => (
-          <Column key={stack} lang={lang} stack={stack} fault={fault} />
+          <Column key={stack} stack={stack} fault={fault} />
         ))}
       </div>
     </LinkedFrame>

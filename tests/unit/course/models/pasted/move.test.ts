@@ -1,6 +1,6 @@
 /** Moves guests to the pool planner's new pool on a working cluster, and checks what the planner says about it. */
+
 import { h } from 'preact';
-import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { positionOf } from '../../../../../src/course/models/expand-pool/game.ts';
 import {
@@ -10,6 +10,7 @@ import {
 import { diskCatalogue } from '../../../../../src/course/models/pool-setup/design.ts';
 import { LANGUAGES } from '../../../../../src/i18n/language.ts';
 import { PlanAnswer } from '../../../../../src/widgets/explorables/zfs/expand-pool/PlanAnswer.tsx';
+import { htmlIn } from '../../../support/language.ts';
 import { viewOf } from '../expand-pool/planned.ts';
 import { paste, WorkingCluster } from './cluster.ts';
 import { copiedLines, MORE_PARITY, plannerSandboxStart } from './planner.ts';
@@ -44,7 +45,7 @@ function withNewStorage(ha: boolean): WorkingCluster {
 
 function pageOf(request: PlanRequest, lang: (typeof LANGUAGES)[number] = 'en'): string {
   const view = { position: positionOf(gameOfRequest(request)) };
-  return render(h(PlanAnswer, { tool: { lang, named: String, view }, plan: viewOf(request) }));
+  return htmlIn(lang, h(PlanAnswer, { tool: { lang, named: String, view }, plan: viewOf(request) }));
 }
 
 describe.each([true, false])('moving to a new pool, HA: %s', (ha) => {

@@ -1,14 +1,14 @@
-import { renderToString } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
 import { Steps } from '../../../../../src/widgets/activities/lab/Steps.tsx';
+import { htmlIn } from '../../../support/language.ts';
 
 it.each([
   [false, 'Geschafft', 'Ziele des Schritts erreicht'],
   [true, 'Ziele des Schritts erreicht', 'Geschafft'],
 ])('a result with isProvisional %s says "%s"', (isProvisional, said, withheld) => {
-  const html = renderToString(
+  const html = htmlIn(
+    'de',
     <Steps
-      lang="de"
       steps={[{ id: 'repair', title: 'Reparieren', task: '', done: '' }]}
       intro=""
       stepIndex={1}

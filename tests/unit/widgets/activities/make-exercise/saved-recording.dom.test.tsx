@@ -1,4 +1,5 @@
 /** A trainer's unfinished recording in two tabs, and with a full storage. */
+
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { DUAL_NODE } from '../../../../../src/course/start/presets.ts';
 import {
@@ -15,6 +16,7 @@ import { ownerships } from '../../../../../src/widgets/workbench/scene/owner.ts'
 import { openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
 import { stubChannels } from '../../../support/channels.ts';
 import { chooseFiles } from '../../../support/choose-files.ts';
+import { inLanguage } from '../../../support/language.ts';
 import {
   closePage,
   enter,
@@ -52,7 +54,7 @@ async function openMakeExercise(): Promise<void> {
   openPage(
     <>
       <MakeExercise lang="en" title="Record" hosts={['PMX1', 'PMX2', 'zeuge']} start={DUAL_NODE} />
-      <Import lang="en" />
+      {inLanguage('en', <Import />)}
     </>,
   );
   await untilPrompt();

@@ -1,10 +1,11 @@
 /** What holds for the picture of every case. */
-import { render } from 'preact-render-to-string';
+
 import { describe, expect, it } from 'vitest';
 import { NONE } from '../../../../../src/course/quiz/pictures/family.ts';
 import { LANGUAGES } from '../../../../../src/i18n/language.ts';
 import { DRAWING_WIDTH, EVENT_S } from '../../../../../src/widgets/study/pictures/drawing.ts';
 import { bankCases } from '../../../course/quiz/pictures/cases.ts';
+import { htmlIn } from '../../../support/language.ts';
 
 const MODULES = import.meta.glob('../../../../../src/widgets/study/pictures/drawings/*.tsx', { eager: true });
 const DRAWINGS = Object.entries(MODULES).map(([path, module]) => [
@@ -43,7 +44,7 @@ describe.each(DRAWINGS)('%s', (id, { family, draw }) => {
       const frames = [0, EVENT_S / 2, EVENT_S].map((time) =>
         draw({ facts, lang, time, chosen: time ? chosen : [] }),
       );
-      const pictures = frames.map(({ picture }) => render(picture));
+      const pictures = frames.map(({ picture }) => htmlIn(lang, picture));
       expect(pictures.join()).not.toMatch(/undefined|NaN|Infinity/);
       expect(pictures.at(-1) === pictures[0], JSON.stringify(facts)).toBe(false);
       expect(new Set(frames.map(({ height }) => height)).size).toBe(1);

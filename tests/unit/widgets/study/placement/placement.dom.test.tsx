@@ -4,6 +4,7 @@ import Placement from '../../../../../src/widgets/study/placement/Placement.tsx'
 import { PlacementResult } from '../../../../../src/widgets/study/placement/PlacementResult.tsx';
 import { course, MODULES } from '../../../course/advice/learners.ts';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
+import { inLanguage } from '../../../support/language.ts';
 import { open, press, shown } from '../../explorables/widget-page.ts';
 import { prepareProgress } from '../saved-progress.ts';
 
@@ -41,6 +42,6 @@ it('takes the weakest lesson from the part with the most misses', () => {
   const wrong = [...questionsOf(first).slice(0, 2), ...second.slice(0, 3).map((one) => questionsOf(one)[0])];
   vi.stubGlobal('fetch', serveQuestions);
   const result = { finishedAt: 1, right: [], wrong, unknown: [], skipped: [] };
-  open(<PlacementResult lang="en" course={course} result={result} />);
+  open(inLanguage('en', <PlacementResult course={course} result={result} />));
   expect(shown('.quiz-weakest a')).toBe(second[0].label);
 });

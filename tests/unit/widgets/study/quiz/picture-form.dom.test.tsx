@@ -8,6 +8,7 @@ import { QuestionForm } from '../../../../../src/widgets/study/quiz/QuestionForm
 import { Button } from '../../../../../src/widgets/ui/controls/Button.tsx';
 import { LOADING, serveQuestions } from '../../../released/questions.ts';
 import { playFrames, setInView } from '../../../support/dom.ts';
+import { inLanguage } from '../../../support/language.ts';
 import { button, press } from '../../explorables/widget-page.ts';
 
 /** Three mirrors of two disks. The first disk of the second one has failed, so the third target must not fail. */
@@ -23,7 +24,7 @@ function Asked({ given, onSettle, onNext }) {
     setSettled(answer);
   };
   return (
-    <QuestionForm lang="en" id="asked" question={POOL} seed={0} settled={settled} onSettle={settle}>
+    <QuestionForm id="asked" question={POOL} seed={0} settled={settled} onSettle={settle}>
       <Button onClick={onNext}>Next</Button>
     </QuestionForm>
   );
@@ -39,7 +40,7 @@ const event = () => one('.picture-stage').dataset.event;
 
 function ask(given = undefined, onNext = undefined) {
   const onSettle = vi.fn();
-  render(<Asked given={given} onSettle={onSettle} onNext={onNext} />);
+  render(inLanguage('en', <Asked given={given} onSettle={onSettle} onNext={onNext} />));
   setInView(one('.picture-ground'));
   return onSettle;
 }

@@ -2,7 +2,9 @@ import { options } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { withErrorBoundary } from '../../../../../src/widgets/ui/frame/ErrorBoundary.tsx';
+import { useLang } from '../../../../../src/widgets/ui/frame/lang.ts';
 import { WidgetFrame } from '../../../../../src/widgets/ui/frame/WidgetFrame.tsx';
+import { htmlIn } from '../../../support/language.ts';
 
 // The server renderer needs this option. In the browser, error boundaries are always on.
 Object.assign(options, { errorBoundaries: true });
@@ -27,16 +29,9 @@ describe('the error boundary', () => {
   });
 
   it('keeps the frame, its question and its menu when only the stage throws', () => {
-    const html = render(
-      <WidgetFrame
-        lang="en"
-        id="p"
-        title="T"
-        question="Q?"
-        stage={<Broken />}
-        summary=""
-        onReset={() => {}}
-      />,
+    const html = htmlIn(
+      'en',
+      <WidgetFrame id="p" title="T" question="Q?" stage={<Broken />} summary="" onReset={() => {}} />,
     );
     expect(html).toContain('Q?');
     expect(html).toContain('no disk');
@@ -53,10 +48,23 @@ describe('the error boundary', () => {
   });
 });
 
+describe('the language', () => {
+  const Word = () => <p>{useLang()}</p>;
+
+  it('reaches every component of an island', () => {
+    const Widget = withErrorBoundary(() => <Word />);
+    expect(render(<Widget lang="en" />)).toBe('<p>en</p>');
+    expect(render(<Widget lang="de" />)).toBe('<p>de</p>');
+  });
+
+  it('has no default outside an island', () => {
+    expect(() => render(<Word />)).toThrow('No language is set.');
+  });
+});
+
 describe('the frame', () => {
   const frame = (
     <WidgetFrame
-      lang="de"
       id="probe"
       title="Titel"
       question="Was passiert?"
@@ -67,29 +75,21 @@ describe('the frame', () => {
   );
 
   it('is labelled by its title, shows the question first, and puts the summary in a live region', () => {
-    const html = render(frame);
+    const html = htmlIn('de', frame);
     expect(html).toContain('aria-labelledby="probe-title"');
     expect(html.indexOf('Was passiert?')).toBeLessThan(html.indexOf('<svg'));
     expect(html).toMatch(/aria-live="off"[^>]*>Nichts\./);
   });
 
   it('says that a link was damaged', () => {
-    expect(render(frame)).toContain('Es gelten die Standardwerte.');
+    expect(htmlIn('de', frame)).toContain('Es gelten die Standardwerte.');
   });
 
   it('shows only the buttons that the widget supports', () => {
-    expect(render(frame)).not.toContain('<button');
-    const html = render(
-      <WidgetFrame
-        lang="en"
-        id="p"
-        title=""
-        question=""
-        stage=""
-        summary=""
-        onReset={() => {}}
-        link={() => ''}
-      />,
+    expect(htmlIn('de', frame)).not.toContain('<button');
+    const html = htmlIn(
+      'en',
+      <WidgetFrame id="p" title="" question="" stage="" summary="" onReset={() => {}} link={() => ''} />,
     );
     expect(html).toContain('More actions');
     expect(html).not.toContain('sandbox');

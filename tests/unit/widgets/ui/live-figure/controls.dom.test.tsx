@@ -1,7 +1,9 @@
 /** The row under a live figure, with a playback that stands still. */
+
 import { fireEvent, render, within } from '@testing-library/preact/pure';
 import { describe, expect, it, vi } from 'vitest';
 import { Controls } from '../../../../../src/widgets/ui/live-figure/Controls.tsx';
+import { inLanguage } from '../../../support/language.ts';
 import '../../../support/dom.ts';
 
 const stepAt = (time) => ({ moment: { time, actions: [] }, frame: { result: String(time) } });
@@ -17,7 +19,7 @@ function open({ count = 3, current = 1, ...own } = {}) {
   const steps = range(0, count - 1).map(stepAt);
   const actions = { goTo: vi.fn(), togglePause: vi.fn(), restart: vi.fn() };
   const playback = { steps, ...steps[current - 1], isPaused: false, canMove: true, ...actions, ...own };
-  render(<Controls lang="en" playback={playback} />);
+  render(inLanguage('en', <Controls playback={playback} />));
   return playback;
 }
 

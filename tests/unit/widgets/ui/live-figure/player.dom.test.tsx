@@ -1,9 +1,11 @@
 /** The player, with a figure whose sentence is its time and the reader's actions. */
+
 import { cleanup, fireEvent, render, within } from '@testing-library/preact/pure';
 import { describe, expect, it, vi } from 'vitest';
 import { playerOf } from '../../../../../src/widgets/ui/live-figure/LiveFigure.tsx';
 import { momentAt, nextOf } from '../../../../../src/widgets/ui/live-figure/time.ts';
 import { playFrames, setInView } from '../../../support/dom.ts';
+import { inLanguage } from '../../../support/language.ts';
 
 const STOPS_S = [1, 2, 3];
 const TRACK = { x: 0, y: 0, width: 100, valueText: '' };
@@ -65,7 +67,7 @@ function open({ view = 'story', share = 1, isReduced = false } = {}) {
   vi.stubGlobal('matchMedia', (query) =>
     Object.assign(new EventTarget(), { matches: isReduced && query === '(prefers-reduced-motion: reduce)' }),
   );
-  render(<Player view={view} lang="en" />);
+  render(inLanguage('en', <Player view={view} lang="en" />));
   setInView(stages(), share);
 }
 

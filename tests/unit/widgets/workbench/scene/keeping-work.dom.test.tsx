@@ -7,6 +7,7 @@ import { SceneNotice } from '../../../../../src/widgets/workbench/scene/SceneNot
 import { useExercise } from '../../../../../src/widgets/workbench/useExercise.ts';
 import { useResetConfirmation } from '../../../../../src/widgets/workbench/useResetConfirmation.tsx';
 import { playFrames } from '../../../support/dom.ts';
+import { inLanguage } from '../../../support/language.ts';
 import { toyScene } from './toy-scene.ts';
 
 const COUNT = { kind: 'toy.count', name: 'a' };
@@ -20,10 +21,10 @@ const runOf = (inputs, endMs = 1000) =>
 
 function Page({ scene, name, store = 'page', fields }) {
   useExercise({ scene, name, store, fields });
-  const { ask, dialog } = useResetConfirmation('en', scene);
+  const { ask, dialog } = useResetConfirmation(scene);
   return (
     <>
-      <SceneNotice lang="en" scene={scene} />
+      <SceneNotice scene={scene} />
       <button type="button" onClick={() => ask(() => scene.reset())}>
         Reset
       </button>
@@ -34,7 +35,7 @@ function Page({ scene, name, store = 'page', fields }) {
 
 async function open(name, props = {}) {
   const scene = toyScene();
-  const page = render(<Page scene={scene} name={name} {...props} />);
+  const page = render(inLanguage('en', <Page scene={scene} name={name} {...props} />));
   await act(() => scene.wake());
   const press = (label) => act(() => void fireEvent.click(page.getByText(label)));
   const type = () => {

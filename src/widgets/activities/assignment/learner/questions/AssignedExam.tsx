@@ -1,4 +1,6 @@
 /** The exam of an assignment: the written part without a time limit. Feedback is shown after submission. */
+
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { Written } from '../../../exam/Written.tsx';
 import { assignmentTexts } from '../../texts.ts';
 import { Outcome } from './Outcome.tsx';
@@ -6,12 +8,12 @@ import { attemptOf, type QuestionSheet } from './sheet.ts';
 import '../../../exam/parts.css';
 
 export function AssignedExam(sheet: QuestionSheet) {
-  const { lang, questions, work, change } = sheet;
+  const lang = useLang();
+  const { questions, work, change } = sheet;
   if (work.isFinished) return <Outcome {...sheet} isExam />;
   return (
     <div class="exam assignment-stack">
       <Written
-        lang={lang}
         questions={questions}
         attempt={attemptOf(sheet, work)}
         onChange={(edit) =>

@@ -7,12 +7,14 @@ import { QuestionForm } from '#widgets/study/quiz/QuestionForm.tsx';
 import { QuestionScreen } from '#widgets/study/quiz/QuestionScreen.tsx';
 import { quizTexts } from '#widgets/study/quiz/texts.ts';
 import { Button } from '#widgets/ui/controls/Button.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import { assignmentTexts } from '../../texts.ts';
 import { Outcome } from './Outcome.tsx';
 import type { QuestionSheet } from './sheet.ts';
 
 export function AssignedQuiz(sheet: QuestionSheet) {
-  const { lang, keys, questions, seed, work, change, backHref } = sheet;
+  const lang = useLang();
+  const { keys, questions, seed, work, change, backHref } = sheet;
   const text = quizTexts(lang);
   const firstUnanswered = keys.findIndex((key) => !(key in work.answers));
   const at = firstUnanswered < 0 ? work.at : Math.min(work.at, firstUnanswered);
@@ -24,10 +26,9 @@ export function AssignedQuiz(sheet: QuestionSheet) {
   const savedAnswer = work.answers[question.id];
   return (
     <div class="quiz" ref={frame}>
-      <QuestionScreen lang={lang} at={at} count={keys.length} onClose={() => location.assign(backHref)}>
+      <QuestionScreen at={at} count={keys.length} onClose={() => location.assign(backHref)}>
         <QuestionForm
           key={question.id}
-          lang={lang}
           question={question}
           seed={seed}
           id={`quiz-${at}`}

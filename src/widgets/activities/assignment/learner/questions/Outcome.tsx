@@ -4,6 +4,7 @@ import { scoreWritten } from '#course/exam/blueprint.ts';
 import { isQuizPassed, PASS_PERCENT } from '#course/progress/progress.ts';
 import { isRightAnswer } from '#course/quiz/grade.ts';
 import { LinkButton } from '#widgets/ui/controls/Button.tsx';
+import { useLang } from '#widgets/ui/frame/lang.ts';
 import '../../../exam/exam.css';
 import { AnswerReview } from '#widgets/study/quiz/AnswerReview.tsx';
 import { PassBadge, WrittenResult } from '../../../exam/WrittenResult.tsx';
@@ -11,8 +12,8 @@ import { assignmentTexts } from '../../texts.ts';
 import type { QuestionSheet } from './sheet.ts';
 
 export function Outcome(sheet: QuestionSheet & { readonly isExam: boolean }) {
-  const { lang, keys, questions, work, backHref, isExam } = sheet;
-  const text = assignmentTexts(lang);
+  const { keys, questions, work, backHref, isExam } = sheet;
+  const text = assignmentTexts(useLang());
   const missed = keys.filter((key) => {
     const question = questions.get(key);
     return !question || !isRightAnswer(question, work.answers[key]);
@@ -24,11 +25,11 @@ export function Outcome(sheet: QuestionSheet & { readonly isExam: boolean }) {
     <div class="exam exam-page learner-narrow">
       <div ref={score} tabIndex={-1}>
         {isExam ? (
-          <WrittenResult lang={lang} score={scoreWritten(keys, missed)} />
+          <WrittenResult score={scoreWritten(keys, missed)} />
         ) : (
           <p class="exam-size">
             {text('score', { right, count: keys.length })}{' '}
-            <PassBadge lang={lang} isPassed={isQuizPassed({ right, total: keys.length })} />
+            <PassBadge isPassed={isQuizPassed({ right, total: keys.length })} />
           </p>
         )}
       </div>
@@ -39,7 +40,7 @@ export function Outcome(sheet: QuestionSheet & { readonly isExam: boolean }) {
           {text('goOn')}
         </LinkButton>
       </p>
-      <AnswerReview lang={lang} keys={keys} missed={missed} answers={work.answers} seed={sheet.seed} />
+      <AnswerReview keys={keys} missed={missed} answers={work.answers} seed={sheet.seed} />
     </div>
   );
 }

@@ -29,7 +29,7 @@ export function Questions({ context: { lang, syllabus, record, id }, task }: Pro
   const assigned = [...new Set(task.questions)];
   const View = task.kind === 'quiz' ? AssignedQuiz : AssignedExam;
   return (
-    <WithQuestions lang={lang} keys={assigned} modules={syllabus.modules.map((module) => module.id)}>
+    <WithQuestions keys={assigned} modules={syllabus.modules.map((module) => module.id)}>
       {(questions) => {
         const keys = assigned.filter((one) => questions.has(one));
         if (keys.length === 0) return <p class="assignment-warning">{text('unknownTask')}</p>;
@@ -41,7 +41,6 @@ export function Questions({ context: { lang, syllabus, record, id }, task }: Pro
               </p>
             )}
             <View
-              lang={lang}
               keys={keys}
               questions={questions}
               work={work}

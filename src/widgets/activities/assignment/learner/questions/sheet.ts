@@ -1,11 +1,9 @@
 import type { Attempt } from '#course/exam/attempt.ts';
 import type { QuestionWork } from '#course/quiz/question-work.ts';
 import type { Questions } from '#course/quiz/round.ts';
-import type { Lang } from '#i18n/language.ts';
 
 /** The props shared by an assigned quiz and an assigned exam: the questions and the learner's answers. */
 export interface QuestionSheet {
-  readonly lang: Lang;
   /** The assigned questions that this version of the course has. */
   readonly keys: readonly string[];
   readonly questions: Questions;

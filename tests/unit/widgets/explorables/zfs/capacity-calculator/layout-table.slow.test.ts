@@ -1,6 +1,6 @@
 /** Each row of the layout table must show what the simulated shell reports after creating that pool. */
+
 import { h } from 'preact';
-import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
 import {
   capacityOf,
@@ -17,6 +17,7 @@ import { capacityCodec } from '../../../../../../src/widgets/explorables/zfs/cap
 import { useLinkedSettings } from '../../../../../../src/widgets/ui/frame/useLinkedSettings.ts';
 import { decimalText } from '../../../../../../src/widgets/ui/text/byte-text.ts';
 import { Console } from '../../../../shell/programs/system/console.ts';
+import { htmlIn } from '../../../../support/language.ts';
 
 const { hdd4, hdd8, ssd960 } = diskCatalogue;
 const six = presetDesigns['six-raidz2'];
@@ -42,13 +43,13 @@ const CASES: readonly (readonly [string, Design])[] = [
 ];
 
 function TableOf({ design }: { readonly design: Design }) {
-  return h(LayoutTable, { lang: 'en', linked: useLinkedSettings(capacityCodec('table', design)) });
+  return h(LayoutTable, { linked: useLinkedSettings(capacityCodec('table', design)) });
 }
 const rowsOf = (design: Design) =>
-  render(h(TableOf, { design })).match(/<tr><th scope="row".*?<\/tr>/g) ?? [];
+  htmlIn('en', h(TableOf, { design })).match(/<tr><th scope="row".*?<\/tr>/g) ?? [];
 
 it('explains equal capacities and the need for IOPS only for VM disks', () => {
-  const tableFor = (owner: Design['owner']) => render(h(TableOf, { design: { ...six, owner } }));
+  const tableFor = (owner: Design['owner']) => htmlIn('en', h(TableOf, { design: { ...six, owner } }));
   expect(tableFor('volume')).toMatch(/VMs mostly need IOPS.*<caption>.*padding/);
   expect(tableFor('file')).not.toContain('VMs');
 });

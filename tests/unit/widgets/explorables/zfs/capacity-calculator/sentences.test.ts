@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
 import { h } from 'preact';
-import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { readCommand } from '../../../../../../src/course/models/capacity-calculator/command-line.ts';
 import { capacityViewOf } from '../../../../../../src/course/models/capacity-calculator/model.ts';
@@ -20,6 +19,7 @@ import {
 } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/refusal-text.ts';
 import { sectorSentence } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/SectorGrid.tsx';
 import { summaryText } from '../../../../../../src/widgets/explorables/zfs/capacity-calculator/summary.ts';
+import { htmlIn } from '../../../../support/language.ts';
 import { anyDesign } from './designs.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
@@ -116,7 +116,7 @@ describe('the next step as a command', () => {
     const design = presetDesigns.accident;
     const shown = capacityViewOf(design);
     const moves = shown.kind === 'result' ? shown.moves : [];
-    expect(render(h(NextMoves, { lang: 'en', design, moves }))).toMatch(
+    expect(htmlIn('en', h(NextMoves, { design, moves }))).toMatch(
       /zpool add tank NEW<\/code><\/span> <span>Adds another single disk\. If it fails, the whole pool is lost\./,
     );
   });

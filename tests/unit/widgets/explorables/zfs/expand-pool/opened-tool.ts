@@ -1,6 +1,6 @@
 /** Opens the pool tool on given settings, without a browser. */
+
 import { h } from 'preact';
-import { render } from 'preact-render-to-string';
 import type { Game } from '../../../../../../src/course/models/expand-pool/game.ts';
 import { EXAMPLE } from '../../../../../../src/course/models/expand-pool/own-pool.ts';
 import type { Lang } from '../../../../../../src/i18n/language.ts';
@@ -16,6 +16,7 @@ import {
   toolCodec,
 } from '../../../../../../src/widgets/explorables/zfs/expand-pool/settings.ts';
 import { type Tool, useTool } from '../../../../../../src/widgets/explorables/zfs/expand-pool/useTool.ts';
+import { htmlIn } from '../../../../support/language.ts';
 
 /** The codec of `<ExpansionGame>`. */
 export const gameCodec = (id: string, level: Game['level']) =>
@@ -24,10 +25,10 @@ export const gameCodec = (id: string, level: Game['level']) =>
 export function toolOf(lang: Lang, settings: Settings): Tool {
   let tool: Tool;
   const Probe = () => {
-    tool = useTool(lang, toolCodec('tool', settings), EXTRAS);
+    tool = useTool(toolCodec('tool', settings), EXTRAS);
     return null;
   };
-  render(h(Probe, {}));
+  htmlIn(lang, h(Probe, {}));
   return tool;
 }
 
@@ -38,4 +39,4 @@ const showing = (lang: Lang, view: GameView) =>
 export const feedbackOn = (lang: Lang, view: GameView): Feedback => feedbackOf(showing(lang, view));
 
 export const detailsOn = (lang: Lang, view: GameView): string =>
-  render(h(Details, { tool: showing(lang, view) }));
+  htmlIn(lang, h(Details, { tool: showing(lang, view) }));

@@ -6,6 +6,7 @@ import ExpansionGame from '../../../../../../src/widgets/explorables/zfs/expand-
 import { EXTRAS } from '../../../../../../src/widgets/explorables/zfs/expand-pool/extras.ts';
 import { adoptParts } from '../../../../../../src/widgets/ui/frame/address.ts';
 import { encodeFields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
+import { inLanguage } from '../../../../support/language.ts';
 import {
   datasetText,
   listText,
@@ -121,7 +122,7 @@ it('takes no usage as checked that My cluster has made up', () => {
 function plan(pool: string, usage: string) {
   cleanup();
   adoptParts(`#?expansion-game=level:free,ask:plan,${pool},used:30,usage:${usage}`);
-  render(<ExpandPool lang="en" codec={gameCodec('expansion-game', 'free')} extras={EXTRAS} />);
+  render(inLanguage('en', <ExpandPool codec={gameCodec('expansion-game', 'free')} extras={EXTRAS} />));
 }
 
 it.each(['assumed', 'derived'])('gives up no redundancy before a removal while the usage is %s', (usage) => {

@@ -1,8 +1,0 @@
-import de from '#content/i18n/cards.de.json' with { type: 'json' };
-import en from '#content/i18n/cards.en.json' with { type: 'json' };
-import type { Lang } from '../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../i18n/texts.ts';
-
-export function cardTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}
