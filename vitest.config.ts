@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { widgetImports } from './src/site/build/widget-imports.ts';
 import { NODE_FLAGS } from './tools/test/node-flags.ts';
 
 // Node imports the plugin once. With a static import, Vite would bundle its 450 modules for the root and for each project.
@@ -92,7 +93,7 @@ function projectsOf(mode: string) {
 }
 
 export default defineConfig(({ mode }) => ({
-  plugins: [exercisesPlugin()],
+  plugins: [exercisesPlugin(), widgetImports()],
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   test: {
     projects: projectsOf(mode).map((test) => ({ extends: true, test })),

@@ -67,6 +67,13 @@ const WIDGET_GROUPS = ['ui', 'workbench', 'study', 'explorables', 'figures', 'ac
 /** The game is a player of its own, built from inner parts of the figures' player. */
 const shopGamePlayer = `${widgets}figures/shop-game/ShopGame\\.tsx$`;
 
+/** Files of explorables that Node or the worker loads. Neither can load the components behind `authoring.ts`. */
+const LOADED_OUTSIDE_PAGES = [
+  '/widget\\.ts$',
+  '/cluster-planner/(figures|settings|texts)\\.ts$',
+  '/three-architectures/(moment-text|result|texts)\\.ts$',
+];
+
 const belowCourse = [shell, simulator, availability];
 const belowWidgets = [myCluster, course, ...belowCourse, texts];
 
@@ -153,6 +160,14 @@ export default {
       severity: 'error',
       from: { path: '^(labs/.+/)[^/]+$' },
       to: { pathNot: [authoring, '^$1'] },
+    },
+    {
+      name: 'explorables-import-authoring',
+      comment:
+        'An explorable takes the shared parts from src/widgets/authoring.ts. Re-export a missing one there.',
+      severity: 'error',
+      from: { path: `${widgets}explorables/`, pathNot: LOADED_OUTSIDE_PAGES },
+      to: { path: [`${widgets}ui/`, i18n], dynamic: false },
     },
     {
       name: 'figures-import-authoring',

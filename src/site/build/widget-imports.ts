@@ -8,32 +8,37 @@ import { dirname, resolve } from 'node:path';
 
 const ENTRIES = ['src/widgets/authoring.ts', 'src/widgets/figures/authoring.ts'].map((file) => resolve(file));
 const RE_EXPORT = /^export (?:type )?\{([^}]*)\} from '([^']+)'/gm;
-const IMPORT = /\bimport\s*\{([^}]*)\}\s*from\s*['"](\.[^'"]*\/authoring\.ts)['"];?/g;
+const IMPORT = /\bimport\s*\{([^}]*)\}\s*from\s*['"]([.#][^'"]*\/authoring\.ts)['"];?/g;
 
-/** Splits `a, type B, c as d`, without the types. */
-const valuesIn = (list: string): readonly string[] =>
+/** Splits `a, type B, c as d` into `['a', 'a']` and `['c', 'd']`. */
+const valuesIn = (list: string) =>
   list
     .split(',')
     .map((item) => item.trim())
-    .filter((item) => item !== '' && !item.startsWith('type '));
+    .filter((item) => item !== '' && !item.startsWith('type '))
+    .map((item) => [item.replace(/\s.*/s, ''), item.replace(/.*\s/s, '')] as const);
 
-function modulesByName(entry: string): ReadonlyMap<string, string> {
+/** Each exported name with the module that defines it, and its name there. */
+function originsIn(entry: string) {
   return new Map(
-    [...readFileSync(entry, 'utf8').matchAll(RE_EXPORT)].flatMap(([, list = '', path = '']) =>
-      valuesIn(list).map((name) => [name, resolve(dirname(entry), path).replaceAll('\\', '/')] as const),
-    ),
+    [...readFileSync(entry, 'utf8').matchAll(RE_EXPORT)].flatMap(([, list = '', path = '']) => {
+      const module = resolve(dirname(entry), path).replaceAll('\\', '/');
+      return valuesIn(list).map(([name, exported]) => [exported, { name, module }] as const);
+    }),
   );
 }
 
 /** A name that the entry module lacks is left to the bundler to report. */
 export function withDirectImports(code: string, file: string): string {
   return code.replace(IMPORT, (statement: string, list: string, path: string) => {
-    const entry = resolve(dirname(file), path);
+    const entry = path.startsWith('#') ? resolve('src', path.slice(1)) : resolve(dirname(file), path);
     if (!ENTRIES.includes(entry)) return statement;
-    const modules = modulesByName(entry);
-    const imports = valuesIn(list).map(
-      (item) => `import { ${item} } from ${JSON.stringify(modules.get(item.replace(/\s.*/s, '')) ?? path)};`,
-    );
+    const origins = originsIn(entry);
+    const imports = valuesIn(list)
+      .map(([name, local]) => ({ name, module: path, ...origins.get(name), local }))
+      // The order of imports decides that of style sheets, which must not depend on the imported names.
+      .toSorted((a, b) => a.module.localeCompare(b.module, 'en'))
+      .map(({ name, local, module }) => `import { ${name} as ${local} } from ${JSON.stringify(module)};`);
     return imports.join(' ') + statement.replace(/[^\n]/g, '');
   });
 }

@@ -123,6 +123,9 @@ testOrder(
 testImports(
   'the public interface for widgets lies between ui and the other widgets',
   ['src/widgets/explorables/a.ts', 'src/widgets/authoring.ts', []],
+  ['src/widgets/explorables/a.ts', 'src/widgets/ui/b.ts', ['explorables-import-authoring']],
+  ['src/widgets/explorables/a.ts', 'src/i18n/b.ts', ['explorables-import-authoring']],
+  ['src/widgets/explorables/widget.ts', 'src/i18n/b.ts', []],
   ['src/widgets/authoring.ts', 'src/widgets/ui/b.ts', []],
   ['src/widgets/ui/a.ts', 'src/widgets/authoring.ts', ['upward-import-from-ui']],
   ['src/widgets/authoring.ts', 'src/widgets/workbench/b.ts', ['upward-import-from-widget-authoring']],

@@ -50,6 +50,11 @@ test.each(['simulator/cluster.ts', 'simulator/scenario.ts', 'shell/simulation.ts
   (path) => expect(reachable([`src/${path}`], importsOf)).toContain('src/simulator/all-rules.ts'),
 );
 
+test.each(['src/widgets/worker.ts', 'tools/build/jobs.ts'])(
+  '%s runs outside a page, and so does not load the entry module of widgets',
+  (path) => expect(importsInto(/widgets\/authoring\.ts/, [path])).toEqual([]),
+);
+
 test('the figures on quorum load only the rules that count votes', () => {
   const modules = [...reachable(['src/widgets/figures/quorum/QuorumFigures.tsx'], importsOf)];
   expect(modules.filter((path) => /simulator\/(?!quorum\/)/.test(path))).toEqual([]);

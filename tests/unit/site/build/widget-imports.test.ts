@@ -26,8 +26,8 @@ async function bundle(imports: string) {
 }
 
 it('a widget gets the same modules and code through the entry module as by direct imports', async () => {
-  const direct = await bundle(`import { Slider } from '../ui/controls/Slider.tsx';
-    import { whole as count } from '../ui/controls/link-fields.ts';`);
+  const direct = await bundle(`import { whole as count } from '../ui/controls/link-fields.ts';
+    import { Slider } from '../ui/controls/Slider.tsx';`);
   expect(direct.graph.join()).toContain('.css');
   expect(
     await bundle(`import {\n  type Lang,\n  Slider,\n  whole as count,\n} from '../authoring.ts';`),
@@ -36,7 +36,12 @@ it('a widget gets the same modules and code through the entry module as by direc
 
 it('a figure gets only the parts of the cast that it names', () => {
   const code = withDirectImports("import { Disk, type Slider } from '../figures/authoring.ts';", FILE);
-  expect(code).toMatch(/^import \{ Disk \} from "[^"]+\/drawings\/cast\/Disk\.tsx";$/);
+  expect(code).toMatch(/^import \{ Disk as Disk \} from "[^"]+\/drawings\/cast\/Disk\.tsx";$/);
+});
+
+it('follows a name that the entry module changes, also under the path of its layer', () => {
+  const code = withDirectImports("import { SvgDisk as Drive } from '#widgets/authoring.ts';", FILE);
+  expect(code).toMatch(/^import \{ Disk as Drive \} from "[^"]+\/drawings\/cast\/Disk\.tsx";$/);
 });
 
 it('leaves the interface for exercises alone, and an unknown name to the bundler', () => {

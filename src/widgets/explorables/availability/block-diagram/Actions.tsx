@@ -5,10 +5,7 @@
 import { addInParallel, blockLimit } from '#course/models/block-diagram/edit.ts';
 import { isWorking } from '#course/models/block-diagram/failure.ts';
 import { blockCount, findNode, type Group, nameOf } from '#course/models/block-diagram/tree.ts';
-import { announced } from '../../../ui/announce/announced.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Status } from '../../../ui/drawings/StatusIcon.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { announced, Button, Status, useLang } from '../../../authoring.ts';
 import { blockDiagramTexts } from './texts.ts';
 
 interface Props {

@@ -4,12 +4,14 @@
  */
 import { useState } from 'preact/hooks';
 import { formatHours } from '#availability/notation/duration.ts';
-import { Presets } from '../../../ui/controls/Presets.tsx';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  Disclosure,
+  LinkedFrame,
+  Presets,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import './block-diagram.css';
 import { moveBeside } from '#course/models/block-diagram/edit.ts';
 import { buildDiagramView } from '#course/models/block-diagram/model.ts';

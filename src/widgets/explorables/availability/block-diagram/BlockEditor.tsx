@@ -4,12 +4,7 @@ import { accepted } from '#availability/issue.ts';
 import { durationIn, hoursOf, readableUnit, type TimeUnit } from '#availability/notation/time-unit.ts';
 import { asAvailability, asRepair } from '#course/models/block-diagram/model.ts';
 import { nameLimit } from '#course/models/block-diagram/notation.ts';
-import { Choice } from '../../../ui/controls/Choice.tsx';
-import { DurationField } from '../../../ui/controls/DurationField.tsx';
-import { PercentField } from '../../../ui/controls/PercentField.tsx';
-import { TextField } from '../../../ui/controls/TextField.tsx';
-import { useDraft } from '../../../ui/controls/useDraft.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { Choice, DurationField, PercentField, TextField, useDraft, useLang } from '../../../authoring.ts';
 import { blockDiagramTexts } from './texts.ts';
 
 const units: readonly TimeUnit[] = ['s', 'min', 'h', 'd', 'a'];

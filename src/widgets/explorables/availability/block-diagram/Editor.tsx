@@ -18,9 +18,7 @@ import {
   nameOf,
   positionOf,
 } from '#course/models/block-diagram/tree.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { Button, Disclosure, useLang } from '../../../authoring.ts';
 import { BlockEditor } from './BlockEditor.tsx';
 import { GroupEditor } from './GroupEditor.tsx';
 import { palette, paletteBlock } from './presets.ts';

@@ -9,10 +9,7 @@ import { formatHours } from '#availability/notation/duration.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
 import type { BlockDiagramView } from '#course/models/block-diagram/model.ts';
 import { findNode, type Group } from '#course/models/block-diagram/tree.ts';
-import { FormulaStep } from '../../../ui/formula/FormulaStep.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Figures } from '../../../ui/readouts/Figures.tsx';
-import { Table } from '../../../ui/readouts/Table.tsx';
+import { Figures, FormulaStep, Table, useLang } from '../../../authoring.ts';
 import { blockDiagramTexts } from './texts.ts';
 
 interface Props {

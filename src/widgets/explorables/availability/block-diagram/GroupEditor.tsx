@@ -2,11 +2,7 @@
 import type { Redundant } from '#availability/diagram.ts';
 import { formatPercent } from '#availability/notation/percent.ts';
 import type { Group } from '#course/models/block-diagram/tree.ts';
-import { Choice } from '../../../ui/controls/Choice.tsx';
-import { PercentField } from '../../../ui/controls/PercentField.tsx';
-import { Slider } from '../../../ui/controls/Slider.tsx';
-import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { Choice, PercentField, Slider, useLang, WholeNumberField } from '../../../authoring.ts';
 import { blockDiagramTexts } from './texts.ts';
 
 interface Props {

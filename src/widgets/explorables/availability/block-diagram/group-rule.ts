@@ -1,7 +1,7 @@
 /** Describes a redundant group's rule: how many of its members must work, and the common-cause share β. */
 import type { Redundant } from '#availability/diagram.ts';
 import { formatPercent } from '#availability/notation/percent.ts';
-import type { Lang } from '#i18n/language.ts';
+import type { Lang } from '../../../authoring.ts';
 import { blockDiagramTexts } from './texts.ts';
 
 export function groupRule({ required, beta, members }: Redundant, lang: Lang): string {

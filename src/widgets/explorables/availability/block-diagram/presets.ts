@@ -4,7 +4,7 @@
  */
 import type { Block, Diagram, Rating, Redundant } from '#availability/diagram.ts';
 import { type Group, withNewIds } from '#course/models/block-diagram/tree.ts';
-import type { Texts } from '#i18n/texts.ts';
+import type { Texts } from '../../../authoring.ts';
 import type { BlockDiagramText } from './texts.ts';
 
 export const palette = ['ups', 'switch', 'server', 'hypervisor', 'guest'] as const;

@@ -2,7 +2,7 @@
 
 import { readDiagram, writeDiagram } from '#course/models/block-diagram/notation.ts';
 import type { Group } from '#course/models/block-diagram/tree.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import type { SettingsCodec } from '../../../authoring.ts';
 
 export function capacityCodec(id: string, initial: Group): SettingsCodec<Group> {
   return {

@@ -3,7 +3,7 @@ import { formatHours } from '#availability/notation/duration.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
 import type { BlockDiagramView } from '#course/models/block-diagram/model.ts';
 import { findNode, type Group, nameOf, positionOf } from '#course/models/block-diagram/tree.ts';
-import type { Lang } from '#i18n/language.ts';
+import type { Lang } from '../../../authoring.ts';
 import { blockDiagramTexts } from './texts.ts';
 
 /** Describes the selected node's position, so that screen readers announce a move. */

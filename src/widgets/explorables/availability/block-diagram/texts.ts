@@ -1,7 +1,6 @@
 import de from '#content/i18n/block-diagram.de.json' with { type: 'json' };
 import en from '#content/i18n/block-diagram.en.json' with { type: 'json' };
-import type { Lang } from '#i18n/language.ts';
-import { type Texts, textsFor } from '#i18n/texts.ts';
+import { type Lang, type Texts, textsFor } from '../../../authoring.ts';
 
 export type BlockDiagramText = keyof typeof de;
 

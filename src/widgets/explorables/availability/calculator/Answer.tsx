@@ -5,15 +5,17 @@ import { formatHours } from '#availability/notation/duration.ts';
 import { fromAvailability } from '#availability/step.ts';
 import { type CalculatorSettings, countedHours, goalRange } from '#course/models/calculator/model.ts';
 import { shownAvailability } from '#course/models/calculator/values.ts';
-import { durationText } from '#i18n/duration.ts';
-import type { Lang } from '#i18n/language.ts';
-import { PercentField } from '../../../ui/controls/PercentField.tsx';
-import { fieldNote } from '../../../ui/controls/reading-note.ts';
-import { TextField } from '../../../ui/controls/TextField.tsx';
-import { sharedTexts } from '../../../ui/controls/texts.ts';
-import { useDraft } from '../../../ui/controls/useDraft.ts';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import {
+  Disclosure,
+  durationText,
+  fieldNote,
+  type Lang,
+  PercentField,
+  sharedTexts,
+  TextField,
+  useDraft,
+  useLang,
+} from '../../../authoring.ts';
 import { DOWNTIME_UNITS, downtimeRange, readDowntime } from './downtime-entry.ts';
 import type { ResultProps } from './props.ts';
 import { ServiceField } from './ServiceField.tsx';

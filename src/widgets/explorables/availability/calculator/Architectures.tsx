@@ -2,11 +2,7 @@
 import type { JSX } from 'preact';
 import { formatHours } from '#availability/notation/duration.ts';
 import { REPLICATION_MINUTES } from '#course/models/architecture/mean-times.ts';
-import { durationText } from '#i18n/duration.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { pagePath } from '../../../ui/frame/page-path.ts';
+import { Button, Disclosure, durationText, pagePath, useLang } from '../../../authoring.ts';
 import { ARCHITECTURE_RESULTS, talkText } from './architecture-results.ts';
 import { withBaseline } from './comparison.ts';
 import type { PartProps } from './props.ts';

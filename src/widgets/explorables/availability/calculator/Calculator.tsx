@@ -1,12 +1,14 @@
 /** The availability calculator: availability, downtime, MTBF and MTTR can each be entered, and the others follow. */
 import type { JSX } from 'preact';
 import { calculate } from '#course/models/calculator/model.ts';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { pagePath } from '../../../ui/frame/page-path.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { InlineMarkdown } from '../../../ui/text/InlineMarkdown.tsx';
+import {
+  InlineMarkdown,
+  LinkedFrame,
+  pagePath,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import { Answer, Periods } from './Answer.tsx';
 import { Architectures } from './Architectures.tsx';
 import './calculator.css';

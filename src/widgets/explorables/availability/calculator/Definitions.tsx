@@ -10,9 +10,7 @@ import {
   monthLengths,
   yearLengths,
 } from '#course/models/calculator/model.ts';
-import { Choice } from '../../../ui/controls/Choice.tsx';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { Choice, Disclosure, useLang } from '../../../authoring.ts';
 import { applyDefinitions } from './entry.ts';
 import type { PartProps } from './props.ts';
 import { calculatorTexts } from './texts.ts';

@@ -7,12 +7,16 @@ import { formatNumber, significant } from '#availability/notation/format-number.
 import { hoursOf, timeUnits } from '#availability/notation/time-unit.ts';
 import { MAX_DEVICES, timeRange } from '#course/models/calculator/model.ts';
 import { shownTime } from '#course/models/calculator/values.ts';
-import { type Lang, narrowNoBreakSpace } from '#i18n/language.ts';
-import { announced } from '../../../ui/announce/announced.ts';
-import { type AlternativeNotation, DurationField } from '../../../ui/controls/DurationField.tsx';
-import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import {
+  type AlternativeNotation,
+  announced,
+  Disclosure,
+  DurationField,
+  type Lang,
+  narrowNoBreakSpace,
+  useLang,
+  WholeNumberField,
+} from '../../../authoring.ts';
 import type { PartProps } from './props.ts';
 import { calculatorTexts } from './texts.ts';
 import { useOpenedByLink } from './useOpenedByLink.ts';

@@ -2,8 +2,7 @@
 import type { JSX } from 'preact';
 import type { Expression } from '#availability/expression.ts';
 import { repairOf } from '#course/models/calculator/values.ts';
-import { ExpressionMath } from '../../../ui/formula/ExpressionMath.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { ExpressionMath, useLang } from '../../../authoring.ts';
 import type { ResultProps } from './props.ts';
 import { summarize } from './sentences.ts';
 

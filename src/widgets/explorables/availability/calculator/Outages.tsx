@@ -3,11 +3,7 @@ import type { JSX } from 'preact';
 import { formatHours } from '#availability/notation/duration.ts';
 import { hoursOf } from '#availability/notation/time-unit.ts';
 import { shownTime } from '#course/models/calculator/values.ts';
-import { Customers } from '../../../ui/drawings/cast/Customer.tsx';
-import { Picture } from '../../../ui/drawings/cast/Picture.tsx';
-import { Shop } from '../../../ui/drawings/cast/Shop.tsx';
-import { SQUARES_WIDTH, Squares } from '../../../ui/drawings/Squares.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { Customers, Picture, Shop, SQUARES_WIDTH, Squares, useLang } from '../../../authoring.ts';
 import type { ResultProps } from './props.ts';
 import { calculatorTexts } from './texts.ts';
 

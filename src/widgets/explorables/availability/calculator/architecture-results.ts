@@ -2,8 +2,7 @@
 import type { SlideClass } from '#availability/classes.ts';
 import { calculate } from '#course/models/calculator/model.ts';
 import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
-import { durationText } from '#i18n/duration.ts';
-import type { Lang } from '#i18n/language.ts';
+import { durationText, type Lang } from '../../../authoring.ts';
 import { rulerTexts } from '../nines-ruler/texts.ts';
 import { ARCHITECTURE_EXAMPLES, type ArchitectureExample } from './comparison.ts';
 import { calculatorPresets } from './settings.ts';

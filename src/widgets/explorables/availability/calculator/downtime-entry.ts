@@ -5,7 +5,7 @@ import { readDuration } from '#availability/notation/duration.ts';
 import { hoursOf } from '#availability/notation/time-unit.ts';
 import { roundFloatNoise } from '#availability/notation/units.ts';
 import { type CalculatorSettings, countedHours } from '#course/models/calculator/model.ts';
-import type { Lang } from '#i18n/language.ts';
+import type { Lang } from '../../../authoring.ts';
 
 /** The unit of a number that is typed without one. */
 export const DOWNTIME_UNITS = { year: 'h', quarter: 'h', month: 'min', week: 'min', day: 'min' } as const;

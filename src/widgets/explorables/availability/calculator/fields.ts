@@ -24,7 +24,7 @@ import {
   row,
   share,
   whole,
-} from '../../../ui/controls/link-fields.ts';
+} from '../../../authoring.ts';
 
 const serviceHours: Format<CalculatorSettings['service']> = {
   read: (text) => {

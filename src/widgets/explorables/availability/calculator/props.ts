@@ -1,5 +1,5 @@
 import type { CalculatorResult } from '#course/models/calculator/model.ts';
-import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import type { LinkedSettings } from '../../../authoring.ts';
 import type { CalculatorState } from './comparison.ts';
 
 export interface PartProps {

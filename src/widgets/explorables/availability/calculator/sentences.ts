@@ -14,8 +14,7 @@ import {
   countedHours,
 } from '#course/models/calculator/model.ts';
 import { shownAvailability, shownTime } from '#course/models/calculator/values.ts';
-import type { Lang } from '#i18n/language.ts';
-import { sharedTexts } from '../../../ui/controls/texts.ts';
+import { type Lang, sharedTexts } from '../../../authoring.ts';
 import type { CalculatorState } from './comparison.ts';
 import { type CalculatorPreset, calculatorPresets, exampleOf } from './settings.ts';
 import { calculatorTexts } from './texts.ts';

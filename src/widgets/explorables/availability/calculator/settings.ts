@@ -4,8 +4,7 @@ import { meanTimes } from '#course/models/architecture/mean-times.ts';
 import type { CalculatorSettings } from '#course/models/calculator/model.ts';
 import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
 import type { Architecture } from '#course/three-architectures/architectures.ts';
-import { ifSet, linkCodec, oneOf } from '../../../ui/controls/link-fields.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { ifSet, linkCodec, oneOf, type SettingsCodec } from '../../../authoring.ts';
 import { ARCHITECTURE_EXAMPLES, type CalculatorState, OFFERS } from './comparison.ts';
 import { baselineFormat, completeBaseline, FIELDS, isSameCalculation } from './fields.ts';
 

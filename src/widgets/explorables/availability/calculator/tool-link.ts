@@ -1,10 +1,14 @@
 /** The links of the calculator's own page: without a baseline, and as short as `#99.95` for an availability alone. */
 import { percentOf, readPercent, roundAvailability } from '#availability/notation/percent.ts';
 import { type CalculatorSettings, goalRange } from '#course/models/calculator/model.ts';
-import type { Lang } from '#i18n/language.ts';
-import { encodeFields, type Fields, fragmentTo } from '../../../ui/frame/fragment.ts';
-import { pagePath } from '../../../ui/frame/page-path.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  encodeFields,
+  type Fields,
+  fragmentTo,
+  type Lang,
+  pagePath,
+  type SettingsCodec,
+} from '../../../authoring.ts';
 import { type CalculatorState, shareable } from './comparison.ts';
 import { unusedSetting } from './fields.ts';
 import { calculatorCodec } from './settings.ts';

@@ -4,7 +4,7 @@
  */
 import type { HTMLAttributes } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import type { LinkedSettings } from '../../../authoring.ts';
 import type { CalculatorState } from './comparison.ts';
 import { applyEntry, type Entry } from './entry.ts';
 

@@ -2,9 +2,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { ASSUMPTIONS, type Assumptions as Assumed } from '#course/models/cluster-planner/needs.ts';
-import { Select } from '../../../ui/controls/Select.tsx';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { Disclosure, Select, useLang } from '../../../authoring.ts';
 import { AmountField, type PlannerProps } from './Fields.tsx';
 import { ASSUMED, assumedIn, CIRCUMSTANCES, RULES_OF_THUMB } from './settings.ts';
 import { plannerTexts, timeText, withSymbol } from './texts.ts';

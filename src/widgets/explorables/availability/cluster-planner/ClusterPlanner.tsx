@@ -2,14 +2,16 @@
 import type { JSX } from 'preact';
 import { excessOf, planCluster } from '#course/models/cluster-planner/plan.ts';
 import type { Architecture } from '#course/three-architectures/architectures.ts';
-import type { Lang } from '#i18n/language.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Presets } from '../../../ui/controls/Presets.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { pagePath } from '../../../ui/frame/page-path.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  Button,
+  type Lang,
+  LinkedFrame,
+  Presets,
+  pagePath,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import { Assumptions } from './Assumptions.tsx';
 import { Comparison } from './Comparison.tsx';
 import { PriceField } from './Fields.tsx';

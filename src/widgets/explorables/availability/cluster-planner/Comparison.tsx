@@ -1,10 +1,7 @@
 /** The three architectures side by side. Where there is no room, each is a card with its own labels. */
 import type { JSX } from 'preact';
 import type { Option, Plan } from '#course/models/cluster-planner/plan.ts';
-import { ArchitecturePicture } from '../../../ui/drawings/ArchitecturePicture.tsx';
-import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
-import { Status } from '../../../ui/drawings/StatusIcon.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { ArchitecturePicture, LevelMeter, Status, useLang } from '../../../authoring.ts';
 import { type PlannerProps, PriceField } from './Fields.tsx';
 import { optionFigures } from './figures.ts';
 import { cellsOf, ROWS, type Row } from './rows.ts';

@@ -1,12 +1,15 @@
 /** The planner's fields for an amount and for a price. */
 import type { JSX } from 'preact';
 import { readQuantity } from '#availability/notation/quantity.ts';
-import { NotationField, type NumberFieldProps } from '../../../ui/controls/NotationField.tsx';
-import { fieldNote } from '../../../ui/controls/reading-note.ts';
-import { TextField } from '../../../ui/controls/TextField.tsx';
-import { useDraft } from '../../../ui/controls/useDraft.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
-import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  fieldNote,
+  type LinkedSettings,
+  NotationField,
+  type NumberFieldProps,
+  TextField,
+  useDraft,
+  useLang,
+} from '../../../authoring.ts';
 import { amountText, type Money, readMoney } from './notation.ts';
 import type { Amount, PriceKey, Settings } from './settings.ts';
 import { moneyText, withSymbol } from './texts.ts';

@@ -3,13 +3,15 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { needsSpare } from '#course/models/cluster-planner/needs.ts';
 import type { Plan } from '#course/models/cluster-planner/plan.ts';
-import { LOCALES } from '#i18n/language.ts';
-import { readStorage } from '../../../ui/browser/web-storage.ts';
-import { QrCode } from '../../../ui/drawings/QrCode.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { pagePath } from '../../../ui/frame/page-path.ts';
-import { publicAddress } from '../../../ui/frame/public-address.ts';
-import { usePrinting } from '../../../ui/frame/usePrinting.ts';
+import {
+  LOCALES,
+  pagePath,
+  publicAddress,
+  QrCode,
+  readStorage,
+  useLang,
+  usePrinting,
+} from '../../../authoring.ts';
 import type { PlannerProps } from './Fields.tsx';
 import { optionFigures, planFigures } from './figures.ts';
 import '../../../ui/frame/prints-alone.css';

@@ -1,8 +1,6 @@
 /** The five values that a plan needs, as fields in two sentences. */
 import type { ComponentChild, JSX } from 'preact';
-import { SelectInput } from '../../../ui/controls/Select.tsx';
-import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { SelectInput, useLang, WholeNumberField } from '../../../authoring.ts';
 import { AmountField, type PlannerProps } from './Fields.tsx';
 import { EXAMPLES, LIMITS, VMS, WORKLOAD } from './settings.ts';
 import { plannerTexts, timeText } from './texts.ts';

@@ -2,7 +2,7 @@
 import { accepted, type Checked } from '#availability/issue.ts';
 import { readQuantity } from '#availability/notation/quantity.ts';
 import type { Unit } from '#availability/notation/units.ts';
-import type { Lang } from '#i18n/language.ts';
+import type { Lang } from '../../../authoring.ts';
 
 /** What may follow a size, as in `200 GB RAM` or `400 MB/s`. */
 const AFTER_SIZE = /\s*(?:\/s|(?:of\s+)?(?:ram|memory|data|daten|arbeitsspeicher))\s*$/i;

@@ -8,7 +8,7 @@ import {
   type Workload,
 } from '#course/models/cluster-planner/needs.ts';
 import { type Option, type Plan, planCluster } from '#course/models/cluster-planner/plan.ts';
-import type { Lang } from '#i18n/language.ts';
+import type { Lang } from '../../../authoring.ts';
 import { optionFigures } from './figures.ts';
 import { plannerTexts, type TextKey, timeText, withSymbol } from './texts.ts';
 

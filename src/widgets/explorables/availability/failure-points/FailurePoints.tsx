@@ -1,17 +1,19 @@
 /** Lets the reader fail components to find the single points of failure, then add redundancy to remove them. */
 
 import { outcomeOf, QDEVICE_PLACES, singlePointsOf } from '#course/models/architecture/failure-points.ts';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { Presets } from '../../../ui/controls/Presets.tsx';
-import { Select } from '../../../ui/controls/Select.tsx';
-import { Status } from '../../../ui/drawings/StatusIcon.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  announced,
+  Checkbox,
+  LinkedFrame,
+  Presets,
+  Select,
+  Status,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import { Drawing, SERVICE_TONES, type View } from './Drawing.tsx';
 import './failure-points.css';
-import { announced } from '../../../ui/announce/announced.ts';
 import { ANSWERS, answerOf } from './guess.ts';
 import {
   codecFor,

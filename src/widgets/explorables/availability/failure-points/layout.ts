@@ -11,7 +11,7 @@ import {
   switchesOf,
   upsOf,
 } from '#course/models/architecture/failure-points.ts';
-import type { Wire } from '../../../ui/drawings/Wires.tsx';
+import type { Wire } from '../../../authoring.ts';
 import type { Settings } from './settings.ts';
 
 export const HEIGHT = 21;

@@ -15,7 +15,7 @@ import {
   list,
   oneOf,
   optional,
-} from '../../../ui/controls/link-fields.ts';
+} from '../../../authoring.ts';
 
 export interface Settings extends Setup {
   readonly failed: readonly Part[];

@@ -4,8 +4,7 @@
 import de from '#content/i18n/failure-points.de.json' with { type: 'json' };
 import en from '#content/i18n/failure-points.en.json' with { type: 'json' };
 import type { Outcome } from '#course/models/architecture/failure-points.ts';
-import type { Lang } from '#i18n/language.ts';
-import { textsFor } from '#i18n/texts.ts';
+import { type Lang, textsFor } from '../../../authoring.ts';
 import type { Settings } from './settings.ts';
 
 export const failureTexts = (lang: Lang) => textsFor(lang, { de, en });

@@ -4,8 +4,7 @@
  */
 
 import { formatHours } from '#availability/notation/duration.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Legend } from '../../../ui/readouts/Legend.tsx';
+import { Legend, useLang } from '../../../authoring.ts';
 import { CellPicture } from './CellPicture.tsx';
 import type { RulerSettings, RulerView } from './model.ts';
 import { rulerTexts } from './texts.ts';

@@ -2,8 +2,7 @@
 import { slideClassOf } from '#availability/classes.ts';
 import { formatHours } from '#availability/notation/duration.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
-import { sharedTexts } from '../../../ui/controls/texts.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { sharedTexts, useLang } from '../../../authoring.ts';
 import type { RulerSettings, RulerView } from './model.ts';
 import { rulerTexts } from './texts.ts';
 

@@ -1,10 +1,12 @@
 /** Shows how much downtime a given number of nines allows per year, month or week. */
-import { Choice } from '../../../ui/controls/Choice.tsx';
-import { PercentField } from '../../../ui/controls/PercentField.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  Choice,
+  LinkedFrame,
+  PercentField,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import { DowntimeGrids } from './DowntimeGrids.tsx';
 import { ANSWERS, allowedDowntimeAnswer } from './guess.ts';
 import { Headline } from './Headline.tsx';

@@ -6,9 +6,7 @@ import { slideClasses } from '#availability/classes.ts';
 import { formatDuration } from '#availability/notation/duration.ts';
 import { significant } from '#availability/notation/format-number.ts';
 import { formatPercentExactly } from '#availability/notation/percent.ts';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Table } from '../../../ui/readouts/Table.tsx';
+import { Disclosure, Table, useLang } from '../../../authoring.ts';
 import { rulerTexts } from './texts.ts';
 
 export function TalkFigures() {

@@ -1,5 +1,5 @@
 /** The nines ruler's initial settings and their URL encoding. */
-import { linkCodec, oneOf, share } from '../../../ui/controls/link-fields.ts';
+import { linkCodec, oneOf, share } from '../../../authoring.ts';
 import { availabilityRange, type RulerSettings, rulerPeriods } from './model.ts';
 
 export type RulerPreset = RulerSettings['period'];

@@ -2,8 +2,7 @@
 import { formatHours } from '#availability/notation/duration.ts';
 import { formatNumber, significant, upToDecimals } from '#availability/notation/format-number.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
-import type { Lang } from '#i18n/language.ts';
-import { sharedTexts } from '../../../ui/controls/texts.ts';
+import { type Lang, sharedTexts } from '../../../authoring.ts';
 import type { RulerSettings, RulerView } from './model.ts';
 import { rulerTexts } from './texts.ts';
 

@@ -8,9 +8,7 @@ import { formatHours } from '#availability/notation/duration.ts';
 import { exact, formatNumber } from '#availability/notation/format-number.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
 import type { Readings, TimelineView } from '#course/models/outage-timeline/model.ts';
-import { FormulaStep } from '../../../ui/formula/FormulaStep.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Figures } from '../../../ui/readouts/Figures.tsx';
+import { Figures, FormulaStep, useLang } from '../../../authoring.ts';
 import { hoursText } from './summary.ts';
 import { timelineTexts } from './texts.ts';
 

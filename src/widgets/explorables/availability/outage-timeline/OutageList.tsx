@@ -7,9 +7,7 @@ import {
   startRange,
   type TimelineSettings,
 } from '#course/models/outage-timeline/model.ts';
-import { DurationField } from '../../../ui/controls/DurationField.tsx';
-import { RowList } from '../../../ui/controls/RowList.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { DurationField, RowList, useLang } from '../../../authoring.ts';
 import { timelineTexts } from './texts.ts';
 
 const units: readonly TimeUnit[] = ['min', 'h', 'd'];

@@ -2,14 +2,16 @@
 import type { TimeUnit } from '#availability/notation/time-unit.ts';
 import { splitLongest } from '#course/models/outage-timeline/edit.ts';
 import { evaluateTimeline, maximumOutages, recordRange } from '#course/models/outage-timeline/model.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Choice } from '../../../ui/controls/Choice.tsx';
-import { DurationField } from '../../../ui/controls/DurationField.tsx';
-import { Presets } from '../../../ui/controls/Presets.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  Button,
+  Choice,
+  DurationField,
+  LinkedFrame,
+  Presets,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import { TRENDS, trendAfterSplit } from './guess.ts';
 import { OutageList } from './OutageList.tsx';
 import { Strips } from './Strips.tsx';

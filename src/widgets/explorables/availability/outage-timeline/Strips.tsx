@@ -10,8 +10,7 @@ import {
   type TimelineView,
   toFieldDuration,
 } from '#course/models/outage-timeline/model.ts';
-import type { Lang } from '#i18n/language.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { type Lang, useLang } from '../../../authoring.ts';
 import { Strip } from './Strip.tsx';
 import { hoursText } from './summary.ts';
 import { timelineTexts } from './texts.ts';

@@ -6,7 +6,7 @@ import {
   startRange,
   type TimelineSettings,
 } from '#course/models/outage-timeline/model.ts';
-import { duration, linkCodec, list, oneOf, row } from '../../../ui/controls/link-fields.ts';
+import { duration, linkCodec, list, oneOf, row } from '../../../authoring.ts';
 
 /**
  * The example timelines. `tight` has 10 h of repair per 100 h of uptime, so it matters whether the MTBF includes the

@@ -3,7 +3,7 @@ import { formatDuration } from '#availability/notation/duration.ts';
 import { significant } from '#availability/notation/format-number.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
 import type { TimelineSettings, TimelineView } from '#course/models/outage-timeline/model.ts';
-import type { Lang } from '#i18n/language.ts';
+import type { Lang } from '../../../authoring.ts';
 import { timelineTexts } from './texts.ts';
 
 /**

@@ -2,9 +2,7 @@
 import '../../../ui/drawings/meter.css';
 import { formatHours } from '#availability/notation/duration.ts';
 import type { Architecture } from '#course/three-architectures/architectures.ts';
-import type { Lang } from '#i18n/language.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Legend } from '../../../ui/readouts/Legend.tsx';
+import { type Lang, Legend, useLang } from '../../../authoring.ts';
 import { ArchitectureTable } from '../three-architectures/ArchitectureTable.tsx';
 import { comparisonTexts } from '../three-architectures/texts.ts';
 import { bins, type DowntimeStatistics } from './model.ts';

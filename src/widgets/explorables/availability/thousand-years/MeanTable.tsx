@@ -4,7 +4,7 @@
  */
 import { formatHours } from '#availability/notation/duration.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { useLang } from '../../../authoring.ts';
 import { ArchitectureTable } from '../three-architectures/ArchitectureTable.tsx';
 import { comparisonTexts } from '../three-architectures/texts.ts';
 import { type DowntimeStatistics, type Expectation, hoursOf, unavailabilityOf } from './model.ts';

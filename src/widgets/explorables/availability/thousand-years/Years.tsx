@@ -2,12 +2,7 @@
 import { formatHours } from '#availability/notation/duration.ts';
 import { exact, formatNumber } from '#availability/notation/format-number.ts';
 import { architectures } from '#course/three-architectures/architectures.ts';
-import { Choice } from '../../../ui/controls/Choice.tsx';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { JobBar } from '../../../ui/job/JobBar.tsx';
+import { Choice, Disclosure, JobBar, LinkedFrame, useLang, withErrorBoundary } from '../../../authoring.ts';
 import { comparisonTexts } from '../three-architectures/texts.ts';
 import { Bars, Counts } from './Distribution.tsx';
 import { ANSWERS, outageFreeYearsAnswer } from './guess.ts';

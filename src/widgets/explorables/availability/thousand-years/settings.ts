@@ -3,7 +3,7 @@
  * change.
  */
 import type { FailureRates } from '#course/three-architectures/random-faults.ts';
-import { linkCodec, oneOf } from '../../../ui/controls/link-fields.ts';
+import { linkCodec, oneOf } from '../../../authoring.ts';
 
 /** The choices for the percentage of node failures that are common-cause failures, which hit all nodes at once. */
 export const commonShares = ['0', '5', '10'] as const;

@@ -1,8 +1,7 @@
 /** The texts of the thousand-year simulation. */
 import de from '#content/i18n/thousand-years.de.json' with { type: 'json' };
 import en from '#content/i18n/thousand-years.en.json' with { type: 'json' };
-import type { Lang } from '#i18n/language.ts';
-import { type Texts, textsFor } from '#i18n/texts.ts';
+import { type Lang, type Texts, textsFor } from '../../../authoring.ts';
 
 export type YearsText = keyof typeof de;
 

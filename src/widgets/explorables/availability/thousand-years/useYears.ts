@@ -1,8 +1,7 @@
 /** Holds the settings of the thousand-year simulation, runs it in the worker and collects the results. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Architecture } from '#course/three-architectures/architectures.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { useJob } from '../../../ui/job/useJob.ts';
+import { useJob, useLinkedSettings } from '../../../authoring.ts';
 import { expectations, summarise, type YearsPart } from './model.ts';
 import { requestOf, type YearsRequest, yearsCodec } from './settings.ts';
 

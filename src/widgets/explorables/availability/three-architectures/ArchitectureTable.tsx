@@ -1,5 +1,5 @@
 /** A table with one row per architecture. On a phone, each cell is labelled with its `data-label`. */
-import { Table, type TableProps } from '../../../ui/readouts/Table.tsx';
+import { Table, type TableProps } from '../../../authoring.ts';
 import './architecture-table.css';
 
 export function ArchitectureTable(props: TableProps) {

@@ -1,10 +1,7 @@
 /** The editable list of faults, each with its kind and time. */
 import type { TimeUnit } from '#availability/notation/time-unit.ts';
 import { faultKinds } from '#course/three-architectures/timeline.ts';
-import { DurationField } from '../../../ui/controls/DurationField.tsx';
-import { RowList } from '../../../ui/controls/RowList.tsx';
-import { Select } from '../../../ui/controls/Select.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { DurationField, RowList, Select, useLang } from '../../../authoring.ts';
 import { faultsMax, faultTimeRange, type PlannedFault } from './settings.ts';
 import { comparisonTexts } from './texts.ts';
 

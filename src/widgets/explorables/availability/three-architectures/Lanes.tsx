@@ -5,12 +5,16 @@
 import { useState } from 'preact/hooks';
 import { architectures } from '#course/three-architectures/architectures.ts';
 import type { Timeline } from '#course/three-architectures/timeline.ts';
-import { clockText } from '#i18n/duration.ts';
-import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
-import { Lane, type Span } from '../../../ui/chart/Lanes.tsx';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Legend } from '../../../ui/readouts/Legend.tsx';
+import {
+  Chart,
+  Checkbox,
+  clockText,
+  Lane,
+  Legend,
+  type Plot,
+  type Span,
+  useLang,
+} from '../../../authoring.ts';
 import { ticksOf, wholeAxis, zoomedAxisOf } from './axis.ts';
 import type { TimeRange } from './result.ts';
 import { summaryText } from './summary.ts';

@@ -5,9 +5,8 @@
 import { formatDuration } from '#availability/notation/duration.ts';
 import { exact, formatNumber } from '#availability/notation/format-number.ts';
 import { type Architecture, architectures } from '#course/three-architectures/architectures.ts';
-import type { Lang } from '#i18n/language.ts';
+import { type Lang, useLang } from '../../../authoring.ts';
 import type { Bet } from '../../../study/bet/model.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
 import { ArchitectureTable } from './ArchitectureTable.tsx';
 import type { ArchitectureResult } from './result.ts';
 import { comparisonTexts } from './texts.ts';

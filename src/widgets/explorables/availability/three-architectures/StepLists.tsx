@@ -1,6 +1,6 @@
 /** A collapsible list of events for each architecture. */
 import { architectures } from '#course/three-architectures/architectures.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { useLang } from '../../../authoring.ts';
 import { Steps } from '../../../workbench/timeline/Steps.tsx';
 import { comparisonTexts } from './texts.ts';
 import type { ShownResults } from './useComparison.ts';

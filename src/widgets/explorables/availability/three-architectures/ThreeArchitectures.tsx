@@ -4,16 +4,18 @@
  */
 import { architectures } from '#course/three-architectures/architectures.ts';
 import { masterLocations, presetNames } from '#course/three-architectures/timeline.ts';
+import {
+  Button,
+  Choice,
+  ClickerSteps,
+  Disclosure,
+  JobBar,
+  LinkedFrame,
+  Select,
+  useLang,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import { usePlacedBet } from '../../../study/bet/usePlacedBet.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Choice } from '../../../ui/controls/Choice.tsx';
-import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
-import { Select } from '../../../ui/controls/Select.tsx';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { JobBar } from '../../../ui/job/JobBar.tsx';
 import './three-architectures.css';
 import { FaultList } from './FaultList.tsx';
 import { ANSWERS, fasterToRecover } from './guess.ts';

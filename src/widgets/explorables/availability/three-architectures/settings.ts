@@ -14,7 +14,7 @@ import {
   presetNames,
   type Timeline,
 } from '#course/three-architectures/timeline.ts';
-import { duration, linkCodec, list, oneOf, row } from '../../../ui/controls/link-fields.ts';
+import { duration, linkCodec, list, oneOf, row } from '../../../authoring.ts';
 
 export interface PlannedFault {
   readonly kind: FaultKind;

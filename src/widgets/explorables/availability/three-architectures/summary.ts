@@ -1,7 +1,7 @@
 /** The architecture comparison's live summary sentence. */
 import { exact, formatNumber } from '#availability/notation/format-number.ts';
 import { architectures } from '#course/three-architectures/architectures.ts';
-import type { Lang } from '#i18n/language.ts';
+import type { Lang } from '../../../authoring.ts';
 import { comparisonTexts } from './texts.ts';
 import type { ShownResults } from './useComparison.ts';
 

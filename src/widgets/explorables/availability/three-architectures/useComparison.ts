@@ -4,9 +4,7 @@
  */
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { Architecture } from '#course/three-architectures/architectures.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { useJob } from '../../../ui/job/useJob.ts';
+import { useJob, useLang, useLinkedSettings } from '../../../authoring.ts';
 import type { ComparisonPart, ComparisonRequest } from './request.ts';
 import type { ArchitectureResult, ComparisonResult } from './result.ts';
 import { comparisonCodec, presetSettings, timelineOf } from './settings.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { ComponentChildren } from 'preact';
-import { Wires } from '../../../ui/drawings/Wires.tsx';
+import { Wires } from '../../../authoring.ts';
 
 interface Props {
   readonly nodes: number;

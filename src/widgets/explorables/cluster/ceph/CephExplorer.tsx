@@ -1,7 +1,7 @@
 /** Ceph's placement and write path, or its behaviour when nodes and disks fail. */
 import '../../../workbench/picture/picture.css';
 import '../../../ui/controls/fields.css';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../../authoring.ts';
 import './ceph-explorer.css';
 import { FailureTest } from './FailureTest.tsx';
 import type { Topic } from './settings.ts';

@@ -1,6 +1,5 @@
 /** The shop above the Ceph nodes, with the state of its reads and writes. */
-import { GuestMark } from '../../../ui/drawings/GuestMark.tsx';
-import { Status, type Tone } from '../../../ui/drawings/StatusIcon.tsx';
+import { GuestMark, Status, type Tone } from '../../../authoring.ts';
 
 export function Client({ tone, children }: { readonly tone: Tone; readonly children: string }) {
   return (

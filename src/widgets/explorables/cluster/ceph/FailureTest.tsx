@@ -12,15 +12,17 @@ import {
   OUT_SECONDS,
   POOL_SIZE,
 } from '#course/models/architecture/ceph-model.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { Presets } from '../../../ui/controls/Presets.tsx';
-import { CountMeter } from '../../../ui/drawings/Meter.tsx';
-import { Status } from '../../../ui/drawings/StatusIcon.tsx';
-import { Wires } from '../../../ui/drawings/Wires.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  Button,
+  Checkbox,
+  CountMeter,
+  LinkedFrame,
+  Presets,
+  Status,
+  useLang,
+  useLinkedSettings,
+  Wires,
+} from '../../../authoring.ts';
 import { Client } from './Client.tsx';
 import { failureAnswerOf } from './guess.ts';
 import { Nodes } from './Nodes.tsx';

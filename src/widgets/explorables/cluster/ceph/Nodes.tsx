@@ -6,8 +6,7 @@ import '../../../ui/drawings/handle.css';
 import { type CephPart, type CephState, hostsOf, POOL_SIZE } from '#course/models/architecture/ceph-model.ts';
 import type { GroupState } from '#simulator/ceph/groups.ts';
 import type { Osd } from '#simulator/ceph/types.ts';
-import { NodeBox, PowerButton } from '../../../ui/drawings/Node.tsx';
-import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { NodeBox, PowerButton, Status } from '../../../authoring.ts';
 import type { CephTexts } from './texts.ts';
 
 interface Props {

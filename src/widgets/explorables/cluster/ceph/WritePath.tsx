@@ -1,12 +1,7 @@
 /** Follows one write from the VM to three OSDs and back. */
 
 import { groupOfObject } from '#course/models/architecture/ceph-model.ts';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { Slider } from '../../../ui/controls/Slider.tsx';
-import { Stepper } from '../../../ui/controls/Stepper.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { Checkbox, LinkedFrame, Slider, Stepper, useLang, useLinkedSettings } from '../../../authoring.ts';
 import { Arrows } from './Arrows.tsx';
 import { Client } from './Client.tsx';
 import { writeAnswerOf } from './guess.ts';

@@ -8,7 +8,7 @@ import {
   list,
   optional,
   whole,
-} from '../../../ui/controls/link-fields.ts';
+} from '../../../authoring.ts';
 
 export const OBJECT_COUNT = 16;
 /** The steps of one Ceph write, in order. */

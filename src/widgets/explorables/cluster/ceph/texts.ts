@@ -2,8 +2,7 @@
 import de from '#content/i18n/ceph.de.json' with { type: 'json' };
 import en from '#content/i18n/ceph.en.json' with { type: 'json' };
 import { type CephState, majorityOf, POOL_SIZE } from '#course/models/architecture/ceph-model.ts';
-import type { Lang } from '#i18n/language.ts';
-import { textsFor } from '#i18n/texts.ts';
+import { type Lang, textsFor } from '../../../authoring.ts';
 import type { Settings } from './settings.ts';
 
 export const cephTexts = (lang: Lang) => textsFor(lang, { de, en });

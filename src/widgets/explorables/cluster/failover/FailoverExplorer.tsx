@@ -1,19 +1,22 @@
 /** Shows an HA failover second by second: why it takes minutes, and what shorter timeouts would do. */
 
-import { Button, LinkButton } from '../../../ui/controls/Button.tsx';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
-import { Player } from '../../../ui/controls/Player.tsx';
-import { Presets } from '../../../ui/controls/Presets.tsx';
-import { Slider } from '../../../ui/controls/Slider.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { fragmentTo } from '../../../ui/frame/fragment.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
+import {
+  Button,
+  Checkbox,
+  ClickerSteps,
+  fragmentTo,
+  LinkButton,
+  LinkedFrame,
+  Player,
+  Presets,
+  pagePath,
+  Slider,
+  secondsText,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import '../timed.css';
-import { secondsText } from '#i18n/duration.ts';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { pagePath } from '../../../ui/frame/page-path.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import './failover.css';
 import { ANSWERS, answerOf, sliderTimeAfterFailure } from './guess.ts';
 import { Lanes } from './Lanes.tsx';

@@ -3,9 +3,16 @@
  * at their last renewal by the failed node's Local Resource Manager (LRM).
  */
 import { useRef } from 'preact/hooks';
-import { secondsText } from '#i18n/duration.ts';
-import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
-import { Cursor, fittingLabel, Lane, NO_SCALE, type Span } from '../../../ui/chart/Lanes.tsx';
+import {
+  Chart,
+  Cursor,
+  fittingLabel,
+  Lane,
+  NO_SCALE,
+  type Plot,
+  type Span,
+  secondsText,
+} from '../../../authoring.ts';
 import type { FailoverTimeline, Phase } from './model.ts';
 import { RANGES, type Settings, type Setup } from './settings.ts';
 import type { FailoverTexts } from './texts.ts';

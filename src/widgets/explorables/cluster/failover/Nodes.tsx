@@ -1,9 +1,6 @@
 /** Shows the failed node and the surviving node at the time selected on the failover explorer's slider. */
 import type { ComponentChildren } from 'preact';
-import { secondsText } from '#i18n/duration.ts';
-import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
-import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
-import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
+import { LevelMeter, NodePair, PairedNode, secondsText, type Tone } from '../../../authoring.ts';
 import { type FailoverTimeline, type Phase, phaseAt } from './model.ts';
 import type { Settings } from './settings.ts';
 import type { FailoverTexts } from './texts.ts';

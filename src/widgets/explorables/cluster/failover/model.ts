@@ -3,7 +3,7 @@
  * failure.
  */
 import { type FailoverTimes, failoverTimes } from '#course/models/cluster/failover-timeline.ts';
-import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
+import type { Tone } from '../../../authoring.ts';
 import type { Settings, Setup } from './settings.ts';
 
 const TONES = {

@@ -1,6 +1,6 @@
 /** The failover explorer's settings, presets and link format. All times are in seconds. */
 import type { HaTimeouts } from '#course/models/cluster/failover-timeline.ts';
-import { linkCodec, sliders } from '../../../ui/controls/link-fields.ts';
+import { linkCodec, sliders } from '../../../authoring.ts';
 
 /**
  * The explorer's variants. `fencing`: PMX1 is isolated and the timeouts can be changed. `mttr`: PMX1 loses power and

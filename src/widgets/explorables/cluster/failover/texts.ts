@@ -1,8 +1,7 @@
 /** The failover explorer's texts, and the summary sentence that describes a failover. */
 import de from '#content/i18n/failover.de.json' with { type: 'json' };
 import en from '#content/i18n/failover.en.json' with { type: 'json' };
-import type { Lang } from '#i18n/language.ts';
-import { textsFor } from '#i18n/texts.ts';
+import { type Lang, textsFor } from '../../../authoring.ts';
 import type { FailoverTimeline } from './model.ts';
 import type { Topic } from './settings.ts';
 

@@ -1,8 +1,6 @@
 /** Draws the guest's memory pages on the source and target nodes of a live migration. */
 import { MoveRight } from 'lucide-preact';
-import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
-import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { NodePair, PairedNode, type Tone, useLang } from '../../../authoring.ts';
 import { COLUMNS, type MigrationState, ROWS } from './model.ts';
 import { PAGE_STATES, Pages } from './Pages.tsx';
 import { migrationTexts } from './texts.ts';

@@ -6,19 +6,23 @@
 import { formatNumber } from '#availability/notation/format-number.ts';
 import type { MigrationPlan } from '#course/models/cluster/migration-plan.ts';
 import { gibPerSecond } from '#course/models/cluster/precopy.ts';
-import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
-import { Cursor, Lane } from '../../../ui/chart/Lanes.tsx';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
-import { Player } from '../../../ui/controls/Player.tsx';
-import { Presets } from '../../../ui/controls/Presets.tsx';
-import { Slider } from '../../../ui/controls/Slider.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import {
+  Chart,
+  Checkbox,
+  ClickerSteps,
+  Cursor,
+  Lane,
+  LinkedFrame,
+  Player,
+  type Plot,
+  Presets,
+  Slider,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+  withUnit,
+} from '../../../authoring.ts';
 import '../timed.css';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { withUnit } from '../../../ui/text/units.ts';
 import { Memory } from './Memory.tsx';
 import './migration.css';
 import { answerOf, migrationStateAt, planOf, positionAt } from './model.ts';

@@ -2,9 +2,7 @@
 import de from '#content/i18n/migration.de.json' with { type: 'json' };
 import en from '#content/i18n/migration.en.json' with { type: 'json' };
 import type { MigrationPlan } from '#course/models/cluster/migration-plan.ts';
-import { durationText } from '#i18n/duration.ts';
-import type { Lang } from '#i18n/language.ts';
-import { textsFor } from '#i18n/texts.ts';
+import { durationText, type Lang, textsFor } from '../../../authoring.ts';
 
 export const migrationTexts = (lang: Lang) => textsFor(lang, { de, en });
 

@@ -4,7 +4,7 @@
  */
 
 import { Fragment } from 'preact';
-import { QDeviceMark } from '../../../ui/drawings/Node.tsx';
+import { QDeviceMark } from '../../../authoring.ts';
 import { nodeName, withIdToggled } from './model.ts';
 import { NodeCard } from './NodeCard.tsx';
 import { LinkToggle, PowerToggle, type View, VoteCount } from './parts.tsx';

@@ -3,10 +3,7 @@
  * also shows a guest, a `pvecm expected 1` button or the node's copy of a file.
  */
 
-import { Button } from '../../../ui/controls/Button.tsx';
-import { GuestMark } from '../../../ui/drawings/GuestMark.tsx';
-import { NodeBox } from '../../../ui/drawings/Node.tsx';
-import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { Button, GuestMark, NodeBox, Status } from '../../../authoring.ts';
 import { type NodeTone, nodeName, withIdToggled } from './model.ts';
 import { PowerToggle, type View } from './parts.tsx';
 import { TOPICS } from './settings.ts';

@@ -3,12 +3,8 @@
  * which fence themselves.
  */
 import { useState } from 'preact/hooks';
-import { Presets } from '../../../ui/controls/Presets.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { LinkedFrame, Presets, useLang, useLinkedSettings, withErrorBoundary } from '../../../authoring.ts';
 import '../../../workbench/picture/picture.css';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Drawing } from './Drawing.tsx';
 import './explorer.css';
 import './layout.css';

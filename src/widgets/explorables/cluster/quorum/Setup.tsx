@@ -1,7 +1,5 @@
 /** The quorum explorer's controls for the cluster configuration: its size, the QDevice, HA and each node's votes. */
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { SelectInput } from '../../../ui/controls/Select.tsx';
-import { Slider } from '../../../ui/controls/Slider.tsx';
+import { Checkbox, SelectInput, Slider } from '../../../authoring.ts';
 import { nodeName, upTo, withNodeCount } from './model.ts';
 import type { View } from './parts.tsx';
 import { NODES_MAX, type Settings, VOTES_MAX } from './settings.ts';

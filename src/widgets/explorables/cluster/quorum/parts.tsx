@@ -2,9 +2,7 @@
 
 import { Scissors } from 'lucide-preact';
 import '../../../ui/drawings/handle.css';
-import { CountMeter } from '../../../ui/drawings/Meter.tsx';
-import { PowerButton } from '../../../ui/drawings/Node.tsx';
-import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
+import { CountMeter, PowerButton, StatusIcon } from '../../../authoring.ts';
 import type { Outcome, Segment } from './model.ts';
 import type { Settings, Topic } from './settings.ts';
 import type { QuorumTexts } from './texts.ts';

@@ -1,13 +1,5 @@
 /** The quorum explorer's settings, presets and link format. Lists of nodes hold node IDs, starting at 1. */
-import {
-  flag,
-  type LinkFields,
-  linkCodec,
-  list,
-  oneOf,
-  optional,
-  whole,
-} from '../../../ui/controls/link-fields.ts';
+import { flag, type LinkFields, linkCodec, list, oneOf, optional, whole } from '../../../authoring.ts';
 
 export const NODES_MAX = 7;
 export const VOTES_MAX = 3;

@@ -2,8 +2,7 @@
 
 import de from '#content/i18n/quorum.de.json' with { type: 'json' };
 import en from '#content/i18n/quorum.en.json' with { type: 'json' };
-import { type Lang, LOCALES } from '#i18n/language.ts';
-import { textsFor } from '#i18n/texts.ts';
+import { type Lang, LOCALES, textsFor } from '../../../authoring.ts';
 import { type NodeTone, nodeName, type Outcome } from './model.ts';
 import type { Settings } from './settings.ts';
 

@@ -3,9 +3,7 @@
  * replica below.
  */
 import type { Run } from '#course/models/cluster/replication-timeline.ts';
-import { durationText } from '#i18n/duration.ts';
-import type { Plot } from '../../../ui/chart/Chart.tsx';
-import { Cursor, Lane } from '../../../ui/chart/Lanes.tsx';
+import { Cursor, durationText, Lane, type Plot } from '../../../authoring.ts';
 import type { ReplicationHour } from './model.ts';
 import type { Settings } from './settings.ts';
 import type { ReplicationTexts } from './texts.ts';

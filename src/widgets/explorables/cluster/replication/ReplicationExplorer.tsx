@@ -1,19 +1,21 @@
 /** A widget in which the learner drags a node crash along an hour of replication runs to see how much data is lost. */
 
-import { durationText } from '#i18n/duration.ts';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Figures } from '../../../ui/readouts/Figures.tsx';
+import {
+  Button,
+  Chart,
+  durationText,
+  Figures,
+  LinkedFrame,
+  NO_SCALE,
+  Presets,
+  Slider,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+  withUnit,
+} from '../../../authoring.ts';
 import '../../../ui/drawings/drawing.css';
 import '../timed.css';
-import { Chart } from '../../../ui/chart/Chart.tsx';
-import { NO_SCALE } from '../../../ui/chart/Lanes.tsx';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Presets } from '../../../ui/controls/Presets.tsx';
-import { Slider } from '../../../ui/controls/Slider.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { withUnit } from '../../../ui/text/units.ts';
 import { Marks } from './Marks.tsx';
 import { answerOf, clockText, type ReplicationHour, simulateHour } from './model.ts';
 import './replication.css';

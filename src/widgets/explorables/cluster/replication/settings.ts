@@ -1,5 +1,5 @@
 /** The replication explorer's settings, presets and link format. */
-import { linkCodec, sliders } from '../../../ui/controls/link-fields.ts';
+import { linkCodec, sliders } from '../../../authoring.ts';
 
 export const HOUR_S = 3600;
 

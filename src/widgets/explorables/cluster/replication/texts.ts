@@ -1,9 +1,7 @@
 /** The replication explorer's texts, and the summary sentence that describes the data lost in the crash. */
 import de from '#content/i18n/replication.de.json' with { type: 'json' };
 import en from '#content/i18n/replication.en.json' with { type: 'json' };
-import { durationText } from '#i18n/duration.ts';
-import type { Lang } from '#i18n/language.ts';
-import { textsFor } from '#i18n/texts.ts';
+import { durationText, type Lang, textsFor } from '../../../authoring.ts';
 import { clockText, type ReplicationHour } from './model.ts';
 
 export const replicationTexts = (lang: Lang) => textsFor(lang, { de, en });

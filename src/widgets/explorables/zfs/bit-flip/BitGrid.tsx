@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { bitOf } from '#course/models/storage/block-checksum.ts';
 import { WRITTEN } from '#course/models/storage/mirrors.ts';
-import { indices } from '../../../ui/controls/indices.ts';
+import { indices } from '../../../authoring.ts';
 import type { BitFlipTexts } from './texts.ts';
 
 interface Props {

@@ -3,7 +3,7 @@
  * account balance.
  */
 import type { ComponentChildren } from 'preact';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { Button, Status, useActionLog, useLang, withErrorBoundary } from '../../../authoring.ts';
 import '../../../ui/drawings/disk.css';
 import { shortChecksum } from '#course/models/storage/block-checksum.ts';
 import {
@@ -13,10 +13,6 @@ import {
   type Mirrors,
   WRITTEN,
 } from '#course/models/storage/mirrors.ts';
-import { useActionLog } from '../../../ui/controls/action-log.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Status } from '../../../ui/drawings/StatusIcon.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { BlockFrame, Lane, Moves, Result } from '../block-parts/parts.tsx';
 import { BitGrid, printable } from './BitGrid.tsx';
 import './mirror.css';

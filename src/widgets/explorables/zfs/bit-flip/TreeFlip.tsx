@@ -20,13 +20,16 @@ import {
   type TreeBlock,
   versionOf,
 } from '#course/models/storage/checksum-tree.ts';
-import { useActionLog } from '../../../ui/controls/action-log.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { Select } from '../../../ui/controls/Select.tsx';
-import { Status, StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import {
+  Button,
+  Checkbox,
+  Select,
+  Status,
+  StatusIcon,
+  useActionLog,
+  useLang,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import { BlockFrame, Moves, Result } from '../block-parts/parts.tsx';
 import { blockInFocus, isQuestionPool, TREE_PRESETS, treeCodec, treeOutcome } from './settings.ts';
 import { type BitFlipTexts, bitFlipTexts, COPY_TONES } from './texts.ts';

@@ -11,8 +11,7 @@ import {
   type TreeAction,
 } from '#course/models/storage/checksum-tree.ts';
 import { type MirrorAction, type Mirrors, WRITTEN } from '#course/models/storage/mirrors.ts';
-import { actionCodec } from '../../../ui/controls/action-log.ts';
-import { indices } from '../../../ui/controls/indices.ts';
+import { actionCodec, indices } from '../../../authoring.ts';
 
 /** The default bit flip: sets bit 4 on the first disk, which turns the stored digit 1 into a 9. */
 export const FLIP = ['set', 0, 4, 1] as const;

@@ -1,9 +1,7 @@
 import de from '#content/i18n/bit-flip.de.json' with { type: 'json' };
 import en from '#content/i18n/bit-flip.en.json' with { type: 'json' };
 import type { CopyStatus } from '#course/models/storage/self-healing.ts';
-import type { Lang } from '#i18n/language.ts';
-import { textsFor } from '#i18n/texts.ts';
-import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
+import { type Lang, type Tone, textsFor } from '../../../authoring.ts';
 
 export const bitFlipTexts = (lang: Lang) => textsFor(lang, { de, en });
 export type BitFlipTexts = ReturnType<typeof bitFlipTexts>;

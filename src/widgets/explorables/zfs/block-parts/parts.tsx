@@ -3,15 +3,18 @@
 import type { ComponentChildren } from 'preact';
 import de from '#content/i18n/block-parts.de.json' with { type: 'json' };
 import en from '#content/i18n/block-parts.en.json' with { type: 'json' };
-import { textsFor } from '#i18n/texts.ts';
-import { ACTIONS_MAX } from '../../../ui/controls/action-log.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Presets } from '../../../ui/controls/Presets.tsx';
-import { Status, type Tone } from '../../../ui/drawings/StatusIcon.tsx';
-import type { GuessProps } from '../../../ui/frame/Guess.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  ACTIONS_MAX,
+  Button,
+  type GuessProps,
+  LinkedFrame,
+  type LinkedSettings,
+  Presets,
+  Status,
+  type Tone,
+  textsFor,
+  useLang,
+} from '../../../authoring.ts';
 import './parts.css';
 
 interface FrameProps<Settings, Name extends string> {

@@ -1,7 +1,6 @@
 /** Lists the steps of a ZFS pool's capacity calculation, each with its formula and size. */
 
-import { useLang } from '../../../ui/frame/lang.ts';
-import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
+import { binaryText, decimalText, useLang } from '../../../authoring.ts';
 import type { CapacityStep } from './capacity-steps.ts';
 
 /** Formats a total, or a change with its typographic sign. */

@@ -3,12 +3,14 @@ import { useMemo } from 'preact/hooks';
 import { capacityAdapter } from '#course/models/capacity-calculator/adapter.ts';
 import { capacityViewOf } from '#course/models/capacity-calculator/model.ts';
 import { type CapacityPreset, presetDesigns } from '#course/models/capacity-calculator/presets.ts';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { MoreInColumn } from '../../../ui/frame/MoreInColumn.tsx';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  Disclosure,
+  LinkedFrame,
+  MoreInColumn,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import { terminalLink } from '../../../workbench/scene/zfs-sandbox-link.ts';
 import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { CommandField } from './CommandField.tsx';

@@ -2,11 +2,7 @@
 import { commandNotes, readCommand, writeCommand } from '#course/models/capacity-calculator/command-line.ts';
 import type { LineIssue } from '#course/models/capacity-calculator/line-issue.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';
-import { announced } from '../../../ui/announce/announced.ts';
-import { useDraft } from '../../../ui/controls/useDraft.ts';
-import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { pagePath } from '../../../ui/frame/page-path.ts';
+import { announced, CopyButton, pagePath, useDraft, useLang } from '../../../authoring.ts';
 import { ForceNote } from '../pool-setup/ForceNote.tsx';
 import type { EditorProps } from './props.ts';
 import { issueSentence } from './refusal-text.ts';

@@ -5,7 +5,7 @@ import { type Design, maxRackSlots } from '#course/models/pool-setup/design.ts';
 import { vdevKinds } from '#course/models/pool-setup/edit.ts';
 import { writeRack, writeVdevs } from '#course/models/pool-setup/notation.ts';
 import { diskCount, type PoolRows, toRows, withRows } from '#course/models/pool-setup/rows.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { useLang } from '../../../authoring.ts';
 import { ONE_MIRROR, RowsEditor } from '../pool-setup/RowsEditor.tsx';
 import type { EditorProps } from './props.ts';
 import { capacityTexts } from './texts.ts';

@@ -5,8 +5,7 @@ import { arrangedSlots, withDisks } from '#course/models/capacity-calculator/lay
 import { followRecommendation } from '#course/models/capacity-calculator/recommendation.ts';
 import { blockSizeKinds, type Design, maxRackSlots } from '#course/models/pool-setup/design.ts';
 import { type DiskRow, diskRow, sizesOf } from '#course/models/pool-setup/rows.ts';
-import { Select } from '../../../ui/controls/Select.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { Select, useLang } from '../../../authoring.ts';
 import { SizeField } from '../pool-setup/RowFields.tsx';
 import { TWO_DISKS } from '../pool-setup/RowsEditor.tsx';
 import { setupTexts } from '../pool-setup/texts.ts';

@@ -2,11 +2,8 @@
 
 import { exact, formatNumber } from '#availability/notation/format-number.ts';
 import type { CapacityResult } from '#course/models/capacity-calculator/model.ts';
-import type { Lang } from '#i18n/language.ts';
 import type { SurvivalChance } from '#simulator/zfs/vdev/survival.ts';
-import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Table } from '../../../ui/readouts/Table.tsx';
+import { type Lang, LevelMeter, Table, useLang } from '../../../authoring.ts';
 import { shareText } from './labels.ts';
 import { capacityTexts } from './texts.ts';
 

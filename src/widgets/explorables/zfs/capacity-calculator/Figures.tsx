@@ -7,14 +7,18 @@ import type { CapacityResult } from '#course/models/capacity-calculator/model.ts
 import { ASSUMPTIONS } from '#course/models/cluster-planner/needs.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';
 import type { SharedPool } from '#course/models/pool-setup/handover.ts';
-import { LinkButton } from '../../../ui/controls/Button.tsx';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { encodeFields, formatFragment } from '../../../ui/frame/fragment.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { pagePath } from '../../../ui/frame/page-path.ts';
-import { Figures } from '../../../ui/readouts/Figures.tsx';
-import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
-import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import {
+  binaryText,
+  Disclosure,
+  decimalText,
+  encodeFields,
+  Figures,
+  formatFragment,
+  LinkButton,
+  pagePath,
+  useLang,
+  zfsSizeText,
+} from '../../../authoring.ts';
 import { withChecksum } from '../pool-setup/checksum.ts';
 import { encodePool, POOL_FRAGMENT_KEY } from '../pool-setup/pool-link.ts';
 import { mayFailText, percentText, speedText } from './labels.ts';

@@ -12,11 +12,7 @@ import {
 import type { Design } from '#course/models/pool-setup/design.ts';
 import { problemsOf } from '#course/models/pool-setup/problems.ts';
 import { isData } from '#course/models/pool-setup/purpose.ts';
-import type { Lang } from '#i18n/language.ts';
-import { announced } from '../../../ui/announce/announced.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Table } from '../../../ui/readouts/Table.tsx';
-import { decimalText } from '../../../ui/text/byte-text.ts';
+import { announced, decimalText, type Lang, Table, useLang } from '../../../authoring.ts';
 import { mayFailText, percentText, speedText } from './labels.ts';
 import type { EditorProps } from './props.ts';
 import { describeVdevs } from './summary.ts';

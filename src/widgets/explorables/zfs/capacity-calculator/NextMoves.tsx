@@ -5,9 +5,7 @@
 import type { ShownMove } from '#course/models/capacity-calculator/model.ts';
 import { moveCommand } from '#course/models/capacity-calculator/move-command.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';
-import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
-import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { BootWarning, StatusIcon, useLang } from '../../../authoring.ts';
 import { refusalText } from './refusal-text.ts';
 import { type CapacityText, capacityTexts } from './texts.ts';
 

@@ -1,12 +1,7 @@
 /** Form fields for the pool's ashift, block size, compression ratio, OpenZFS version and `-f`. */
 
 import { blockBytes, blockSizes, compressionRatioRange, versions } from '#course/models/pool-setup/design.ts';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { Choice } from '../../../ui/controls/Choice.tsx';
-import { NumberField } from '../../../ui/controls/NumberField.tsx';
-import { Select } from '../../../ui/controls/Select.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { binaryText } from '../../../ui/text/byte-text.ts';
+import { binaryText, Checkbox, Choice, NumberField, Select, useLang } from '../../../authoring.ts';
 import type { EditorProps } from './props.ts';
 import { capacityTexts } from './texts.ts';
 

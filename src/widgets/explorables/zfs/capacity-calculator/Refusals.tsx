@@ -3,9 +3,7 @@
 import type { Design } from '#course/models/pool-setup/design.ts';
 import type { Problems, VdevProblem } from '#course/models/pool-setup/problems.ts';
 import { overridableText, specErrorText } from '#shell/programs/zpool/spec-text.ts';
-import { Status } from '../../../ui/drawings/StatusIcon.tsx';
-import { ProgramOutput, Verdict } from '../../../ui/drawings/Verdict.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { ProgramOutput, Status, useLang, Verdict } from '../../../authoring.ts';
 import { refusalText, replicationSentence } from './refusal-text.ts';
 import { capacityTexts } from './texts.ts';
 

@@ -1,13 +1,9 @@
 /** Draws the sectors of one block across the disks of a vdev, with a text description. */
 
 import type { BlockFacts } from '#course/models/capacity-calculator/capacity.ts';
-import type { Lang } from '#i18n/language.ts';
 import { blockSectors } from '#simulator/zfs/blocks/sectors.ts';
 import type { Geometry } from '#simulator/zfs/vdev/layout.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Legend } from '../../../ui/readouts/Legend.tsx';
-import { binaryText } from '../../../ui/text/byte-text.ts';
-import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import { binaryText, type Lang, Legend, useLang, zfsSizeText } from '../../../authoring.ts';
 import { setupTexts } from '../pool-setup/texts.ts';
 import { shareText } from './labels.ts';
 import { capacityTexts } from './texts.ts';

@@ -8,10 +8,8 @@ import {
 } from '#course/models/capacity-calculator/capacity.ts';
 import { blockBytes, type Design } from '#course/models/pool-setup/design.ts';
 import { isData } from '#course/models/pool-setup/purpose.ts';
-import type { Lang } from '#i18n/language.ts';
 import { poolSpace } from '#simulator/zfs/space/pool-space.ts';
-import { binaryText } from '../../../ui/text/byte-text.ts';
-import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import { binaryText, type Lang, zfsSizeText } from '../../../authoring.ts';
 import { sizeText } from '../pool-setup/size-notation.ts';
 import { capacityTexts } from './texts.ts';
 

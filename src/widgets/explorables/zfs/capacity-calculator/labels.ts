@@ -1,7 +1,7 @@
 /** Formats the capacity calculator's labels: vdev names as in `zpool status`, counts and shares. */
 import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
 import { type Design, vdevKeyword } from '#course/models/pool-setup/design.ts';
-import { type Lang, narrowNoBreakSpace } from '#i18n/language.ts';
+import { type Lang, narrowNoBreakSpace } from '../../../authoring.ts';
 import { capacityTexts } from './texts.ts';
 
 /**

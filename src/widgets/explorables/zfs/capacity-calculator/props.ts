@@ -1,5 +1,5 @@
 import type { Design } from '#course/models/pool-setup/design.ts';
-import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import type { LinkedSettings } from '../../../authoring.ts';
 
 /** The props shared by the capacity calculator's editors. */
 export interface EditorProps {

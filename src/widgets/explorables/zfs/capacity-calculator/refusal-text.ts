@@ -2,8 +2,8 @@
 
 import type { LineIssue } from '#course/models/capacity-calculator/line-issue.ts';
 import type { VdevRefusal } from '#course/models/pool-setup/problems.ts';
-import type { Lang } from '#i18n/language.ts';
 import type { ReplicationRefusal } from '#simulator/zfs/vdev/replication-level.ts';
+import type { Lang } from '../../../authoring.ts';
 import { capacityTexts } from './texts.ts';
 
 export function refusalText(lang: Lang, refusal: VdevRefusal): string {

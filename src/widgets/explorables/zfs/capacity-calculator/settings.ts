@@ -17,9 +17,9 @@ import {
   linkCodec,
   numberWhere,
   oneOf,
+  type SettingsCodec,
   whole,
-} from '../../../ui/controls/link-fields.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+} from '../../../authoring.ts';
 import { checksummed } from '../pool-setup/checksum.ts';
 
 const FIELDS: LinkFields<Design> = {

@@ -6,9 +6,7 @@ import type { JSX } from 'preact';
 import { type AddMove, VDEV_TYPES } from '#course/models/expand-pool/move.ts';
 import type { Pool } from '#course/models/expand-pool/pool.ts';
 import { isData, type Purpose, purposeOf, purposes } from '#course/models/pool-setup/purpose.ts';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { SelectInput } from '../../../ui/controls/Select.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { Checkbox, SelectInput, useLang } from '../../../authoring.ts';
 import { suggestType } from './draft.ts';
 import { toolTexts } from './texts.ts';
 

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { Step } from '#course/models/expand-pool/plan-script.ts';
 import { vdevOfDisk } from '#course/models/expand-pool/pool.ts';
 import { isAnonymised, NEW } from '#course/models/expand-pool/real-names.ts';
-import { pagePath } from '../../../ui/frame/page-path.ts';
+import { pagePath } from '../../../authoring.ts';
 import { requirementNotes } from './pasted-text.ts';
 import { toolTexts } from './texts.ts';
 import type { Tool } from './tool.ts';

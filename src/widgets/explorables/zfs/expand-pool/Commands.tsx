@@ -1,7 +1,6 @@
 /** Commands as a shell shows them, with the answer of `zpool` if it refuses. */
 import type { JSX } from 'preact';
-import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { CopyButton, useLang } from '../../../authoring.ts';
 import { ForceNote } from '../pool-setup/ForceNote.tsx';
 import { toolTexts } from './texts.ts';
 

@@ -8,14 +8,16 @@ import { startOf } from '#course/models/expand-pool/own-pool.ts';
 import { addsEssentialVdev, featureOf, isEvacuation } from '#course/models/expand-pool/requirements.ts';
 import { wayBack } from '#course/models/expand-pool/reversal.ts';
 import { isAuxiliary, purposeOf } from '#course/models/pool-setup/purpose.ts';
-import type { Lang } from '#i18n/language.ts';
 import { enableExpansion } from '#simulator/zfs/planner/format.ts';
 import { rewrittenBytes } from '#simulator/zfs/planner/space.ts';
-import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
-import { pagePath } from '../../../ui/frame/page-path.ts';
-import { TryInTerminal } from '../../../ui/frame/TryInTerminal.tsx';
-import { binaryText } from '../../../ui/text/byte-text.ts';
-import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import {
+  BootWarning,
+  binaryText,
+  type Lang,
+  pagePath,
+  TryInTerminal,
+  zfsSizeText,
+} from '../../../authoring.ts';
 import { terminalLink, type ZfsSandboxStart } from '../../../workbench/scene/zfs-sandbox-link.ts';
 import { poolSetupCommands } from '../../../workbench/terminal/pool-commands.ts';
 import type { DrawnDisk } from '../pool-drawing/parts.ts';

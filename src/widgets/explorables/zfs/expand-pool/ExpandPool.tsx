@@ -5,13 +5,15 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { LEVEL_IDS } from '#course/models/expand-pool/levels.ts';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
-import type { GuessProps } from '../../../ui/frame/Guess.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
-import { useModule } from '../../../ui/frame/useModule.ts';
+import {
+  Checkbox,
+  ClickerSteps,
+  type GuessProps,
+  LinkedFrame,
+  type SettingsCodec,
+  useLang,
+  useModule,
+} from '../../../authoring.ts';
 import { BackToOptions, Choices, UsageField } from './Choices.tsx';
 import type { Extras } from './extras.ts';
 import { factsOf } from './facts.ts';

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { Game } from '#course/models/expand-pool/game.ts';
 import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../../authoring.ts';
 import { ExpandPool } from './ExpandPool.tsx';
 import { toolCodec } from './settings.ts';
 

@@ -1,7 +1,7 @@
 /** The tag `<FromAToB>`: opens "Expand a ZFS pool" on "Plan any layout", with an example pool and target. */
 import type { JSX } from 'preact';
 import { type PuzzleName, puzzles } from '#course/models/expand-pool/plan-request.ts';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
+import { withErrorBoundary } from '../../../authoring.ts';
 import { ExpandPool } from './ExpandPool.tsx';
 import { EXTRAS } from './extras.ts';
 import { planCodec } from './plan-link.ts';

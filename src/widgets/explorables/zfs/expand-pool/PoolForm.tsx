@@ -17,8 +17,7 @@ import {
   toRows,
   type VdevRow,
 } from '#course/models/pool-setup/rows.ts';
-import { Select } from '../../../ui/controls/Select.tsx';
-import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
+import { Select, WholeNumberField } from '../../../authoring.ts';
 import { ONE_MIRROR, RowsEditor, TWO_DISKS } from '../pool-setup/RowsEditor.tsx';
 import { setupTexts } from '../pool-setup/texts.ts';
 import { extraTexts } from './extra-texts.ts';

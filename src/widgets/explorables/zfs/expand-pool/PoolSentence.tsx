@@ -11,7 +11,7 @@ import {
   type SimplePool,
   simplePoolOf,
 } from '#course/models/expand-pool/simple-pool.ts';
-import { SelectInput } from '../../../ui/controls/Select.tsx';
+import { SelectInput } from '../../../authoring.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import { setupTexts } from '../pool-setup/texts.ts';
 import { poolNotes } from './pasted-text.ts';

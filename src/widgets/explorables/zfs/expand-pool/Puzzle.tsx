@@ -2,10 +2,7 @@
 import type { JSX } from 'preact';
 import { type Requirement, requirementsOf } from '#course/models/expand-pool/goal.ts';
 import { LEVEL_IDS } from '#course/models/expand-pool/levels.ts';
-import type { Lang } from '#i18n/language.ts';
-import { Select } from '../../../ui/controls/Select.tsx';
-import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
-import { decimalText } from '../../../ui/text/byte-text.ts';
+import { decimalText, type Lang, Select, StatusIcon } from '../../../authoring.ts';
 import { toolTexts } from './texts.ts';
 import type { Tool } from './tool.ts';
 

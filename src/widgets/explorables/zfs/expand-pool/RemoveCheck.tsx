@@ -4,10 +4,7 @@
  */
 import type { JSX } from 'preact';
 import { isRefused, removalOf } from '#course/models/expand-pool/other-changes.ts';
-import type { Lang } from '#i18n/language.ts';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import type { GuessProps } from '../../../ui/frame/Guess.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { type GuessProps, type Lang, useLang, withErrorBoundary } from '../../../authoring.ts';
 import { ExpandPool } from './ExpandPool.tsx';
 import { EXTRAS } from './extras.ts';
 import { REMOVALS, removalCodec } from './removal-link.ts';

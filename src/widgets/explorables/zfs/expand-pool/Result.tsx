@@ -1,8 +1,7 @@
 /** The picture of the pool, its three values, and the sentence that says what happened. */
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
-import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
+import { BootWarning, StatusIcon } from '../../../authoring.ts';
 import { Board } from './Board.tsx';
 import type { Fact } from './facts.ts';
 import { toolTexts } from './texts.ts';

@@ -10,6 +10,7 @@ import {
   type VdevHistory,
 } from '#course/models/pool-setup/pool-facts.ts';
 import {
+  type Fields,
   flag,
   ifSet,
   linkCodec,
@@ -18,8 +19,7 @@ import {
   optional,
   row,
   whole,
-} from '../../../ui/controls/link-fields.ts';
-import type { Fields } from '../../../ui/frame/fragment.ts';
+} from '../../../authoring.ts';
 
 const source = optional(oneOf(SOURCES));
 const features = optional(list(oneOf(FEATURES), '.'));

@@ -2,8 +2,7 @@
 import { usableBytes } from '#course/models/expand-pool/capacity.ts';
 import { poolSurvival, worstDisks } from '#course/models/expand-pool/failure.ts';
 import { wayBack } from '#course/models/expand-pool/reversal.ts';
-import type { Lang } from '#i18n/language.ts';
-import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
+import type { Lang, Tone } from '../../../authoring.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import type { GameView } from './game-view.ts';
 import { toolTexts } from './texts.ts';

@@ -17,10 +17,10 @@ import {
   type Purpose,
   purposeOf,
 } from '#course/models/pool-setup/purpose.ts';
-import type { Lang } from '#i18n/language.ts';
 import { vdevName } from '#simulator/zfs/planner/format.ts';
 import { geometryOf } from '#simulator/zfs/planner/space.ts';
 import { deflateRatio } from '#simulator/zfs/space/allocation.ts';
+import type { Lang } from '../../../authoring.ts';
 import { purposeRule } from '../pool-setup/purpose-text.ts';
 import { vdevAt } from './draft.ts';
 import type { GameView } from './game-view.ts';

@@ -14,8 +14,8 @@ import {
   purposeOf,
   purposeProperty,
 } from '#course/models/pool-setup/purpose.ts';
-import type { Lang } from '#i18n/language.ts';
 import { vdevName } from '#simulator/zfs/planner/format.ts';
+import type { Lang } from '../../../authoring.ts';
 import type { DrawnDisk, DrawnGroup, Part } from '../pool-drawing/parts.ts';
 import { groupName, incomingDisksOf, NEW_VDEV, OUTSIDE, outgoingDisksOf, vdevAt } from './draft.ts';
 import type { GameView } from './game-view.ts';

@@ -12,10 +12,9 @@ import {
   usageLimitOf,
 } from '#course/models/expand-pool/requirements.ts';
 import type { PoolFacts } from '#course/models/pool-setup/pool-facts.ts';
-import type { Lang } from '#i18n/language.ts';
 import { vdevName } from '#simulator/zfs/planner/format.ts';
 import { hasParity } from '#simulator/zfs/planner/goal.ts';
-import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import { type Lang, zfsSizeText } from '../../../authoring.ts';
 import { toolTexts } from './texts.ts';
 
 const present = (sentences: readonly (string | false | undefined)[]): string[] =>

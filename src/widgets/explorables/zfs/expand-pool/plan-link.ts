@@ -5,8 +5,7 @@
 import { gameOfRequest, type PlanRequest } from '#course/models/expand-pool/plan-request.ts';
 import { maxRackSlots, versions } from '#course/models/pool-setup/design.ts';
 import { MAX_USED } from '#course/models/pool-setup/rows.ts';
-import { linkCodec, list, oneOf, optional, row, whole } from '../../../ui/controls/link-fields.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { linkCodec, list, oneOf, optional, row, type SettingsCodec, whole } from '../../../authoring.ts';
 import { diskColumns, placesFormat, vdevsFormat } from './row-formats.ts';
 import { ashiftFormat, type Settings, withLegacyLinks } from './settings.ts';
 

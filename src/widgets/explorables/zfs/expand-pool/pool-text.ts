@@ -3,7 +3,7 @@ import { isData, purposeOf } from '#course/models/pool-setup/purpose.ts';
 import { groupRows } from '#course/models/pool-setup/row-groups.ts';
 import { equalRuns, sizesOf, toRows } from '#course/models/pool-setup/rows.ts';
 import type { PoolSetup } from '#course/models/pool-setup/setup.ts';
-import type { Lang } from '#i18n/language.ts';
+import type { Lang } from '../../../authoring.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import { purposeName } from '../pool-setup/purpose-text.ts';
 import { setupTexts } from '../pool-setup/texts.ts';

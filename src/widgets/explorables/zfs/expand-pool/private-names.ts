@@ -4,13 +4,14 @@
  */
 import { useState } from 'preact/hooks';
 import { anonymised, isAnonymised, type RealNames } from '#course/models/expand-pool/real-names.ts';
-import { readSessionStorage, writeSessionStorage } from '../../../ui/browser/web-storage.ts';
-import { linkWith } from '../../../ui/frame/address.ts';
 import {
   type LinkedSettings,
+  linkWith,
+  readSessionStorage,
   type SettingsCodec,
   useLinkedSettings,
-} from '../../../ui/frame/useLinkedSettings.ts';
+  writeSessionStorage,
+} from '../../../authoring.ts';
 import { mayBoot, namesFormat, type Settings } from './settings.ts';
 
 /** The reader's choice whether a copied link has the real names. */

@@ -17,13 +17,11 @@ import {
 } from '#course/models/expand-pool/requirements.ts';
 import type { PoolFacts } from '#course/models/pool-setup/pool-facts.ts';
 import { isData, isEssential } from '#course/models/pool-setup/purpose.ts';
-import type { Lang } from '#i18n/language.ts';
 import { isLarger } from '#simulator/zfs/planner/disk-choice.ts';
 import { vdevName } from '#simulator/zfs/planner/format.ts';
 import { hasParity } from '#simulator/zfs/planner/goal.ts';
 import { smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
-import { decimalText } from '../../../ui/text/byte-text.ts';
-import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import { decimalText, type Lang, zfsSizeText } from '../../../authoring.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import { limitValues } from './pasted-text.ts';
 import { toolTexts } from './texts.ts';

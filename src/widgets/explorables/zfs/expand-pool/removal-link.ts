@@ -23,9 +23,9 @@ import {
   list,
   oneOf,
   row,
+  type SettingsCodec,
   whole,
-} from '../../../ui/controls/link-fields.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+} from '../../../authoring.ts';
 import { diskColumns, placesFormat } from './row-formats.ts';
 import { ashiftFormat, type Settings, withLegacyLinks } from './settings.ts';
 

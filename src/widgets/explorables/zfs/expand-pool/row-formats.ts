@@ -4,7 +4,7 @@ import { vdevKinds } from '#course/models/pool-setup/edit.ts';
 import { diskBytes, diskToken } from '#course/models/pool-setup/notation.ts';
 import { allowsLayout, isData, purposes } from '#course/models/pool-setup/purpose.ts';
 import { layoutOfRow, type VdevRow } from '#course/models/pool-setup/rows.ts';
-import { type Format, ifSet, list, oneOf, row, whole } from '../../../ui/controls/link-fields.ts';
+import { type Format, ifSet, list, oneOf, row, whole } from '../../../authoring.ts';
 
 export const sizeFormat: Format<number> = { read: (word) => diskBytes(word) || null, write: diskToken };
 const sizeList = list(sizeFormat, '_', maxRackSlots);

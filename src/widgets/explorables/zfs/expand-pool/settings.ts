@@ -17,9 +17,17 @@ import { sizeProblem } from '#course/models/pool-setup/handover.ts';
 import { readRack, readVdevs, writeRack, writeVdevs } from '#course/models/pool-setup/notation.ts';
 import { isData } from '#course/models/pool-setup/purpose.ts';
 import { MAX_USED, type VdevRow } from '#course/models/pool-setup/rows.ts';
-import { type Format, ifSet, linkCodec, list, oneOf, row, whole } from '../../../ui/controls/link-fields.ts';
-import type { Fields } from '../../../ui/frame/fragment.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  type Fields,
+  type Format,
+  ifSet,
+  linkCodec,
+  list,
+  oneOf,
+  row,
+  type SettingsCodec,
+  whole,
+} from '../../../authoring.ts';
 import { checksummed } from '../pool-setup/checksum.ts';
 import { withLinkedFacts, writeFacts } from './facts-link.ts';
 import { sizeFormat, vdevsFormat } from './row-formats.ts';

@@ -6,15 +6,17 @@
 import { searches } from '#course/models/fill-level/metaslab-store.ts';
 import type { FillSettings } from '#course/models/fill-level/model.ts';
 import { fileKindNames } from '#course/models/fill-level/workload.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { Choice } from '../../../ui/controls/Choice.tsx';
-import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
-import { Slider } from '../../../ui/controls/Slider.tsx';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { MoreInColumn } from '../../../ui/frame/MoreInColumn.tsx';
-import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  Button,
+  Checkbox,
+  Choice,
+  ClickerSteps,
+  Disclosure,
+  type LinkedSettings,
+  MoreInColumn,
+  Slider,
+  useLang,
+} from '../../../authoring.ts';
 import { MAX_DELETED_PERCENT, nextSeed } from './settings.ts';
 import { fillTexts } from './texts.ts';
 

@@ -1,10 +1,12 @@
 /** Shows how a ZFS pool fills up metaslab by metaslab, and how much space deleting frees. */
 import { useMemo, useState } from 'preact/hooks';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  Disclosure,
+  LinkedFrame,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import { terminalLink } from '../../../workbench/scene/zfs-sandbox-link.ts';
 import { Controls } from './Controls.tsx';
 import { fillStart } from './terminal-start.ts';

@@ -2,8 +2,7 @@
 
 import { formatPercent } from '#availability/notation/percent.ts';
 import type { FillView } from '#course/models/fill-level/model.ts';
-import { Status } from '../../../ui/drawings/StatusIcon.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { Status, useLang } from '../../../authoring.ts';
 import { fillTexts } from './texts.ts';
 
 export function Headline({ view }: { readonly view: FillView }) {

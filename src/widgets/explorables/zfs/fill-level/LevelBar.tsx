@@ -3,9 +3,7 @@
 import '../../../ui/drawings/meter.css';
 import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
 import type { FillView } from '#course/models/fill-level/model.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Legend } from '../../../ui/readouts/Legend.tsx';
-import { binaryText } from '../../../ui/text/byte-text.ts';
+import { binaryText, Legend, useLang } from '../../../authoring.ts';
 import { fillTexts } from './texts.ts';
 
 const marks = [80, 90] as const;

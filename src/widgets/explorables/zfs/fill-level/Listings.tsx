@@ -2,8 +2,7 @@
 
 import type { FillView } from '#course/models/fill-level/model.ts';
 import { nicebytes } from '#simulator/zfs/texts/nicenum.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Table } from '../../../ui/readouts/Table.tsx';
+import { Table, useLang } from '../../../authoring.ts';
 import { fillTexts } from './texts.ts';
 
 export function Listings({ view }: { readonly view: FillView }) {

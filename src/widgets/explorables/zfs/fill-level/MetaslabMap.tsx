@@ -4,10 +4,7 @@
  */
 
 import type { FillView } from '#course/models/fill-level/model.ts';
-import type { Lang } from '#i18n/language.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Legend } from '../../../ui/readouts/Legend.tsx';
-import { binaryText } from '../../../ui/text/byte-text.ts';
+import { binaryText, type Lang, Legend, useLang } from '../../../authoring.ts';
 import { fillTexts } from './texts.ts';
 
 /** The map's text alternative. */

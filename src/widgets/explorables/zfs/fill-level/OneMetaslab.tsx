@@ -1,10 +1,7 @@
 /** A close-up of one metaslab, with its free ranges in address order. */
 
 import type { FillView, MetaslabView } from '#course/models/fill-level/model.ts';
-import type { Lang } from '#i18n/language.ts';
-import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { binaryText } from '../../../ui/text/byte-text.ts';
+import { binaryText, type Lang, useLang, WholeNumberField } from '../../../authoring.ts';
 import { fillTexts } from './texts.ts';
 
 /** The drawing's width in SVG units. */

@@ -3,7 +3,7 @@
 import { searches } from '#course/models/fill-level/metaslab-store.ts';
 import type { FillSettings } from '#course/models/fill-level/model.ts';
 import { fileKindNames } from '#course/models/fill-level/workload.ts';
-import { flag, linkCodec, oneOf, whole } from '../../../ui/controls/link-fields.ts';
+import { flag, linkCodec, oneOf, whole } from '../../../authoring.ts';
 
 const initial: FillSettings = {
   level: 60,

@@ -1,8 +1,7 @@
 /** The live summary of the pool's capacity, fragmentation and available space. */
 
 import type { FillView } from '#course/models/fill-level/model.ts';
-import type { Lang } from '#i18n/language.ts';
-import { binaryText } from '../../../ui/text/byte-text.ts';
+import { binaryText, type Lang } from '../../../authoring.ts';
 import { fillTexts } from './texts.ts';
 
 export function summaryText(lang: Lang, view: FillView): string {

@@ -5,7 +5,7 @@ import { LifeBuoy, NotebookPen, Tags, Zap } from 'lucide-preact';
 import type { JSX } from 'preact';
 import { rowsOf, type Scale } from '#course/models/pool-setup/blocks.ts';
 import type { Purpose } from '#course/models/pool-setup/purpose.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { useLang } from '../../../authoring.ts';
 import type { DrawnDisk } from './parts.ts';
 import { diskSizeText, drawingTexts, unusedText } from './texts.ts';
 

@@ -7,7 +7,7 @@ import type { ComponentProps, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Scale } from '#course/models/pool-setup/blocks.ts';
 import { isAuxiliary, purposeOf } from '#course/models/pool-setup/purpose.ts';
-import { Disk, Disks, Vdev, Vdevs } from '../../../ui/drawings/Pool.tsx';
+import { Disk, Disks, Vdev, Vdevs } from '../../../authoring.ts';
 import { DiskFace } from './DiskFace.tsx';
 import { beginDrag, type DragHandlers } from './drag.ts';
 import { type DrawnGroup, elementOf, isSamePart, type Part, partAttributes, partOf } from './parts.ts';

@@ -1,7 +1,6 @@
 /** The legend of the pool drawing. It lists the kinds of sector shown: data, parity and padding. */
 import type { JSX } from 'preact';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Legend } from '../../../ui/readouts/Legend.tsx';
+import { Legend, useLang } from '../../../authoring.ts';
 import type { DrawnGroup } from './parts.ts';
 import { drawingTexts } from './texts.ts';
 

@@ -2,7 +2,7 @@
 import type { FilledDisk } from '#course/models/pool-setup/blocks.ts';
 import type { HasPurpose } from '#course/models/pool-setup/purpose.ts';
 import type { PlanDisk } from '#simulator/zfs/planner/task.ts';
-import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
+import type { Tone } from '../../../authoring.ts';
 
 export interface DrawnDisk extends PlanDisk, Partial<Pick<FilledDisk, 'sectors' | 'usableBytes'>> {
   /** Shown in place of the name. */

@@ -1,8 +1,6 @@
 import de from '#content/i18n/pool-drawing.de.json' with { type: 'json' };
 import en from '#content/i18n/pool-drawing.en.json' with { type: 'json' };
-import type { Lang } from '#i18n/language.ts';
-import { type Texts, textsFor } from '#i18n/texts.ts';
-import { decimalText } from '../../../ui/text/byte-text.ts';
+import { decimalText, type Lang, type Texts, textsFor } from '../../../authoring.ts';
 import type { DrawnDisk } from './parts.ts';
 
 export function drawingTexts(lang: Lang): Texts<keyof typeof de> {

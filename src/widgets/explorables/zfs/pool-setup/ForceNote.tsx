@@ -1,8 +1,7 @@
 /** Names every check that the options of these commands turn off. It belongs beside any command for copying. */
 import type { JSX } from 'preact';
 import { overridesIn } from '#course/models/pool-setup/force.ts';
-import { Status } from '../../../ui/drawings/StatusIcon.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { Status, useLang } from '../../../authoring.ts';
 import { setupTexts } from './texts.ts';
 
 interface Props {

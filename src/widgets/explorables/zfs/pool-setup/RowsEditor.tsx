@@ -12,9 +12,7 @@ import {
   ungroupRows,
 } from '#course/models/pool-setup/row-groups.ts';
 import { type DiskRow, layoutOfRow, type VdevRow } from '#course/models/pool-setup/rows.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { RowList } from '../../../ui/controls/RowList.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { Button, RowList, useLang } from '../../../authoring.ts';
 import { purposeName, purposeRule } from './purpose-text.ts';
 import { type RowContext, RowFields } from './RowFields.tsx';
 import { setupTexts } from './texts.ts';

@@ -3,8 +3,7 @@
  * another pool. The checksum is the first field, so that a cut cannot remove it, and covers all others.
  */
 import { fingerprintOf } from '#course/base/fingerprint.ts';
-import type { Fields } from '../../../ui/frame/fragment.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import type { Fields, SettingsCodec } from '../../../authoring.ts';
 
 /** Six letters and digits miss one damaged link in two billion. */
 const LENGTH = 6;

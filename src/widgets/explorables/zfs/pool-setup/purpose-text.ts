@@ -1,8 +1,8 @@
 /** The name of each vdev role, and its rule for the pool at hand. */
 import type { Purpose } from '#course/models/pool-setup/purpose.ts';
-import type { Lang } from '#i18n/language.ts';
 import type { Layout } from '#simulator/zfs/vdev/layout.ts';
 import { toleratedFailures } from '#simulator/zfs/vdev/survival.ts';
+import type { Lang } from '../../../authoring.ts';
 import { setupTexts } from './texts.ts';
 
 interface DataVdev {

@@ -8,8 +8,7 @@ import { convert } from '#availability/notation/units.ts';
 import { COMMON_SIZES } from '#course/models/expand-pool/disk-sizes.ts';
 import { diskCatalogue, diskSizeRange } from '#course/models/pool-setup/design.ts';
 import { type DiskRow, equalRuns, sizesOf } from '#course/models/pool-setup/rows.ts';
-import type { Lang } from '#i18n/language.ts';
-import { decimalText } from '../../../ui/text/byte-text.ts';
+import { decimalText, type Lang } from '../../../authoring.ts';
 
 const CATALOGUE_SIZES: readonly number[] = Object.values(diskCatalogue);
 /** Separates the sizes in a list. A comma between two digits is part of the number instead. */

@@ -4,10 +4,17 @@
  */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { PoolAdapter, SetupProblem, SharedPool } from '#course/models/pool-setup/handover.ts';
-import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
-import { formatFragment, parseFragment, readPart, withPart } from '../../../ui/frame/fragment.ts';
-import { useLang } from '../../../ui/frame/lang.ts';
-import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  formatFragment,
+  type LinkedSettings,
+  onAddressChange,
+  parseFragment,
+  partInAddress,
+  readPart,
+  useLang,
+  withPart,
+  writePart,
+} from '../../../authoring.ts';
 import { withChecksum } from './checksum.ts';
 import { currentPool, decodePool, encodePool, POOL_FRAGMENT_KEY } from './pool-link.ts';
 import { setupTexts } from './texts.ts';

@@ -5,7 +5,14 @@
 
 import { Plug, Unplug } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
-import { useLang } from '../../../ui/frame/lang.ts';
+import {
+  Checkbox,
+  StatusIcon,
+  Stepper,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import '../../../ui/drawings/disk.css';
 import {
   NEW_STRIPE,
@@ -17,11 +24,6 @@ import {
   type StripeFailure,
   type StripeRead,
 } from '#course/models/storage/interrupted-write.ts';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { Stepper } from '../../../ui/controls/Stepper.tsx';
-import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame, Lane, Moves, Result } from '../block-parts/parts.tsx';
 import './power-cut.css';
 import { STRIPE_PRESETS, stripeCodec, stripeOutcome } from './settings.ts';

@@ -3,12 +3,14 @@
  * the next import.
  */
 import { TXG_STEPS, txgAfter, WRITE_MODES } from '#course/models/storage/interrupted-write.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Choice } from '../../../ui/controls/Choice.tsx';
-import { Stepper } from '../../../ui/controls/Stepper.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  Button,
+  Choice,
+  Stepper,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import { BlockFrame } from '../block-parts/parts.tsx';
 import './power-cut.css';
 import { TXG_PRESETS, txgCodec, txgOutcome } from './settings.ts';

@@ -1,12 +1,17 @@
 /** The two pictures of the transaction group widget: the shop with an order in RAM, and the tree on its disks. */
 import type { txgAfter } from '#course/models/storage/interrupted-write.ts';
-import { Block } from '../../../ui/drawings/cast/Block.tsx';
-import { Customer } from '../../../ui/drawings/cast/Customer.tsx';
-import { Disk, Order } from '../../../ui/drawings/cast/Disk.tsx';
-import { Badge, Bubble, Label } from '../../../ui/drawings/cast/Label.tsx';
-import { Picture } from '../../../ui/drawings/cast/Picture.tsx';
-import { Server } from '../../../ui/drawings/cast/Server.tsx';
-import { Shop } from '../../../ui/drawings/cast/Shop.tsx';
+import {
+  Badge,
+  Block,
+  Bubble,
+  Customer,
+  Label,
+  Order,
+  Picture,
+  Server,
+  Shop,
+  SvgDisk,
+} from '../../../authoring.ts';
 import type { PowerCutTexts } from './texts.ts';
 
 export const ORDER = 6;
@@ -85,7 +90,7 @@ export function TreePicture({ text, after, isPowered }: Props) {
       {...SIZE}
       description={`${text('onDisk')}: ${states}. ${text(isInLog ? 'zil.logged' : 'zil.empty')}`}
     >
-      <Disk x={2} y={2} width={316} height={232} label={text('onDisk')} />
+      <SvgDisk x={2} y={2} width={316} height={232} label={text('onDisk')} />
       <g stroke="var(--line-strong)" stroke-width={2}>
         <path d={EDGES.root + EDGES.leaves} {...edge(!isCommitted)} />
         <g transform={`matrix(-1 0 0 1 ${SIZE.width} 0)`} {...edge(isCommitted)}>

@@ -9,15 +9,7 @@ import {
   WRITE_MODES,
   type WriteMode,
 } from '#course/models/storage/interrupted-write.ts';
-import {
-  type Format,
-  flag,
-  type LinkFields,
-  linkCodec,
-  oneOf,
-  optional,
-  whole,
-} from '../../../ui/controls/link-fields.ts';
+import { type Format, flag, type LinkFields, linkCodec, oneOf, optional, whole } from '../../../authoring.ts';
 
 /** The RAID-5 write hole: the power fails between the data write and the parity write, and then a disk fails. */
 const hole: StripeFailure = { step: 2, isPowered: false, failedDisk: 1, isParityFirst: false, hasPpl: false };

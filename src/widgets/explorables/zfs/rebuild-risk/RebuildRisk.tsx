@@ -1,9 +1,21 @@
 /** Shows how long a RAID rebuild takes, how likely it is to hit a read error, and what data such an error destroys. */
 
-import type { Lang } from '#i18n/language.ts';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { Legend } from '../../../ui/readouts/Legend.tsx';
+import {
+  Button,
+  Chart,
+  Checkbox,
+  Choice,
+  indices,
+  type Lang,
+  Legend,
+  Slider,
+  Status,
+  StatusIcon,
+  textsFor,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import '../../../ui/drawings/disk.css';
 import { fixedDecimals, formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
 import { TERABYTE } from '#availability/read-errors.ts';
@@ -16,15 +28,6 @@ import {
   errorChance,
   rebuildOf,
 } from '#course/models/storage/rebuild.ts';
-import { textsFor } from '#i18n/texts.ts';
-import { Chart } from '../../../ui/chart/Chart.tsx';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { Choice } from '../../../ui/controls/Choice.tsx';
-import { indices } from '../../../ui/controls/indices.ts';
-import { Slider } from '../../../ui/controls/Slider.tsx';
-import { Status, StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { BlockFrame } from '../block-parts/parts.tsx';
 import './rebuild-risk.css';
 import { codec, GUESSES, PRESETS, type RebuildSettings, rebuildOutcome, STOPS } from './settings.ts';

@@ -1,6 +1,6 @@
 /** Presets, slider stops and link format of the rebuild explorable. */
 import { ARRAY_LAYOUTS, type RebuildSetup, rebuildOf } from '#course/models/storage/rebuild.ts';
-import { flag, type LinkFields, linkCodec, oneOf, optional } from '../../../ui/controls/link-fields.ts';
+import { flag, type LinkFields, linkCodec, oneOf, optional } from '../../../authoring.ts';
 
 /** The values of each slider. Every layout can be built from each of the disk counts. */
 export const STOPS = {

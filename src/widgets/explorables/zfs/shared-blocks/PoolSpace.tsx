@@ -14,14 +14,16 @@ import {
   TOTAL_BLOCKS,
   VAR_QUOTA,
 } from '#course/models/storage/shared-space.ts';
-import { LOCALES } from '#i18n/language.ts';
-import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
-import { indices } from '../../../ui/controls/indices.ts';
-import { Slider } from '../../../ui/controls/Slider.tsx';
-import { Status } from '../../../ui/drawings/StatusIcon.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  Checkbox,
+  indices,
+  LOCALES,
+  Slider,
+  Status,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import { BlockFrame, Lane } from '../block-parts/parts.tsx';
 import './pool-space.css';
 import { POOL_PRESETS, poolCodec, poolOutcome } from './settings.ts';

@@ -11,12 +11,7 @@ import {
   POSITIONS,
   spaceOf,
 } from '#course/models/storage/shared-blocks.ts';
-import { useActionLog } from '../../../ui/controls/action-log.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { indices } from '../../../ui/controls/indices.ts';
-import { Status } from '../../../ui/drawings/StatusIcon.tsx';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
+import { Button, indices, Status, useActionLog, useLang, withErrorBoundary } from '../../../authoring.ts';
 import { BlockFrame, Moves } from '../block-parts/parts.tsx';
 import { BlockTable } from './BlockTable.tsx';
 import { SNAPSHOT_PRESETS, snapshotCodec, snapshotOutcome } from './settings.ts';

@@ -7,9 +7,7 @@ import {
   spaceOf,
 } from '#course/models/storage/shared-blocks.ts';
 import { inPool, onPartitions, type SpaceDemand, TOTAL_BLOCKS } from '#course/models/storage/shared-space.ts';
-import { actionCodec } from '../../../ui/controls/action-log.ts';
-import { indices } from '../../../ui/controls/indices.ts';
-import { flag, type LinkFields, linkCodec, whole } from '../../../ui/controls/link-fields.ts';
+import { actionCodec, flag, indices, type LinkFields, linkCodec, whole } from '../../../authoring.ts';
 
 const write = (...positions: readonly number[]) => positions.map((at) => ['write', at] as const);
 

@@ -6,8 +6,7 @@ import {
   POSITIONS,
   SNAPSHOTS_MAX,
 } from '#course/models/storage/shared-blocks.ts';
-import type { Lang } from '#i18n/language.ts';
-import { textsFor } from '#i18n/texts.ts';
+import { type Lang, textsFor } from '../../../authoring.ts';
 
 export const sharedBlockTexts = (lang: Lang) => textsFor(lang, { de, en });
 export type SharedBlockTexts = ReturnType<typeof sharedBlockTexts>;

@@ -12,14 +12,16 @@ import {
   type Trace,
   traceFault,
 } from '#course/models/architecture/storage-layers.ts';
-import { textsFor } from '#i18n/texts.ts';
-import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
-import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
-import { useLang } from '../../../ui/frame/lang.ts';
-import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import {
+  LinkedFrame,
+  StatusIcon,
+  textsFor,
+  useLang,
+  useLinkedSettings,
+  withErrorBoundary,
+} from '../../../authoring.ts';
 import { codec, layersOutcome, type Selection } from './settings.ts';
 import './storage-layers.css';
-import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 
 const RESULT_TONES = { correct: 'healthy', impossible: 'healthy', readError: 'degraded', corrupt: 'failed' };
 const MARK_TONES = { detected: 'healthy', origin: 'failed', passed: 'degraded' };

@@ -1,7 +1,6 @@
 /** Encodes the storage layers widget's selected fault in the URL. */
 import { FAULTS, type Fault, STACKS, traceFault } from '#course/models/architecture/storage-layers.ts';
-import { oneOf } from '../../../ui/controls/link-fields.ts';
-import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
+import { oneOf, type SettingsCodec } from '../../../authoring.ts';
 
 export type Selection = Fault | 'none';
 
