@@ -68,9 +68,10 @@ tested:
   src/simulator/zfs/planner:
     by: [course/models/pasted/sweep, course/models/pasted/move]
     commands: [zpool add, zpool attach, zpool create, zpool detach, zpool remove, zpool replace]
-  src/course/models/pool-setup:
+  src/course/models/capacity-calculator:
     by: [course/models/pasted/sweep, course/models/pasted/move]
     commands: [zpool add, zpool attach, zpool create, zpool detach, zpool remove, zpool replace]
+  src/course/models/pool-setup: { by: course/models/pasted/sweep, commands: [zpool create, zpool add] }
   src/course/models/expand-pool: { by: course/models/pasted/sweep, commands: [zpool add] }
   src/widgets/explorables/zfs/expand-pool: { by: course/models/expand-pool/removal, commands: [zpool checkpoint] }
   src/widgets/explorables/zfs/capacity-calculator: { by: course/models/pasted/sweep, commands: [zpool create] }
