@@ -129,11 +129,11 @@ function isMeant(guide: Ranked, ranked: readonly Ranked[], { asksToRemove }: Int
   if (phraseLengthOf(guide) > COMMON_PHRASE_WORDS) return true;
   if (asksToRemove) return isAbout(guide);
   const isListed = guide.phrase.inLabel > 0;
-  const hasRival = ranked.some(
+  const hasCloseCompetitor = ranked.some(
     ({ page, fit }) =>
       page !== guide.page && (fit.label >= guide.fit.label || (!isListed && fit.page >= guide.fit.page)),
   );
-  return (isListed || guide.fit.label === 1) && !hasRival;
+  return (isListed || guide.fit.label === 1) && !hasCloseCompetitor;
 }
 
 /** Readers follow the first guide that they see, so a guide leads only if the query asks for its task. */
