@@ -11,6 +11,12 @@ import { ROUTE_LOCALES, siteTexts } from '../lang.ts';
 /** The event lets a drill adapt a page in its look-up pane before the page's scripts run. */
 const HEAD_SCRIPT = `frameElement?.dispatchEvent(new Event('quorate:page'));(${guardStorage})();(${guardPrerendering})();(${bufferEarlyInput})()`;
 
+/**
+ * The order of styles, weakest first: Starlight and its code blocks, defaults for HTML elements, and the default look of
+ * shared parts. Rules outside a layer beat all three. The line is in the head, so that it precedes every style sheet.
+ */
+const LAYER_ORDER = '@layer starlight, base, parts;';
+
 /** Returns the Starlight configuration, except for its plugins. */
 export function starlightOptions(): StarlightUserConfig {
   return {
@@ -36,6 +42,7 @@ export function starlightOptions(): StarlightUserConfig {
       PageFrame: './src/site/page/PageFrame.astro',
     },
     head: [
+      { tag: 'style', content: LAYER_ORDER },
       { tag: 'script', content: minifySync('head.js', HEAD_SCRIPT).code },
       { tag: 'script', attrs: { type: 'speculationrules' }, content: SPECULATION_RULES },
       {
