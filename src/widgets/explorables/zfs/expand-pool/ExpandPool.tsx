@@ -29,6 +29,7 @@ import { useTool } from './useTool.ts';
 import '../../../ui/controls/fields.css';
 import './expand-pool.css';
 import './board.css';
+import './slide.css';
 
 interface Props {
   readonly codec: SettingsCodec<Settings>;
