@@ -15,6 +15,7 @@ import { openTalk, type Talk } from './talk.ts';
 import { scaleTerminalMouse } from './terminal-mouse.ts';
 import './stage.css';
 import '../widgets/activities/demo/slide/slide.css';
+import './demo-notes.css';
 import './presenter-details.css';
 
 const NOTES_SIZES = [1, 1.15, 1.35, 1.6, 1.9, 2.3];

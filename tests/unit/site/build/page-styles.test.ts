@@ -5,7 +5,7 @@ import { canApply, namesIn, parseRules } from '../../../../src/site/build/style-
 const DOCK = '/src/widgets/activities/transcript/mount.tsx';
 const SHEETS = {
   'workbench.css': '.sign{top:0}.wb{top:1px}',
-  'figure.css': '.sign{top:0}.figure{top:2px}',
+  'figure.css': '.sign{top:0}@layer parts{.figure{top:2px}}',
   'dialog.css': '.dialog{top:3px}',
   'server.css': '.added-by-script{top:4px}',
 };

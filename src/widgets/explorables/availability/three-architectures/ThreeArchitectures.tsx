@@ -56,7 +56,7 @@ function ThreeArchitectures({ id = 'arena', initial }: Props) {
         options: Object.fromEntries(ANSWERS.map((answer) => [answer, text(`guess.${answer}`)])),
         outcome: fasterToRecover(preset, results),
       }}
-      stageClass="widget-stack arena"
+      stageClass="widget-stack widget-fills-slide arena"
       details={
         <Disclosure title={text('edit')}>
           <FaultList {...field('faults')} />

@@ -47,7 +47,7 @@ function FillLevel({ id = 'fill-level' }: FillLevelProps) {
       }}
       isCompact
       headline={<Headline view={view} />}
-      stageClass="widget-stack fl"
+      stageClass="widget-stack widget-fills-slide fl"
       controls={<Controls linked={linked} />}
       details={
         <Disclosure title={text('one')}>
