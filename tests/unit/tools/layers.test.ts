@@ -153,7 +153,7 @@ test.each(['src/widgets', 'src/course'])(
       return [...imports].map(([, target]) => [from, path.dirname(below(target))]);
     });
     const contains = (outer: string, inner: string) =>
-      `${inner}${path.sep}`.startsWith(`${outer}${path.sep}`);
+      outer === '.' || `${inner}${path.sep}`.startsWith(`${outer}${path.sep}`);
     const names = new Set(edges.map((edge) => edge.join(' → ')));
     const mutual = edges.filter(
       ([from, to]) => !contains(from, to) && !contains(to, from) && names.has(`${to} → ${from}`),

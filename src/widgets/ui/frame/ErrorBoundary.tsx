@@ -3,15 +3,26 @@ import type { FunctionComponent } from 'preact';
 import { Component } from 'preact';
 import type { Lang } from '../../../i18n/language.ts';
 import { frameTexts } from './frame-texts.ts';
-import { LangContext } from './lang.ts';
+import { LangContext, useLang } from './lang.ts';
 
 interface State {
   readonly message: string | null;
 }
 
+function ErrorMessage({ message, onRetry }: { readonly message: string; readonly onRetry: () => void }) {
+  const text = frameTexts(useLang());
+  return (
+    <div class="widget-broken" role="alert">
+      <p>{text('broken')}</p>
+      <p class="widget-broken-detail">{text('brokenDetail', { message })}</p>
+      <button type="button" class="button" onClick={onRetry}>
+        {text('brokenRetry')}
+      </button>
+    </div>
+  );
+}
+
 export class ErrorBoundary extends Component<object, State> {
-  static override contextType = LangContext;
-  declare context: Lang;
   override state: State = { message: null };
 
   static override getDerivedStateFromError(error: unknown): State {
@@ -19,17 +30,9 @@ export class ErrorBoundary extends Component<object, State> {
   }
 
   override render() {
-    if (this.state.message === null) return this.props.children;
-    const text = frameTexts(this.context);
-    return (
-      <div class="widget-broken" role="alert">
-        <p>{text('broken')}</p>
-        <p class="widget-broken-detail">{text('brokenDetail', { message: this.state.message })}</p>
-        <button type="button" class="button" onClick={() => this.setState({ message: null })}>
-          {text('brokenRetry')}
-        </button>
-      </div>
-    );
+    const { message } = this.state;
+    if (message === null) return this.props.children;
+    return <ErrorMessage message={message} onRetry={() => this.setState({ message: null })} />;
   }
 }
 

@@ -10,8 +10,8 @@ export const frameOf = (figure, moment, lang = 'en', layout = 'wide') =>
   figure.frame({ ...moment, lang, layout, timeouts: HA_TIMEOUTS });
 
 /** The texts in a frame's picture, in the order in which they are drawn. */
-export const textsIn = ({ picture }, lang = 'en') =>
-  [...htmlIn(lang, picture).matchAll(/<text[^>]*>([^<]+)</g)].map(([, text]) => text);
+export const textsIn = ({ picture }) =>
+  [...htmlIn('en', picture).matchAll(/<text[^>]*>([^<]+)</g)].map(([, text]) => text);
 
 /** This moment and each stop after it, until the figure rests. */
 export function stopsFrom(figure, moment) {
