@@ -6,9 +6,9 @@ import { baseLinksPlugin } from './src/site/build/base-links.ts';
 import { chunksPlugin } from './src/site/build/chunks.ts';
 import { conclusionPlugin } from './src/site/build/conclusions.ts';
 import { clientDirectives } from './src/site/build/directives.ts';
-import { exercisesPlugin } from './src/site/build/exercises.ts';
-import { figureComponentsPlugin } from './src/site/build/figure-components.ts';
+import { exerciseModules } from './src/site/build/exercises.ts';
 import { finishSite } from './src/site/build/finish-site.ts';
+import { generatedModulesPlugin } from './src/site/build/generated-modules.ts';
 import { glossaryPlugin } from './src/site/build/glossary.ts';
 import { importedStylesPlugin } from './src/site/build/imported-styles.ts';
 import { katexPlugin } from './src/site/build/katex.ts';
@@ -20,11 +20,13 @@ import { oldAnchorPlugins } from './src/site/build/old-anchors.ts';
 import { preactIslands } from './src/site/build/preact.ts';
 import { siteRoutes } from './src/site/build/routes.ts';
 import { buildSettings } from './src/site/build/settings.ts';
-import { slidesPlugin } from './src/site/build/slides.ts';
+import { slideModules } from './src/site/build/slides.ts';
 import { starlightOptions } from './src/site/build/starlight-options.ts';
+import { stripSlidesPlugin } from './src/site/build/strip-slides.ts';
 import { tablePlugin } from './src/site/build/tables.ts';
 import { watchData } from './src/site/build/watch-data.ts';
 import { widgetImports } from './src/site/build/widget-imports.ts';
+import { wrappers } from './src/site/build/wrappers.ts';
 import { devProgress } from './tools/astro/dev-progress.ts';
 import { buildProgress } from './tools/build/progress.ts';
 
@@ -60,14 +62,13 @@ export default defineConfig({
   },
   vite: {
     plugins: [
-      slidesPlugin(),
+      ...[wrappers, slideModules, exerciseModules].map(generatedModulesPlugin),
+      stripSlidesPlugin(),
       lessonImports(),
-      figureComponentsPlugin(),
       widgetImports(),
       nativeLayersPlugin(),
       chunksPlugin(),
       importedStylesPlugin(),
-      exercisesPlugin(),
       watchData(),
     ],
     optimizeDeps: {

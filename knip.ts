@@ -4,10 +4,15 @@
  */
 import { existsSync } from 'node:fs';
 import type { KnipConfig } from 'knip';
+import { componentsOf, readWidgets } from './src/site/build/declarations.ts';
 import { lessonComponents, withImports } from './src/site/build/lesson-imports.ts';
 import { starlightOptions } from './src/site/build/starlight-options.ts';
 
 const components = new Map([...lessonComponents()].filter(([, file]) => existsSync(file)));
+const declared = readWidgets()
+  .filter(({ start }) => start)
+  .flatMap((widget) => [...componentsOf(widget), widget.props, widget.presets, widget.noScript])
+  .flatMap((reference) => reference?.split('#')[0] ?? []);
 const layoutComponents = Object.values(starlightOptions().components ?? {});
 
 const entry = [
@@ -29,9 +34,11 @@ const entry = [
   'src/site/forwarding/script.ts',
   'src/site/lms/{launch,page}.ts',
   'src/site/offline/service-worker.ts',
-  // Found by their folder.
-  'src/widgets/figures/*/*Figures.tsx',
-  'src/site/figures/QuorumFigure.astro',
+  // Generated wrappers and inline scripts.
+  ...declared,
+  'src/site/figures/live/{FigureView.astro,player-props.ts}',
+  'src/site/islands/{island-props,start-*,hold-for-linked-widget}.ts',
+  'src/site/{client/head,labs/choose-first-view,quizzes/practice-link}.ts',
   'labs/**/checks.ts',
   'tools/*/run.ts',
   'src/cli/**/run.ts',

@@ -1,11 +1,12 @@
 import { globSync, readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { generatedModulesPlugin } from './src/site/build/generated-modules.ts';
 import { widgetImports } from './src/site/build/widget-imports.ts';
 import { NODE_FLAGS } from './tools/test/node-flags.ts';
 
-// Node imports the plugin once. With a static import, Vite would bundle its 450 modules for the root and for each project.
-const { exercisesPlugin }: typeof import('./src/site/build/exercises.ts') = await import(
+// Node imports this once. With a static import, Vite would bundle its 450 modules for the root and for each project.
+const { exerciseModules }: typeof import('./src/site/build/exercises.ts') = await import(
   new URL('./src/site/build/exercises.ts', import.meta.url).href
 );
 
@@ -93,7 +94,7 @@ function projectsOf(mode: string) {
 }
 
 export default defineConfig(({ mode }) => ({
-  plugins: [exercisesPlugin(), widgetImports()],
+  plugins: [generatedModulesPlugin(exerciseModules), widgetImports()],
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   test: {
     projects: projectsOf(mode).map((test) => ({ extends: true, test })),

@@ -32,7 +32,7 @@ declare module 'virtual:quorate-slides/lengths' {
   export const lengths: Readonly<Record<string, number>>;
 }
 
-/** A figure's component that has no file of its own (see `build/figure-components.ts`). */
+/** A figure's component that has no file of its own (see `build/wrappers.ts`). */
 declare module '*Figure.astro' {
   const Figure: (props: import('./figures/live/player-props.ts').FigureProps) => unknown;
   export default Figure;

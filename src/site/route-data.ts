@@ -2,6 +2,7 @@
 import { defineRouteMiddleware } from '@astrojs/starlight/route-data';
 import formulaStyles from 'katex/dist/katex.min.css?url';
 import { SUCCESSORS_META } from '../course/progress/merged-lessons.ts';
+import { inlineScript } from './build/bundle-script.ts';
 import { lessonOf } from './course/lesson-schema.ts';
 import { recordSuccessors } from './course/merged-lessons.ts';
 import { MESSAGES_SLUG } from './how-to/messages.ts';
@@ -11,7 +12,7 @@ import { PREVIEW_SIZE, previewOf, previewPath, previewTexts } from './page/link-
 import { searchTitleOf } from './page/search-title.ts';
 import { TERMS_SEPARATOR } from './search/index-file.ts';
 
-export const onRequest = defineRouteMiddleware(({ locals: { starlightRoute }, site, url }) => {
+export const onRequest = defineRouteMiddleware(async ({ locals: { starlightRoute }, site, url }) => {
   const lang = toLang(starlightRoute.lang);
   const slug = slugOf(url);
   const title = searchTitleOf(slug, starlightRoute.entry.data, lang);
@@ -19,6 +20,7 @@ export const onRequest = defineRouteMiddleware(({ locals: { starlightRoute }, si
     if (tag.tag === 'title') tag.content = `${title} | ${starlightRoute.siteTitle}`;
     if (tag.attrs?.property === 'og:title') tag.attrs.content = title;
   }
+  starlightRoute.head.push({ tag: 'script', content: await inlineScript('src/site/client/head.ts') });
   const preview = previewOf(slug);
   for (const [property, content] of Object.entries({
     'og:image': (site?.origin ?? '') + import.meta.env.BASE_URL + previewPath(preview, lang),

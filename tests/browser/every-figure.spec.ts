@@ -1,13 +1,13 @@
 /** One test for each lesson with live figures. What their frames say is tested in `tests/unit/widgets/figures/`. */
 import { expect, type Page } from '@playwright/test';
-import { figureComponents } from '../../src/site/build/figure-components.ts';
+import { readWidgets } from '../../src/site/build/declarations.ts';
 import { lessonSlugs, readPage } from '../../tools/content/lesson-page.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 import { measureTexts } from './support/text-sizes.ts';
 
-const LIVE_COMPONENTS = [...figureComponents().keys()];
+const LIVE_COMPONENTS = readWidgets().flatMap(({ tag, figureTopic }) => (figureTopic ? tag : []));
 const LESSONS = lessonSlugs().filter((slug) =>
   LIVE_COMPONENTS.some((name) => readPage('en', slug).source.includes(`\n<${name} `)),
 );

@@ -1,7 +1,7 @@
 /** Runs the search on the built index. These tests use no page, so they start no browser. */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { cached } from '../../src/site/build/chunk-rules.ts';
+import { cached } from '../../src/site/build/graph.ts';
 import { loadTickets } from '../../src/site/exercises/tickets.ts';
 import { createSearch, type Hit } from '../../src/site/search/engine.ts';
 import { LANGUAGES } from './support/accessibility.ts';

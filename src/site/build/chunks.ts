@@ -1,197 +1,133 @@
-/**
- * Groups client modules that are always downloaded together. Left alone, the bundler makes one chunk for each set of
- * importers: over a hundred small files for a terminal, which compress badly and queue up on the network.
- */
-import { existsSync, realpathSync } from 'node:fs';
-import { assertNoCycle, type Bundle, type ChunkRule, chunkFinder, type ModuleGraph } from './chunk-rules.ts';
+/** Tells the bundler which client modules share a chunk. It lists the site's downloads, and `chunk-plan.ts` does the rest. */
+import { statSync } from 'node:fs';
+import type { ModuleInfo } from 'rolldown';
+import type { Plugin } from 'vite';
+import { chunkNames } from './chunk-names.ts';
+import { type Download, type Module, planChunks } from './chunk-plan.ts';
+import { componentsOf, isSiteFile, readWidgets } from './declarations.ts';
+import { moduleId, reachable } from './graph.ts';
 
-/** Modules that a workbench imports lazily but always needs. */
-export const WORKBENCH_RUNTIME = [
-  'src/widgets/workbench/scene/cluster-scene.ts',
-  'src/shell/lineeditor/completion.ts',
-  'src/widgets/workbench/picture/model/index.ts',
-  'src/widgets/workbench/picture/model/pools.ts',
-  'src/widgets/workbench/timeline/story-view.ts',
-];
+type Graph = ReadonlyMap<string, ModuleInfo>;
 
-/** Modules that a lab imports lazily but always needs, besides its own exercise. */
-export const LAB_RUNTIME = ['src/widgets/activities/lab/task-pane-parts.ts'];
-
-/** The same for the live demo. */
-export const DEMO_RUNTIME = [
-  'src/widgets/activities/demo/demo-playback.ts',
-  'src/widgets/activities/demo/shop-view.ts',
-  'src/widgets/workbench/exercises.ts',
-];
-
-/** What a World with Ceph needs before it can run. */
-export const CEPH_RULES = 'src/simulator/ceph/rules.ts';
-
-const BROWSER_VIEW = 'src/widgets/workbench/browser-view/index.ts';
-const CLICK_MODE = 'src/widgets/activities/lab/click/ClickMode.tsx';
-/** Further modules that a lab needs in Click mode. */
-export const CLICK_RUNTIME = [BROWSER_VIEW, CLICK_MODE];
-
+/** Every page runs this script, so its imports are always there. */
 const PAGE_SCRIPT = 'src/site/client/page.ts';
-/** What every page or nearly every widget needs. */
-const EVERY_PAGE = [PAGE_SCRIPT, 'src/widgets/ui/frame/ErrorBoundary.tsx', 'src/i18n/duration.ts'];
-/** What the landing page loads after a click. */
-const SIMULATOR = ['src/simulator/experiments/dual-node.ts', 'src/widgets/workbench/picture/model/index.ts'];
-const PICTURE = ['src/widgets/workbench/picture/ClusterPicture.tsx', ...SIMULATOR];
-const TERMINAL = ['src/widgets/workbench/FreeWorkbench.tsx', ...WORKBENCH_RUNTIME];
-const LAB = ['src/widgets/activities/lab/Lab.tsx', ...LAB_RUNTIME, ...TERMINAL];
-const QUORUM_FIGURES = 'src/widgets/figures/quorum/QuorumFigures.tsx';
-const CEPH_MODEL = 'src/course/models/architecture/ceph-model.ts';
-const NEXT_STEP = 'src/widgets/study/progress/next-link.ts';
-const CALCULATOR = 'src/widgets/explorables/availability/calculator/Calculator.tsx';
-const PRACTICE = 'src/widgets/study/practice/Practice.tsx';
-const DEMO = 'src/widgets/activities/demo/Demo.tsx';
-const families = (...names: string[]): string[] =>
-  names.map((name) => `src/shell/programs/families/${name}.ts`);
-const QM = families('vms');
-const HOST_PROGRAMS = families('core', 'system', 'zfs', 'disks');
-const GUEST_PROGRAMS = families('containers', 'storage', 'ha');
 
 /**
- * A module goes to the first rule that takes it. The bundler places the rest. Keep a rule only if, without it, a case
- * of the `cold-load` benchmark needs at least four more requests or 5 kB more, or a page grows past its budget.
+ * For each kind of download: how much its speed counts, and by what share of its size it may grow through merged chunks.
+ * A widget declares preloads because users wait for it. Judge a change by the benchmarks and the tests' budgets.
  */
-const RULES: readonly ChunkRule[] = [
-  { chunk: 'page-base', from: EVERY_PAGE },
-  // A lesson's questions need these, and would otherwise load the whole frame of the widgets.
-  {
-    chunk: 'page-base',
-    from: ['src/site/client/lesson-question.ts'],
-    path: /format-number|text\/backticks|announce|quiz\/(key|missed|lesson-answer)\./,
-  },
-  // Picture questions share these with the simulator, and would otherwise load its chunks.
-  { chunk: 'page-base', from: [PRACTICE, ...SIMULATOR], path: /i18n\/list\.|files\/base64-url/ },
-  { chunk: 'random', from: [PRACTICE], path: /kernel\/(random|fnv1a)|pure-rand/ },
-  { chunk: 'simulator', from: SIMULATOR, alsoFrom: [...LAB, ...CLICK_RUNTIME, ...QM], isLazy: true },
-  // The landing page needs the rest at once, and a lab only when a guest is replicated or migrated.
-  { chunk: 'transfers', from: SIMULATOR, isLazy: true },
-  { chunk: 'shell', from: WORKBENCH_RUNTIME, isLazy: true },
-  // The picture shares these drawings with the lessons' figures.
-  { chunk: 'cast', from: PICTURE, path: /drawings\/cast\/.*\.tsx?$/ },
-  // The availability calculator draws the customers, and would otherwise load the figures' player.
-  { chunk: 'cast', from: [CALCULATOR], path: /drawings\/cast\/.*\.tsx?$/ },
-  // The figures on quorum need none of the simulator's other rules.
-  { chunk: 'votes', from: [QUORUM_FIGURES], path: /simulator\/quorum\// },
-  { chunk: 'picture-base', from: PICTURE, onlyWith: /ClusterPicture|page-scenes/ },
-  { chunk: 'workbench-base', from: TERMINAL, onlyWith: /page-scenes/ },
+const KINDS = {
+  preloaded: { importance: 300, growth: 0.3 },
+  pageScript: { importance: 30, growth: 0.2 },
+  island: { importance: 3, growth: 0.3 },
+  dynamicImport: { importance: 1, growth: 1 },
+};
+/** A page's HTML and styles take about as long as this much source. It counts towards each download's size. */
+const PAGE_SIZE = 100_000;
 
-  // The rest of a terminal is shared with smaller widgets. It is split by topic, so that each loads only its part.
-  { chunk: 'pool-rules', from: SIMULATOR, onlyWith: /presenter\/builder\// },
-  {
-    chunk: 'page-base',
-    from: TERMINAL,
-    path: /src\/(widgets|simulator\/(kernel|hardware|story))\/.*\.tsx?$/,
-    isTiny: true,
-  },
-  { chunk: 'next-step', from: [NEXT_STEP], path: /next-(step|link)|learning-path|\/path[.-]|standing/ },
-  { chunk: 'zfs-basics', from: LAB, path: /simulator\/zfs\// },
-  // The figures on Ceph would otherwise load the next chunk, and zod with it.
-  { chunk: 'host-rules', from: [CEPH_MODEL], alsoFrom: TERMINAL, path: /simulator\// },
-  { chunk: 'small-rules', from: TERMINAL, path: /simulator\/(?!scenarios)/ },
-  { chunk: 'starts', from: TERMINAL, path: /\/(scenarios|course\/base|scene|lineeditor)\/|start\.ts/ },
-  { chunk: 'saved-runs', from: TERMINAL, path: /course\/(run|files)\/|start\/.*schema|shell\/session\// },
-  { chunk: 'shell-words', from: TERMINAL, path: /shell\/(language\/|limits|near-names)/ },
-  { chunk: 'widget-frame', from: LAB, path: /widgets\/ui\/(?!drawings)|copy-text|i18n\/ownership/ },
-  {
-    chunk: 'guide-frame',
-    from: LAB,
-    path: /workbench\/task-pane\/|texts\.ts|i18n\/(workbench|terminal|lab)\./,
-  },
+const isStyle = (id: string): boolean => id.endsWith('.css');
 
-  // What labs, the web interface and `qm` add to a terminal.
-  // Labs share this small module with the web interface, which would otherwise load all of the next chunk.
-  { chunk: 'shell', from: LAB, isLazy: true, path: /course\/web-interface\/statements/ },
-  { chunk: 'exercises', from: LAB, isLazy: true, path: /src\/course\/|widgets\/workbench\/|virtual:/ },
-  { chunk: 'answers', from: LAB, path: /src\/availability\/|reading|quiz\/(grade|answer-state)/ },
-  { chunk: 'questions', from: LAB, path: /(course|study|i18n)\/quiz[/.]/ },
-  { chunk: 'api', from: [BROWSER_VIEW], isLazy: true, path: /src\/(shell|simulator)\// },
-  { chunk: 'click-actions', from: [BROWSER_VIEW], alsoFrom: [CLICK_MODE], isLazy: true },
-  { chunk: 'qm-base', from: QM, alsoFrom: HOST_PROGRAMS, isLazy: true },
-  { chunk: 'guest-base', from: QM, alsoFrom: GUEST_PROGRAMS, isLazy: true },
-
-  // The formulas of availability are a few hundred bytes each. The pool tools need only the first of these.
-  { chunk: 'answers', from: [CALCULATOR], path: /availability\/notation\/duration/ },
-  { chunk: 'formulas', from: [CALCULATOR], path: /src\/availability\/|quantity-formats/ },
-  // Every field for a number or a duration needs these. Other controls need only the texts.
-  { chunk: 'control-texts', from: [CALCULATOR], path: /controls\/texts\.|i18n\/availability\./ },
-  {
-    chunk: 'fields',
-    from: [CALCULATOR],
-    path: /controls\/(useDraft|typing|reading-note|issue-text|TextField|NotationField)\./,
-  },
-  { chunk: 'choices', from: [CALCULATOR], path: /controls\/(Select|Choice|options)\./ },
-  { chunk: 'unit-fields', from: [CALCULATOR], path: /controls\/(Duration|Percent)Field\./ },
-
-  // The demo shares these small modules with the decks.
-  { chunk: 'architectures', from: [DEMO], path: /three-architectures\/architectures/ },
-  { chunk: 'bet', from: [DEMO], path: /study\/bet\// },
-  {
-    chunk: 'demo-base',
-    from: [DEMO],
-    path: /demo\/(model|(page-)?plan|page-playbacks|demo-input|texts|typed-|slide-|Outage)|i18n\/demo\./,
-  },
-
-  // The player, and the drawings that most figures have.
-  {
-    chunk: 'player',
-    from: [QUORUM_FIGURES],
-    path: /(live-figure|drawings\/cast\/|figures\/two-servers).*\.(tsx?|json)$/,
-  },
-
-  // What all rounds of questions share, and what a widget needs to keep its settings in a link.
-  {
-    chunk: 'question-form',
-    from: [PRACTICE],
-    path: /(course\/quiz|study\/(quiz|pictures))\/(?!saved-round|weakest|PartQuiz|ResultScreen).*\.tsx?$|i18n\/pictures\./,
-  },
-  { chunk: 'linked-settings', from: [PRACTICE], path: /link-fields|useLinkedSettings|usePrinting/ },
-];
-
-/** @throws for a path that no longer exists, which would otherwise change the chunks unnoticed. */
-export function moduleId(path: string): string {
-  if (!existsSync(path)) throw new Error(`src/site/build/chunks.ts names ${path}, which does not exist.`);
-  return realpathSync(path).replaceAll('\\', '/');
+function sizeOf({ id, code }: ModuleInfo): number {
+  if (isStyle(id)) return 0;
+  // The bundler sees placeholders for texts, and a page gets those of one language in two.
+  return id.endsWith('.json') ? statSync(id).size / 2 : (code ?? '').replace(/\/\*.*?\*\//gs, '').length;
 }
 
-/** All icons go through the package's index, so only the bundler knows which of them several entry points use. */
-const ICONS = { name: 'icons', test: /lucide-preact/, minShareCount: 3 };
+/** What each dynamically imported module can rely on: the modules that every download with one of its importers has. */
+function loadedBefore(
+  starts: readonly ReadonlySet<string>[],
+  imports: ReadonlyMap<ModuleInfo, ReadonlySet<string>>,
+): ReadonlyMap<ModuleInfo, ReadonlySet<string>> {
+  const loaded = new Map<ModuleInfo, ReadonlySet<string>>();
+  const waiting = starts.map((needs) => ({ needs, all: needs }));
+  for (const { needs, all } of waiting)
+    for (const [module, imported] of imports) {
+      if (!module.dynamicImporters.some((id) => needs.has(id))) continue;
+      const before = loaded.get(module);
+      if (before?.isSubsetOf(all)) continue;
+      const common = before?.intersection(all) ?? all;
+      loaded.set(module, common);
+      waiting.push({ needs: imported, all: imported.union(common) });
+    }
+  return loaded;
+}
 
-function chunkGroups() {
-  const rules = RULES.map((rule) => ({
-    ...rule,
-    from: rule.from.map(moduleId),
-    alsoFrom: rule.alsoFrom?.map(moduleId),
-  }));
-  // It sets up the page when it runs, which importing a shared chunk must not do.
-  const pageScript = moduleId(PAGE_SCRIPT);
-  let chunkOf: ReturnType<typeof chunkFinder> | undefined;
+function downloadsOf(graph: Graph, modules: ReadonlyMap<string, Module>): readonly Download[] {
+  const withImports = (roots: readonly string[]) => reachable(roots, (id) => graph.get(id)?.importedIds);
+  const always = graph.get(moduleId(PAGE_SCRIPT))?.importedIds ?? [];
+  const download = (
+    { importance, growth }: { readonly importance: number; readonly growth: number },
+    needs: ReadonlySet<string>,
+    has: ReadonlySet<string> = new Set(),
+  ): Download => {
+    const size = needs
+      .union(has)
+      .values()
+      .reduce((total, id) => total + (modules.get(id)?.size ?? 0), PAGE_SIZE);
+    return { needs, has, weight: importance / size, spare: growth * size };
+  };
+  const entries = [...graph.values()]
+    .filter(({ isEntry }) => isEntry)
+    .map(({ id }) =>
+      download(id.endsWith('.tsx') ? KINDS.island : KINDS.pageScript, withImports([id, ...always])),
+    );
+  const preloaded = readWidgets().flatMap((widget) => {
+    const groups = Object.values(widget.lazy);
+    const start = [...componentsOf(widget), ...widget.preloads];
+    const lists = [...(widget.preloads.length > 0 ? [[]] : []), ...groups];
+    return lists.map((more) => {
+      const ids = [...start, ...more].filter((path) => !isSiteFile(path)).map(moduleId);
+      return download(
+        { ...KINDS.preloaded, importance: KINDS.preloaded.importance / lists.length },
+        withImports([...ids.filter((id) => graph.has(id)), ...always]),
+      );
+    });
+  });
+  const imported = graph.values().filter(({ dynamicImporters }) => dynamicImporters.length > 0);
+  const imports = new Map(imported.map((module) => [module, withImports([module.id])]));
+  const dynamic = Array.from(
+    loadedBefore(
+      entries.map(({ needs }) => needs),
+      imports,
+    ),
+    ([module, has]) => download(KINDS.dynamicImport, withImports([module.id]), has),
+  );
+  return [...entries, ...preloaded, ...dynamic];
+}
 
-  function name(id: string, graph: ModuleGraph): string | undefined {
-    chunkOf ??= chunkFinder(rules, graph, moduleId('.'));
-    return id === pageScript || ICONS.test.test(id) ? undefined : chunkOf(id);
-  }
-
-  return { includeDependenciesRecursively: false, groups: [ICONS, { name, debugName: 'rules' }] };
+/** The name of each module's chunk. */
+export function chunksOf(graph: Graph): ReadonlyMap<string, string> {
+  const modules = new Map<string, Module>();
+  for (const info of graph.values())
+    modules.set(info.id, {
+      size: sizeOf(info),
+      imports: info.importedIds,
+      isExclusive: info.isEntry || isStyle(info.id),
+    });
+  const downloads = downloadsOf(graph, modules);
+  // Style sheets are not merged, because a page would then get rules twice: once more in the sheets of the server's bundle.
+  const kinds = Map.groupBy(modules, ([id]) => isStyle(id)).values();
+  return chunkNames([...kinds.flatMap((kind) => planChunks(new Map(kind), downloads))], graph, modules);
 }
 
 /** A plugin, because Astro overrides `preserveEntrySignatures` in the configuration. */
-export function chunksPlugin() {
+export function chunksPlugin(): Plugin {
+  let chunks: ReadonlyMap<string, string> = new Map();
   return {
     name: 'quorate-chunks',
-    apply: 'build' as const,
-    applyToEnvironment: ({ name }: { readonly name: string }) => name === 'client',
-    options: (options: object) => ({ ...options, preserveEntrySignatures: 'allow-extension' as const }),
-    // Otherwise each exercise would load everything that the authoring interface re-exports, and each link the parsers.
-    transform: {
-      filter: { id: /\/src\/authoring\.ts$|\/controls\/quantity-formats\.ts$/ },
-      handler: () => ({ moduleSideEffects: false }),
+    apply: 'build',
+    applyToEnvironment: ({ name }) => name === 'client',
+    options: (options) => ({ ...options, preserveEntrySignatures: 'allow-extension' }),
+    buildEnd(error) {
+      const modules = Array.from(this.getModuleIds(), (id) => this.getModuleInfo(id) ?? []).flat();
+      if (!error) chunks = chunksOf(new Map(modules.map((module) => [module.id, module])));
     },
-    outputOptions: (options: object) => ({ ...options, codeSplitting: chunkGroups() }),
-    generateBundle: (_options: unknown, bundle: Bundle) => assertNoCycle(bundle),
+    outputOptions: (options) => ({
+      ...options,
+      codeSplitting: {
+        includeDependenciesRecursively: false,
+        groups: [{ name: (id) => chunks.get(id), debugName: 'plan' }],
+      },
+    }),
   };
 }

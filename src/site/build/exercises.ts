@@ -4,6 +4,7 @@ import { DEMO_ID } from '../../course/exercise/play.ts';
 import { LANGUAGES, type Lang } from '../../i18n/language.ts';
 import { type CatalogEntry, readCatalog } from '../exercises/catalog.ts';
 import { compileSource, LABS_FOLDER } from '../exercises/files.ts';
+import type { GeneratedModules } from './generated-modules.ts';
 
 const INDEX = 'virtual:exercises';
 const DEMO_LISTS = 'virtual:exercise-demo-lists';
@@ -17,7 +18,7 @@ const fileOf = (...path: string[]) => quoted(resolve(...path).replaceAll('\\', '
  * no number.
  */
 export const exerciseModuleId = (folder: string, lang: Lang, earlier?: number): string =>
-  `\0${PREFIX}${folder}${earlier === undefined ? '' : `-r${earlier}`}.${lang}`;
+  `${PREFIX}${folder}${earlier === undefined ? '' : `-r${earlier}`}.${lang}`;
 
 /** One revision of an exercise. */
 interface ModuleEntry extends CatalogEntry {
@@ -42,7 +43,7 @@ const needsClientModule = ({ kind, source }: CatalogEntry) =>
 
 function indexCode(entries: readonly ModuleEntry[]): string {
   const loaders = entries.map(({ id, revision, moduleId }) => {
-    const languages = LANGUAGES.map((lang) => `${lang}: () => import(${quoted(moduleId(lang).slice(1))})`);
+    const languages = LANGUAGES.map((lang) => `${lang}: () => import(${quoted(moduleId(lang))})`);
     return `{ id: ${quoted(id)}, revision: ${revision}, load: { ${languages.join(', ')} } }`;
   });
   return `export default [${loaders.join(',\n')}];`;
@@ -55,37 +56,23 @@ function exerciseCode({ folder, source }: CatalogEntry, lang: Lang): string {
   return `${code}\nexport default { code, compiled: ${quoted(compileSource(source, lang))} };`;
 }
 
-interface HotContext<Module> {
-  readonly environment: { readonly moduleGraph: { readonly idToModuleMap: ReadonlyMap<string, Module> } };
-}
+let catalog: readonly ModuleEntry[] | undefined;
 
-export function exercisesPlugin() {
-  let catalog: readonly ModuleEntry[] | undefined;
-  const isOwn = (id: string) => id.startsWith('\0virtual:exercise');
-  return {
-    name: 'quorate-exercises',
-    resolveId: { filter: { id: /^virtual:exercise/ }, handler: (id: string) => `\0${id}` },
-    load: {
-      filter: { id: /virtual:exercise/ },
-      handler(id: string) {
-        catalog ??= readCatalog().flatMap(modulesOf).filter(needsClientModule);
-        if (id === `\0${INDEX}`) return indexCode(catalog);
-        if (id === `\0${DEMO_LISTS}`)
-          return `export default ${quoted(catalog.find((entry) => entry.id === DEMO_ID)?.source.file.lists)};`;
-        const [code] = catalog.flatMap((entry) =>
-          LANGUAGES.filter((lang) => id === entry.moduleId(lang)).map((lang) => exerciseCode(entry, lang)),
-        );
-        return code;
-      },
-    },
-    hotUpdate<Module>(
-      this: HotContext<Module>,
-      { file, modules }: { readonly file: string; readonly modules: Module[] },
-    ) {
-      if (!/\/labs\/.+(\.yaml|\/checks\.ts)$/.test(file)) return undefined;
-      catalog = undefined;
-      const own = [...this.environment.moduleGraph.idToModuleMap].filter(([id]) => isOwn(id));
-      return [...modules, ...own.map(([, module]) => module)];
-    },
-  };
-}
+export const exerciseModules: GeneratedModules = {
+  ids: /virtual:exercise/,
+  source(id) {
+    catalog ??= readCatalog().flatMap(modulesOf).filter(needsClientModule);
+    if (id === INDEX) return indexCode(catalog);
+    if (id === DEMO_LISTS)
+      return `export default ${quoted(catalog.find((entry) => entry.id === DEMO_ID)?.source.file.lists)};`;
+    const [code] = catalog.flatMap((entry) =>
+      LANGUAGES.filter((lang) => id === entry.moduleId(lang)).map((lang) => exerciseCode(entry, lang)),
+    );
+    return code;
+  },
+  onChange(file) {
+    const isExercise = /\/labs\/.+(\.yaml|\/checks\.ts)$/.test(file);
+    if (isExercise) catalog = undefined;
+    return isExercise;
+  },
+};

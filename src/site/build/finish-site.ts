@@ -5,12 +5,14 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { forwardingPages } from '../forwarding/pages.ts';
 import { readSearchFile } from '../search/search-file.ts';
+import { type ClientFiles, clientFilesPlugin, withCompileHints } from './client-files.ts';
 import { withPolicy } from './csp.ts';
-import { embedFiles } from './embeds.ts';
+import { embedFiles, withEmbedMarks } from './embeds.ts';
 import { offlineFiles } from './offline.ts';
 import { splitByLanguage, type TextFile, textPlaceholdersPlugin } from './page-language.ts';
 import { withNeededStyles } from './page-styles.ts';
-import { clientFilesPlugin, emptyClientFiles, preloadedPage, withCompileHints } from './preload.ts';
+import { preloader } from './preload.ts';
+import { withoutRepeatedStyles } from './repeated-styles.ts';
 import { searchIndexFiles } from './search-index.ts';
 import { mapPages, readSite, type SiteFiles, writeSite } from './site-files.ts';
 import { emptyStyleGraph, styleGraphPlugin } from './style-graph.ts';
@@ -26,7 +28,7 @@ const merged = (...parts: readonly SiteFiles[]): SiteFiles =>
 
 /** Creates the Astro integration. It must follow every other one that changes pages. */
 export function finishSite(base: string): AstroIntegration {
-  const client = emptyClientFiles();
+  const clientFiles = Promise.withResolvers<ClientFiles>();
   const styles = emptyStyleGraph();
   const texts = new Map<string, TextFile>();
   return {
@@ -35,7 +37,11 @@ export function finishSite(base: string): AstroIntegration {
       'astro:config:setup': ({ updateConfig }) => {
         updateConfig({
           vite: {
-            plugins: [clientFilesPlugin(client), styleGraphPlugin(styles), textPlaceholdersPlugin(texts)],
+            plugins: [
+              clientFilesPlugin(clientFiles.resolve),
+              styleGraphPlugin(styles),
+              textPlaceholdersPlugin(texts),
+            ],
           },
         });
       },
@@ -44,15 +50,20 @@ export function finishSite(base: string): AstroIntegration {
       'astro:build:done': async ({ dir, logger }) => {
         const root = fileURLToPath(dir);
         const built = readSite(root);
+        const client = await clientFiles.promise;
         const split = splitByLanguage(withCompileHints(built, client), texts);
-        const preloaded = mapPages(split.site, (html, path) => preloadedPage(html, path, base, client));
-        const pages = mapPages(withNeededStyles(preloaded, base, styles), (html, path) =>
-          withPolicy(split.linkScripts(html, path)),
+        const withPreloads = await preloader(base, client);
+        const finish = (html: string, path: string) =>
+          withPolicy(split.linkScripts(withPreloads(html, path), path));
+        const marked = mapPages(split.site, (html) =>
+          withEmbedMarks(withoutRepeatedStyles(html, client), client),
         );
+        const styled = withNeededStyles(marked, base, styles);
+        const pages = mapPages(styled, finish);
         const forwarding = mapPages(await forwardingPages(base), withPolicy);
         const course = merged(pages, forwarding, await searchIndexFiles(pages));
-        const [offline, embeds] = await Promise.all([offlineFiles(course), embedFiles(pages, base)]);
-        writeChanges(root, built, merged(course, offline, mapPages(embeds, withPolicy)));
+        const [offline, embeds] = await Promise.all([offlineFiles(course), embedFiles(styled, base)]);
+        writeChanges(root, built, merged(course, offline, mapPages(embeds, finish)));
         for (const [path, { length }] of offline)
           if (path.endsWith('.bin')) logger.info(`${path}: ${(length / 1e6).toFixed(2)} MB`);
       },

@@ -2,8 +2,8 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { splitLanguage } from '../../i18n/language.ts';
-import { figureComponents } from './figure-components.ts';
 import { withGuideParts } from './guide-source.ts';
+import { wrappedWidgets } from './wrappers.ts';
 
 const FOLDERS = ['../components/', '../figures/'].map((folder) => new URL(folder, import.meta.url));
 const FRONT_MATTER = /^---\r?\n[\s\S]*?\r?\n---\r?\n/;
@@ -15,7 +15,8 @@ export function lessonComponents(): ReadonlyMap<string, string> {
       .filter((file) => file.endsWith('.astro'))
       .map((file) => [file.slice(0, -'.astro'.length), fileURLToPath(new URL(file, folder))] as const),
   );
-  return new Map([...figureComponents(), ...files]);
+  const generated = Array.from(wrappedWidgets(), ([path, { tag }]) => [tag, path] as const);
+  return new Map([...generated, ...files]);
 }
 
 /** The lesson's text with an import for every component that it uses and does not import itself. */

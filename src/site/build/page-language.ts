@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { FALLBACK_LANGUAGE, isLang, LANGUAGES, type Lang, splitLanguage } from '../../i18n/language.ts';
-import { reachable } from './chunk-rules.ts';
+import { reachable } from './graph.ts';
 import type { SiteFiles } from './site-files.ts';
 
 const TEXT_FILE = /\/content\/i18n\/([\w-]+)\.(\w+)\.json$/;

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { parse } from 'node-html-parser';
 import { TERMINAL_STYLES } from '../client/terminal-styles.ts';
-import { cached, reachable } from './chunk-rules.ts';
+import { cached, reachable } from './graph.ts';
 import { mapPages, type SiteFiles } from './site-files.ts';
 import { joinedSheets, type StyleGraph, sheetText } from './style-graph.ts';
 import { canApply, namesIn, parseRules } from './style-rules.ts';

@@ -1,8 +1,7 @@
 /** Astro's server renderer for Preact, with a faster check, and support for islands that were rendered beforehand. */
 import renderer from '@astrojs/preact/server.js';
-import type { NamedSSRLoadedRendererValue } from 'astro';
+import type { NamedSSRLoadedRendererValue, SSRResult } from 'astro';
 import { type ComponentType, h, options, type VNode } from 'preact';
-import { renderToString } from 'preact-render-to-string';
 import type { Lang } from '../../i18n/language.ts';
 import { LangContext } from '../../widgets/ui/frame/lang.ts';
 
@@ -13,12 +12,16 @@ options.vnode = (vnode: VNode<{ translate?: boolean | 'no' }>) => {
   nextHook?.(vnode);
 };
 
-/** The number in a prerendered island's generated ids. Astro numbers a page's other islands from 0. */
-const PRERENDERED_ISLAND = 999;
+const firstIslands = new WeakMap<SSRResult, ReturnType<typeof renderer.renderToStaticMarkup>>();
 
-/** Renders HTML for an island's `prerendered` prop. `__m` is where Preact's `useId` looks for the number. */
-export const renderIsland = <Props>(root: VNode<Props>): string =>
-  renderToString(Object.assign(root, { __m: [PRERENDERED_ISLAND, 0] }));
+/**
+ * Astro numbers a page's islands, to keep their generated ids apart. HTML from a plain `renderToString` has the ids of
+ * the first one. So each page begins with an empty island, whose attributes a prerendered island then takes.
+ */
+const firstIslandOf = (page: { readonly result: SSRResult }) =>
+  firstIslands.getOrInsertComputed(page.result, () =>
+    renderer.renderToStaticMarkup.call(page, () => null, {}, {}),
+  );
 
 /** Gives `useLang` the `lang` attribute of a component that a page renders without a script. */
 function withLanguage(component: ComponentType, { lang }: { readonly lang?: Lang }): ComponentType {
@@ -29,16 +32,18 @@ function withLanguage(component: ComponentType, { lang }: { readonly lang?: Lang
 export default {
   ...renderer,
   // Preact's renderer recognises a component by rendering it once more. An island's file name tells the same.
-  async check(component, props, slots, metadata) {
+  async check(this: { readonly result: SSRResult }, component, props, slots, metadata) {
+    await firstIslandOf(this);
     if (metadata?.componentUrl?.endsWith('.tsx')) return true;
     return renderer.check.call(this, withLanguage(component, props), props, slots, metadata);
   },
-  async renderToStaticMarkup(component, props, slots, metadata) {
+  async renderToStaticMarkup(this: { readonly result: SSRResult }, component, props, slots, metadata) {
+    const { attrs } = await firstIslandOf(this);
     const html: unknown = props.prerendered?.html;
     if (typeof html !== 'string')
       return renderer.renderToStaticMarkup.call(this, withLanguage(component, props), props, slots, metadata);
     // Astro would otherwise repeat the HTML in the island's serialised props.
     delete props.prerendered.html;
-    return { html, attrs: { 'data-preact-island-id': String(PRERENDERED_ISLAND) } };
+    return { html, attrs };
   },
 } satisfies NamedSSRLoadedRendererValue;

@@ -25,7 +25,9 @@ import { closingSlides, openingSlides } from '../presenter/module-slides.ts';
 import { plannedSlide } from '../presenter/planned-slide.ts';
 import { QUESTIONS_FILE, questionSlides } from '../presenter/question-file.ts';
 import { checkTimetableSlides, readTimetable, TIMETABLE_FILE } from '../workshop/timetable.ts';
+import type { GeneratedModules } from './generated-modules.ts';
 import { withImports } from './lesson-imports.ts';
+import { SLIDE } from './strip-slides.ts';
 
 const DOCS = new URL('../../../content/docs/', import.meta.url);
 const LIST = 'virtual:quorate-slides';
@@ -35,7 +37,6 @@ const LENGTHS = `${LIST}/lengths`;
 const WEBINAR = 'presenter/webinar';
 const ALL_SLIDES = '.slides.mdx';
 const TALK_SLIDES = `.talk${ALL_SLIDES}`;
-const SLIDE = /^<Slide\b[\s\S]*?^<\/Slide>$/gm;
 const IMPORT = /^import\s.+$/gm;
 
 const componentPath = (file: string) => fileURLToPath(new URL(`../presenter/${file}.astro`, import.meta.url));
@@ -47,11 +48,6 @@ const SLIDE_COMPONENTS = new Map([
   ...['Slide', 'Notes', 'Cue'].map((name) => [name, componentPath(name)] as const),
   ...PICTURES.map((name) => [name, componentPath(`pictures/${name}`)] as const),
 ]);
-
-/** Removes the slides from a lesson's MDX. */
-export function withoutSlides(lesson: string): string {
-  return lesson.replace(/\r\n/g, '\n').replace(SLIDE, '');
-}
 
 /**
  * Returns a lesson's slides as MDX, tagged with their origin and preceded by the imports they use. Undefined if it
@@ -185,47 +181,30 @@ function listModule(list: string): string {
   return `${imports.join('\n')}\nexport const slides = [${entries.join(',\n')}];\n`;
 }
 
-/** Vite plugin that serves the virtual slide files and lists, and strips the slides from the lessons. */
-export function slidesPlugin() {
-  return {
-    name: 'quorate-slides',
-    enforce: 'pre' as const,
-    resolveId: {
-      filter: { id: /\.slides\.mdx$|^virtual:quorate-slides(\/\w+)?$/ },
-      handler: (id: string) => (id.startsWith(LIST) ? `\0${id}` : id),
-    },
-    load: {
-      filter: { id: /\.slides\.mdx$|virtual:quorate-slides(\/\w+)?$/ },
-      handler(this: { addWatchFile(file: string): void }, id: string) {
-        const webinarLang = LANGUAGES.find((lang) => wholeWebinar(lang) === id);
-        if (webinarLang || id.startsWith(`\0${LIST}`)) {
-          this.addWatchFile(resolve(COURSE_FILE));
-          for (const { lesson } of readSlideFiles().values()) this.addWatchFile(lesson);
-          if (id === `\0${LIST}`) {
-            this.addWatchFile(resolve(TIMETABLE_FILE));
-            checkTimetableSlides(readTimetable().slots, slideSources(ROOT_LANGUAGE).map(plannedSlide));
-          }
-          const code = webinarLang
-            ? withImports(webinarSources(webinarLang).join('\n\n'), SLIDE_COMPONENTS)
-            : listModule(id.slice(1));
-          return { code, map: null };
-        }
-        const slideFile = readSlideFiles().get(id.replace(TALK_SLIDES, ALL_SLIDES));
-        if (!slideFile) throw new Error(`${id} belongs to no lesson of the course.`);
-        this.addWatchFile(slideFile.lesson);
-        if (slideFile.generate) {
-          this.addWatchFile(resolve(COURSE_FILE));
-          for (const { slug, lesson } of readSlideFiles().values())
-            if (slug.startsWith(`${slideFile.slug}/`)) this.addWatchFile(lesson);
-        }
-        const slides = slidesOf(slideFile) ?? '';
-        const code = id.endsWith(TALK_SLIDES) ? talkSlidesOf(slides) : slides;
-        return { code: withImports(code, SLIDE_COMPONENTS), map: null };
-      },
-    },
-    transform: {
-      filter: { id: { include: /content\/docs\/.*\.mdx$/, exclude: /\.slides\.mdx$/ }, code: /^<Slide\b/m },
-      handler: (code: string) => ({ code: withoutSlides(code), map: null }),
-    },
-  };
-}
+export const slideModules: GeneratedModules = {
+  ids: /\.slides\.mdx$|virtual:quorate-slides(\/\w+)?$/,
+  source(id, dependsOn) {
+    const webinarLang = LANGUAGES.find((lang) => wholeWebinar(lang) === id);
+    if (webinarLang || id.startsWith(LIST)) {
+      dependsOn(resolve(COURSE_FILE));
+      for (const { lesson } of readSlideFiles().values()) dependsOn(lesson);
+      if (id === LIST) {
+        dependsOn(resolve(TIMETABLE_FILE));
+        checkTimetableSlides(readTimetable().slots, slideSources(ROOT_LANGUAGE).map(plannedSlide));
+      }
+      return webinarLang
+        ? withImports(webinarSources(webinarLang).join('\n\n'), SLIDE_COMPONENTS)
+        : listModule(id);
+    }
+    const slideFile = readSlideFiles().get(id.replace(TALK_SLIDES, ALL_SLIDES));
+    if (!slideFile) throw new Error(`${id} belongs to no lesson of the course.`);
+    dependsOn(slideFile.lesson);
+    if (slideFile.generate) {
+      dependsOn(resolve(COURSE_FILE));
+      for (const { slug, lesson } of readSlideFiles().values())
+        if (slug.startsWith(`${slideFile.slug}/`)) dependsOn(lesson);
+    }
+    const slides = slidesOf(slideFile) ?? '';
+    return withImports(id.endsWith(TALK_SLIDES) ? talkSlidesOf(slides) : slides, SLIDE_COMPONENTS);
+  },
+};

@@ -1,15 +1,8 @@
 /** Starlight's settings: languages, sidebar, component overrides and styles. */
 
 import type { StarlightUserConfig } from '@astrojs/starlight/types';
-import { minifySync } from 'rolldown/utils';
-import { bufferEarlyInput } from '../client/early-input.ts';
 import { SPECULATION_RULES } from '../client/next-page/rules.ts';
-import { guardPrerendering } from '../client/prerender-guard.ts';
-import { guardStorage } from '../client/storage-guard.ts';
 import { ROUTE_LOCALES, siteTexts } from '../lang.ts';
-
-/** The event lets a drill adapt a page in its look-up pane before the page's scripts run. */
-const HEAD_SCRIPT = `frameElement?.dispatchEvent(new Event('quorate:page'));(${guardStorage})();(${guardPrerendering})();(${bufferEarlyInput})()`;
 
 /**
  * The order of styles, weakest first: Starlight and its code blocks, defaults for HTML elements, and the default look of
@@ -43,7 +36,6 @@ export function starlightOptions(): StarlightUserConfig {
     },
     head: [
       { tag: 'style', content: LAYER_ORDER },
-      { tag: 'script', content: minifySync('head.js', HEAD_SCRIPT).code },
       { tag: 'script', attrs: { type: 'speculationrules' }, content: SPECULATION_RULES },
       {
         tag: 'meta',

@@ -1,55 +1,72 @@
 /**
- * Replaces an import from the entry module of widgets or figures by imports from the modules behind it. Tree shaking is
+ * Replaces an import from an entry module, such as `authoring.ts`, by imports from the modules behind it. Tree shaking is
  * not enough: Astro picks a page's style sheets, and `chunks.ts` its chunks, by the import graph, where an entry module
- * leads to every control or drawing.
+ * leads to every control, drawing or icon.
  */
 import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Plugin } from 'vite';
 
-const ENTRIES = ['src/widgets/authoring.ts', 'src/widgets/figures/authoring.ts'].map((file) => resolve(file));
-const RE_EXPORT = /^export (?:type )?\{([^}]*)\} from '([^']+)'/gm;
-const IMPORT = /\bimport\s*\{([^}]*)\}\s*from\s*['"]([.#][^'"]*\/authoring\.ts)['"];?/g;
+const ICONS = 'lucide-preact';
+/** Gives the names and the path in `export { a, b as c } from './a.ts'`. */
+const RE_EXPORT = /^export \{([^}]*)\} from '([^']+)'/gm;
+/** The same for `import { Slider } from '../authoring.ts'` and for icons. */
+const IMPORT = /\bimport\s*\{([^}]*)\}\s*from\s*['"]([.#][^'"]*\/authoring\.ts|lucide-preact)['"];?/g;
 
-/** Splits `a, type B, c as d` into `['a', 'a']` and `['c', 'd']`. */
-const valuesIn = (list: string) =>
+/** Splits `a, type B, c as d` into pairs of the original and the new name, without the types. */
+const valuesIn = (list: string): (readonly [string, string])[] =>
   list
     .split(',')
-    .map((item) => item.trim())
-    .filter((item) => item !== '' && !item.startsWith('type '))
-    .map((item) => [item.replace(/\s.*/s, ''), item.replace(/.*\s/s, '')] as const);
+    .map((item) => item.trim().split(/\s+/))
+    .flatMap(([name = '', , alias = name]) => (['', 'type'].includes(name) ? [] : [[name, alias] as const]));
 
-/** Each exported name with the module that defines it, and its name there. */
+/** The export of another module behind each of an entry module's names. */
 function originsIn(entry: string) {
   return new Map(
-    [...readFileSync(entry, 'utf8').matchAll(RE_EXPORT)].flatMap(([, list = '', path = '']) => {
-      const module = resolve(dirname(entry), path).replaceAll('\\', '/');
-      return valuesIn(list).map(([name, exported]) => [exported, { name, module }] as const);
-    }),
+    [...readFileSync(entry, 'utf8').matchAll(RE_EXPORT)].flatMap(([, list = '', path = '']) =>
+      valuesIn(list).map(
+        ([name, alias]) => [alias, { name, module: resolve(dirname(entry), path) }] as const,
+      ),
+    ),
   );
 }
 
+let icons: ReturnType<typeof originsIn> | undefined;
+
 /** A name that the entry module lacks is left to the bundler to report. */
-export function withDirectImports(code: string, file: string): string {
+export function withDirectImports(code: string, file: string, includesIcons = false): string {
   return code.replace(IMPORT, (statement: string, list: string, path: string) => {
+    if (path === ICONS && !includesIcons) return statement;
+    icons ??= originsIn(fileURLToPath(import.meta.resolve(ICONS)));
     const entry = path.startsWith('#') ? resolve('src', path.slice(1)) : resolve(dirname(file), path);
-    if (!ENTRIES.includes(entry)) return statement;
-    const origins = originsIn(entry);
+    const origins = path === ICONS ? icons : originsIn(entry);
     const imports = valuesIn(list)
-      .map(([name, local]) => ({ name, module: path, ...origins.get(name), local }))
+      .map(([name, alias]) => ({ name, module: entry, ...origins.get(name), alias }))
       // The order of imports decides that of style sheets, which must not depend on the imported names.
       .toSorted((a, b) => a.module.localeCompare(b.module, 'en'))
-      .map(({ name, local, module }) => `import { ${name} as ${local} } from ${JSON.stringify(module)};`);
+      .map(({ name, module, alias }) => {
+        const from = module === entry ? path : `./${relative(dirname(file), module).replaceAll('\\', '/')}`;
+        return `import { ${name} as ${alias} } from ${JSON.stringify(from)};`;
+      });
     return imports.join(' ') + statement.replace(/[^\n]/g, '');
   });
 }
 
-export function widgetImports() {
+export function widgetImports(): Plugin {
   return {
     name: 'quorate-widget-imports',
-    enforce: 'pre' as const,
+    enforce: 'pre',
     transform: {
-      filter: { id: /\/src\/.*\.(tsx?|astro)$/, code: '/authoring.ts' },
-      handler: (code: string, id: string) => ({ code: withDirectImports(code, id), map: null }),
+      filter: {
+        id: { include: /\/(src|labs)\/.*\.(tsx?|astro)$/, exclude: /node_modules/ },
+        code: ['/authoring.ts', ICONS],
+      },
+      handler(code, id) {
+        // The dev server and the pages' renderer load the icons as one package.
+        const includesIcons = this.environment?.name === 'client' && this.environment.mode === 'build';
+        return { code: withDirectImports(code, id, includesIcons), map: null };
+      },
     },
   };
 }

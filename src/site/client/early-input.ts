@@ -1,7 +1,6 @@
 /**
  * Records input and clicks in a widget that has not hydrated yet, and replays each once when it has. Lines that are
  * entered in a terminal are collected for the terminal, which runs them when it starts.
- * It is inlined into the head as source text and must not refer to anything outside itself.
  */
 export function bufferEarlyInput(): void {
   const entries = new Map<Element, () => void>();

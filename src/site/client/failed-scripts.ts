@@ -12,7 +12,8 @@ const downloadScript = (url: string) =>
 async function restartIsland(island: Element): Promise<void> {
   const urls = ['component-url', 'renderer-url'].flatMap((name) => island.getAttribute(name) ?? []);
   await Promise.all(urls.map(downloadScript));
-  if ('start' in island && typeof island.start === 'function') island.start();
+  // An island starts whenever it is put into the page.
+  island.parentNode?.insertBefore(island, island.nextSibling);
 }
 
 function onHydrationError(event: Event): void {

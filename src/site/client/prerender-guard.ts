@@ -2,8 +2,9 @@
  * Holds a prerendered page's writes to storage back until it is opened. If an entry that it has used has changed by
  * then, the page drops its writes and reloads. Merely reading the saved progress does not count, because the record
  * changes all the time, and its store and `ownership.ts` follow the changes.
- * It is inlined into the head as source text and must not refer to anything outside itself.
  */
+import { PROGRESS_KEY_PREFIX } from '../../widgets/ui/browser/storage-keys.ts';
+
 export function guardPrerendering(): void {
   if (!('prerendering' in document && document.prerendering)) return;
   const { getItem, setItem, removeItem } = Storage.prototype;
@@ -30,7 +31,7 @@ export function guardPrerendering(): void {
     const isOutdated = entries.some(
       ({ storage, key, found, value }) =>
         ![found, value].includes(getItem.call(storage, key)) &&
-        (value !== found || !key.startsWith('quorate.record')),
+        (value !== found || !key.startsWith(PROGRESS_KEY_PREFIX)),
     );
     if (isOutdated) return location.reload();
     Object.assign(Storage.prototype, { getItem, setItem, removeItem });

@@ -3,6 +3,7 @@
  * shows its top edge at the bottom of the window, until the reader scrolls to it, points at it or focuses it.
  */
 import type { ClientDirective } from 'astro';
+import { preload } from '../islands/preload-groups.ts';
 import { loadTerminalStyles } from './terminal-styles.ts';
 
 const reached: ClientDirective = (load, _options, island) => {
@@ -21,9 +22,7 @@ const reached: ClientDirective = (load, _options, island) => {
     if (listeners.signal.aborted) return;
     listeners.abort();
     observer.disconnect();
-    // `build/preload.ts` lists the scripts of a workbench, so that they load in parallel.
-    const scripts = document.getElementById(`${island.querySelector('[data-workbench]')?.id}-scripts`);
-    if (scripts instanceof HTMLTemplateElement) document.head.append(scripts.content);
+    preload(island.firstElementChild?.id);
     const [hydrate] = await Promise.all([load(), terminal && addStyles()]);
     await hydrate();
   };

@@ -1,7 +1,6 @@
 /**
  * Starlight's theme scripts cope with a missing `localStorage`, but throw when it is denied or full. This makes denied
  * storage look missing and drops Starlight's failed writes. Our own writes still fail, so that pages can say so.
- * It is inlined into the head as source text and must not refer to anything outside itself.
  */
 export function guardStorage(): void {
   try {

@@ -1,7 +1,4 @@
-/**
- * Builds a standalone page for each embeddable widget by extracting it from a built page, so that widgets need no
- * registration.
- */
+/** Builds a standalone page for each embeddable widget, by cutting its island out of a built page. */
 
 import { type HTMLElement, parse } from 'node-html-parser';
 import { languageFolder, splitLanguage } from '../../i18n/language.ts';
@@ -57,8 +54,7 @@ ${markup(head)}<title>${widget.querySelector('.widget-title')?.rawText ?? headin
 ${markup([page.querySelector('#old-browser'), page.querySelector('#old-browser + script'), ...astroRuntime])}
 <main class="sl-markdown-content"><h1 class="sr-only">Quorate</h1>${markup([widget.closest('astro-island'), ...firstViews])}</main>
 <footer class="embed-credit"><a href="${base}${source.replace(/index\.html$/, '')}">Quorate · ${heading}</a>
-${credit.join(' ')} ${markup(page.querySelectorAll('[data-operator-link]'))}</footer>
-${markup(page.querySelectorAll('#page-scripts, #page-scripts + script'))}</body></html>`;
+${credit.join(' ')} ${markup(page.querySelectorAll('[data-operator-link]'))}</footer></body></html>`;
 }
 
 /** One page per widget ID and language, at `embed/<id>/`. */
@@ -70,7 +66,7 @@ export function buildEmbedPages(site: SiteFiles, base: string): SiteFiles {
   for (const [source, content] of sources) {
     const html = content.toString();
     const page = parse(html);
-    for (const widget of page.querySelectorAll('astro-island [data-embed]')) {
+    for (const widget of page.querySelectorAll('astro-island:not([data-no-embed]) [data-embed]')) {
       const path = `${languageFolder(splitLanguage(source).lang)}embed/${widget.getAttribute('data-embed')}/index.html`;
       if (!pages.has(path)) pages.set(path, Buffer.from(buildEmbedPage(html, page, widget, source, base)));
     }

@@ -1,17 +1,17 @@
 /** Renders what a lab shows before any script has run: its first step in each input mode, or that it is loading. */
 import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
 import Lab, { type LabProps } from '../../widgets/activities/lab/Lab.tsx';
 import { LabSession } from '../../widgets/activities/lab/session.ts';
 import { type InputMode, inputMode } from '../../widgets/workbench/input-mode.ts';
 import { clusterView } from '../../widgets/workbench/picture/model/index.ts';
-import { renderIsland } from '../build/preact-server.ts';
 
 /** The input mode is global and pages are built concurrently, so it is set only during the synchronous render. */
 function renderIn(mode: InputMode, props: LabProps): string {
   const before = inputMode.peek();
   inputMode.value = mode;
   try {
-    return renderIsland(h(Lab, props));
+    return renderToString(h(Lab, props));
   } finally {
     inputMode.value = before;
   }

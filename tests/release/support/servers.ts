@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import manifest from '../../../package.json' with { type: 'json' };
-import { cached } from '../../../src/site/build/chunk-rules.ts';
+import { cached } from '../../../src/site/build/graph.ts';
 import { unzipSite } from '../../../src/site/build/portable.ts';
 import type { SiteFiles } from '../../../src/site/build/site-files.ts';
 import { findNginx } from '../../../tools/browser/programs.ts';

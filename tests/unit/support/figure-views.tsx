@@ -1,10 +1,10 @@
-import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
+import { readWidgets } from '../../../src/site/build/declarations.ts';
 import { SlideStill } from '../../../src/site/figures/live/Stills.tsx';
 import { HA_TIMEOUTS } from '../../../src/site/figures/worked/failover-plan.ts';
 import { figureNamed } from '../../../src/widgets/ui/live-figure/figure.ts';
 import { frameOf, reachableMoments } from '../widgets/figures/frames.ts';
-import { componentSource } from './component-source.ts';
 
+const WIDGETS = readWidgets();
 const FIGURE_MODULES = import.meta.glob('../../../src/widgets/figures/*/*Figures.tsx', { eager: true });
 
 /** Everything that a reader can get to see in a live figure. */
@@ -26,9 +26,8 @@ function AllFrames({ figure, lang }) {
 
 /** The figure behind `<NAME view>`. */
 export function figureOf(name: string, view: string) {
-  const source = componentSource(lessonComponents().get(name));
-  const live = /\{ FIGURES \} from '\.\.\/\.\.\/(.+)'/.exec(source)[1];
-  return figureNamed(FIGURE_MODULES[`../../../src/${live}`].FIGURES, view);
+  const { file } = WIDGETS.find(({ tag }) => tag === name);
+  return figureNamed(FIGURE_MODULES[`../../../${file}`].FIGURES, view);
 }
 
 /** A Preact component that draws what a lesson gets for `<NAME view state>`. */

@@ -2,6 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { componentsOf, readWidgets } from '../../../src/site/build/declarations.ts';
 
 const read = (file: string): string => readFileSync(file, 'utf8');
 
@@ -27,6 +28,13 @@ test.each([
   const islands = roots(files, pattern);
   expect(islands).not.toEqual([]);
   expect(islands.filter(({ file, name }) => !isProtected(file, name))).toEqual([]);
+});
+
+test('every declared island has an error boundary', () => {
+  const components = readWidgets().flatMap(componentsOf);
+  expect(components.filter((file) => !read(file).includes('\nexport default withErrorBoundary('))).toEqual(
+    [],
+  );
 });
 
 test('a component without the wrapper is reported', () => {

@@ -4,25 +4,18 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import path from 'node:path';
 import { render } from 'preact-render-to-string';
 import { expect, onTestFinished, test } from 'vitest';
-import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
-import { componentSource } from '../support/component-source.ts';
+import { readWidgets } from '../../../src/site/build/declarations.ts';
 import { docExample } from '../support/doc-examples.ts';
 import { frameOf, withAction } from './figures/frames.ts';
 
 const MANUAL = 'docs/code/widgets.md';
-const WRAPPER = 'src/site/components/Redundancy.astro';
+const WIDGET_FILE = 'src/widgets/explorables/availability/redundancy/Redundancy.tsx';
 const FIGURE_MANUAL = 'docs/code/figures.md';
 const FIGURE_FILE = 'src/widgets/figures/backup/BackupFigures.tsx';
 const IMPORT = /from '((?:\.|#content)[^']+)'/g;
 
-/** The file of the widget that the example's wrapper names. */
-const widgetFileIn = (page: string) =>
-  [...docExample(page, WRAPPER).matchAll(IMPORT)]
-    .map(([, target]) => path.posix.join(WRAPPER, '..', target))
-    .find((target) => target.endsWith('.tsx'));
-
 /** Writes an example into a folder of its own, with its texts beside it, and loads it. */
-async function loadExample(page: string, file = widgetFileIn(page)) {
+async function loadExample(page: string, file = WIDGET_FILE) {
   mkdirSync('build', { recursive: true });
   const folder = mkdtempSync(path.resolve('build/widget-example-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -75,9 +68,9 @@ test('the figure in the manual passes the formatter', () => {
 test('the manual describes every explorable, and its example names two of them', () => {
   const manual = 'docs/authoring/explorables.md';
   const described = [...readFileSync(manual, 'utf8').matchAll(/^### `(\w+)`/gm)].map(([, name]) => name);
-  const wrappers = [...lessonComponents()]
-    .filter(([, file]) => /widgets\/(explorables|study\/bet)\/\S+\.tsx/.test(componentSource(file)))
-    .map(([name]) => name);
+  const wrappers = readWidgets()
+    .filter(({ file }) => /widgets\/(explorables|study\/bet)\//.test(file))
+    .map(({ tag }) => tag);
   expect(described.toSorted()).toEqual(wrappers.toSorted());
   const used = [...docExample(manual, 'explorables.mdx').matchAll(/<(\w+)/g)].map(([, name]) => name);
   expect(used.filter((name) => wrappers.includes(name))).toHaveLength(2);

@@ -104,7 +104,7 @@ export function openDemoScene(source: DemoSource): ClusterScene {
 
 /** Lets the lesson below the demo render, and loads what later steps use, so that the demo needs no more network. */
 function loadRest(): void {
-  delete document.documentElement.dataset.demoStarting;
+  delete document.documentElement.dataset.linkedWidget;
   if (isDataSaverOn()) return;
   void loadAllPrograms();
   void importWithRetry(() => import('../../workbench/picture/PoolPicture.tsx'));

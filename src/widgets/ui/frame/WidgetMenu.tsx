@@ -52,7 +52,12 @@ export function WidgetMenu({ id, title, onReset, link, linkCopied }: Props) {
             >
               {text('copyLink')}
             </button>
-            <button type="button" class="button" data-web-only onClick={choose(() => copyEmbedCode(link()))}>
+            <button
+              type="button"
+              class="button widget-embed"
+              data-web-only
+              onClick={choose(() => copyEmbedCode(link()))}
+            >
               {embedText('copy')}
             </button>
           </>

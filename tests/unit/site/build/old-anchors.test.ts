@@ -6,7 +6,7 @@ import { LANGUAGES, languageFolder } from '../../../../src/i18n/language.ts';
 import { withGuideParts } from '../../../../src/site/build/guide-source.ts';
 import { noWrapPlugin } from '../../../../src/site/build/no-wrap.ts';
 import { oldAnchorPlugins } from '../../../../src/site/build/old-anchors.ts';
-import { withoutSlides } from '../../../../src/site/build/slides.ts';
+import { withoutSlides } from '../../../../src/site/build/strip-slides.ts';
 import {
   anchorProblems,
   isOnOtherPage,

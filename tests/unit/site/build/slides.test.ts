@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { slidesIn, withoutSlides } from '../../../../src/site/build/slides.ts';
+import { slidesIn } from '../../../../src/site/build/slides.ts';
+import { withoutSlides } from '../../../../src/site/build/strip-slides.ts';
 
 const lesson = `---
 title: Probe

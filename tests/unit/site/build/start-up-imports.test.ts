@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { reachable } from '../../../../src/site/build/chunk-rules.ts';
-import { CLICK_RUNTIME, LAB_RUNTIME, WORKBENCH_RUNTIME } from '../../../../src/site/build/chunks.ts';
+import { readWidgets } from '../../../../src/site/build/declarations.ts';
+import { reachable } from '../../../../src/site/build/graph.ts';
 
 /** A static import or re-export of one of the project's modules, unless it names only types. */
 const STATIC_IMPORT = /^(?:import|export)(?! type )(?:[^;'=]* from)? '([.#][^']+\.tsx?)';/gm;
@@ -26,21 +26,24 @@ function importsInto(pattern: RegExp, entryPoints: readonly string[]): readonly 
 const CEPH_RULES = /simulator\/ceph\/(?!(?:config|on-demand|subsystem)\.ts)/;
 const TRANSFER_STEPS = /simulator\/(?:migration|replication)\/steps\.ts|zfs\/stream\/(?:send|receive)\.ts/;
 
-const TERMINAL = ['src/widgets/workbench/FreeWorkbench.tsx', ...WORKBENCH_RUNTIME];
-const LAB = ['src/widgets/activities/lab/Lab.tsx', ...LAB_RUNTIME, ...WORKBENCH_RUNTIME];
-const BUILD_A_CLUSTER = [...LAB, ...CLICK_RUNTIME];
-const LANDING_PAGE = [
-  'src/simulator/experiments/dual-node.ts',
-  'src/widgets/workbench/picture/model/index.ts',
-];
+/** The modules that a widget declares for its start, and for one of its `lazy` groups. */
+function declaredBy(tag: string, group?: string): readonly string[] {
+  const { component, preloads, lazy } = readWidgets().find((widget) => widget.tag === tag);
+  return [component, ...preloads, ...(group ? lazy[group] : [])];
+}
+
+const TERMINAL = declaredBy('Terminal');
+const LAB = declaredBy('ClusterLab');
+const CLICKED_LAB = declaredBy('ClusterLab', 'click');
+const LANDING_PAGE = declaredBy('LandingCluster', 'simulator');
 const QM = ['src/shell/programs/families/vms.ts'];
 
-test.each(Object.entries({ TERMINAL, LAB, BUILD_A_CLUSTER, LANDING_PAGE, QM }))(
+test.each(Object.entries({ TERMINAL, LAB, CLICKED_LAB, LANDING_PAGE, QM }))(
   "the scripts of %s contain none of Ceph's rules",
   (_, entryPoints) => expect(importsInto(CEPH_RULES, entryPoints)).toEqual([]),
 );
 
-test.each(Object.entries({ TERMINAL, BUILD_A_CLUSTER, QM }))(
+test.each(Object.entries({ TERMINAL, CLICKED_LAB, QM }))(
   'the scripts of %s contain no steps of replication or migration',
   (_, entryPoints) => expect(importsInto(TRANSFER_STEPS, entryPoints)).toEqual([]),
 );

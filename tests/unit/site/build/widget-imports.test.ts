@@ -44,9 +44,18 @@ it('follows a name that the entry module changes, also under the path of its lay
   expect(code).toMatch(/^import \{ Disk as Drive \} from "[^"]+\/drawings\/cast\/Disk\.tsx";$/);
 });
 
-it('leaves the interface for exercises alone, and an unknown name to the bundler', () => {
-  const other = "import { votes } from '../../authoring.ts';";
-  expect(withDirectImports(other, FILE)).toBe(other);
+it('gives an exercise only the facts that it names, and the client only its icons', () => {
+  expect(withDirectImports("import { votes } from '../../authoring.ts';", FILE)).toContain(
+    '"./../../course/exercise/facts/cluster.ts"',
+  );
+  const icon = "import { X as Close } from 'lucide-preact';";
+  expect(withDirectImports(icon, FILE)).toBe(icon);
+  expect(withDirectImports(icon, FILE, true)).toMatch(
+    /^import \{ default as Close \} from "[^"]+\/icons\/x\.mjs";$/,
+  );
+});
+
+it('leaves an unknown name to the bundler', () => {
   expect(withDirectImports("import { Nothing } from '../authoring.ts';", FILE)).toContain(
     '"../authoring.ts"',
   );

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { chooseFirstView } from '../../../../src/site/labs/choose-first-view.ts';
+import chooseFirstView from '../../../../src/site/labs/choose-first-view.ts';
 
 afterEach(() => {
   localStorage.clear();
@@ -35,12 +35,12 @@ it.each([
 });
 
 it('shows the loading view only in the lesson that has saved work', () => {
-  localStorage.setItem('quorate.record.runs', '{"page:live-demo/operation live-demo":{}}');
+  localStorage.setItem('quorate.record /', '{"page:live-demo/operation live-demo":{}}');
   sessionStorage.setItem('quorate-kept /demo/ live-demo', '');
   expect(viewAt('')).toBe('arm');
   sessionStorage.setItem('quorate-kept /live-demo/failure/ live-demo', '');
   expect(viewAt('')).toBe('loading');
   sessionStorage.clear();
-  localStorage.setItem('quorate.record.runs', '{"page:live-demo/failure live-demo":{}}');
+  localStorage.setItem('quorate.record /', '{"page:live-demo/failure live-demo":{}}');
   expect(viewAt('')).toBe('loading');
 });

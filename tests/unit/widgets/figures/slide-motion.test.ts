@@ -1,19 +1,17 @@
 /** How a slide plays a figure from one stage to the next. */
 
 import { describe, expect, it } from 'vitest';
-import { lessonComponents } from '../../../../src/site/build/lesson-imports.ts';
+import { readWidgets } from '../../../../src/site/build/declarations.ts';
 import { stateOf } from '../../../../src/site/figures/live/Stills.tsx';
 import { motionTo } from '../../../../src/widgets/ui/live-figure/motion.ts';
 import { momentAt, sliderValue } from '../../../../src/widgets/ui/live-figure/time.ts';
-import { componentSource } from '../../support/component-source.ts';
 import { figureOf } from '../../support/figure-views.tsx';
 import { htmlIn } from '../../support/language.ts';
 import { frameOf } from './frames.ts';
 
-const COMPONENTS = [...lessonComponents()].flatMap(([name, file]) => {
-  const [, module, topic] = /\/(\w+)Figures\.tsx.*topic="([^"]+)"/s.exec(componentSource(file)) ?? [];
-  return topic ? { name, module, topic } : [];
-});
+const COMPONENTS = readWidgets().flatMap(({ tag, file, figureTopic }) =>
+  figureTopic ? { name: tag, module: /(\w+)Figures\.tsx$/.exec(file)[1], topic: figureTopic } : [],
+);
 const MODULES = import.meta.glob('../../../../src/widgets/figures/*/*Figures.tsx', { eager: true });
 
 /** The moments that are drawn, ten a second, until the figure rests. */

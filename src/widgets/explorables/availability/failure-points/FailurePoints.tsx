@@ -52,7 +52,7 @@ function Score({ view: { text, outcome, found }, total }: { readonly view: View;
   );
 }
 
-function FailurePoints({ topic }: { readonly topic: Topic }) {
+function FailurePoints({ preset: topic }: { readonly preset: Topic }) {
   const text = failureTexts(useLang());
   const linked = useLinkedSettings(codecFor(topic));
   const { settings } = linked;

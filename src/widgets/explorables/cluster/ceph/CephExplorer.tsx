@@ -8,7 +8,7 @@ import type { Topic } from './settings.ts';
 import './side.css';
 import { WritePath } from './WritePath.tsx';
 
-function CephExplorer({ topic }: { readonly topic: Topic }) {
+function CephExplorer({ preset: topic }: { readonly preset: Topic }) {
   return topic === 'write' ? <WritePath /> : <FailureTest />;
 }
 

@@ -39,9 +39,12 @@ function clickerSteps(setup: Setup): readonly Settings[] {
   ];
 }
 
-function FailoverExplorer(setup: Setup) {
+function FailoverExplorer({
+  preset: topic,
+  ...times
+}: Omit<Setup, 'topic'> & { readonly preset: Setup['topic'] }) {
   const lang = useLang();
-  const { topic } = setup;
+  const setup = { topic, ...times };
   const text = failoverTexts(lang);
   const linked = useLinkedSettings(codecFor(setup));
   const { settings, update } = linked;

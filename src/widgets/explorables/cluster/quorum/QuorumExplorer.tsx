@@ -15,7 +15,7 @@ import { Setup } from './Setup.tsx';
 import { codecFor, PRESETS, type Settings, TOPICS, type Topic } from './settings.ts';
 import { describeFile, describeOutcome, quorumTexts } from './texts.ts';
 
-function QuorumExplorer({ topic }: { readonly topic: Topic }) {
+function QuorumExplorer({ preset: topic }: { readonly preset: Topic }) {
   const lang = useLang();
   const text = quorumTexts(lang);
   const linked = useLinkedSettings(codecFor(topic));

@@ -185,7 +185,7 @@ describe('the block diagram', () => {
 });
 
 it('three single points of failure are found and removed', () => {
-  open(<FailurePoints lang="en" topic="stages" />);
+  open(<FailurePoints lang="en" preset="stages" />);
   press('Fail Switch', 'Fail UPS', 'Fail PMX1');
   expectShown('SPoFs found: 3 of 3');
   tick('Second switch');

@@ -6,7 +6,7 @@ import { preparePage } from '../zfs/expand-pool/tool-page.ts';
 preparePage();
 
 it('a guess that asks for a reset offers it in one click', async () => {
-  open(<QuorumExplorer lang="en" topic="majority" />);
+  open(<QuorumExplorer lang="en" preset="majority" />);
   press('Cut link: PMX1 – PMX2');
   expectShown('This differs from the question.');
   document.querySelector<HTMLElement>('.widget-guess .button-link').click();

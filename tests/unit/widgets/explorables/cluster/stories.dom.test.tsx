@@ -12,7 +12,7 @@ import { preparePage } from '../zfs/expand-pool/tool-page.ts';
 preparePage();
 
 it('a split cluster has no quorum until a QDevice breaks the tie', () => {
-  open(<QuorumExplorer lang="en" topic="majority" />);
+  open(<QuorumExplorer lang="en" preset="majority" />);
   press('Both sides', 'Cut link: PMX2 – PMX3');
   expectShown('Not quite. Answer: Neither side');
   expectShown('No partition has the 3 votes it needs.');
@@ -38,7 +38,7 @@ it('a migration over a slow network ends only with throttling', () => {
 });
 
 it('a short lock timeout lets the VM run twice', () => {
-  open(<FailoverExplorer lang="en" topic="fencing" timeouts={HA_TIMEOUTS} bootS={40} />);
+  open(<FailoverExplorer lang="en" preset="fencing" timeouts={HA_TIMEOUTS} bootS={40} />);
   expectShown('Ready to take over');
   press('1 minute', 'Cut off PMX1');
   expectShown('You guessed right.');
@@ -59,7 +59,7 @@ it('failed runs add to what replication loses', () => {
 });
 
 it('a Ceph write is acknowledged after four steps, also with a fourth node', () => {
-  open(<CephExplorer lang="en" topic="write" />);
+  open(<CephExplorer lang="en" preset="write" />);
   tick('Fourth node');
   press('Next', 'Next', 'Next');
   expect(shown()).not.toContain('VM 100: saved');
@@ -69,7 +69,7 @@ it('a Ceph write is acknowledged after four steps, also with a fourth node', () 
 });
 
 it('min_size 2 keeps the data that min_size 1 loses', () => {
-  open(<CephExplorer lang="en" topic="failure" />);
+  open(<CephExplorer lang="en" preset="failure" />);
   press('Last copy fails');
   expectShown('8 PGs down');
   tick('min_size 1');

@@ -1,0 +1,3 @@
+DeckBuilder:
+  component: Builder.tsx
+  wrapper: src/site/components/DeckBuilder.astro

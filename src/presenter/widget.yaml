@@ -1,0 +1,3 @@
+PrepareTalk:
+  component: Preparation.tsx
+  wrapper: src/site/components/PrepareTalk.astro

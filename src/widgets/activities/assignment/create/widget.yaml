@@ -1,0 +1,5 @@
+AssignmentComposer:
+  component: CreateAssignment.tsx
+  start: load
+  props: src/site/islands/prepared-props.ts#createAssignment
+  noScript: ../texts.ts#assignmentTexts

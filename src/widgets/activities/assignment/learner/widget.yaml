@@ -1,0 +1,5 @@
+Assignments:
+  component: Assignments.tsx
+  start: load
+  props: src/site/islands/prepared-props.ts#assignments
+  noScript: ../texts.ts#assignmentTexts

@@ -1,0 +1,4 @@
+LabCheck:
+  component: LabCheck.tsx
+  start: visible
+  props: src/site/islands/prepared-props.ts#labCheck

@@ -1,0 +1,4 @@
+ExerciseMaker:
+  component: MakeExercise.tsx
+  wrapper: src/site/components/ExerciseMaker.astro
+  extends: Terminal

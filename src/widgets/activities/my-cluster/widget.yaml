@@ -1,0 +1,3 @@
+MyCluster:
+  component: MyCluster.tsx
+  start: load

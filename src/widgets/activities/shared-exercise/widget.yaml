@@ -1,0 +1,3 @@
+SharedExercise:
+  component: SharedExercise.tsx
+  wrapper: src/site/components/SharedExercise.astro

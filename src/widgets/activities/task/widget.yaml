@@ -1,0 +1,3 @@
+AssignedTask:
+  component: Task.tsx
+  wrapper: src/site/components/AssignedTask.astro

@@ -1,0 +1,4 @@
+BlockBuilder:
+  component: BlockDiagram.tsx
+  start: visible
+  embed: true

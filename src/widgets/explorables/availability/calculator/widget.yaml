@@ -1,0 +1,4 @@
+Calculator:
+  component: Calculator.tsx
+  start: visible
+  embed: true

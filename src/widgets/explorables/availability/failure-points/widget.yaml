@@ -1,0 +1,5 @@
+FailurePoints:
+  component: FailurePoints.tsx
+  start: visible
+  presets: settings.ts#TOPICS
+  embed: true

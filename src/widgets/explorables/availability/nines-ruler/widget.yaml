@@ -1,0 +1,4 @@
+NinesRuler:
+  component: NinesRuler.tsx
+  start: visible
+  embed: true

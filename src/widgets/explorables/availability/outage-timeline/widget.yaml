@@ -1,0 +1,4 @@
+TimelineScale:
+  component: OutageTimeline.tsx
+  start: visible
+  embed: true

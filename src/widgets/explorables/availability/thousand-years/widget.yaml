@@ -1,0 +1,4 @@
+ThousandYears:
+  component: Years.tsx
+  start: visible
+  embed: true

@@ -1,0 +1,4 @@
+ThreeWorlds:
+  component: ThreeArchitectures.tsx
+  wrapper: src/site/components/ThreeWorlds.astro
+  embed: true

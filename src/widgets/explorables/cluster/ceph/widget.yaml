@@ -1,0 +1,5 @@
+CephExplorer:
+  component: CephExplorer.tsx
+  start: reached
+  presets: settings.ts#TOPICS
+  embed: true

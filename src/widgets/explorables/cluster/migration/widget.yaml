@@ -1,0 +1,4 @@
+MigrationExplorer:
+  component: MigrationExplorer.tsx
+  start: reached
+  embed: true

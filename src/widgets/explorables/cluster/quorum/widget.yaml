@@ -1,0 +1,5 @@
+QuorumExplorer:
+  component: QuorumExplorer.tsx
+  start: reached
+  presets: settings.ts#TOPICS
+  embed: true

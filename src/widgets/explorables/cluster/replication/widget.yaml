@@ -1,0 +1,4 @@
+ReplicationExplorer:
+  component: ReplicationExplorer.tsx
+  start: visible
+  embed: true

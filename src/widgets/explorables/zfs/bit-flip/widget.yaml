@@ -1,0 +1,6 @@
+BitFlip:
+  component:
+    mirror: MirrorFlip.tsx
+    tree: TreeFlip.tsx
+  start: visible
+  embed: true

@@ -1,0 +1,4 @@
+VdevBuilder:
+  component: CapacityCalculator.tsx
+  start: reached
+  embed: true

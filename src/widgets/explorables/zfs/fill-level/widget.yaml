@@ -1,0 +1,4 @@
+FillLevel:
+  component: FillLevel.tsx
+  start: reached
+  embed: true

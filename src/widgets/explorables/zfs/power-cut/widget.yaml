@@ -1,0 +1,6 @@
+PowerCut:
+  component:
+    stripe: StripeCut.tsx
+    txg: TxgCut.tsx
+  start: visible
+  embed: true

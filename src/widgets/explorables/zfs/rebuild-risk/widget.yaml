@@ -1,0 +1,4 @@
+RebuildRisk:
+  component: RebuildRisk.tsx
+  start: visible
+  embed: true

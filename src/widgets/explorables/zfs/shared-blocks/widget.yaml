@@ -1,0 +1,6 @@
+SharedBlocks:
+  component:
+    snapshots: SnapshotBlocks.tsx
+    pool: PoolSpace.tsx
+  start: visible
+  embed: true

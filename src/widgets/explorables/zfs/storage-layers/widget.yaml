@@ -1,0 +1,4 @@
+StorageLayers:
+  component: StorageLayers.tsx
+  start: visible
+  embed: true

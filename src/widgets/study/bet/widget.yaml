@@ -1,0 +1,4 @@
+Wager:
+  component: Bet.tsx
+  start: visible
+  props: src/site/islands/prepared-props.ts#bet

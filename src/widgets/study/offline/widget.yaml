@@ -1,0 +1,3 @@
+OfflineCopy:
+  component: OfflinePanel.tsx
+  wrapper: src/site/routes/offline.astro

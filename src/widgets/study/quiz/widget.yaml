@@ -1,0 +1,3 @@
+ModuleQuiz:
+  component: Quiz.tsx
+  wrapper: src/site/components/ModuleQuiz.astro

@@ -1,0 +1,3 @@
+Begin:
+  component: Begin.tsx
+  wrapper: src/site/components/Begin.astro

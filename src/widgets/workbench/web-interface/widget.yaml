@@ -1,0 +1,3 @@
+ClusterView:
+  component: ClusterView.tsx
+  wrapper: src/site/components/ClusterView.astro
