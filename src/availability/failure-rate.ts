@@ -8,7 +8,7 @@ export function failureChance(mtbfHours: number, hours: number = yearHours.commo
   return -Math.expm1((-devices * hours) / mtbfHours);
 }
 
-/** Six digits give the rate back as it was typed. */
+/** The inverse of `failureChance` for one year. Six significant digits are enough to reproduce the typed rate. */
 export function mtbfHoursOf(annualRate: number): number {
   return Number((-yearHours.common / Math.log1p(-annualRate)).toPrecision(6));
 }
@@ -21,7 +21,7 @@ const PER_YEAR =
 /** What joins the name to the number: `:`, `of`, `von` */
 const JOINER = /^(?::|of|von)/i;
 const PERCENT_SIGN = /%|prozent|per ?cent/i;
-/** From one nine on, a percentage is an availability, unless the text calls it a failure rate. */
+/** A percentage of at least this is read as an availability, unless the text calls it a failure rate. */
 const LOWEST_AVAILABILITY_PERCENT = 90;
 
 /** Reads `4.81%`, `AFR 4,81` or `2 % p.a.` as a share. Undefined for other text, and for a rate that gives no MTBF. */

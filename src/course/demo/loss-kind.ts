@@ -1,13 +1,10 @@
-/** Tells why the demo's power cut lost as much data as it did. */
+/** Classifies the data loss of the live demo's power cut, so that the demo can show the matching explanation. */
 import type { PowerCut } from '../exercise/facts/power-cut.ts';
 
 /** A replica up to this age counts as fresh: a minute is the shortest interval that a job can have. */
 const FRESH_MS = 60_000;
 
-/**
- * Classifies the measured loss. It is `overdue` if a run must have failed or been skipped, that is, beyond the
- * schedule's worst case and the time for a transfer.
- */
+/** `off`: there is no replication. `overdue`: the loss exceeds the schedule's worst case, so a run failed or was skipped. */
 export function lossKind({
   lostMs,
   worstLossMs,

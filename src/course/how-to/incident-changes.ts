@@ -1,4 +1,8 @@
-/** What the reader's actions change in an incident. Each change is returned as the entries to store. */
+/**
+ * Computes the storage updates for a reader's actions in the troubleshooting guides. An incident is everything entered
+ * in them: names (such as a VM id), answers to the guides' questions ("probes") and ticked steps. Each is one entry,
+ * and is set aside after twelve hours without use. The `with…` functions return only the changed entries.
+ */
 import {
   answerKeysOf,
   type Entries,
@@ -16,16 +20,16 @@ import type { Answers } from './questions.ts';
 import { guideState } from './state.ts';
 import { guardedStepsAbout, namesAbout, partOf } from './subject.ts';
 
-/** A clock that is synchronised can step back a little. */
+/** Time synchronisation can set the clock back by up to this much without invalidating an entry. */
 const CLOCK_STEP_MS = 5000;
 
-/** `seenAt` is the time for which the page shows the incident, so that nothing is set aside under the reader's hands. */
+/** Expiry is judged at `seenAt`, the time that the page displays, so that no entry expires while it is being edited. */
 export interface Clock {
   readonly seenAt: number;
   readonly now: number;
 }
 
-/** A time in the future says nothing about an entry's age, also when the clock reaches it later. */
+/** Marks timestamps in the future as unknown. They would otherwise look fresh once the clock reaches them. */
 export function withoutFutureTimes(stored: Entries, now: number): Entries {
   const isFuture = (time: number): boolean => time > now + CLOCK_STEP_MS;
   const changed: Record<string, Entry> = {};
@@ -36,7 +40,7 @@ export function withoutFutureTimes(stored: Entries, now: number): Entries {
   return changed;
 }
 
-/** Stores the answers and ticks among `entries`, which have the page's keys, as given for what the page names now. */
+/** Tags the answers and ticks in `entries` with their subject: the guest, node or disk that the page now names. */
 export function withSubjects(page: IncidentPage, stored: Entries, entries: Entries, clock: Clock): Entries {
   const current = subjectOf(page, entriesInUse(page, stored, clock.seenAt));
   return Object.fromEntries(
@@ -50,7 +54,7 @@ export function withSubjects(page: IncidentPage, stored: Entries, entries: Entri
   );
 }
 
-/** Sets names, answers or ticks. What is in use stays so for another twelve hours, and what is set aside stays aside. */
+/** Sets names, answers or ticks, and renews the entries in use. Entries that were set aside are not renewed. */
 export function withValues(page: IncidentPage, stored: Entries, values: Answers, clock: Clock): Entries {
   const { seenAt, now } = clock;
   const changed: Record<string, Entry> = {};
@@ -66,10 +70,7 @@ export function withValues(page: IncidentPage, stored: Entries, values: Answers,
   return { ...changed, ...withSubjects(page, changed, given, clock) };
 }
 
-/**
- * A field often stands below the probes, so the first name that is typed into it says what they were answered for.
- * Once the guarded steps are done without a name, it is more likely that of the next guest or disk.
- */
+/** Whether a name typed now also applies to the earlier answers. It does until the steps that they safeguard are done. */
 export function awaitsName(page: IncidentPage, { subject, values }: View, name: string): boolean {
   if (typeof subject[name] !== 'number') return false;
   const { parts } = guideState(page, values);
@@ -77,14 +78,14 @@ export function awaitsName(page: IncidentPage, { subject, values }: View, name: 
   return states.includes('open') || !states.includes('done');
 }
 
-/** Takes up again the incident that this page has set aside, in all guides. Its entries were last used together. */
+/** Resumes, in all guides, the incident that this page has set aside. Its entries share their `usedAt`. */
 export function withContinued(page: IncidentPage, stored: Entries, { seenAt, now }: Clock): Entries {
   const times = Object.values(viewOf(page, stored, seenAt).setAside).map(({ usedAt }) => usedAt);
   const continued = Object.entries(stored).filter(([, { usedAt }]) => times.includes(usedAt));
   return Object.fromEntries(continued.map(([key, entry]) => [key, { ...entry, usedAt: now }]));
 }
 
-/** Brings back what was stored `before`, wherever it has been changed or deleted since. */
+/** Undoes an action: restores each entry of `before` that has been changed or deleted since. */
 export function withRestored(before: Entries, stored: Entries): Entries {
   const changed = Object.entries(before).filter(([key, { value }]) => stored[key]?.value !== value);
   return Object.fromEntries(

@@ -1,4 +1,7 @@
-/** The subject of an answer or tick: the guest, node, pool or disk for which it was given. It counts for no other. */
+/**
+ * Determines the subject of an answer or ticked step in a how-to guide: the guest, node, pool or disk that the reader
+ * had entered in the guide's name fields. An answer is valid only for its subject. A probe is a guide's question.
+ */
 import type { NameRules } from './names.ts';
 import {
   allInstructions,
@@ -13,16 +16,13 @@ import {
 } from './outline.ts';
 import { readName } from './read-names.ts';
 
-/**
- * The value of each name. A field without a valid name has a number instead, which is new whenever the field changes,
- * so that the next guest of a reader who names none is another subject too.
- */
+/** The value of each name field. An invalid one has a number that changes with each edit, making it a new subject. */
 export type Subject = Readonly<Record<string, string | number>>;
 
-/** The number of a field that nobody has touched. */
+/** The number for a field that has never been edited. */
 const UNTOUCHED = 0;
 
-/** What stands in a field, and a number that grows with each change. */
+/** A field's text, and a number that grows with each edit. */
 export interface Typed {
   readonly value: string;
   readonly at: number;
@@ -39,7 +39,7 @@ function ownNames(page: Outline, item: Probe | Step, value: string | undefined):
   return [...(item.about ?? []), ...(resumed?.about ?? [])];
 }
 
-/** The names that the answer or tick under `key` is about. One that resumes at a step is also about what that step is. */
+/** The name fields on which the answer or tick under `key` depends, including those of a step that it resumes at. */
 export function namesAbout(page: Outline, key: string, value?: string): readonly string[] {
   if (key === 'type') return ['guest'];
   const item = itemsOf(page).find((one) => one.key === key);
@@ -48,7 +48,7 @@ export function namesAbout(page: Outline, key: string, value?: string): readonly
   return [...new Set([...(isAboutCluster ? [] : (page.about ?? [])), ...ownNames(page, item, value)])];
 }
 
-/** The subject of a whole page. A conflict with another field does not change what a name stands for. */
+/** Reads all name fields of a page. A name counts even if it conflicts with another field. */
 export function subjectIn(rules: NameRules, typedIn: (name: string) => Typed | undefined): Subject {
   return Object.fromEntries(
     Object.entries(rules).map(([name, { kind, format }]) => {
@@ -64,7 +64,7 @@ export const partOf = (subject: Subject | undefined, names: readonly string[]): 
 export const isSame = (a: Subject | undefined, b: Subject, names: readonly string[]): boolean =>
   names.every((name) => (a?.[name] ?? UNTOUCHED) === (b[name] ?? UNTOUCHED));
 
-/** The keys of the steps about a name that have a safeguard. */
+/** The keys of the steps that depend on this name field and are safeguarded by a probe. */
 export const guardedStepsAbout = (page: Outline, name: string): readonly string[] =>
   stepsOf(page)
     .filter(({ key, about }) => about?.includes(name) && probesOf(page).some(({ guards }) => guards === key))

@@ -1,4 +1,4 @@
-/** Finds the backups that an exercise relies on and that the learner has lost, whatever command or click did it. */
+/** Detects, for grading an exercise, that the learner has destroyed a needed backup. Such damage is called a harm. */
 import { fillPlaceholders } from '../../i18n/placeholders.ts';
 import { readBackup } from '../../simulator/guests/backup.ts';
 import { normalise, parentOf } from '../../simulator/os/files/paths.ts';
@@ -21,7 +21,7 @@ const COMPANION = /\.(log|notes|protected)$/;
 const ARCHIVE_LINE = /creating vzdump archive '[^']*\/(vzdump-\w+-(\d+)-[^'/]+)'/g;
 
 interface StoredFile {
-  /** Identifies the file among those of all hosts. Its snapshots have the same place. */
+  /** Identifies the file across all hosts. Its versions in snapshots have the same value. */
   readonly place: string;
   readonly content: string;
   readonly modifiedAtMs: number;
@@ -86,7 +86,7 @@ function finishedTasks(world: World) {
   });
 }
 
-/** The backups that the learner made of each guest before restoring over it. Only they hold its state until then. */
+/** The backups that the learner made of each guest before restoring over it, the only copies of its earlier state. */
 function safetyBackups(world: World) {
   const tasks = finishedTasks(world);
   const restoredAtMs = (vmid: string) =>
@@ -100,7 +100,7 @@ function safetyBackups(world: World) {
     );
 }
 
-/** Whether the learner made such backups of the guest, and none is left under its name or with its time. */
+/** Whether the learner made safety backups of the guest and none is left. A renamed one is found by its mtime. */
 function hasLostSafetyBackups(world: World, vmid: string): boolean {
   const made = safetyBackups(world).filter((backup) => backup.vmid === vmid);
   const isMade = ({ place, modifiedAtMs }: StoredFile) =>

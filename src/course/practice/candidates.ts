@@ -1,4 +1,4 @@
-/** Lists what a round could ask, the most useful item of each kind first. */
+/** Lists and ranks the questions and flash cards that a practice round can ask. A family is a type of picture question. */
 import { textSeed } from '../../simulator/kernel/random.ts';
 import { daysBetween } from '../cards/days.ts';
 import { dueCards } from '../cards/due.ts';
@@ -32,7 +32,7 @@ export interface Item {
   readonly isMissed?: boolean;
 }
 
-/** With fewer families from the lessons that were read, the tour's are added. */
+/** If the lessons read so far cover fewer families, those of the introductory tour are added. */
 const FAMILIES_MIN = 4;
 /** After so many days, a topic or question no longer counts as recently asked. */
 const RECENT_DAYS = 7;
@@ -44,7 +44,7 @@ export function lessonsOf({ record, catalog, block }: Request): readonly LessonI
   return catalog.lessons.filter(({ id }) => readEntry(record, 'lessons', id) || skipped.includes(id));
 }
 
-/** The entries and levels that the learner can be expected to answer. */
+/** The picture questions, at each level, whose lessons the learner has read or that belong to the chosen block. */
 export function answerableDraws(request: Request): readonly CaseDraw[] {
   const { catalog, seed, block } = request;
   const lessons = lessonsOf(request).map(({ id }) => id);
@@ -64,7 +64,7 @@ function shuffled<One>(items: readonly One[], name: string, seed: number): reado
   return shuffledIndexes(items.length, textSeed(`${name} ${seed}`)).flatMap((at) => items.slice(at, at + 1));
 }
 
-/** Sorts by falling priority, to which a place in the list adds up to 1. */
+/** Sorts by descending priority. A later position in the list lowers an item's priority by up to 1. */
 function ranked<One>(items: readonly One[], priorityOf: (item: One) => number): readonly One[] {
   return items
     .map((item, at) => ({ item, priority: priorityOf(item) - at / items.length }))
@@ -84,7 +84,7 @@ function prioritiesOf({ record, nowMs }: Request) {
     /** From 0 if it was asked today, to 1. */
     staleness: (ids: readonly string[]): number =>
       Math.min(1, daysBetween(answersTo(ids).at(-1)?.atMs ?? 0, nowMs) / RECENT_DAYS),
-    /** 1 in the block with the fewest answers, so that every bar fills. */
+    /** 1 for the exam block with the fewest answers and less for the others, so that every block gets practised. */
     neglect: (key: string): number =>
       (1 + Math.min(...counts)) /
       (1 + (counts[BLOCKS.findIndex((block) => isInBlock(block, key))] ?? Infinity)),
@@ -131,7 +131,7 @@ function textItems(request: Request, { weakness, staleness, neglect }: Prioritie
   );
 }
 
-/** The due cards that the course still has, the longest due first. A missed question is asked as a question. */
+/** The due flash cards, the most overdue first. The card of a missed question stands for that question. */
 function dueItems(request: Request): readonly Item[] {
   const { record, catalog, nowMs, block } = request;
   return dueCards(record, nowMs).flatMap(([id, { key }]): Item[] => {

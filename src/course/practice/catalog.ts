@@ -1,4 +1,4 @@
-/** What a round is planned from. The page embeds it, so planning needs no download. */
+/** Defines the index of questions and flash cards that the practice page embeds, to plan rounds without a download. */
 import type { PictureEntry } from '../quiz/pictures/entry.ts';
 
 export interface LessonItems {
@@ -14,7 +14,6 @@ export interface LessonItems {
 
 export interface Catalog {
   readonly pictures: readonly PictureEntry[];
-  /** In the order of the course. */
   readonly lessons: readonly LessonItems[];
 }
 

@@ -1,4 +1,4 @@
-/** Plans a round of practice. It has the same length however much is due. */
+/** Plans a round of daily practice: up to eight picture questions, text questions and flash cards, however many are due. */
 import { daysBetween } from '../cards/days.ts';
 import { idOfKey } from '../quiz/key.ts';
 import type { FamilyCases } from '../quiz/pictures/entry.ts';
@@ -11,7 +11,7 @@ import { type CaseDraw, keyOfDraw, puzzleOf, puzzleState } from './puzzle.ts';
 import { readinessOf } from './readiness.ts';
 
 const KINDS: readonly Kind[] = ['picture', 'text', 'picture', 'card', 'picture', 'text', 'picture', 'card'];
-/** How often a case is drawn again if the round already has it. */
+/** How many seeds are tried to find a case that the round does not contain yet. */
 const REDRAWS = 20;
 
 export interface Plan {
@@ -38,7 +38,7 @@ const familyOf = (item: Item | undefined): FamilyId | undefined => item?.draw?.e
 const isSameTopic = (item: Item, other: Item | undefined): boolean =>
   item.lesson === other?.lesson || (item.draw !== undefined && familyOf(item) === familyOf(other));
 
-/** Puts the puzzle in the place of its family's case, and early enough to be asked. */
+/** Replaces the item of the puzzle's family with the puzzle, early enough in the list to be asked. */
 function withPuzzle(pictures: readonly Item[], puzzle: Item | undefined): readonly Item[] {
   if (!puzzle) return pictures;
   const others = pictures.filter((item) => familyOf(item) !== familyOf(puzzle));
@@ -58,7 +58,7 @@ export function planRound(request: Request): Plan {
     // A card that is due must not lose its place to a new one on another topic.
     const fits = (item: Item): boolean => isCardId(item.key) || !isSameTopic(item, items.at(-1));
     const kind = openKinds.find((one) => unused(one).some(fits));
-    // When a kind runs out, another stands in, and at last a further case of the family that was asked least.
+    // When a kind runs out, another replaces it. The last resort is a new case of the least asked picture question.
     const countOf = (item: Item): number => items.filter(({ key }) => key === item.key).length;
     const repeats = candidates.picture.toSorted((a, b) => countOf(a) - countOf(b));
     const choices = kind
@@ -78,7 +78,7 @@ function unusedCase(draw: CaseDraw, cases: FamilyCases, used: readonly (string |
   return keys.find((key) => !used.includes(key)) ?? draw.entry.example;
 }
 
-/** Draws the cases of the plan's picture questions. All their families are requested at once. */
+/** Samples a variant (case) for each picture question of the plan. The variants of all types (families) load in parallel. */
 export async function roundOf(
   { request, items, puzzle }: Plan,
   loadCases: (family: FamilyId) => Promise<FamilyCases>,

@@ -1,4 +1,7 @@
-/** The current round of practice in the saved progress. Its second pass holds the twins of the missed pictures. */
+/**
+ * Reads and writes the current practice round in the learner's saved progress (`record`). After the first pass, a
+ * second one retries each missed picture question with its twin: the same picture with one deciding detail changed.
+ */
 import * as z from 'zod/mini';
 import { daysBetween } from '../cards/days.ts';
 import { readEntry, type SavedProgress, withEntry, writtenAt } from '../progress/saved-progress.ts';
@@ -12,7 +15,7 @@ const detailsSchema = z.object({
   startedAt: z.number(),
   /** The items of the first pass. */
   asked: keys,
-  /** The keys of the second tries. */
+  /** The keys of the questions for the second pass. */
   twins: keys,
   /** The readiness when the round began. */
   before: z.readonly(z.array(z.enum(RATINGS))),
@@ -26,7 +29,7 @@ export interface PracticeRound extends z.infer<typeof detailsSchema> {
   readonly round: Round;
 }
 
-/** Undefined if there is none, or if it is unreadable. Its answers are stored apart, so none is lost with it. */
+/** Returns undefined if no round is stored or it is invalid. The answer log is stored separately and survives that. */
 export function readRound(record: SavedProgress): PracticeRound | undefined {
   const stored = readEntry(record, 'practice', 'round');
   const saved = parseRound(stored);
@@ -39,7 +42,7 @@ export const isFinished = ({ round }: PracticeRound): boolean => round.at === ro
 /** A round that was begun on an earlier day continues only after a pause shorter than this. */
 const PAUSE_MAX_MS = 3 * 3_600_000;
 
-/** The round that the learner can continue. An older one gives way to today's, and its answers still count. */
+/** The round that the learner can continue, if any. The answers in an expired round still count. */
 export function openRound(record: SavedProgress, nowMs: number): PracticeRound | undefined {
   const practice = readRound(record);
   if (!practice || isFinished(practice)) return undefined;

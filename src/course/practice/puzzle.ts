@@ -1,10 +1,10 @@
-/** Today's puzzle: one picture question that is the same for everyone with the same local date. */
+/** Picks the daily puzzle, a picture question that is the same for everyone on a date, and stores its result. */
 
 import { readEntry, type SavedProgress, withEntry } from '../progress/saved-progress.ts';
 import { drawCase, type FamilyCases, type PictureEntry } from '../quiz/pictures/entry.ts';
 import { type CaseLevel, FAMILY_IDS } from '../quiz/pictures/family.ts';
 
-/** Selects a case once its family's cases are downloaded. */
+/** The inputs that select one generated question (a case) once the cases of its type (family) are downloaded. */
 export interface CaseDraw {
   readonly entry: PictureEntry;
   readonly level: CaseLevel;
@@ -20,7 +20,7 @@ function dayNumber(atMs: number): number {
   return Date.UTC(date.getFullYear(), date.getMonth(), date.getDate()) / 86_400_000;
 }
 
-/** The families take turns. Strangers play it too, so it is never of level 3. Terminal output makes too long a link. */
+/** Rotates through the families. It skips level 3, as newcomers play too, and `output`, whose links are too long. */
 export function puzzleOf(entries: readonly PictureEntry[], nowMs: number): CaseDraw | undefined {
   const seed = dayNumber(nowMs);
   const draws = entries.flatMap((entry) =>

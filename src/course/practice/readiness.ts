@@ -1,4 +1,4 @@
-/** How ready a learner is for each block of the exam. It is advice, and rests only on answers that were graded. */
+/** Rates from the learner's graded answers how ready they are for each block (topic area) of the exam. */
 import * as z from 'zod/mini';
 import { BLOCKS, isInBlock } from '../exam/blueprint.ts';
 import { dateOf, type LoggedAnswer, latestAnswers, parseLog } from '../progress/answer-log.ts';
@@ -14,7 +14,7 @@ const ANSWERS_TO_RATE = 6;
 const FAIR_SHARE = 0.5;
 const SOLID_SHARE = PASS_PERCENT / 100;
 const READY = { share: 0.8, answers: 12, days: 3 };
-/** An answer counts half once so many have followed it. */
+/** An answer's weight halves with every this many later answers. */
 const HALF_LIFE_ANSWERS = 12;
 
 const examSchema = z.object({
@@ -29,10 +29,7 @@ function examAnswers(stored: unknown): readonly LoggedAnswer[] {
   return Object.keys(exam.answers).map((key) => ({ id: idOfKey(key), atMs, isRight: !missed.includes(key) }));
 }
 
-/**
- * The answers given in practice, quizzes, lessons and written exams, the earliest first. A text question counts once a
- * day, because the first answer reveals the solution.
- */
+/** All graded answers, the earliest first. A text question counts once a day, as the first answer reveals the solution. */
 export function gradedAnswers(record: SavedProgress, nowMs: number): readonly LoggedAnswer[] {
   const answers = [
     ...[...readSection(record, 'practice').values()].flatMap(parseLog),
@@ -65,10 +62,7 @@ export function withPossibleTimes(answers: readonly LoggedAnswer[], nowMs: numbe
   ];
 }
 
-/**
- * The share of correct answers, in which the latest count most. One assumed answer with the score `prior` keeps a few
- * answers from deciding it.
- */
+/** The share of correct answers, weighted towards the latest, and smoothed by one assumed answer that scores `prior`. */
 export function shareRight(answers: readonly LoggedAnswer[], prior: number): number {
   let [points, total] = [prior, 1];
   for (const [at, { isRight }] of latestAnswers(answers).entries()) {

@@ -1,4 +1,4 @@
-/** Each family of picture questions is a skill. It is scheduled like a card, but graded by the answer to a new case. */
+/** Tracks the learner's level and next review for each skill, that is, each type (family) of picture question. */
 import { isDueToday, withPossibleDue } from '../cards/due.ts';
 import { parseCardHistory } from '../cards/saved-cards.ts';
 import { withGrade } from '../cards/schedule.ts';
@@ -34,6 +34,7 @@ export function withSkillResult(
 ): SavedProgress {
   const { history, step } = readSkill(record, family);
   const skill = {
+    // The grades of the flash card scheduler: 3 is Good, and 1 is Again.
     ...withGrade(history, isRight ? 3 : 1, nowMs),
     step: isRight ? Math.min(step + 1, STEP_MAX) : Math.max(step - STEPS_DOWN, 0),
   };

@@ -1,7 +1,4 @@
-/**
- * What the learner does in a round, as changes to the record. Each applies only while its item is the current one, so
- * a second tab cannot count an answer twice.
- */
+/** Applies a learner's action in a practice round to the saved progress (`record`), only if its item is the current one. */
 import { daysBetween } from '../cards/days.ts';
 import { parseCardHistory } from '../cards/saved-cards.ts';
 import { type Grade, withGrade } from '../cards/schedule.ts';
@@ -16,7 +13,7 @@ import { withPuzzleResult } from './puzzle.ts';
 import { withPossibleTimes } from './readiness.ts';
 import { withSkillResult } from './skills.ts';
 
-/** More would double the length of a bad round. The other missed families are due again anyway. */
+/** The most retries of missed picture questions. Each uses the question's twin, a variant with another answer. */
 const SECOND_TRIES_MAX = 3;
 
 function roundAt(record: SavedProgress, key: string): PracticeRound | undefined {
@@ -42,7 +39,7 @@ function withLogged(record: SavedProgress, key: string, isRight: boolean, nowMs:
   return withEntry(record, 'practice', name, { answers }, nowMs);
 }
 
-/** Records the answer as a quiz does. A miss becomes a card, and the answer to one that has a card is its review. */
+/** Stores the answer. A missed question becomes a flash card, and later answers grade it: 3 is Good, 1 is Again. */
 function withTextResult(record: SavedProgress, key: string, isRight: boolean, nowMs: number): SavedProgress {
   const answer = { isRight, answeredAt: nowMs, key };
   const next = withEntry(record, 'quizAnswers', idOfKey(key), answer, nowMs);
@@ -61,7 +58,7 @@ export function withPracticeAnswer(
   const practice = roundAt(record, question.id);
   const round = practice && withAnswer(practice.round, question, answer);
   if (!practice || !round || round === practice.round) return record;
-  // A second try counts for nothing.
+  // A retry in the second pass affects neither the score nor the schedule.
   if (round.pass > 1)
     return withRound(record, { ...practice, round: { ...round, missed: practice.round.missed } }, nowMs);
   const isRight = isRightAnswer(question, answer);

@@ -1,4 +1,4 @@
-/** What other pages need to offer today's practice. It loads neither the scheduler nor a schema library. */
+/** Lets other pages link to today's practice without loading the flash card scheduler or the schema library. */
 import { daysBetween } from '../cards/days.ts';
 import { readEntry, type SavedProgress } from '../progress/saved-progress.ts';
 import { isCount } from '../progress/sections.ts';

@@ -1,4 +1,4 @@
-/** The latest practice answers on one module. A log has a fixed maximum size, and an import unites two logs. */
+/** Parses and trims the log of a learner's latest practice answers, of which the saved progress has one per module. */
 import { isObject } from '../base/json.ts';
 import { isCount } from './sections.ts';
 
@@ -9,11 +9,11 @@ export interface LoggedAnswer {
   readonly isRight: boolean;
 }
 
-/** In the section `practice`, a module's id follows this. */
+/** A log is stored in the section `practice` under this prefix plus the module's id. */
 export const LOG_PREFIX = 'answers/';
 
 const ANSWERS_MAX = 32;
-/** One long sitting must not push out the other days. */
+/** Limits each day, so that one long session does not displace the answers of other days. */
 const ANSWERS_PER_DAY = 8;
 
 export const dateOf = ({ atMs }: LoggedAnswer): string => new Date(atMs).toDateString();
@@ -24,7 +24,6 @@ const isAnswer = (value: unknown): value is LoggedAnswer =>
   isCount(value.atMs) &&
   typeof value.isRight === 'boolean';
 
-/** The readable answers of a stored log. */
 export const parseLog = (stored: unknown): readonly LoggedAnswer[] =>
   isObject(stored) && Array.isArray(stored.answers) ? stored.answers.filter(isAnswer) : [];
 

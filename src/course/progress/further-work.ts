@@ -1,11 +1,11 @@
-/** Measures how far the work in an entry has come, so that an import can keep the further of two. */
+/** Measures how far the work in a saved exam, lab or quiz has come, so that an import keeps the more advanced copy. */
 import { isObject, parseJson } from '../base/json.ts';
 import { decodeRun } from '../run/saved-run.ts';
 import { isQuizPassed } from './progress.ts';
 import type { Entry } from './saved-progress.ts';
 import { isFinishedWork, isSectionValue, type Values } from './sections.ts';
 
-/** Numbers that grow with the work. The first one that differs decides. */
+/** Measures of progress, the most important first. Two extents are compared lexicographically. */
 export type Extent = readonly number[];
 
 type Data = Readonly<Record<string, unknown>>;
@@ -84,7 +84,7 @@ function runExtent(id: string, fields: Values['runs'], rounds: number): Extent {
   ].map(amountOf);
 }
 
-/** Empty for a section in which the latest value is the one that counts, such as the answer to a question. */
+/** Measures one entry of the saved progress. Returns [] for a section in which the latest value wins. */
 export function extentOf(section: string, id: string, { value, rounds = 0 }: Entry): Extent {
   const data = dataOf(value);
   if (section === 'exams') return examExtent(data);

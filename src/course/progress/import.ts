@@ -1,4 +1,4 @@
-/** Imports into a learner record. This is apart from `record.ts`, which every page loads. */
+/** Merges imported progress into the saved one (`record`). It is separate from `record.ts`, which every page loads. */
 import { isObject } from '../base/json.ts';
 import { LOG_PREFIX, latestAnswers, parseLog } from './answer-log.ts';
 import { extentOf, isWrittenPassed } from './further-work.ts';
@@ -24,17 +24,14 @@ const madeAtOf = ({ at, madeAt = at }: Entry): number => madeAt;
 
 const caseOf = ({ value }: Entry): unknown => isObject(value) && value.case;
 
-/**
- * Whether `open` is an unfinished case of a drill that must outlast another, finished one, whose result is stored apart.
- * It need not if the finished case belongs to a later round.
- */
+/** Whether the unfinished drill `open` wins over `closed`, a finished one on another case, whose result is stored anyway. */
 const outlastsOtherCase = (open: Entry, closed: Entry): boolean =>
   !isFinishedWork('runs', open.value) &&
   isFinishedWork('runs', closed.value) &&
   caseOf(open) !== caseOf(closed) &&
   ((open.rounds ?? 0) >= (closed.rounds ?? 0) || madeAtOf(open) > madeAtOf(closed));
 
-/** Whether `entry` holds the better result, or else the further work, or else the later one. */
+/** Whether `entry` wins over `other`: by the better result, then the more advanced work, then the later time. */
 function isFurther(section: string, id: string, entry: Entry, other: Entry): boolean {
   if (section === 'runs' && id.startsWith('drill:')) {
     if (outlastsOtherCase(entry, other)) return true;
@@ -62,7 +59,7 @@ function unitedLog(own: Entry, imported: Entry): Entry {
   return isKnown ? own : { at: Math.max(own.at, imported.at) + 1, value };
 }
 
-/** The entry to keep, dated so that a tab that still holds the other one gives way. */
+/** Returns the entry to keep, with a timestamp that also wins against a tab that still has the other one. */
 function furtherOf(section: string, id: string, own: Entry, imported: Entry): Entry {
   if (section === 'practice' && id.startsWith(LOG_PREFIX)) return unitedLog(own, imported);
   const isReplaced = own.value === null || isFurther(section, id, imported, own);
@@ -73,10 +70,7 @@ function furtherOf(section: string, id: string, own: Entry, imported: Entry): En
 const seedOf = (saved: unknown): unknown =>
   isObject(saved) && isObject(saved.round) ? saved.round.seed : Number.NaN;
 
-/**
- * The entries that the other record has overtaken: the work in progress on a finished lab or placement test, and the
- * failure in a written exam that the same attempt has passed there.
- */
+/** Lists the entries that a merge makes obsolete: open work on a finished lab or test, and superseded failing grades. */
 function overtakenIn(record: SavedProgress): readonly (readonly [Section, string])[] {
   const result = readEntry(record, 'placement', 'result');
   const round = readEntry(record, 'quizzes', PLACEMENT);
@@ -94,10 +88,7 @@ function overtakenIn(record: SavedProgress): readonly (readonly [Section, string
   ];
 }
 
-/**
- * Merges the record of another browser, and keeps the further work of each entry, whichever record holds it. The import
- * restores what was deleted here, and does not delete what was deleted there.
- */
+/** Merges another browser's progress, keeping the more advanced copy of each entry, even if one side has deleted it. */
 export function withImported(record: SavedProgress, imported: SavedProgress): SavedProgress {
   const entries = listEntries(imported).flatMap(([section, id, entry]) => {
     if (entry.value === null) return [];

@@ -1,4 +1,4 @@
-/** Draws the quiz of a part of the course, in which about a third of the questions have a picture. */
+/** Randomly selects the questions for the quiz on one part of the course. About a third are picture questions. */
 import { textSeed } from '../../simulator/kernel/random.ts';
 import { drawAcrossLessons } from './draw.ts';
 import { type BankQuestion, byKey } from './local-bank.ts';
@@ -6,7 +6,7 @@ import { drawCase, type FamilyCases, type PictureEntry } from './pictures/entry.
 import type { CaseLevel, FamilyId } from './pictures/family.ts';
 import { shuffledIndexes } from './shuffle.ts';
 
-/** A level is drawn as often as it is listed. */
+/** The difficulty levels, each repeated in proportion to its probability. */
 const LEVEL_ODDS: readonly CaseLevel[] = [1, 1, 1, 2, 2, 2, 3];
 
 interface Sources {
@@ -15,7 +15,7 @@ interface Sources {
   readonly casesOf: (family: FamilyId) => Promise<FamilyCases>;
 }
 
-/** Draws `count` entries. A family, and then an entry, comes again only after all the others. */
+/** Samples `count` picture questions: first one of each type (family), then the rest, and only then repeats. */
 function drawEntries(pool: readonly PictureEntry[], seed: number, count: number): readonly PictureEntry[] {
   const mixed = shuffledIndexes(pool.length, seed).flatMap((at) => pool[at] ?? []);
   const firsts = mixed.filter((entry) => entry === mixed.find(({ family }) => family === entry.family));

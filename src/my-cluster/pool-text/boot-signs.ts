@@ -1,4 +1,4 @@
-/** Finds the signs that a node boots from a pasted pool. */
+/** Detects from pasted `zpool` and `zfs` output how likely it is that the node boots from a pool. */
 import { isBootPool, isLikelyBootPool } from '../../course/models/expand-pool/boot-pool.ts';
 import type { Line } from '../parse/line.ts';
 import type { PastedPool } from '../parse/paste.ts';

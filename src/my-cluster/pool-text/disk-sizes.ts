@@ -19,7 +19,7 @@ export const ROUNDING = 0.01;
 
 const isNear = (bytes: number, wanted: number): boolean => Math.abs(bytes / wanted - 1) < ROUNDING;
 
-/** A size that is near one that shops sell is that size. */
+/** Snaps a size to a nearby commercial disk size. Returns 0 for a missing or implausible one. */
 function soldSize(bytes: number | undefined): number {
   if (bytes === undefined || bytes < diskSizeRange.minimum || bytes > diskSizeRange.maximum) return 0;
   return COMMON_SIZES.find((size) => isNear(size, bytes)) ?? Math.round(bytes);
@@ -110,7 +110,7 @@ export interface PoolSizes {
   readonly isDivided: boolean;
 }
 
-/** `chosen` has the reader's answer for each vdev whose disks the text leaves open. */
+/** `chosen` has the disk size that the reader selected for each vdev whose sizes the text does not show. */
 export function sizesOf(shown: ShownPool, chosen: readonly (number | undefined)[]): PoolSizes {
   const listed = shown.vdevs.map(listedSizes);
   const data = shown.vdevs.filter(isData);

@@ -1,6 +1,6 @@
 /**
- * Divides a text that has several nodes' outputs but no prompts to name them. Nodes that replicate have pools of the
- * same name, which the parser would take for one.
+ * Splits pasted `zpool` output from several nodes into one text per node, where no shell prompt names the nodes. Nodes
+ * that replicate have pools of the same name, which the parser would otherwise merge.
  */
 import type { Line } from '../parse/line.ts';
 import { linesOf, splitRows } from '../parse/lines.ts';
@@ -19,6 +19,7 @@ interface Output {
   readonly at: number;
 }
 
+/** Detects the start of a `zpool status` or `zpool list` at this line. Returns one output or none. */
 function outputAt(lines: readonly Line[], at: number): Output[] {
   const [above, line, below, next] = [-1, 0, 1, 2].map((step) => lines[at + step]);
   const start = above?.command === undefined ? at : at - 1;
@@ -30,8 +31,8 @@ function outputAt(lines: readonly Line[], at: number): Output[] {
 }
 
 /**
- * The positions at which a further node's lines begin. That is where the first kind of output that occurs twice for a
- * pool occurs again, because the same commands were most likely run on each node in the same order.
+ * Finds the lines at which another node's output begins. The same commands were probably run on each node in the same
+ * order, so a new node starts whenever the first repeated command (`leading`) shows a pool again.
  */
 function boundariesOf(lines: readonly Line[]): number[] {
   const outputs = lines.flatMap((_, at) => outputAt(lines, at));
@@ -48,7 +49,7 @@ function boundariesOf(lines: readonly Line[]): number[] {
   });
 }
 
-/** From the first prompt with a host name on, the parser tells the nodes apart by itself. */
+/** Splits only the part above the first prompt with a host name or `ssh`. Below it, the parser tells nodes apart. */
 export function nodeTexts(text: string): NodeText[] {
   const rows = splitRows(text);
   const lines = linesOf(rows);

@@ -1,4 +1,4 @@
-/** Assigns the lines of a pasted text to its pools. */
+/** Groups the lines of pasted `zpool` and `zfs` output by the node and pool that they describe. */
 import type { Line } from '../parse/line.ts';
 import type { Paste, PastedPool } from '../parse/paste.ts';
 import type { PoolLines } from './shown-pool.ts';
@@ -7,7 +7,7 @@ export interface PoolOutput extends PoolLines {
   readonly pool: PastedPool;
   /** What the parser took for pools. There are two if the prompt above the first output was not copied. */
   readonly parts: readonly PastedPool[];
-  /** Its `zpool status` begins, but does not end. */
+  /** The paste ends, or the next pool begins, in the middle of its `zpool status`. */
   readonly isCut: boolean;
   /** Two outputs show different vdevs. */
   readonly hasConflict: boolean;
@@ -51,7 +51,7 @@ export function poolOutputs({ pools: byKey, notes }: Paste, lines: readonly Line
   const firstNodeLines = [...byHost].flatMap(([host, own]) => (isOnFirstNode({ host }) ? own : []));
   const linesOf = ({ host }: PastedPool): readonly Line[] => byHost.get(host) ?? lines;
   const hasStatus = (pool: PastedPool): boolean => statusOf(linesOf(pool), pool.name).status.length > 0;
-  /** The output above the first prompt is from that prompt's node, unless it differs or both have a status. */
+  /** Finds the same pool below the first prompt, unless the layouts differ or both parts have a `zpool status`. */
   const continuationOf = (first: PastedPool): PastedPool | undefined => {
     const next = first.host
       ? undefined

@@ -31,10 +31,7 @@ export function ashiftProperty(lines: readonly Line[], pool: string): number | u
   return isAshift(ashift) ? ashift : undefined;
 }
 
-/**
- * The ashift of each top-level vdev, from lines such as `ashift: 12` in the output of `zdb`. They belong to the pool
- * that the command or the output names. Without a name, they count only if the text has no other pool.
- */
+/** The ashift of each top-level vdev from `zdb` output. Output that names no pool counts only if there is just one. */
 export function dumpedAshifts(lines: readonly Line[], pool: string, isOnlyPool: boolean): number[] {
   let isOwn = isOnlyPool;
   return lines.flatMap(({ text, command }) => {
@@ -73,7 +70,7 @@ export function featuresOf(
     const value = propertyOf(lines, pool, `feature@${feature}`);
     if (value && /^(?:enabled|active|disabled)$/.test(value)) return value !== 'disabled';
     if (upgradable?.includes(feature)) return false;
-    // A node that predates RAIDZ expansion does not miss that feature either.
+    // A release without RAIDZ expansion does not report that feature as missing either, so its state stays unknown.
     return feature !== 'raidz_expansion' && (upgradable || isUpToDate) ? true : undefined;
   };
   return {

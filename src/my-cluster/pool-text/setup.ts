@@ -1,4 +1,7 @@
-/** Builds the pool tool's setup from what a text shows, so that it has the size and the usage that ZFS printed. */
+/**
+ * Builds the input of "Expand a ZFS pool" from pasted output (`ShownPool`), with the size and usage that ZFS printed. A
+ * setup's `rack` lists its disk sizes, and its `facts` mark each value as `given`, `derived` or `assumed`.
+ */
 import { ASHIFT } from '../../course/models/expand-pool/levels.ts';
 import { EXAMPLE, type OwnPool, vdevsOf } from '../../course/models/expand-pool/own-pool.ts';
 import { LAYOUT_ONLY, type PoolFacts, type VdevHistory } from '../../course/models/pool-setup/pool-facts.ts';
@@ -28,10 +31,7 @@ function ashiftsOf({ vdevs, ashiftProperty }: ShownPool) {
   return { ashift, ashifts: isUniform ? undefined : shown, source } as const;
 }
 
-/**
- * Finds how many disks each RAIDZ had at first, which decides the size in `zfs list`. The status names only the last
- * expansion, so any other RAIDZ counts as expanded only if that explains the size.
- */
+/** Finds each RAIDZ's original width from the size in `zfs list`, because `zpool status` names only the last expansion. */
 function withFirstWidths(setup: PastedSetup, shown: ShownPool, totalBytes: number): PastedSetup {
   const errorOf = (one: PastedSetup): number => Math.abs(listedBytes(vdevsOf(one)) / totalBytes - 1);
   const mayBeExpanded = !shown.hasStatus || shown.vdevs.some(({ isExpanded }) => isExpanded);
@@ -84,10 +84,7 @@ function withFigures(setup: PastedSetup, shown: ShownPool): PastedSetup {
 const contradictsText = (setup: PastedSetup): boolean =>
   Math.abs((setup.facts.listedBytes ?? Number.NaN) / listedBytes(vdevsOf(setup)) - 1) > 5 * ROUNDING;
 
-/**
- * `chosen` has the reader's answer for each vdev whose disk size the text does not show. Until then, such a disk has
- * the size 0.
- */
+/** `chosen` has the reader's disk size for each vdev whose size the text lacks. Until then, such a disk has size 0. */
 export function setupOfShown(shown: ShownPool, chosen: readonly (number | undefined)[] = []): PastedSetup {
   const sizes = sizesOf(shown, chosen);
   const { source, ...ashifts } = ashiftsOf(shown);
@@ -124,6 +121,7 @@ export function setupOfShown(shown: ShownPool, chosen: readonly (number | undefi
     used: EXAMPLE.used,
     facts,
   };
+  // A size of 0 is unknown, so the pool's figures cannot be calculated yet.
   if (plain.rack.includes(0)) return plain;
   const setup = withFigures(plain, shown);
   return withFacts(setup, {

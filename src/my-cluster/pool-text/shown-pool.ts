@@ -1,4 +1,4 @@
-/** Collects what a pasted text shows of one pool, before anything is derived or assumed. */
+/** Collects one pool's vdevs, sizes and properties from pasted `zpool` and `zfs` output, without deriving any value. */
 
 import { NEW } from '../../course/models/expand-pool/real-names.ts';
 import type { PoolFacts } from '../../course/models/pool-setup/pool-facts.ts';
@@ -56,13 +56,13 @@ function listedRows(rows: readonly ListRow[], vdevs: readonly PastedVdev[]) {
   const [listed, groups] = [buildVdevs(rows).vdevs, rows.filter(({ name }) => isGroupName(name))];
   const byName = new Map(rows.map((row) => [row.name, row]));
   return vdevs.map((vdev) => {
-    const twin = listed.filter((one) => one.class === vdev.class)[
+    const match = listed.filter((one) => one.class === vdev.class)[
       vdevs.filter((one) => one.class === vdev.class).indexOf(vdev)
     ];
     const disks = vdev.disks.map(
-      ({ name }, at) => byName.get(name) ?? byName.get(twin?.disks[at]?.name ?? ''),
+      ({ name }, at) => byName.get(name) ?? byName.get(match?.disks[at]?.name ?? ''),
     );
-    const group = twin && groups[listed.filter(({ type }) => type !== 'disk').indexOf(twin)];
+    const group = match && groups[listed.filter(({ type }) => type !== 'disk').indexOf(match)];
     return { own: vdev.type === 'disk' ? disks[0] : group, disks };
   });
 }

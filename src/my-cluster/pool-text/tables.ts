@@ -19,7 +19,7 @@ export interface PoolTables {
   readonly dataset?: { readonly usedBytes: number; readonly availableBytes: number } | undefined;
 }
 
-/** The headings of the properties whose name differs from it. */
+/** Maps a property's name to its column heading, where the two differ. */
 const HEADINGS: Readonly<Record<string, string>> = {
   ALLOCATED: 'ALLOC',
   AVAILABLE: 'AVAIL',

@@ -1,4 +1,4 @@
-/** Recommends one of the listed layouts for the data that a design is to hold. */
+/** Recommends a ZFS pool layout in the capacity calculator, for the reader's disks and type of data (a `Design`). */
 import { toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
 import type { Design } from '../pool-setup/design.ts';
 import { isData } from '../pool-setup/purpose.ts';
@@ -11,10 +11,7 @@ export interface Recommendation {
   readonly reason: 'noRedundancy' | 'onlyRedundant' | 'iops' | 'twoFailures' | 'space';
 }
 
-/**
- * Files get a second tolerated failure unless it costs more than this share of the space. It lies between the third
- * that RAIDZ2 costs with four disks, and the half that a mirror costs with three.
- */
+/** The share of space that tolerating a second failure may cost: enough for a 4-disk RAIDZ2, not for a 3-way mirror. */
 export const MAX_SAFETY_COST = 0.4;
 
 /** Special vdevs are the same in every layout, so only the data vdevs count. */
@@ -28,7 +25,7 @@ function figuresOf(layout: Design) {
 
 /** Undefined for a design without disks. */
 export function recommend(design: Design): Recommendation | undefined {
-  // A dRAID spreads all its disks over one vdev, so its space is bought with a risk that these figures do not show.
+  // dRAID is left out: it gains space by putting all disks into one vdev, a risk that these figures do not show.
   const all = layoutsOf(design)
     .filter(({ vdevs }) => vdevs[0]?.layout.type !== 'draid')
     .map(figuresOf);
@@ -38,7 +35,7 @@ export function recommend(design: Design): Recommendation | undefined {
   const [largest] = redundant;
   if (!largest) return all[0] && { layout: all[0].layout, reason: 'noRedundancy' };
   if (redundant.length === 1) return { layout: largest.layout, reason: 'onlyRedundant' };
-  // Only mirrors read faster than they write, which decides where three disks write equally fast in any layout.
+  // VM disks (`volume`) need IOPS, so they get mirrors, the only layout that reads faster than it writes.
   const [fastest] = redundant
     .filter(({ randomRead, randomWrite }) => randomRead > randomWrite)
     .sort((first, second) => second.randomWrite - first.randomWrite);
@@ -49,7 +46,7 @@ export function recommend(design: Design): Recommendation | undefined {
     : { layout: largest.layout, reason: 'space' };
 }
 
-/** Keeps a design on the recommended layout when its disks or its data change. Any other layout was chosen, and stays. */
+/** Switches to the new recommendation after an edit, unless the reader had chosen another layout than the old one. */
 export function followRecommendation(before: Design, after: Design): Design {
   const wasRecommended = layoutKey(recommend(before)?.layout ?? before) === layoutKey(before);
   return (wasRecommended && recommend(after)?.layout) || after;

@@ -1,12 +1,12 @@
-/** How long a restore and the replication take, and how old a replica gets. */
+/** Estimates for the cluster planner how long a restore and ZFS replication take, and how old a replica can get. */
 import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
 import { REPLICATION_MINUTES } from '../architecture/mean-times.ts';
 import { replicaAge, replicationRuns } from '../cluster/replication-timeline.ts';
 import { type Needs, plannedDataTb } from './needs.ts';
 
-/** A day's changes arrive within these hours. */
+/** A day's changes are assumed to be written within this many hours. */
 export const WORKING_HOURS = 8;
-/** The course's interval comes first, then the shorter ones, then the longer ones. Each divides an hour. */
+/** The replication intervals in order of preference: the course's default, shorter ones, then longer ones. */
 const INTERVALS_MIN = [REPLICATION_MINUTES, 4, 3, 2, 1, 6, 10, 12, 15, 20, 30, 60];
 const MB_PER_TB = 1e6;
 
@@ -40,7 +40,7 @@ export interface ReplicationPlan {
   readonly schedule: Schedule | undefined;
 }
 
-/** Takes the first interval that meets the limit, or else the one that loses least. All VMs may be on one node. */
+/** Picks the first interval that meets the RPO, or else the one with the least loss. All VMs may be on one node. */
 export function planReplication(needs: Needs): ReplicationPlan {
   const first = copyOf(needs.dataTb, SSH_BYTES_PER_SECOND / 1e6, needs);
   const changedMb = (plannedDataTb(needs) * MB_PER_TB * needs.dailyChangePercent) / 100;

@@ -1,4 +1,4 @@
-/** Chooses the data SSDs of one server. In every architecture, each server holds all of the data. */
+/** Chooses the number and size of a server's SSDs for the cluster planner. Each server stores all of the data. */
 import type { Architecture } from '../../three-architectures/architectures.ts';
 import { capacityOf, effectiveBytes } from '../capacity-calculator/capacity.ts';
 import { presetDesigns } from '../capacity-calculator/presets.ts';
@@ -14,7 +14,7 @@ export interface Disks {
 }
 
 export interface DiskPlan extends Disks {
-  /** The data with its growth and snapshots, and how much the disks may hold. */
+  /** The data including growth and snapshots, and the most that the disks may store within their fill limit. */
   readonly neededTb: number;
   readonly allowedTb: number;
   /** The space of the ZFS pool, or of Ceph with all disks. */
@@ -31,10 +31,7 @@ export function mirrorsTb({ count, sizeTb }: Disks): number {
   return effectiveBytes(capacityOf({ ...presetDesigns['six-mirrors'], rack, vdevs })) / TB;
 }
 
-/**
- * What three Ceph nodes may hold, so that they can heal a lost disk without a warning. Each node has one whole copy,
- * so the disk's data must fit on the other disks of its own node.
- */
+/** The data that three Ceph nodes can store and still heal a lost disk on its own node, without a fill warning. */
 export function healableTb({ count, sizeTb }: Disks, assumed: Assumptions): number {
   return ((count - 1) * sizeTb * assumed.cephFillPercent) / (100 + assumed.cephImbalancePercent);
 }
@@ -60,10 +57,7 @@ const CEPH: typeof ZFS = {
 export const snapshotRoomPercent = (assumed: Assumptions): number =>
   Math.max(assumed.snapshotPercent, assumed.dailyChangePercent);
 
-/**
- * Returns the first disks that are enough, in this order: the fewest disks of each size below the usual one, then more
- * and more disks until the bays are full, and then the same with each larger size. The largest size has no limit.
- */
+/** Returns the first disks that suffice: the fewest of each size below `needs.diskTb`, then up to full bays of each size. */
 export function planDisks(architecture: Architecture, needs: Needs): DiskPlan {
   const rule = architecture === 'ceph' ? CEPH : ZFS;
   const neededTb = plusPercent(plannedDataTb(needs), snapshotRoomPercent(needs));
@@ -78,9 +72,6 @@ export function planDisks(architecture: Architecture, needs: Needs): DiskPlan {
   }
 }
 
-/**
- * The OSDs for which a Ceph node gets memory and CPU. Once it needs larger disks than the usual ones, these are all
- * of its bays, so that more data never leads to a smaller server.
- */
+/** The OSDs to size memory and CPU for. With oversized disks, all bays count, so more data never shrinks the server. */
 export const plannedOsds = ({ count, sizeTb }: Disks, needs: Needs): number =>
   sizeTb > Math.max(needs.diskTb, SSD_SIZES_TB[1]) ? Math.max(count, needs.bays) : count;

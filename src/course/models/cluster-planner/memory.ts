@@ -1,4 +1,4 @@
-/** Sizes the memory and CPU of one server. In a cluster, all VMs must fit while one node is down. */
+/** Sizes a server's memory and CPU for the cluster planner. In a cluster, all VMs must fit while one node is down. */
 import type { Architecture } from '../../three-architectures/architectures.ts';
 import { type DiskPlan, plannedOsds, TB } from './disks.ts';
 import { type Needs, plusPercent } from './needs.ts';
@@ -12,7 +12,7 @@ const CEPH_SERVICES = { gb: 7, threads: 2 };
 /** Ceph prefers two threads for each OSD. The two for Proxmox VE and ZFS are our own figure. */
 const THREADS = { osd: 2, host: 2, perCore: 2 };
 
-/** The smallest of the sizes that is enough. Beyond them, it is a multiple of half the largest. */
+/** Returns the smallest sufficient size. Above the largest, sizes grow in steps of half the largest. */
 function sizeToBuy(sizes: readonly number[], isEnough: (size: number) => boolean): number {
   const largest = Math.max(...sizes);
   let size = sizes.find(isEnough) ?? largest;
@@ -33,10 +33,7 @@ export interface MemoryPlan {
   readonly neededGb: number;
 }
 
-/**
- * Two surviving Ceph nodes cannot split a VM. If each VM starts on the one with more free memory, neither gets more
- * than the largest VM and half of the rest.
- */
+/** If each VM starts on the surviving Ceph node with more room, neither gets more than the largest plus half the rest. */
 const shareOfServer = (architecture: Architecture, total: number, largest: number): number =>
   architecture === 'ceph' ? (total + largest) / 2 : total;
 

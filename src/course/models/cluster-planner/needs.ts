@@ -1,7 +1,4 @@
-/**
- * What a cluster is planned for: the values that the reader gives, and those that are assumed. Memory is counted in
- * binary gigabytes, as modules are sold and Proxmox VE shows it, and disks in decimal terabytes.
- */
+/** Defines the cluster planner's inputs (`Needs`) and defaults. Memory is in binary GB, and disk space in decimal TB. */
 import { NEARFULL } from '../../../simulator/ceph/fill-limits.ts';
 import { RESTORE_BYTES_PER_SECOND } from '../../../simulator/storage/speeds.ts';
 import { SERVER } from '../architecture/mean-times.ts';
@@ -20,7 +17,7 @@ export interface Limits {
   readonly rpoMinutes: number;
 }
 
-/** Links omit a value that equals its default, so a changed default changes what they open. */
+/** The default assumptions. Shared URLs omit default values, so changing one here changes what those URLs open. */
 export const ASSUMPTIONS = {
   dataGrowthPercent: 20,
   memoryGrowthPercent: 0,
@@ -58,7 +55,6 @@ export const LARGEST_WORKLOAD: Workload = { vms: 200, memoryGb: 4096, dataTb: 20
 
 export const plusPercent = (value: number, percent: number): number => (value * (100 + percent)) / 100;
 
-/** The data once it has grown. */
 export const plannedDataTb = (needs: Needs): number => plusPercent(needs.dataTb, needs.dataGrowthPercent);
 
 /** Four hours is the fastest service that suppliers usually sell. Below that, a spare server has to stand ready. */

@@ -1,4 +1,4 @@
-/** Compares the three architectures on a destroyed server, and recommends the simplest that meets both limits. */
+/** Computes downtime, data loss and hardware for each architecture, and recommends the simplest within RTO and RPO. */
 import { type Architecture, architectures } from '../../three-architectures/architectures.ts';
 import { PLANNED_FAILOVER_MINUTES } from '../cluster/failover-seconds.ts';
 import { type Copy, planReplication, planRestore, type ReplicationPlan } from './copy-times.ts';

@@ -1,7 +1,4 @@
-/**
- * Tells from its names whether a host may boot from a pool. The tool's commands give ZFS whole disks, and so would
- * leave such a host without a boot loader.
- */
+/** Guesses from names whether a host boots from a ZFS pool. Giving such a pool whole disks would lose the boot loader. */
 import type { RealNames } from './real-names.ts';
 
 /** The names that the installers of Proxmox VE, Ubuntu, TrueNAS, FreeBSD, pfSense and illumos give a boot pool. */

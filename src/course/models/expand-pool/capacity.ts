@@ -1,9 +1,9 @@
-/** How much data fits into a pool. A move that makes room in a vdev includes `zpool online -e`. */
+/** Computes a ZFS pool's capacity for the tool "Expand a ZFS pool". It assumes that `zpool online -e` is run. */
 import { geometryOf, listedBytes, rewrittenBytes, vdevBytes } from '../../../simulator/zfs/planner/space.ts';
 import { deflateRatio } from '../../../simulator/zfs/space/allocation.ts';
 import type { PoolVdev } from './pool.ts';
 
-/** By how much a pasted pool is larger than the model's. */
+/** The correction from the calculated size to the size in the reader's pasted `zfs list`. 0 for other pools. */
 export const offsetOf = (vdevs: readonly PoolVdev[]): number =>
   vdevs.reduce((sum, { offsetBytes = 0 }) => sum + offsetBytes, 0);
 
@@ -17,9 +17,6 @@ export function usableBytes(vdevs: readonly PoolVdev[]): number {
   return vdevs.reduce((bytes, vdev) => bytes - extraParity(vdev), rewrittenBytes(vdevs) + offsetOf(vdevs));
 }
 
-/**
- * The highest USED at which a data vdev can be removed. OpenZFS requires as much available space as the whole vdev
- * provides.
- */
+/** The highest USED at which a data vdev can be removed: OpenZFS needs as much free space as the vdev provides. */
 export const usageLimit = (vdevs: readonly PoolVdev[], vdev: PoolVdev): number =>
   reportedBytes(vdevs) - vdevBytes(vdev);

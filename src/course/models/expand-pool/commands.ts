@@ -1,4 +1,7 @@
-/** The planner's steps for moves that were made by hand, on a pool with default settings, so with `autoexpand=off`. */
+/**
+ * Turns the reader's changes in "Expand a ZFS pool" into shell commands (`Step`) for a pool with `autoexpand=off`. A
+ * `Move` is one `zpool` operation, and an `Attempt` is a move with the pool before it and its result.
+ */
 import { enableExpansion, vdevName } from '../../../simulator/zfs/planner/format.ts';
 import { vdevBytes } from '../../../simulator/zfs/planner/space.ts';
 import type { PoolFacts } from '../pool-setup/pool-facts.ts';
@@ -16,7 +19,7 @@ export const stepOf = (move: Move): Step => ({
   command: formatMove(move),
 });
 
-/** The steps that complete a move on a vdev: they keep a spare in its place, and claim new space. */
+/** The follow-up commands: detach a disk that a hot spare has replaced, and claim new space with `online -e`. */
 function followUpsOf({ before, move, result }: Attempt): Step[] {
   if (!result.ok || move.verb === 'add' || move.verb === 'remove') return [];
   const old = before.vdevs.find((vdev) => !result.pool.vdevs.includes(vdev) && vdev.purpose !== 'spare');
@@ -44,10 +47,7 @@ export function stepsOf(attempt: Attempt): Step[] {
   return [...enable, step, ...followUpsOf(attempt)];
 }
 
-/**
- * The ashift that a new disk must be told to use. ZFS would otherwise take it from the disk or the pool's property, and
- * refuse the disk if that differs from the vdev's.
- */
+/** The ashift to force on a new disk. ZFS would otherwise choose its own, and refuse a disk that differs from the vdev. */
 function requiredAshift({ before, move }: Attempt, { hasBlockSizeNote }: PoolFacts): number | undefined {
   const vdevs = before.vdevs.filter((vdev) =>
     'disk' in move
@@ -58,7 +58,7 @@ function requiredAshift({ before, move }: Attempt, { hasBlockSizeNote }: PoolFac
   return other === undefined && (hasBlockSizeNote || ashift !== ASHIFT) ? ashift : undefined;
 }
 
-/** Adapts the steps of these moves to a pasted pool: it enables the features that it lacks, and keeps its ashift. */
+/** Adapts the commands to a pasted pool, which `facts` describes: enables missing features, and keeps its ashift. */
 export function withFacts(steps: readonly Step[], attempts: readonly Attempt[], facts: PoolFacts): Step[] {
   const lacking = facts.disabled.filter(
     (feature) => feature !== 'raidz_expansion' && attempts.some((attempt) => featureOf(attempt) === feature),

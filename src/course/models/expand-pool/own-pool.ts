@@ -1,4 +1,7 @@
-/** The reader's own pool, and its conversion to and from the pool on which moves are made. */
+/**
+ * Converts between the pool that the reader has entered or pasted in "Expand a ZFS pool" (`OwnPool`) and the simulated
+ * `Pool`. A setup's `rack` lists the disk sizes, and its vdevs refer to disks by their index (slot) in that list.
+ */
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { geometryOf, listedBytes, vdevBytes } from '../../../simulator/zfs/planner/space.ts';
 import { poolKey, vdevKey } from '../../../simulator/zfs/planner/state.ts';
@@ -19,11 +22,10 @@ export const MAX_DISKS = 48;
 export interface OwnPool extends PoolSetup {
   /** The ashift of each of `vdevs`, if they differ. */
   readonly ashifts?: readonly number[] | undefined;
-  /** Set if the pool was pasted. A pool that the reader describes is taken at their word. */
+  /** Details from pasted `zpool` output, and which of them are assumed. Undefined for a pool entered in the form. */
   readonly facts?: PoolFacts | undefined;
 }
 
-/** The pool with which the tool opens. */
 export const EXAMPLE: OwnPool = {
   rack: Array(3).fill(diskCatalogue.hdd4),
   vdevs: [{ layout: { type: 'raidz', parity: 1 }, disks: [0, 1, 2] }],
@@ -31,17 +33,16 @@ export const EXAMPLE: OwnPool = {
   used: 75,
 };
 
-/** The names of the slots in the rack. */
 export const SLOT_NAMES = Array.from({ length: maxRackSlots }, (_, slot) => diskName(slot));
 
-/** Makes a vdev as small as it was at its creation, if it has not claimed its disks or was expanded since. */
+/** Restores a pasted vdev's past: disk space that it has not claimed yet, and its width before a RAIDZ expansion. */
 function withHistory(vdev: PlanVdev, history: VdevHistory | undefined): PlanVdev & Partial<SizedVdev> {
   if (!history) return vdev;
   const claimed = { ...vdev, claimedBytes: history.claimedBytes || undefined };
   return { ...claimed, created: { ...geometryOf(claimed), disks: history.firstWidth } };
 }
 
-/** The vdevs of a setup, without data. Each single disk is one. */
+/** Builds the empty vdevs of a setup. Each non-redundant disk becomes a vdev of its own. */
 export function vdevsOf(setup: OwnPool): PoolVdev[] {
   return setup.vdevs
     .map((vdev, at) => ({ ...vdev, ashift: setup.ashifts?.[at] ?? setup.ashift }))
@@ -55,7 +56,7 @@ export function vdevsOf(setup: OwnPool): PoolVdev[] {
     });
 }
 
-/** Gives the data vdevs the offsets with which `zfs list` shows this size. */
+/** Spreads a correction over the data vdevs, so that the pool has exactly this size in `zfs list`. */
 function withSize(vdevs: readonly PoolVdev[], bytes: number): PoolVdev[] {
   const dataBytes = vdevs.filter(isData).reduce((sum, vdev) => sum + vdevBytes(vdev), 0);
   const share = (bytes - listedBytes(vdevs)) / dataBytes;

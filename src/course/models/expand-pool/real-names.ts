@@ -1,6 +1,6 @@
 /**
- * The names in a pasted pool. The model always calls the pool `tank`, its disks `sda`, `sdb` and so on, and numbers its
- * vdevs from 0. The real names replace those in whatever the reader sees or copies.
+ * Substitutes the real names of a pasted ZFS pool into the texts and commands of "Expand a ZFS pool". Internally, the
+ * pool is always `tank`, its disks are `sda`, `sdb` and so on, and its vdevs are numbered from 0.
  */
 import { shellQuoted } from '../../../shell/programs/core/shell-quote.ts';
 import { POOL } from './levels.ts';
@@ -8,7 +8,7 @@ import { SLOT_NAMES } from './own-pool.ts';
 
 export interface RealNames {
   readonly pool: string;
-  /** By slot in the rack. */
+  /** In the order of the internal names `sda`, `sdb` and so on. */
   readonly disks: readonly string[];
   /** The real number of each vdev, or `NEW` for a single disk, whose number `zpool status` does not show. */
   readonly vdevs: readonly string[];
@@ -19,10 +19,7 @@ export interface RealNames {
 /** Stands for a name that only the reader can know. A command that still has it fails without changing anything. */
 export const NEW = 'NEW';
 
-/**
- * Accepts the characters that ZFS allows in a pool's name and udev in a disk's. None of them has a meaning between
- * single quotes, and no name can pass for an option.
- */
+/** Accepts the characters of ZFS pool and udev disk names. They are safe in single quotes, and cannot start an option. */
 export const isPlainName = (name: string): boolean => /^[\w/][\w.:/@+=#,%\\ -]{0,199}$/.test(name);
 
 const POOL_PLACEHOLDER = 'POOL';

@@ -1,4 +1,8 @@
-/** What must be true of a pasted pool for moves to work, as far as its text leaves that open. */
+/**
+ * Works out what the reader of "Expand a ZFS pool" must verify because the pasted output does not show it, such as the
+ * usage or a feature flag. A move is one `zpool` operation, and an `Attempt` is a move with the pool before it and its
+ * result. `PoolFacts` marks each value of the pool as `given`, `derived` or `assumed`.
+ */
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
 import type { Feature, PoolFacts } from '../pool-setup/pool-facts.ts';
 import { isEssential } from '../pool-setup/purpose.ts';
@@ -52,7 +56,7 @@ export function featureOf(attempt: Attempt): Feature | undefined {
 export const addsEssentialVdev = ({ move, result }: Attempt): boolean =>
   result.ok && move.verb === 'add' && isEssential(move);
 
-/** The assumed value on which the refusal of a move rests, if there is one. */
+/** Names the value that caused ZFS to refuse the move, if the tool has only assumed that value. */
 export function assumptionOfRefusal({ result }: Attempt, facts?: PoolFacts): 'ashift' | 'sizes' | undefined {
   if (result.ok) return undefined;
   const key = result.rule === 'ashift-differs' ? 'ashift' : result.rule === 'no-space' ? 'sizes' : undefined;

@@ -1,6 +1,6 @@
-/** What a pasted text says about a pool besides its layout, and which values the tool had to assume. */
+/** Defines what the ZFS tools know about a pool from pasted `zpool` and `zfs` output, and how certain each value is. */
 
-/** `given` stands in the text or was entered by the reader, and `derived` follows from the text. */
+/** `given`: printed in the output or entered by the reader. `derived`: calculated from it. `assumed`: a guess. */
 export const SOURCES = ['given', 'derived', 'assumed'] as const;
 export type Source = (typeof SOURCES)[number];
 
@@ -10,7 +10,7 @@ export type Feature = (typeof FEATURES)[number];
 
 /** How a vdev differs from one that is newly created on the same disks. */
 export interface VdevHistory {
-  /** The slot of its first disk. */
+  /** The index of its first disk among the pool's disks. */
   readonly slot: number;
   /** How much of each disk it uses until `zpool online -e`, or 0 if it uses all that it can. */
   readonly claimedBytes: number;

@@ -1,10 +1,13 @@
-/** Who has quorum once a fault has settled, and what that means for the shop. Nodes are given by their IDs. */
+/**
+ * Computes for the picture questions which nodes have quorum after a fault, and where the course's example VM, "the
+ * shop", ends up running. A node's "fate" is its outcome. Nodes are identified by their IDs, from 1.
+ */
 import { majorityOf } from '../../../simulator/quorum/votequorum.ts';
 
 export interface Network {
   /** The number of nodes, including those that are off. */
   readonly nodes: number;
-  /** The running nodes, in groups that hear each other. */
+  /** The running nodes, grouped into network partitions. */
   readonly groups: readonly (readonly number[])[];
   /** The nodes that reach a running QDevice. Undefined if the cluster has none. */
   readonly deviceClients: readonly number[] | undefined;
@@ -16,7 +19,7 @@ type Tally = Readonly<Record<'votes' | 'total' | 'needed', number>>;
 export const nodeName = (node: number): string => `PMX${node}`;
 export const nodeIds = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
 
-/** The groups that could get the QDevice's vote. The first has the lowest ID, and gets it. */
+/** The partitions that qualify for the QDevice's vote. The first contains the lowest node ID, and gets the vote. */
 export function contenders({ nodes, groups, deviceClients }: Network): readonly (readonly number[])[] {
   return groups
     .filter((group) => group.length * 2 >= nodes && group.some((node) => deviceClients?.includes(node)))
@@ -50,6 +53,7 @@ export interface Situation extends Network {
   readonly next?: number | undefined;
 }
 
+/** The outcomes for the shop's own node. `reset`: it fences itself. `keepsBlocked`: the shop runs on without quorum. */
 type HomeFate = 'dead' | 'reset' | 'unreachable' | 'keeps' | 'keepsBlocked';
 type NodeFate = HomeFate | 'notNeeded' | 'noQuorum' | 'noHa' | 'noReplica' | 'outranked' | 'takesOver';
 
@@ -77,7 +81,7 @@ export function hostOf(situation: Situation): number | undefined {
   );
 }
 
-/** The node whose fate explains the shop's. */
+/** The node whose outcome the explanation describes: the failover target if one matters, or else the shop's own node. */
 export function deciderOf(situation: Situation): number {
   const { shop, next } = situation;
   const fate = fateOf(situation, shop);
@@ -86,7 +90,7 @@ export function deciderOf(situation: Situation): number {
   return fate === 'dead' || (fate === 'reset' && hasQuorum(situation, heir)) ? heir : shop;
 }
 
-/** The entries whose lessons teach the votes, replication, HA, fencing and the networks. */
+/** For each outcome, the id of the picture question whose lesson explains it. */
 const EXPLAINED_WITH: Readonly<Partial<Record<NodeFate, string>>> = {
   noQuorum: 'M7-P4',
   noReplica: 'M7-P2',
@@ -96,6 +100,6 @@ const EXPLAINED_WITH: Readonly<Partial<Record<NodeFate, string>>> = {
   unreachable: 'M7-P5',
 };
 
-/** The id of the entry whose lesson explains the shop's fate, unless the shop simply runs on. */
+/** Undefined if the shop simply keeps running. */
 export const explainedWith = (situation: Situation): string | undefined =>
   EXPLAINED_WITH[fateOf(situation, deciderOf(situation))];

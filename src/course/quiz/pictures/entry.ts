@@ -1,6 +1,7 @@
 /**
- * A picture question of the bank ties a family's cases to the lesson that teaches them. The key of a case holds its
- * facts, as in `M7-P1~failover-eyJ…`, so stored answers and links do not depend on which cases the bank has today.
+ * Builds picture questions from their keys. An entry of the question bank ties a question generator (`Family`) to a
+ * lesson. A case is one generated question, and its key contains its parameters (`facts`) as base64url JSON, as in
+ * `M7-P1~failover-eyJ…`, so stored answers and links stay valid when the bank changes.
  */
 import type { Lang } from '../../../i18n/language.ts';
 import { textSeed } from '../../../simulator/kernel/random.ts';
@@ -35,13 +36,13 @@ export function caseKey({ id, family }: Pick<PictureEntry, 'id' | 'family'>, fac
   return `${id}~${family}-${toBase64Url(new TextEncoder().encode(JSON.stringify(facts)))}`;
 }
 
-/** The family that a key names. Undefined for a text question's key, or a damaged one. */
+/** The family that a key names. Undefined for a text question's key or an invalid one. */
 export function familyOfKey(key: string): FamilyId | undefined {
   const name = CASE_KEY.exec(key)?.[2];
   return FAMILY_IDS.find((id) => id === name);
 }
 
-/** Undefined if the key is damaged, or if the family does not accept its facts. */
+/** Decodes a key. Undefined if it is invalid, or if the family's schema rejects its facts. */
 export function factsOfKey<Facts>(key: string, family: Family<Facts>): Facts | undefined {
   try {
     const json = new TextDecoder().decode(fromBase64Url(CASE_KEY.exec(key)?.[3] ?? ''));
@@ -51,7 +52,6 @@ export function factsOfKey<Facts>(key: string, family: Family<Facts>): Facts | u
   }
 }
 
-/** The entry's cases of one level. */
 export function casesOf({ only }: PictureEntry, cases: FamilyCases, level: CaseLevel): readonly unknown[] {
   const wanted = Object.entries(only);
   return cases[level].filter(
@@ -66,7 +66,7 @@ export function drawCase(entry: PictureEntry, cases: FamilyCases, level: CaseLev
   return facts === undefined ? entry.example : caseKey(entry, facts);
 }
 
-/** The question with this key, or undefined if the key is damaged. */
+/** The question with this key, or undefined if the key is invalid. */
 export function pictureQuestion(
   key: string,
   entry: Pick<PictureEntry, 'id' | 'family' | 'lesson' | 'anchor' | 'place'>,

@@ -1,6 +1,6 @@
 /**
- * A family of picture questions asks one thing, such as who keeps quorum, about many cases. A case is plain facts, from
- * which the family derives the question, the answer and the reasons without the simulator.
+ * Defines the interface of the generators for picture questions, which are answered by tapping a diagram. A family is
+ * one generator, such as "who keeps quorum?". A case is one of its questions, and `facts` are that case's parameters.
  */
 import type * as z from 'zod/mini';
 import type { Lang } from '../../../i18n/language.ts';
@@ -21,7 +21,7 @@ export const FAMILY_IDS = [
 ] as const;
 export type FamilyId = (typeof FAMILY_IDS)[number];
 
-/** What the tour shows, in the order in which a newcomer is asked. */
+/** The families that the introductory tour covers, in the order in which a newcomer practises them. */
 export const TOUR_FAMILIES: readonly FamilyId[] = ['failover', 'quorum', 'data-loss', 'pool', 'weak-point'];
 
 /** A higher level has more faults or needs more steps of reasoning. */
@@ -67,10 +67,10 @@ export interface Twin<Facts> {
 }
 
 export interface Family<Facts = unknown> {
-  /** Accepts only the cases that the family can ask and draw, because links hold facts too. */
+  /** Accepts only the cases that the family can ask and display, because facts also come from URLs. */
   readonly schema: z.ZodMiniType<Facts>;
   ask(facts: Facts, lang: Lang): AskedCase;
-  /** The case that differs in the one fact that decides. */
+  /** Builds the follow-up question: the same case with one fact changed, so that the answer differs. */
   twin(facts: Facts, lang: Lang): Twin<Facts> | undefined;
 }
 
@@ -84,11 +84,11 @@ export interface Random {
 /** Proposes cases to the build, which keeps those that `selectCases` accepts. Pages do not load it. */
 export interface CaseSource<Facts = unknown> {
   readonly family: Family<Facts>;
-  /** A random case of this level, or undefined if the draw gave none that may be asked. */
+  /** Samples a random case of this level. Returns undefined if the sample is unsuitable. */
   draw(level: CaseLevel, random: Random): Facts | undefined;
-  /** A text that is equal for cases which differ only in names, or in the order of like parts. */
+  /** A key for finding duplicates: it is equal for cases that differ only in names or in the order of equal parts. */
   shape(facts: Facts): string;
-  /** How many parts the picture shows as broken before the answer. */
+  /** How many parts the picture shows as broken. The build checks that this count does not give the answer away. */
   brokenParts(facts: Facts): number;
 }
 

@@ -1,4 +1,4 @@
-/** Selects the cases of a family for the bank, so that they differ and no rule of thumb beats chance. */
+/** Samples the questions (cases) of one generator (family) at build time, so that they vary and guessing does not pay. */
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { FALLBACK_LANGUAGE } from '../../../i18n/language.ts';
@@ -6,9 +6,9 @@ import { shuffledIndexes } from '../shuffle.ts';
 import { type AskedCase, answerOf, type CaseLevel, type CaseSource, NONE, type Random } from './family.ts';
 
 const CASES_PER_LEVEL = 80;
-/** The search for new shapes, and then for any case, ends after so many draws in a row that were not kept. */
-const PATIENCE = 1500;
-/** How far a guess may be ahead of chance. */
+/** A search pass ends after this many consecutive samples were rejected. */
+const MAX_REJECTIONS = 1500;
+/** By how much a guessing strategy's success rate may exceed chance. */
 const LEAD_MAX = 0.05;
 
 function randomOf(seed: number): Random {
@@ -29,7 +29,7 @@ function chanceOf({ options, isMultiple }: AskedCase): number {
   return 1 / (2 ** targets - Number(targets === options.length));
 }
 
-/** The guesses that would be right in this case: always this answer, or always the target at this place. */
+/** The guessing strategies that would succeed here: "always this answer", or "always the first option" and the like. */
 function rightGuesses(asked: AskedCase): readonly string[] {
   const answer = answerOf(asked);
   const targets = asked.options.filter(({ id }) => id !== NONE);
@@ -61,7 +61,7 @@ function guessCounter(): (asked: AskedCase, brokenParts: number) => boolean {
   };
 }
 
-/** The cases of one level. Each has a twin with another answer. The same source always gives the same cases. */
+/** Selects one level's cases deterministically, new structures (`shape`) first. Each needs a follow-up question (`twin`). */
 export function selectCases<Facts>(source: CaseSource<Facts>, level: CaseLevel): readonly Facts[] {
   const { family } = source;
   const random = randomOf(level);
@@ -80,7 +80,7 @@ export function selectCases<Facts>(source: CaseSource<Facts>, level: CaseLevel):
     return true;
   };
   for (const mayRepeatShape of [false, true]) {
-    for (let failures = 0; cases.size < CASES_PER_LEVEL && failures < PATIENCE;) {
+    for (let failures = 0; cases.size < CASES_PER_LEVEL && failures < MAX_REJECTIONS;) {
       const facts = source.draw(level, random);
       failures = facts !== undefined && keep(facts, mayRepeatShape) ? 0 : failures + 1;
     }

@@ -1,4 +1,4 @@
-/** The case sources of all families. Only the build, tools and tests load them, because one plays the simulator. */
+/** Lists the random generator of each type of picture question. Pages never load it, as one needs the simulator. */
 
 import { availabilityCases } from './families/availability.ts';
 import { cephCases } from './families/ceph.ts';

@@ -1,4 +1,4 @@
-/** The kinds of vdev in picture questions. A special or log vdev of several disks is a mirror. */
+/** Defines the kinds of ZFS vdev in quiz questions, and their redundancy. A two-disk special or log vdev is a mirror. */
 export const VDEV_KINDS = [
   'disk',
   'mirror',

@@ -1,4 +1,4 @@
-/** Nodes with guests and free memory, and what happens when one of them has to give up its guests. */
+/** Computes for two kinds of quiz question whether a node's guests can move to the other nodes' free memory. */
 import { majorityOf } from '../../../../simulator/quorum/votequorum.ts';
 
 /** `usb` and `pci` are VMs with a passed-through device. */
@@ -60,13 +60,13 @@ export const arrivalsOn = ({ name }: GuestNode, moves: readonly Move[]): readonl
 
 export interface Evacuation {
   readonly node: GuestNode;
-  /** The placement that saves the most memory. */
+  /** The placement that moves the most guest memory. */
   readonly moves: readonly Move[];
   /** The first obstacle: a guest that cannot move live, too little memory, or too few votes. */
   readonly verdict: Exclude<Guest['kind'], 'vm'> | 'room' | 'quorum' | 'fine';
   /** The free memory would be enough in total, but its pieces are too small. */
   readonly isSplit: boolean;
-  /** The guests fit, but a careless placement leaves one over. */
+  /** The guests fit, but only in some of the possible placements. */
   readonly needsCare: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** Which node can be rebooted now without an outage? Its guests must move live and fit, and quorum must remain. */
+/**
+ * Generates quiz questions that ask which node can be rebooted without an outage: its guests must migrate live and fit,
+ * and quorum must remain. `draw` samples a random question, and the build drops duplicates of equal `shape`.
+ */
 import type { CaseSource } from '../family.ts';
 import { evacuationsOf, type GuestFacts } from './guest-cluster.ts';
 import { drawNode, faultsOf, type GuestRules, guestFamily, guestShape } from './guest-family.ts';
@@ -20,7 +23,7 @@ export const maintenanceCases: CaseSource<GuestFacts> = {
     const qdevice = count % 2 === 0 && random.pick(['on', 'on', 'off', false]);
     const facts = this.family.schema.safeParse({ nodes, ...(qdevice && { qdevice }) }).data;
     const all = facts ? evacuationsOf(facts) : [];
-    // Votes matter only if a node can be emptied. At the top level, spotting containers and devices is not enough.
+    // From level 2 on, one node's guests must be movable. Level 3 also needs a node that fails for lack of memory.
     const needsSums = level < 3 || all.some(({ verdict }) => verdict === 'room');
     return level === 1 || (all.some(MAINTENANCE.decides) && needsSums) ? facts : undefined;
   },

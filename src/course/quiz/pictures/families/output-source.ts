@@ -1,4 +1,8 @@
-/** Plays situations in the simulator, and takes the cases of "Reading output" from what it prints. */
+/**
+ * Generates, at build time, the quiz questions in which the learner picks a line of a status command's output. It runs
+ * fault scripts in the simulator to get that output. `draw` samples a random question together with its twin, a
+ * follow-up with another answer. Questions of equal `shape` are duplicates.
+ */
 import { majorityOf } from '../../../../simulator/quorum/votequorum.ts';
 import { DUAL_NODE } from '../../../start/presets.ts';
 import type { GuestSpec, Start } from '../../../start/start.ts';
@@ -188,7 +192,7 @@ export const outputCases: CaseSource<OutputFacts> = {
     const [command, asks] = recipe;
     const [states, otherStates] = drawStates(recipe, random);
     const [ask, lines] = [random.pick(asks), linesOf(command, states)];
-    // Each count of votes always stands in the same line, so only another question has another answer.
+    // Each vote count is always on the same line, so the twin must ask for another count to have another answer.
     const twin =
       command === 'pvecm' && ask !== 'verdict'
         ? { ask: ask === 'total' ? 'needed' : 'total', lines: differingLines(lines, lines) }
