@@ -1,4 +1,4 @@
-/** Settles the bet on the shop's downtime with the live demo's power cut, or with a reference run if that was not shown. */
+/** Reveals on a slide the answer to "the bet", the audience's guess at the example VM's downtime after a power cut. */
 import type { PowerCut } from '../course/exercise/facts/power-cut.ts';
 import { spanText } from '../i18n/duration.ts';
 import { downtimeAnswers } from '../widgets/study/bet/downtime-ranges.ts';
@@ -9,7 +9,7 @@ import { demoResult } from './demo-result.ts';
 import { resultTexts } from './result-texts.ts';
 
 interface Props {
-  /** The demo's power cut as the build has played it. */
+  /** The result that the build has simulated. It is shown if the live demo was not run. */
   readonly reference: PowerCut;
 }
 

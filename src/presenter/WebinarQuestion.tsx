@@ -1,4 +1,4 @@
-/** The body of a slide that asks one of the webinar's picture questions. */
+/** Renders a webinar slide's picture question, and reveals the answer and its explanation on the slide's next step. */
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { PictureQuestion } from '../course/quiz/local-question.ts';

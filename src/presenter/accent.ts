@@ -1,4 +1,4 @@
-/** The presenter's accent colour, and its shades that can be read on each kind of slide. */
+/** Applies the presenter's accent colour to the slides, in shades with enough contrast for each background. */
 import { darken, getContrast, parseToRgba, toHex } from 'color2k';
 
 /** The contrast that WCAG asks of text. */
@@ -6,8 +6,8 @@ const TEXT_CONTRAST = 4.5;
 /** Against white, this leaves enough contrast for a cover's muted text too. */
 const COVER_CONTRAST = 9;
 const LIGHTNESS_STEP = 0.01;
-/** Of each theme's grounds in `tokens.css`, the one that is closest to its text. */
-const GROUNDS = { light: '#f1efe8', dark: '#161d27' } as const;
+/** For each theme in `tokens.css`, the background with the least contrast to its text. */
+const BACKGROUNDS = { light: '#f1efe8', dark: '#161d27' } as const;
 
 /** Reads `#e4572e`, `E4572E`, `#f80`, `228, 87, 46`, `rgb(228 87 46)` or `teal` as `#rrggbb`. */
 export function parseColor(typed: string): string | undefined {
@@ -35,8 +35,8 @@ function readableOn(ground: string, color: string, contrast = TEXT_CONTRAST): st
 export function shadesOf(color: string) {
   const glow = readableOn('white', color, COVER_CONTRAST);
   return {
-    light: readableOn(GROUNDS.light, color),
-    dark: readableOn(GROUNDS.dark, color),
+    light: readableOn(BACKGROUNDS.light, color),
+    dark: readableOn(BACKGROUNDS.dark, color),
     cover: readableOn(glow, color),
     glow,
   };

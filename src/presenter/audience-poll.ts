@@ -1,4 +1,4 @@
-/** Finds the question that the audience is being asked. */
+/** Finds the text of the current slide's audience question, so that the speaker can copy it into a poll. */
 import type { DemoPlayback } from '../widgets/activities/demo/demo-playback.ts';
 import { asksAudience, planOnPage } from '../widgets/activities/demo/page-plan.ts';
 
@@ -7,7 +7,7 @@ export function demoQuestion(): HTMLTemplateElement | null {
   return asksAudience(planOnPage()) ? document.querySelector('#demo-question') : null;
 }
 
-/** The slide's question as text. A demo offers it from the step before its own, so that a poll can be prepared. */
+/** `slide` is the slide's id. A live demo offers its question one step early, so that a poll can be prepared. */
 export function pollOn(slide: string, demo: DemoPlayback | 'loading' | undefined): string | undefined {
   if (typeof demo !== 'object')
     return document.getElementById(slide)?.querySelector<HTMLElement>('[data-poll]')?.dataset.poll;

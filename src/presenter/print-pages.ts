@@ -1,13 +1,13 @@
-/** Adds pages to the print view, where a slide cannot be stepped through. */
+/** Duplicates slides for the print view, so that a question and its answer get a page each. */
 import { prefixIds } from './prefix-ids.ts';
 
 const POLL_MS = 100;
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 const LOADING = 'astro-island[ssr], [aria-busy="true"], .course-code:empty';
 
 const pause = () => new Promise((resolve) => setTimeout(resolve, POLL_MS));
 
-/** Inserts a copy before the slide. `name` tells its ids from the original's. */
+/** Inserts a copy before the slide. `name` keeps the copy's element ids unique. */
 export function insertCopy(slide: HTMLElement, name: string, title = slide.dataset.title ?? ''): HTMLElement {
   const copy = slide.cloneNode(true) as HTMLElement;
   copy.id = `${slide.id}-${name}`;
@@ -19,18 +19,15 @@ export function insertCopy(slide: HTMLElement, name: string, title = slide.datas
   return copy;
 }
 
-/**
- * Puts a page with the open question before a question's slide, which keeps the answer and the notes' last paragraph.
- * A question that does not load in time stays one page.
- */
+/** Inserts a copy of a question's slide that hides the answer, and splits the notes. Does nothing if loading times out. */
 export async function addQuestionPage(slide: HTMLElement): Promise<void> {
   for (let waited = 0; slide.querySelector(LOADING); waited += POLL_MS) {
-    if (waited > PATIENCE_MS) return;
+    if (waited > TIMEOUT_MS) return;
     await pause();
   }
   slide.dataset.revealed = '0';
   await pause();
   insertCopy(slide, 'open').querySelector('.slide-notes > p:last-of-type')?.remove();
-  for (const said of slide.querySelectorAll('.slide-notes > p:not(:last-of-type)')) said.remove();
+  for (const paragraph of slide.querySelectorAll('.slide-notes > p:not(:last-of-type)')) paragraph.remove();
   delete slide.dataset.revealed;
 }

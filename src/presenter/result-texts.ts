@@ -1,4 +1,4 @@
-/** The texts of the slides that settle the bet. */
+/** Returns the translated labels for the slide after the live demo, which shows a failure's downtime and data loss. */
 import de from '../../content/i18n/result-slide.de.json' with { type: 'json' };
 import en from '../../content/i18n/result-slide.en.json' with { type: 'json' };
 import type { Lang } from '../i18n/language.ts';

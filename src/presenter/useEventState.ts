@@ -2,10 +2,7 @@ import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { EventState } from '../widgets/study/pictures/PictureStage.tsx';
 
-/**
- * Follows the reveal step of the slide around `element`. Only that step plays the event. In print, in previews and
- * on the way back through the deck, it is over.
- */
+/** Tells a slide's picture question whether to play its animation: only on the first reveal step, and never in print. */
 export function useEventState(element: RefObject<Element>): EventState {
   // A built page shows this state until its scripts run, and must not give the answer away.
   const [event, setEvent] = useState<EventState>('waiting');

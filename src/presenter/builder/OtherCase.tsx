@@ -1,4 +1,4 @@
-/** Replaces the case on a picture question's slide with another one, of a level that the question has. */
+/** Renders the deck builder's buttons that swap a slide's picture question for the next variant of a difficulty. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { idOfKey } from '../../course/quiz/key.ts';

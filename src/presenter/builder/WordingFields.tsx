@@ -1,4 +1,4 @@
-/** The fields that reword the title and the points of a built-in slide. */
+/** Renders the deck builder's text fields for overriding the title and bullet points of a built-in slide. */
 import { LIMITS, type SlideOf } from '../custom/deck.ts';
 import { originalText, textPlacesOf } from '../custom/wording.ts';
 import type { Props } from './context.ts';

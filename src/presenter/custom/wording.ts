@@ -1,16 +1,17 @@
-/** Puts the presenter's words in place of a built-in slide's title and points. Its figures stay as they are. */
+/** Replaces a built-in slide's title and bullet points with the presenter's wording, and shrinks the text to fit. */
 import type { Wording } from './deck.ts';
 import type { Fit } from './FittedBody.tsx';
 
 const SUBTITLE = '.module-deed, .title-slide .words > p:first-child';
 const POINTS = '.slide-body :is(li, .stage-caption), .slide-body > p:not([data-presenter], .slide-remark)';
-/** What belongs to a figure or a widget, or is never shown in an own deck. */
+/** Text inside these elements cannot be reworded: it belongs to a figure or widget, or custom decks hide it. */
 const FIXED =
   'astro-island, .thumb-island, .widget, .figure, .stage-picture, .demo-titles, .slide-original, .lettered-answers';
 const HEADING = '.stage-caption > b';
 /** These stay when the text around them is replaced. */
 const KEPT = `${HEADING}, ul, ol, svg`;
 
+/** Font scales: the step by which text shrinks, the minimum, and the smallest that still counts as legible. */
 const STEP = 0.04;
 const SMALLEST = 0.3;
 const LEGIBLE = 0.6;
@@ -71,7 +72,7 @@ function shrink(box: HTMLElement, fits: () => boolean): number {
   return 0;
 }
 
-/** The current stage is larger than the others, so each of them is tried. */
+/** Measures a slide's body with each of its stages shown in turn, because the shown stage is the largest. */
 function greatestHeight(body: HTMLElement): number {
   const stages = [...body.querySelectorAll('.slide-stage')];
   const current = stages.find((stage) => stage.hasAttribute('data-shown'));
@@ -100,7 +101,7 @@ function fitWords(sheet: Element): Fit {
   return size === 0 ? 'cut' : size < LEGIBLE ? 'small' : 'good';
 }
 
-/** Rewords a slide's sheet. A blank text leaves the original in place. */
+/** Rewords `sheet`, the element with a slide's content. A blank text leaves the original in place. */
 export function reword(sheet: Element, wording: Wording): void {
   for (const { key, nodes } of textPlacesOf(sheet)) {
     const text = wording[key]?.trim();

@@ -1,11 +1,11 @@
-/** Starts a demo from its beginning when the talk arrives at its slide, so that a rehearsal leaves no trace. */
+/** Rewinds a live demo when the speaker advances to its slide, so that it does not resume where a rehearsal ended. */
 import type { DemoPlayback } from '../../widgets/activities/demo/demo-playback.ts';
 import type { SlideShow } from '../state.ts';
 import type { LeaderElection } from '../sync/leader.ts';
 
 export class DemoRestart {
   readonly #demos = new Map<string, DemoPlayback>();
-  /** The slide at which the talk has just arrived from an earlier one, until its demo has dealt with that. */
+  /** The slide just advanced to, until its demo is rewound. `wasGlance`: the speaker only went one slide back and forth. */
   #arrival: { readonly slide: string; readonly wasGlance: boolean } | undefined;
 
   constructor(show: SlideShow, leader: LeaderElection) {
@@ -24,7 +24,7 @@ export class DemoRestart {
     });
   }
 
-  /** Call this once the demo of the workbench with this id has taken the lead. */
+  /** Registers the demo of the workbench with this id. Call it once this window controls that demo. */
   add(name: string, playback: DemoPlayback): void {
     this.#demos.set(name, playback);
     this.#restart();
@@ -37,7 +37,7 @@ export class DemoRestart {
     this.#arrival = undefined;
     const { state, stepIndex, phase } = demo.play.peek();
     const isUntouched = stepIndex === demo.selection.from && phase === 'ready' && state.kind === 'paused';
-    // A speaker who has looked at the previous slide in the middle of the demo wants to go on with it.
+    // After a glance at the previous slide, an unfinished demo continues instead of restarting.
     if (!isUntouched && (!wasGlance || state.kind === 'finished')) void demo.seek(demo.selection.from);
   }
 }

@@ -1,12 +1,12 @@
-/** Ignores the second click of a double click on a button, so that it neither answers again nor hits what has appeared. */
+/** Ignores the second click of a double click on a button, so that it cannot hit the screen that the first opened. */
 
-/** Here the same button may already stand for the next question or step. Elsewhere, it can be clicked in quick succession. */
+/** In these, a button may belong to the next question after one click. Other buttons may be clicked repeatedly. */
 const QUESTION_SCREENS = '.quiz, .question, .exam-page, .guide, .lab-paper';
-/** Safari on iOS does not count taps, so a quiz also goes by their time and distance. Nobody reads a question this fast. */
+/** Safari on iOS reports no click count, so in a quiz a tap within this time and distance counts as the second. */
 const TAP_MS = 300;
 /** A phone also counts a quick tap on a neighbouring button as the second one. Only question screens ignore that. */
 const TAP_PX = 4;
-/** Someone who keeps clicking, as to page through the exam, gets a click through after this time. */
+/** From the third click of a series on, a click is accepted once this time has passed since the last accepted one. */
 const SERIES_MS = 500;
 
 interface FirstClick {

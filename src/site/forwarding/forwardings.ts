@@ -1,4 +1,4 @@
-/** The released pages that have become part of another one. */
+/** Lists the redirects from pages of earlier releases to the pages that have absorbed them. */
 import type { Lang } from '../../i18n/language.ts';
 import { mergedLessons } from '../course/merged-lessons.ts';
 import { navigationTexts } from '../navigation/texts.ts';
@@ -7,7 +7,7 @@ export interface Forwarding {
   /** The former page, below the language root. */
   readonly page: string;
   readonly successorPage: string;
-  /** Where an address without a fragment of its own ends. */
+  /** The anchor to open if the old URL has no fragment. */
   readonly fragment?: string;
   readonly title: string;
 }

@@ -1,4 +1,4 @@
-/** The three architectures with the downtime that the planner's example has on each. */
+/** Draws the landing page's preview of the cluster planner: each architecture's servers, with an example's downtime. */
 import { planCluster } from '../../course/models/cluster-planner/plan.ts';
 import { EXAMPLES } from '../../widgets/explorables/availability/cluster-planner/settings.ts';
 import { timeText } from '../../widgets/explorables/availability/cluster-planner/texts.ts';

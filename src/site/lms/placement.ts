@@ -1,4 +1,4 @@
-/** Where an LMS has placed a package. SCORM 1.2 does not say, but the same package may be part of several courses. */
+/** Identifies the activity and course in which a learning management system runs this package, as SCORM 1.2 does not. */
 
 export interface Placement {
   /** The same for all uploads to a Moodle activity. In another LMS, it is the package's path. */
@@ -7,10 +7,7 @@ export interface Placement {
   readonly courseId: string | undefined;
 }
 
-/**
- * Extracts the part of a Moodle package path that identifies the activity. In that path, the first number names the
- * activity and the second counts its uploads, as in `/pluginfile.php/7/mod_scorm/content/2/`.
- */
+/** Strips a Moodle package path such as `/pluginfile.php/7/mod_scorm/content/2/` down to the activity (7). */
 export const moodleActivity = (root: string) => /^(.*\/\d+)\/mod_scorm\/content\/\d+\/$/.exec(root)?.[1];
 
 /** `player` is the window with the SCORM API. Moodle gives its body a class such as `course-5`. */

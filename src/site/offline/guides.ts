@@ -11,7 +11,7 @@ const GUIDE = /^(how-to|tools|my-cluster|cheat-sheet)\//;
 
 /** During an incident, the network may drop requests without an answer, and the guide must still open soon. */
 const CHECK_LIMIT_MS = 2000;
-/** The server has usually just answered the check, so the page gets longer. */
+/** The page gets a longer timeout, because the server has usually just answered the update check. */
 const PAGE_LIMIT_MS = 5000;
 
 /** The styles are inline, because the page's style sheets may come from any release. */
@@ -45,10 +45,7 @@ async function withWarning(page: Response, lang: Lang, root: string): Promise<Re
   return new Response(html, { headers: page.headers });
 }
 
-/**
- * Returns the saved guide while its copy is current, and otherwise the server's. If that cannot be loaded, the saved
- * one gets a warning. `check` is the running check for updates.
- */
+/** Returns the saved guide if it is current, else the server's, else the saved one with a warning. `check` finds updates. */
 export async function currentGuide(
   copies: OfflineCopies,
   path: string,

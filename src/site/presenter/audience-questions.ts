@@ -1,4 +1,7 @@
-/** The webinar's questions in one language. The bank and the simulator decide which answers are right. */
+/**
+ * Prepares the webinar's audience questions in one language at build time. A picture question takes its right answer
+ * from the question bank. The one without a picture, "the bet" on a power cut's downtime, takes it from the simulator.
+ */
 import type { PictureQuestion } from '../../course/quiz/local-question.ts';
 import { caseKey } from '../../course/quiz/pictures/entry.ts';
 import { answerOf } from '../../course/quiz/pictures/family.ts';

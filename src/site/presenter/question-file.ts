@@ -1,4 +1,4 @@
-/** Reads the questions that the webinar asks its audience, and writes their slides. */
+/** Parses the YAML file of the webinar's audience questions, and generates their slides as MDX. */
 import { parse } from 'yaml';
 import * as z from 'zod/mini';
 import de from '../../../content/i18n/audience.de.json' with { type: 'json' };
@@ -23,9 +23,9 @@ const questionSchema = z.strictObject({
   step: z.optional(z.string()),
   situation: z.optional(translated),
   question: translated,
-  /** An entry of the bank. The bet has none, and its answers are ranges of downtime. */
+  /** The id of a picture question. Without one, the audience bets on a power cut's downtime instead. */
   picture: z.optional(z.string()),
-  /** Default: those of the entry's example. */
+  /** The picture question's parameters. Default: those of its example. */
   facts: z.optional(z.unknown()),
   /** An answer is right if its `options` are exactly the right ones of the picture question. */
   answers: z.optional(z.array(z.extend(translated, { options: z.array(z.string()) })).check(z.maxLength(4))),

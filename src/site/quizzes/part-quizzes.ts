@@ -1,4 +1,4 @@
-/** The quizzes that the practice page lists. */
+/** Lists the quizzes for the practice page: one on the whole course, and one for each of its parts. */
 import { MIXED_QUIZ_SIZE, questionsOn, SHORT_COURSE_QUIZ_SIZE } from '../../course/quiz/draw.ts';
 import type { BankQuestion } from '../../course/quiz/local-bank.ts';
 import type { Lang } from '../../i18n/language.ts';
@@ -10,7 +10,6 @@ import { localBank } from './bank.ts';
 
 const modulesOf = (pool: readonly BankQuestion[]): string[] => [...new Set(pool.map(({ module }) => module))];
 
-/** The props of `PartQuizzes`. */
 export function partQuizzes(lang: Lang): { readonly lang: Lang; readonly quizzes: readonly ListedQuiz[] } {
   const bank = localBank(lang);
   const title = quizTexts(lang)('allParts');

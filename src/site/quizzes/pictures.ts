@@ -1,4 +1,4 @@
-/** The bank's picture questions, from `content/quizzes/pictures/`, and the cases that the build selects for them. */
+/** Loads the picture questions from YAML at build time, and caches the variants (cases) of each type (family). */
 import { readFileSync } from 'node:fs';
 import { z } from 'astro/zod';
 import { buildResult } from '../../course/base/build-results.ts';

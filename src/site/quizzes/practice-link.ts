@@ -1,7 +1,7 @@
-/** An inline script on the practice page, which prepares for the round or puzzle that the address names. */
+/** An inline script on the practice page that preloads the code for the round or puzzle in the URL. */
 import { choosePreloads } from '../islands/preload-groups.ts';
 
-/** A puzzle's key names its family of pictures before its encoded case, as in `M7-P1~data-loss-eyJ…`. */
+/** Extracts the question type from a puzzle's key, such as `data-loss` from `M7-P1~data-loss-eyJ…`. */
 const FAMILY = /~([a-z-]+)-ey/;
 
 export default function prepareForLink(): void {

@@ -1,4 +1,4 @@
-/** What the practice page plans its rounds from, and the contents of its cards. */
+/** Builds the practice page's data: the flash cards, and the index of questions and cards by lesson. */
 import type { Catalog } from '../../course/practice/catalog.ts';
 import { type BankQuestion, byKey } from '../../course/quiz/local-bank.ts';
 import type { Lang } from '../../i18n/language.ts';

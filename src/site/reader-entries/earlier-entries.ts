@@ -1,7 +1,4 @@
-/**
- * Migrates the entries that earlier releases stored, when `NameForm` opens a page. Up to 1.0.1, these were URL-encoded
- * values for each page, and those that the guides shared. The entries of 1.1.0 lack a subject.
- */
+/** Migrates the names, answers and ticked steps that releases up to 1.1.0 stored in the browser for the how-to guides. */
 import {
   answerKeysOf,
   type Entries,
@@ -26,8 +23,9 @@ import type { EntryStore } from './store.ts';
 const tabKey = (path: string): string => `quorate-kept ${path} names`;
 const folderOf = (path: string): string => path.replace(/[^/]+\/(index\.html)?$/, '');
 
+/** Converts the URL-encoded values that releases up to 1.0.1 stored, for this page (`own`) and shared among guides. */
 function entriesFrom(setup: FormSetup, path: string, own: URLSearchParams, now: number): Entries {
-  // Single answers had no time, so none is asked again for its age. The page's time decides whether they are set aside.
+  // Old answers have no time of their own, so they count as new. The page's time decides whether they have expired.
   const usedAt = Number(own.get('answered:at')) || now;
   const keys = [...namesOf(setup), ...itemsOf(setup).map(({ key }) => key)];
   const entries: Record<string, Entry> = {};
@@ -49,7 +47,7 @@ function entriesFrom(setup: FormSetup, path: string, own: URLSearchParams, now: 
   return entries;
 }
 
-/** Whether the entry came from another guide, although its probe takes no answer from there. */
+/** Whether the answer was copied from another guide, although its question (probe) no longer accepts such answers. */
 function isDerived(setup: FormSetup, key: string, { from }: Entry): boolean {
   const probe = probesOf(setup).find((one) => one.key === key);
   return (
@@ -60,10 +58,7 @@ function isDerived(setup: FormSetup, key: string, { from }: Entry): boolean {
   );
 }
 
-/**
- * An entry without a subject belongs to the page's names, except those that another guide has entered since.
- * In 1.1.0, `about` held the value of one of them.
- */
+/** Gives an old entry a subject, the guest or disk it applies to: the page's names, unless another guide changed them. */
 function withSubject(
   setup: FormSetup,
   key: string,
@@ -99,7 +94,7 @@ function withMissingSubjects(setup: FormSetup, stored: Entries, now: number): En
   );
 }
 
-/** What is stored in today's format comes first. The earlier entries are removed once their successors are safe. */
+/** Runs the migration. Entries in the current format win, and the old ones are removed once the new ones are saved. */
 export function takeOverEarlier(store: EntryStore, setup: FormSetup, path: string): void {
   const remembered = readStorage(`quorate-plan ${path}`);
   const own = new URLSearchParams(remembered ?? readSessionStorage(tabKey(path)) ?? '');
@@ -115,7 +110,7 @@ export function takeOverEarlier(store: EntryStore, setup: FormSetup, path: strin
   writeSessionStorage(tabKey(path), undefined);
 }
 
-/** Otherwise the guides that the reader has not opened since would bring a deleted incident back. */
+/** Deletes the old entries of all guides, which would otherwise restore a deleted incident when they are migrated. */
 export function removeEarlier(path: string): void {
   const prefix = `quorate-kept ${folderOf(path)}`;
   writeSessionStorage(tabKey(folderOf(path)), undefined);

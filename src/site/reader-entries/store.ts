@@ -60,7 +60,7 @@ export class EntryStore {
   readonly #device: StoredDocument<ReturnType<typeof parse>>;
   readonly #tabKey: string;
   #id = Math.random().toString(36).slice(2);
-  /** The tab's copy, if the browser refuses even that. */
+  /** The fallback for the tab's copy if `sessionStorage` is unavailable. */
   #inMemory: string | undefined;
 
   /** @param path The page's path, which is the same in every language. */
@@ -116,7 +116,7 @@ export class EntryStore {
     return merge(this.isOnDevice ? device?.entries : {}, tab?.id === this.#id ? tab.entries : {});
   }
 
-  /** The tab keeps a copy of an incident only while the device refuses it, so that it can be deleted in any tab. */
+  /** An incident is copied to the tab only while `localStorage` fails, so that deleting it in one tab deletes it in all. */
   #save(): void {
     const text = JSON.stringify({ version: VERSION, id: this.#id, entries: this.entries });
     if (this.isOnDevice) this.#device.readChange();
