@@ -1,4 +1,4 @@
-/** Asks before an action discards the work on a scene's cluster. */
+/** Provides the confirmation dialog for actions that would discard the learner's work on the simulated cluster. */
 import { useState } from 'preact/hooks';
 import { useLang } from '../ui/frame/lang.ts';
 import { useModule } from '../ui/frame/useModule.ts';

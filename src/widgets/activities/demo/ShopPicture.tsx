@@ -1,4 +1,4 @@
-/** The demo's picture: the shop with its customers and orders, its two servers, the QDevice and one clock. */
+/** Draws the live demo's SVG: two servers, the QDevice, a downtime clock, and the example VM as a shop with orders. */
 import { minuteClockText } from '#i18n/duration.ts';
 import type { Lang } from '#i18n/language.ts';
 import { Cable, LanPath } from '../../ui/drawings/cast/Cable.tsx';
@@ -21,12 +21,13 @@ const SERVER = { y: 48, width: 160, height: 210 };
 const LEFT = 2;
 const RIGHT = SIZE.width - LEFT - SERVER.width;
 const MIDDLE = SIZE.width / 2;
-/** These are within a server. */
+/** Positions relative to a server. The tray shows its quorum votes. */
 const CENTRE = SERVER.width / 2;
 const DISK = { x: 8, y: 129, width: 144, height: 72 };
 const TRAY = { x: CENTRE, y: 80 };
 const ORDER_SLOTS = 5;
 
+/** How far the shop's shutter is raised in each state of the VM. */
 const SHUTTERS = { open: 1, starting: 0.5, closed: 0 } as const;
 
 const between = (y: number): Route => [
@@ -73,7 +74,7 @@ function Guests({ server: { shop, hasHa, container } }: ServerProps) {
 
 interface PlaceProps extends ServerProps {
   readonly x: number;
-  /** Before there is a shop, the votes take its place. */
+  /** Until the demo has created the VM, a server shows its quorum votes instead. */
   readonly hasShop: boolean;
   readonly isOneOff: boolean;
 }

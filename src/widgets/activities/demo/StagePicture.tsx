@@ -1,4 +1,4 @@
-/** What stands on the demo's stage apart from the terminal: the picture, with a question or the results beside it. */
+/** Renders the live demo's cluster picture, with its children (an audience question or the results) beside it. */
 import type { RenderableProps } from 'preact';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { useLang } from '../../ui/frame/lang.ts';

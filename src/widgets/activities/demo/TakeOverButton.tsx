@@ -6,12 +6,12 @@ import type { PlayerProps } from './controls.ts';
 import { isOffScript } from './model.ts';
 import { demoTexts } from './texts.ts';
 
-/** Stops the script and replaces the stage by the whole workbench. */
+/** Renders the button that stops the scripted demo and lets the viewer operate the cluster in the full workbench. */
 export function TakeOverButton({ play, controls, onUse, isTimed }: PlayerProps) {
   const lang = useLang();
   if (isOffScript(play)) return null;
   const text = demoTexts(lang);
-  // On the Return button, a space that is typed for the terminal would discard the viewer's changes.
+  // Move the focus away, or a space meant for the terminal would press the Return button and discard the changes.
   const onClick = ({ currentTarget }: { readonly currentTarget: Element }): void => {
     const workbench = currentTarget.closest('.wb, .slide') ?? document;
     workbench.querySelector<HTMLElement>('.demo-text')?.focus();

@@ -1,9 +1,8 @@
-/** Performs a paused step up to the point that was sought, without blocking the page. */
+/** Fast-forwards the live demo to a seek position in short time slices, so that the page stays responsive. */
 import type { HasTime } from '../../workbench/scene/page-clock.ts';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import { yieldToPage } from '../../workbench/scene/script-target.ts';
 
-/** How long to compute at a time. */
 const SLICE_MS = 40;
 /** Lets the page paint the step's start first. */
 const DELAY_MS = 100;

@@ -1,4 +1,7 @@
-/** The demo's picture as plain data: the workbench's view of the cluster, reduced to the shop and what keeps it open. */
+/**
+ * Derives the data for the live demo's picture from the simulated cluster. The picture shows VM 100 as "the shop",
+ * which is open while the VM runs, and its disk writes as numbered "orders", so that data loss becomes visible.
+ */
 import { newestDataMs } from '#course/models/faults/copies.ts';
 import type { Lang } from '#i18n/language.ts';
 import type { World } from '#simulator/cluster.ts';
@@ -20,6 +23,7 @@ interface ShownOrder {
 export interface ShopServer {
   readonly name: string;
   readonly state: 'on' | 'off' | 'blocked';
+  /** The last three are replicas: `copy` normally, `waiting` while the shop's node is off, `left` on a node that is off. */
   readonly shop: 'open' | 'starting' | 'closed' | 'copy' | 'waiting' | 'left' | undefined;
   readonly hasHa: boolean;
   /** How far the shutter of the test container is up, if that is on this server. */
@@ -59,12 +63,12 @@ function ordersOn(world: World, nodes: readonly NodeItem[]): readonly (readonly 
   );
   const lost = world.guests.lostData[VMID] ?? [];
   const spans = world.guests.answering[VMID] ?? [];
-  /** An order that only a server without power has is missing on the other one, even before the shop starts there. */
+  /** An order that exists only on a powered-off server counts as lost, even before the shop restarts on the other. */
   const stateOn = (node: number, atMs: number): OrderState | undefined => {
-    const taker = spans.findLast(({ sinceMs }) => sinceMs < atMs)?.host;
+    const receiver = spans.findLast(({ sinceMs }) => sinceMs < atMs)?.host;
     const isLost = lost.some(({ fromMs, untilMs }) => fromMs < atMs && atMs <= untilMs);
     const holders = nodes.filter(
-      ({ label }, at) => atMs <= (newest[at] ?? 0) && (!isLost || label === taker),
+      ({ label }, at) => atMs <= (newest[at] ?? 0) && (!isLost || label === receiver),
     );
     if (holders.some((holder) => holder === nodes[node])) return holders.length === 1 ? 'single' : 'stored';
     return isLost || holders.every(({ isOn }) => !isOn) ? 'lost' : undefined;

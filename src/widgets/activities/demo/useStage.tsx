@@ -1,4 +1,4 @@
-/** Arranges the stage, which replaces the workbench's panes while the script has control. */
+/** Assembles the live demo's stage, the simplified view that replaces the workbench's panes while the script runs. */
 import type { ComponentChildren } from 'preact';
 import { useCallback } from 'preact/hooks';
 import type { DemoLayout } from '../../../course/demo/plan.ts';

@@ -6,7 +6,7 @@ interface Edits {
   readonly isChanged: boolean;
   /** Call it after each edit. */
   compare(): void;
-  /** Takes the present text as the one that the result is about. */
+  /** Marks the current text as analysed. */
   settle(): void;
 }
 

@@ -1,4 +1,4 @@
-/** Stills of the four problems of RAID that have no live figure. */
+/** Draws four static SVG figures on classic RAID's weaknesses. `Shop` is the course's symbol for the VM with the data. */
 import type { ComponentChildren } from 'preact';
 import de from '#content/i18n/figure-raid-and-checksum-problems.de.json' with { type: 'json' };
 import en from '#content/i18n/figure-raid-and-checksum-problems.en.json' with { type: 'json' };

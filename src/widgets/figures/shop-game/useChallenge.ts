@@ -1,4 +1,4 @@
-/** Chooses the challenge that is shown, and keeps the solved ones in the saved progress. */
+/** Chooses which challenge the game "Try to close the shop", about breaking a cluster, shows, and saves solved ones. */
 import { useEffect, useState } from 'preact/hooks';
 import { CHALLENGES, type Challenge } from '../../../course/models/shop-game/game.ts';
 import { readEntry } from '../../../course/progress/saved-progress.ts';
@@ -8,18 +8,18 @@ import { useProgress } from '../../ui/progress/useProgress.ts';
 export interface ShownChallenge {
   readonly challenge: Challenge;
   readonly isSolved: boolean;
-  /** The one to go on with: the next that is open, or simply the next once all are solved. */
+  /** The next unsolved challenge, or simply the next one once all are solved. */
   readonly next: Challenge;
   /** All are solved, and the reader is not playing one of them again. */
   readonly isFinished: boolean;
 }
 
-/** One entry each, so that two tabs or an import add up. Every page with the game shares them. */
+/** Each challenge has its own entry, so that two tabs or an import merge. All pages with the game share the entries. */
 const entryIdOf = (challenge: Challenge): string => `page:tour shop-${challenge}`;
 
 /**
- * @param linked The challenge that the address names.
- * @param won The challenges that the game's moves meet. They count once its round `isOver`.
+ * @param linked The challenge in the URL.
+ * @param won The challenges whose goals the player has met. They count once the round `isOver`.
  */
 export function useChallenge(
   linked: Challenge | undefined,

@@ -1,4 +1,4 @@
-/** The lettered answers of a talk's bet, which asks how long the shop is down after a power cut in a dual node. */
+/** Provides the options A to D for the talk's bet, in which the audience guesses a VM's downtime after a power cut. */
 import type { Lang } from '../../../i18n/language.ts';
 import { betTexts } from './texts.ts';
 

@@ -1,4 +1,4 @@
-/** The answers to a question for an audience, which replies with one letter. They scale with the font size. */
+/** Lists the answer options of an audience question with the letters A, B, C…, and can mark the right one. */
 import { Check } from 'lucide-preact';
 import type { JSX } from 'preact';
 import { useLang } from '../../ui/frame/lang.ts';

@@ -1,4 +1,4 @@
-/** A picture question for an audience, which answers with letters. */
+/** Renders a picture question for a slide, with letters in place of tap targets, so that an audience can answer it. */
 import { Check } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
 import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
@@ -10,11 +10,11 @@ import { type EventState, PictureStage } from './PictureStage.tsx';
 import { pictureTexts } from './texts.ts';
 import './lettered-picture.css';
 
-/** Written answers, which take the place of the question's own wording and of the letters on its targets. */
+/** Custom answer options, which replace the question's own wording and the letters in the picture. */
 export interface Choices {
   readonly situation?: string | undefined;
   readonly answers: readonly string[];
-  /** A letter. */
+  /** The letter of the right answer. */
   readonly right: string;
 }
 
@@ -22,7 +22,7 @@ interface Props {
   readonly question: PictureQuestion;
   readonly choices?: Choices;
   readonly event: EventState;
-  /** Stands below the question, such as the answer. */
+  /** Shown below the question, such as the explanation. */
   readonly children: ComponentChildren;
 }
 

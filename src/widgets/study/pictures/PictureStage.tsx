@@ -1,4 +1,4 @@
-/** The picture of a question with its targets. It stands still until the event is caused, and then plays it once. */
+/** Renders a quiz question's SVG with its tap targets, and plays its animation (the "event") once it is answered. */
 import type { ComponentChildren, JSX, RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { PictureQuestion } from '../../../course/quiz/local-question.ts';

@@ -1,4 +1,4 @@
-/** The drawing of a picture question. Like a figure's frame, it is a function of the time. */
+/** Defines the interface of a picture question's SVG: a function of its parameters (`facts`) and the animation time. */
 import type { ComponentChildren } from 'preact';
 import type { Family } from '../../../course/quiz/pictures/family.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -6,7 +6,7 @@ import type { Box } from '../../ui/drawings/cast/geometry.ts';
 import { WIDTHS } from '../../ui/live-figure/figure.ts';
 
 export const DRAWING_WIDTH = WIDTHS.narrow;
-/** Every event plays for so many seconds, and then rests at the deciding moment. */
+/** The length of the animation that follows the answer, in seconds. Its last frame stays visible. */
 export const EVENT_S = 3;
 
 export interface DrawingInput<Facts> {
@@ -19,7 +19,7 @@ export interface DrawingInput<Facts> {
 }
 
 export interface Drawing {
-  /** Parts of the cast, `DRAWING_WIDTH` units wide. */
+  /** The SVG content, `DRAWING_WIDTH` units wide. */
   readonly picture: ComponentChildren;
   /** At most 320 units, so that the question fits a phone's screen. It does not change with the time. */
   readonly height: number;

@@ -1,4 +1,4 @@
-/** Downloads a family with its drawing when a question needs it. */
+/** Lazily loads and caches the generator and SVG drawing for one type (family) of picture question. */
 import type { FamilyId } from '../../../course/quiz/pictures/family.ts';
 import type { FamilyDrawing } from './drawing.ts';
 

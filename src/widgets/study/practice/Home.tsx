@@ -1,4 +1,4 @@
-/** The top of the practice page: a picture, the button that starts a round, and what the round holds. */
+/** Renders the top of the practice page: a picture, the button that starts a round, and a summary of that round. */
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { lessonsOf } from '../../../course/practice/candidates.ts';
@@ -17,7 +17,7 @@ import { loadRound } from './load.ts';
 import { practiceTexts } from './texts.ts';
 
 interface Props {
-  /** The round that the button would start. Undefined until the record is read, and if a round is begun. */
+  /** The round that the button would start. Undefined until the saved progress is read, and during a begun round. */
   readonly plan: Plan | undefined;
   readonly begun: PracticeRound | undefined;
   /** Set when the learner comes back from a question, whose buttons are gone. */
@@ -53,7 +53,7 @@ export function Home({ plan, begun, takesFocus, onStart }: Props): JSX.Element {
     scrollTo(0, 0);
     button.current?.focus({ preventScroll: true });
   }, []);
-  // The first question is then there when the button is pressed. A failure is reported only after that.
+  // Preloads the first question. A failed download is reported only once the button is pressed.
   useEffect(() => {
     if (plan) loadRound(lang, plan).catch(() => undefined);
   }, [plan?.request.seed]);

@@ -1,4 +1,4 @@
-/** The practice page. It shows its home screen, a round with its result, or a puzzle. */
+/** Renders the practice page, and switches between its home screen, a round of questions, the result and the puzzle. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Block } from '../../../course/exam/blueprint.ts';
@@ -47,7 +47,7 @@ function Practice({ catalog, blockNames, quizzes }: Props): JSX.Element {
   /** Counts the changes of view, so that a slow download cannot undo a later one. */
   const changes = useRef(0);
   const practice = useMemo(() => readRound(record), [record]);
-  // It stays the same until a round is drawn from it, so that the home screen describes the round that will come.
+  // The seed is kept until a round starts, so that the home screen describes the round that will follow.
   const seed = useRef(0);
   const planFor = (block?: Block): Plan => {
     seed.current ||= randomSeed();
@@ -86,7 +86,7 @@ function Practice({ catalog, blockNames, quizzes }: Props): JSX.Element {
     const follow = (): void => {
       const linked = viewInAddress();
       if (linked.kind === 'round') void start();
-      // A result is not in the address, and must outlast a link within the page.
+      // The result screen has no URL of its own, and must survive a click on an anchor link.
       else if (linked.kind !== 'home' || changes.current === 0) show(linked);
     };
     const onBack = (): void => void (location.hash === '' && close());

@@ -1,4 +1,4 @@
-/** Today's puzzle: its box on the home screen and in a result, and the screen that its link opens. */
+/** Renders the daily puzzle, one shareable picture question: its teaser box, and the screen on which it is answered. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { readRound } from '../../../course/practice/practice-round.ts';
@@ -72,7 +72,7 @@ export function PuzzleScreen({ entries, caseKey, onClose, onStart, onDamaged }: 
   }, [item]);
   if (typeof item !== 'object' || !('type' in item)) return <LoadingScreen onClose={onClose} />;
 
-  // A link may hold the puzzle of another day.
+  // Only today's puzzle is recorded. A shared link may contain that of another day.
   const settle = async (answer: Answer): Promise<void> => {
     setSettled(answer);
     const nowMs = Date.now();

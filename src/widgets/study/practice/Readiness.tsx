@@ -1,4 +1,4 @@
-/** One bar for each block of the exam. */
+/** Renders the learner's exam readiness as one bar for each block (topic area) of the exam. */
 import { Star } from 'lucide-preact';
 import type { JSX } from 'preact';
 import { BLOCKS, type Block, isInBlock, SHORT_COURSE_PERCENT } from '../../../course/exam/blueprint.ts';

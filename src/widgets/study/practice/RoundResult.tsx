@@ -1,4 +1,4 @@
-/** The end of a round: the score, the weakest topic, the bars of its topics, and one next step. */
+/** Renders the result of a practice round: the score, the weakest topic, the change in exam readiness and a next step. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Catalog } from '../../../course/practice/catalog.ts';

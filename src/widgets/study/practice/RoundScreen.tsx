@@ -1,4 +1,4 @@
-/** The current item of a round: a question or a card. */
+/** Renders the current question or flash card of a practice round, and saves the learner's answer. */
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { type PracticeRound, progressOf } from '../../../course/practice/practice-round.ts';
@@ -37,16 +37,16 @@ export function RoundScreen({ practice, onClose }: Props): JSX.Element {
   const settled = round.given[key];
   const item = useItem(key);
   const question = typeof item === 'object' && 'type' in item ? item : undefined;
-  const isLost = item === 'unknown' || (question && settled && !matchesQuestionType(question, settled));
+  const isObsolete = item === 'unknown' || (question && settled && !matchesQuestionType(question, settled));
   useEffect(() => {
-    if (isLost) progressStore.update((record) => withoutItem(record, key, Date.now()));
+    if (isObsolete) progressStore.update((record) => withoutItem(record, key, Date.now()));
     else if (item) preloadItems(lang, round.queue.slice(round.at + 1));
   }, [item, key]);
 
   const isSecondTry = round.pass > 1;
   const { at, count } = progressOf(practice);
   const body = (): JSX.Element => {
-    if (typeof item !== 'object' || isLost) return <p role="status">{quizTexts(lang)('loading')}</p>;
+    if (typeof item !== 'object' || isObsolete) return <p role="status">{quizTexts(lang)('loading')}</p>;
     if (!('type' in item))
       return (
         <Card

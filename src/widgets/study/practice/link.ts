@@ -1,4 +1,4 @@
-/** The practice page's part of the URL: `start:1` for the round, or `puzzle:<key of the case>`. */
+/** Reads and writes the practice page's view in the URL: `start:1` or `puzzle:<key>`. An invalid value is `damaged`. */
 import { familyOfKey } from '../../../course/quiz/pictures/entry.ts';
 import { partInAddress, writePart } from '../../ui/frame/address.ts';
 import { formatFragment, parseFragment, withPart } from '../../ui/frame/fragment.ts';
@@ -17,7 +17,7 @@ export function viewInAddress(): View {
   return { kind: start === '1' ? 'round' : 'damaged' };
 }
 
-/** Makes a reload, or the way back from a lesson, return to this view. */
+/** Stores the view in the URL, so that a reload or the Back button returns to it. */
 export function writeView(view: View): void {
   writePart(
     PART,

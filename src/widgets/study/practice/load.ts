@@ -1,4 +1,4 @@
-/** Downloads what the practice page asks. A failed download shows the page's notice, and waits for its retry. */
+/** Downloads the practice page's questions and flash cards. A failed download shows a notice that offers a retry. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { faceIdOf, isCardId } from '../../../course/practice/catalog.ts';
 import { type Plan, roundOf } from '../../../course/practice/plan.ts';
@@ -12,7 +12,7 @@ import { useLang } from '../../ui/frame/lang.ts';
 import { type CardFace, loadCardFaces } from '../cards/faces.ts';
 import { loadCases, loadQuestions } from '../quiz/load-bank.ts';
 
-/** `unknown` stands for a key that is damaged, or that the course no longer has. */
+/** `unknown` stands for a key that is invalid, or that the course no longer has. */
 export type LoadedItem = LocalQuestion | CardFace | 'unknown';
 
 async function loadItem(lang: Lang, key: string): Promise<LoadedItem> {
@@ -39,7 +39,7 @@ export function useItem(key: string | undefined): LoadedItem | undefined {
   return loaded.get(key ?? '');
 }
 
-/** Requests the cases of a round together with what its first question needs. */
+/** Downloads the generated picture questions of a round, and in parallel what its first question needs. */
 export function loadRound(lang: Lang, plan: Plan): Promise<PracticeRound> {
   const firstKeys = plan.items.slice(0, 1).map(({ key, draw }) => draw?.entry.example ?? key);
   preloadItems(lang, firstKeys);

@@ -1,4 +1,4 @@
-/** The picture question at the end of a lesson. It remembers the answer, and can be tried again. */
+/** Renders the picture question at the end of a lesson. It restores the saved answer, and offers another try. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { isObject } from '../../../course/base/json.ts';
@@ -35,7 +35,7 @@ function LessonPicture({ entry }: Props): JSX.Element {
     [entry, lang],
   );
   if (!question) throw new Error(`The example of ${entry.id} is no case of its family.`);
-  // Each attempt gets a new form, which shows an answer that it starts with without playing the event.
+  // Each attempt remounts the form. A form that mounts with an answer shows the result without the animation.
   const [{ attempt, answer }, setState] = useState<{ attempt: number; answer?: Answer }>({ attempt: 0 });
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

@@ -1,4 +1,4 @@
-/** Lists the quizzes of the course's parts. A press or a link opens one, and only then is its code loaded. */
+/** Lists the quizzes on the course's parts. A click or a URL opens one, and only then is the quiz's code loaded. */
 import { ChevronRight } from 'lucide-preact';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -54,7 +54,7 @@ function PartQuizzes({ quizzes }: Props): JSX.Element {
     const saved = parseRound(readEntry(record, 'quizzes', quiz));
     return saved.kind === 'found' && saved.round.at < saved.round.queue.length;
   });
-  // That page showed the mixed quiz unless its link named a part.
+  // Resumes a begun mixed quiz for visitors of the former page `/quiz/`, which showed that quiz by default.
   useLayoutEffect(() => {
     if (isBegun[MIXED] && !opened && anchorInAddress() === QUIZ_ANCHOR) linked.change({ part: MIXED });
   }, [isLoaded]);

@@ -1,4 +1,4 @@
-/** A picture question in a form: the learner taps the answer in the picture, and then sees the event and its cause. */
+/** Renders a picture question as form fields: the learner taps the answer, then sees an animation and the explanation. */
 import { Check, CircleAlert, X } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
@@ -22,7 +22,7 @@ interface Props {
   readonly answer: Answer;
   /** `unclear` after the button was pressed without a choice. */
   readonly verdict: Grade['verdict'] | undefined;
-  /** Shows the end of the event without playing it. */
+  /** Shows the animation's last frame without playing it. */
   readonly isSkipped: boolean;
   readonly onReplay: () => void;
   readonly onChange: (answer: Answer) => void;

@@ -1,4 +1,4 @@
-/** The screen of one question in a round: a bar of steps, the question, and its button at the bottom. */
+/** Frames one question of a quiz or practice round with a progress bar and a close button, and focuses the question. */
 import { X } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -11,7 +11,7 @@ interface Props {
   /** The question's position, counted from 0. */
   readonly at: number;
   readonly count: number;
-  /** Leaves the round, which is kept. */
+  /** Leaves the round, which can be continued later. */
   readonly onClose?: (() => void) | undefined;
   /** A form whose last child is `.quiz-actions`. Its `legend`, or an element with `data-first`, takes the focus. */
   readonly children: ComponentChildren;
@@ -21,7 +21,7 @@ export function QuestionScreen({ at, count, onClose, children }: Props): JSX.Ele
   const text = quizTexts(useLang());
   const screen = useRef<HTMLDivElement>(null);
   const focusedAt = useRef<number>();
-  // A question may arrive after its screen, so this looks for it after each render. The button that led here is gone.
+  // A question may load after this screen, so look for it after each render. The previously focused button is gone.
   useLayoutEffect(() => {
     const first = screen.current?.querySelector<HTMLElement>('legend, [data-first]');
     if (!first || focusedAt.current === at) return;

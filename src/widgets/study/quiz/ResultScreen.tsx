@@ -1,4 +1,4 @@
-/** The screen after the last question: the score, the weakest topic and one next step. */
+/** Renders the result of a quiz or practice round: the score, the weakest topic and one next step. */
 import type { ComponentChildren, JSX } from 'preact';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';

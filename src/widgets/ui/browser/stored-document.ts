@@ -1,7 +1,7 @@
-/** A versioned document that a browser's tabs share: the base of the saved progress and of the guides' entries. */
+/** Reads and writes one versioned document in browser storage, such as the saved progress, that several tabs share. */
 import { onStorageChange, tryReadStorage, writeStorage } from './web-storage.ts';
 
-/** Where a document's text is kept. The methods answer as the functions in `localSlot` do. */
+/** Where the text is stored. `load` returns null if there is none, and undefined if storage is unavailable. */
 export type StorageSlot = ReturnType<typeof localSlot>;
 
 export const localSlot = (key: string) => ({

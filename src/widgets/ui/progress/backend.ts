@@ -1,4 +1,4 @@
-/** Where `ProgressStore` keeps the saved progress, its backup and the first release's data. */
+/** Defines the storage interface of `ProgressStore`, and implements it with `localStorage`. */
 import { isLegacyStorageKey } from '../../../course/progress/migrate.ts';
 import { isPrerendering, whenOpened } from '../browser/prerendering.ts';
 import { PROGRESS_KEY_PREFIX } from '../browser/storage-keys.ts';

@@ -9,7 +9,7 @@ interface ProgressState {
   readonly isLoaded: boolean;
 }
 
-/** The learner record. The component renders again when it changes, in this tab or another. */
+/** Returns the learner's saved progress. The component renders again when it changes, in this tab or another. */
 export function useProgress(): ProgressState {
   const [state, setState] = useState<ProgressState>({
     record: EMPTY_PROGRESS,

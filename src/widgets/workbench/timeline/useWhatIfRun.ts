@@ -1,4 +1,4 @@
-/** Manages the what-if run shown beside a scene: creating it, keeping it in step and switching to it. */
+/** Manages a what-if run: a copy of the simulation with one change, whose timeline is shown beside the real one. */
 
 import { useState } from 'preact/hooks';
 import type { WhatIfChange } from '../../../course/run/what-if.ts';
@@ -16,7 +16,7 @@ export interface WhatIfView {
 }
 
 export interface Comparison {
-  /** The what-if changes on offer. */
+  /** The changes that the learner can try. */
   readonly changes: readonly WhatIfChange[];
   readonly other: WhatIfView | undefined;
   /** Creates a what-if run with this change, or an unchanged copy of the current run. */

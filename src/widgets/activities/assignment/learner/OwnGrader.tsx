@@ -1,7 +1,4 @@
-/**
- * Grades the learner's finished tasks with the trainer's grader, so that both see the same verdicts. It renders
- * nothing, and is loaded once a task is finished.
- */
+/** Runs the trainer's grader on the learner's finished tasks, so that both see the same verdicts. It renders nothing. */
 import { useEffect } from 'preact/hooks';
 import type { AssignedTask } from '#course/assignment/assignment.ts';
 import { collectHandIn } from '#course/assignment/collect.ts';

@@ -1,4 +1,4 @@
-/** The annual failure rate (AFR): as an entry for the MTBF, and as the probability that one of several devices fails. */
+/** Lets the availability calculator accept an annual failure rate (AFR) as the MTBF, and show the odds of a failure. */
 import type { JSX } from 'preact';
 import { failureChance, isRateText, mtbfHoursOf, readFailureRate } from '#availability/failure-rate.ts';
 import { accepted, rangeIssue, refused } from '#availability/issue.ts';

@@ -1,4 +1,4 @@
-/** The closed shop beside the squares of one outage and of an average year, as in the lessons' figures. */
+/** Draws the availability calculator's result as grids of hours: one for a single outage, one for a year's downtime. */
 import type { JSX } from 'preact';
 import { formatHours } from '#availability/notation/duration.ts';
 import { hoursOf } from '#availability/notation/time-unit.ts';
@@ -7,7 +7,7 @@ import { Customers, Picture, Shop, SQUARES_WIDTH, Squares, useLang } from '../..
 import type { ResultProps } from './props.ts';
 import { calculatorTexts } from './texts.ts';
 
-/** Two days hold a year's downtime in every class. Only a longer time makes a square more than one hour. */
+/** A square is one hour, unless a downtime exceeds this many hours. */
 const SQUARES = 48;
 const COLUMNS = 24;
 

@@ -1,4 +1,4 @@
-/** The sentence with which the calculator begins. Its gaps are the fields for the MTBF and the MTTR. */
+/** Renders the availability calculator's MTBF and MTTR inputs as the gaps of a sentence. */
 import type { JSX } from 'preact';
 import { timeUnits } from '#availability/notation/time-unit.ts';
 import { type CalculatorView, timeRange } from '#course/models/calculator/model.ts';

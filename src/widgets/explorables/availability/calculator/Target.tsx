@@ -1,4 +1,4 @@
-/** The section for reaching a target: the scale of classes, which value is calculated, and the two improvements. */
+/** Renders the availability calculator's controls for reaching a target. `OFFERS` double the MTBF or halve the MTTR. */
 import type { JSX } from 'preact';
 import { rangeIssue } from '#availability/issue.ts';
 import { hoursOf } from '#availability/notation/time-unit.ts';

@@ -1,7 +1,4 @@
-/**
- * The one table of the calculator's settings, with the format of each in a link. Entries, comparisons and links copy
- * what it lists, and a setting that it lacks is a type error.
- */
+/** Lists the availability calculator's settings with the URL format of each, and copies and compares them by that list. */
 import { readServiceHours } from '#availability/notation/service-hours.ts';
 import { hoursOf } from '#availability/notation/time-unit.ts';
 import { roundFloatNoise } from '#availability/notation/units.ts';
@@ -53,7 +50,7 @@ export const FIELDS = {
   period: ifSet(duration(timeRange)),
 } as const satisfies Required<LinkFields<CalculatorSettings>>;
 
-/** What a link holds of the baseline of a comparison. Released links have exactly these columns. */
+/** The settings that the URL stores of a baseline, the earlier result to compare with. Published links depend on them. */
 const BASELINE_COLUMNS = {
   sought: FIELDS.sought[1],
   mtbf: FIELDS.mtbf,
@@ -87,7 +84,7 @@ export function completeBaseline(
   return { ...settingsOf(current), ...pick(BASELINE_COLUMNS, baseline) };
 }
 
-/** The setting that holds the calculated quantity, and whose value is therefore unused. */
+/** `sought` is the quantity to solve for. This returns its setting, whose value is therefore unused. */
 export const unusedSetting = ({ sought }: CalculatorSettings) =>
   sought === 'availability' ? 'goal' : sought;
 

@@ -1,4 +1,4 @@
-/** The folded form with everything that a plan assumes, each value with its source. */
+/** Renders the cluster planner's collapsible form of assumptions, each with a hint on the source of its default. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { ASSUMPTIONS, type Assumptions as Assumed } from '#course/models/cluster-planner/needs.ts';
@@ -11,9 +11,9 @@ export function Assumptions({ linked }: PlannerProps): JSX.Element {
   const lang = useLang();
   const text = plannerTexts(lang);
   const { settings } = linked;
-  // The fields exist only once they are asked for, because the browser would examine all of them on each key press.
+  // The fields render only once the section is opened, because the browser would examine them on each key press.
   const [hasFields, setHasFields] = useState(false);
-  // The reader may have opened the fold before this script ran.
+  // The reader may have expanded the section before hydration.
   useEffect(
     () => setHasFields(document.querySelector(`#${linked.id} .widget-fold[open]`) !== null),
     [linked.id],

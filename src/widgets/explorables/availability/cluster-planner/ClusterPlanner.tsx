@@ -1,4 +1,4 @@
-/** "Plan a cluster": from a workload and two limits to the simplest architecture and its parts. */
+/** Renders the tool "Plan a cluster", which recommends an architecture and hardware for a workload, RTO and RPO. */
 import type { JSX } from 'preact';
 import { excessOf, planCluster } from '#course/models/cluster-planner/plan.ts';
 import type { Architecture } from '#course/three-architectures/architectures.ts';
@@ -25,10 +25,11 @@ import { answerOf, tooLargeAnswer } from './verdict.ts';
 interface Props {
   /** Makes it the compact planner of a lesson or slide, with these examples. */
   readonly preset?: Preset;
-  /** The fragments that open the sandbox on each architecture, as its first server loses power. */
+  /** For each architecture, the URL fragment that opens the simulator at a power cut of its first server. */
   readonly plugRuns?: Readonly<Record<Architecture, string>>;
 }
 
+/** Tells which values from a link to the former architecture chooser the planner ignores. */
 function chooserNotice(lang: Lang, { unused }: Settings): string | undefined {
   const text = plannerTexts(lang);
   const skill = (['skill.basic', 'skill.cluster', 'skill.ceph'] as const)[Number(unused?.skill)];

@@ -1,4 +1,4 @@
-/** The three architectures side by side. Where there is no room, each is a card with its own labels. */
+/** Renders the cluster planner's comparison of the three architectures: as columns, or as cards on a narrow screen. */
 import type { JSX } from 'preact';
 import type { Option, Plan } from '#course/models/cluster-planner/plan.ts';
 import { ArchitecturePicture, LevelMeter, Status, useLang } from '../../../authoring.ts';
@@ -8,10 +8,9 @@ import { cellsOf, ROWS, type Row } from './rows.ts';
 import { moneyText, plannerTexts, type TextKey } from './texts.ts';
 import { verdictOf } from './verdict.ts';
 
-/** A lesson shows only these rows. */
 const COMPACT_ROWS: readonly Row[] = ['downtime', 'loss'];
 
-/** Minutes beside hours would otherwise have no visible bar. */
+/** The minimum length of a bar, so that minutes remain visible beside hours. */
 const SHORTEST_BAR = 0.015;
 
 interface Props extends PlannerProps {

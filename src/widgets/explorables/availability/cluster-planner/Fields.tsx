@@ -1,4 +1,4 @@
-/** The planner's fields for an amount and for a price. */
+/** Renders the cluster planner's inputs for an amount with a unit and for a price. */
 import type { JSX } from 'preact';
 import { readQuantity } from '#availability/notation/quantity.ts';
 import {

@@ -1,4 +1,4 @@
-/** The parts that make a plan a proposal: what to buy and what it leaves open, and on paper a head and a foot. */
+/** Renders the cluster planner's shopping list and caveats, and the header and footer of its printed proposal. */
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { needsSpare } from '#course/models/cluster-planner/needs.ts';
@@ -71,7 +71,7 @@ export function PartsAndGaps({ plan }: Props): JSX.Element {
   );
 }
 
-/** The presenter's company and logo, and the date. They are read for each print. Undefined in the build. */
+/** Returns the letterhead: the stored company and logo, and the date. Read anew for each print; undefined on the server. */
 function useSender(): Record<'company' | 'logo' | 'date', string> | undefined {
   const lang = useLang();
   const [isRunning, setRunning] = useState(false);

@@ -1,4 +1,4 @@
-/** The five values that a plan needs, as fields in two sentences. */
+/** Renders the cluster planner's five main inputs (VMs, memory, data, RTO and RPO) as the gaps of two sentences. */
 import type { ComponentChild, JSX } from 'preact';
 import { SelectInput, useLang, WholeNumberField } from '../../../authoring.ts';
 import { AmountField, type PlannerProps } from './Fields.tsx';

@@ -1,4 +1,4 @@
-/** The figures of a plan, formatted for the placeholders of its texts. */
+/** Formats the cluster planner's results as values for the placeholders in its translated texts. */
 import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
 import { BOOT_SECONDS, FAILOVER_SECONDS } from '#course/models/cluster/failover-seconds.ts';
 import { OVERHEAD_S } from '#course/models/cluster/replication-timeline.ts';
@@ -10,7 +10,6 @@ import type { TextValues } from '#i18n/placeholders.ts';
 import { withUnit } from '../../../ui/text/units.ts';
 import { terabytesText, timeText, withSymbol } from './texts.ts';
 
-/** The figures that all three architectures share. */
 export function planFigures(lang: Lang, { needs, restore, replication }: Plan): TextValues {
   const time = (minutes: number): string => timeText(lang, minutes);
   return {
@@ -43,7 +42,7 @@ export function planFigures(lang: Lang, { needs, restore, replication }: Plan): 
   };
 }
 
-/** Those, and the figures of one architecture. */
+/** The shared figures plus those of one architecture. */
 export function optionFigures(lang: Lang, plan: Plan, option: Option): TextValues {
   const { disks, memory, cpu } = option;
   const gigabytes = (value: number): string => withSymbol(lang, value, 'GB', upToDecimals(1));

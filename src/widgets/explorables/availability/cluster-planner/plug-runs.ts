@@ -1,10 +1,10 @@
-/** Runs during the build: records a power cut in each architecture, which the tool "Plan a cluster" links to. */
+/** Simulates a power cut in each architecture at build time, for the cluster planner's "pull the plug" links. */
 import { predict } from '#course/quiz/templates/play.ts';
 import type { Architecture } from '#course/three-architectures/architectures.ts';
 import { CLUSTERS } from '#course/three-architectures/clusters.ts';
 import { architectureStart } from '#course/three-architectures/start.ts';
 
-/** The scenario's name keeps the link short. The wait lets the guest boot and its replica age. */
+/** Returns the URL fragment that replays the run. Naming a scenario keeps it short, and the wait lets the guest boot. */
 function plugRun(architecture: Architecture, scenario: string): string {
   const start = { ...architectureStart(architecture, CLUSTERS[architecture]), cluster: scenario };
   return predict(start, ['@ advance 8m', '@ fault power-off PMX1'], '1s').watch;

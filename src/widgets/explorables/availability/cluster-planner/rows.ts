@@ -1,4 +1,4 @@
-/** The rows of the comparison: what each says about an architecture, and the sum behind it. */
+/** Chooses the text keys for each cell of the cluster planner's table, which compares the three architectures. */
 import { installerArcGb } from '#course/models/cluster-planner/memory.ts';
 import { needsSpare } from '#course/models/cluster-planner/needs.ts';
 import type { Option, Plan } from '#course/models/cluster-planner/plan.ts';
@@ -20,7 +20,7 @@ export type Row = (typeof ROWS)[number];
 export interface Cell {
   readonly value: TextKey;
   readonly note?: TextKey;
-  /** The lines of the sum. */
+  /** The lines that explain how the value was calculated. */
   readonly why?: readonly TextKey[];
   /** Whether the figure meets the reader's limit, and its size beside the largest of the three. */
   readonly limit?: { readonly isMet: boolean; readonly share: number };

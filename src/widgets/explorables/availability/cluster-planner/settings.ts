@@ -1,4 +1,4 @@
-/** The planner's inputs with their limits, its examples, and its part of a link. */
+/** Defines the cluster planner's inputs with their valid ranges, its example presets, and their encoding in the URL. */
 import type { Range } from '#availability/issue.ts';
 import type { Unit } from '#availability/notation/units.ts';
 import { SSD_SIZES_TB } from '#course/models/cluster-planner/disks.ts';
@@ -21,11 +21,11 @@ import { pagePath } from '../../../ui/frame/page-path.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { CURRENCY, MONEY_RANGE, type Money } from './notation.ts';
 
-/** An offer for each architecture, and the cost of an hour's downtime. */
+/** The prices that the reader may enter: a quote for each architecture, and the cost of an hour's downtime. */
 export type PriceKey = Architecture | 'hourlyCost';
 
 export interface Settings extends Needs, Readonly<Partial<Record<PriceKey, Money>>> {
-  /** What a link of the architecture chooser holds, and the planner does not ask for. */
+  /** Values from a link to the former architecture chooser, which the planner only mentions in a notice. */
   readonly unused?: { readonly servers: string; readonly skill: string };
 }
 
@@ -52,7 +52,7 @@ const amount = (minimum: number, maximum: number, unit: Unit = '', symbol: strin
   range: { minimum, maximum },
 });
 
-/** These take far more than three servers can run, so that the planner can say so. */
+/** These accept far more than three servers can run, so that the planner can explain that instead of rejecting it. */
 export const WORKLOAD = { memoryGb: amount(1, 1e9, 'GiB', 'GB'), dataTb: amount(0.001, 1e9, 'TB') };
 export const VMS = { minimum: 1, maximum: 1e9 } as const;
 

@@ -1,4 +1,4 @@
-/** The planner's answer, and its verdict on each architecture. */
+/** Words the cluster planner's recommendation with its reason, and its verdict on each architecture. */
 import { significant } from '#availability/notation/format-number.ts';
 import { PLANNED_FAILOVER_MINUTES } from '#course/models/cluster/failover-seconds.ts';
 import {

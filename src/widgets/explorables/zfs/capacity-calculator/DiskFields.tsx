@@ -1,4 +1,4 @@
-/** The sentence with which the capacity tool begins: the number and size of the disks, and the data on them. */
+/** Renders the ZFS capacity calculator's main inputs as a sentence: disk count and size, type of data and block size. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { arrangedSlots, withDisks } from '#course/models/capacity-calculator/layouts.ts';
@@ -17,7 +17,7 @@ export function DiskFields({ linked, isTool }: EditorProps & { readonly isTool: 
   const lang = useLang();
   const text = capacityTexts(lang);
   const { id, settings: design, change } = linked;
-  // Successive entries start from the same design, so that typing the 1 of 12 does not lose its layout.
+  // Successive edits start from the same design, so that typing the 1 of 12 does not discard its layout.
   const [entry, setEntry] = useState<{ readonly from: Design; readonly row: DiskRow; readonly to: Design }>();
   const sizes = arrangedSlots(design).map((slot) => design.rack[slot] ?? 0);
   const { from, row } =

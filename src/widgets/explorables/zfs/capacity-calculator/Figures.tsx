@@ -1,4 +1,4 @@
-/** The pool's usable capacity and fault tolerance, and the figures that an admin compares them with. */
+/** Renders the ZFS capacity calculator's results: usable space and fault tolerance, and the sizes that ZFS reports. */
 
 import type { JSX } from 'preact';
 import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';

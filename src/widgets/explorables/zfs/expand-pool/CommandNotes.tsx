@@ -1,10 +1,10 @@
-/** What the reader must know before copying the commands, and a link to the guide if a change needs a new pool. */
+/** Renders the caveats for the commands in "Expand a ZFS pool", or a link to a guide if the change needs a new pool. */
 import type { JSX } from 'preact';
 import type { Step } from '#course/models/expand-pool/plan-script.ts';
 import { vdevOfDisk } from '#course/models/expand-pool/pool.ts';
 import { isAnonymised, NEW } from '#course/models/expand-pool/real-names.ts';
 import { pagePath } from '../../../authoring.ts';
-import { requirementNotes } from './pasted-text.ts';
+import { requirementNotes } from './pool-notes.ts';
 import { toolTexts } from './texts.ts';
 import type { Tool } from './tool.ts';
 
@@ -19,6 +19,7 @@ export function CommandNotes({
   const text = toolTexts(lang);
   if (otherChange && ['parity', 'raidz', 'fewer'].includes(otherChange.kind) && !view.isPreview)
     return <a href={pagePath(lang, 'how-to/move-to-new-pool')}>{text('moveGuide')}</a>;
+  // Puzzles, which have a goal, get no notes. Below, an attempt is a `zpool` operation (`move`) with its result.
   if (steps.length === 0 || view.position.goal) return null;
   const { names } = linked.settings;
   const script = tool.named(steps.map(({ command }) => command).join());

@@ -1,4 +1,4 @@
-/** Commands as a shell shows them, with the answer of `zpool` if it refuses. */
+/** Renders the `zpool` commands in "Expand a ZFS pool" with a copy button, and the error message if ZFS refuses them. */
 import type { JSX } from 'preact';
 import { CopyButton, useLang } from '../../../authoring.ts';
 import { ForceNote } from '../pool-setup/ForceNote.tsx';
@@ -6,7 +6,7 @@ import { toolTexts } from './texts.ts';
 
 interface Props {
   readonly lines: readonly string[];
-  /** What the button copies, which also has the feature flags. Without it, there is no button. */
+  /** The lines to copy, which also include enabling feature flags. Undefined hides the button. */
   readonly copied: readonly string[] | undefined;
   readonly refusal?: string | undefined;
 }

@@ -1,4 +1,4 @@
-/** The tag `<ExpansionGame>`: opens "Expand a ZFS pool" on a puzzle or, with the level `free`, on an example pool. */
+/** Implements the MDX tag `<ExpansionGame>`: "Expand a ZFS pool" with a puzzle, or an example pool for level `free`. */
 import type { JSX } from 'preact';
 import type { Game } from '#course/models/expand-pool/game.ts';
 import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
@@ -9,7 +9,7 @@ import { toolCodec } from './settings.ts';
 interface Props {
   readonly level?: Game['level'];
   readonly id?: string;
-  /** For a slide: the presenter's clicker steps through the expansion options. The manual fixes the attribute's name. */
+  /** For slides: the presenter's clicker steps through the expansion options. The name is public API. */
   readonly hasWays?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** The tag `<FromAToB>`: opens "Expand a ZFS pool" on "Plan any layout", with an example pool and target. */
+/** Implements the MDX tag `<FromAToB>`: "Expand a ZFS pool" in its mode that plans the steps to a target layout. */
 import type { JSX } from 'preact';
 import { type PuzzleName, puzzles } from '#course/models/expand-pool/plan-request.ts';
 import { withErrorBoundary } from '../../../authoring.ts';

@@ -1,4 +1,4 @@
-/** Takes the reader's `zpool status`, and asks for the disk sizes that it does not show. */
+/** Renders the form in "Expand a ZFS pool" that parses a pasted `zpool status`, and asks for missing disk sizes. */
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import de from '#content/i18n/expand-pool-paste.de.json' with { type: 'json' };
@@ -14,7 +14,7 @@ import type { ShownPool } from '#my-cluster/pool-text/shown-pool.ts';
 import { Button, type Lang, pagePath, Select, Status, textsFor } from '../../../authoring.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import { purposeName } from '../pool-setup/purpose-text.ts';
-import { poolNotes } from './pasted-text.ts';
+import { poolNotes } from './pool-notes.ts';
 import { poolText } from './pool-text.ts';
 import { toolTexts } from './texts.ts';
 import type { Tool } from './tool.ts';
@@ -26,17 +26,17 @@ interface Props {
 
 type Sizes = Readonly<Record<number, number>>;
 
-/** The positions of the vdevs whose disk size the text does not show. */
-const openVdevs = ({ setup: { rack, vdevs } }: ReadPool): number[] =>
+/** The indexes of the vdevs whose disk size the text does not show. `rack` has 0 for such a disk. */
+const unsizedVdevs = ({ setup: { rack, vdevs } }: ReadPool): number[] =>
   vdevs.flatMap(({ disks }, at) => (disks.some((slot) => rack[slot] === 0) ? at : []));
 
-/** Each open vdev has the size that was chosen for it, or else for the first of its role, which most pools share. */
+/** The size chosen for each such vdev. It defaults to that of the first one with the same role, such as data or log. */
 function answersOf(pool: ReadPool, sizes: Sizes): (number | undefined)[] {
   const { vdevs } = pool.shown;
-  const open = openVdevs(pool);
+  const unsized = unsizedVdevs(pool);
   return vdevs.map((vdev, at) => {
-    const first = open.find((other) => purposeOf(vdevs[other] ?? {}) === purposeOf(vdev));
-    return open.includes(at) ? (sizes[at] ?? sizes[first ?? at]) : undefined;
+    const first = unsized.find((other) => purposeOf(vdevs[other] ?? {}) === purposeOf(vdev));
+    return unsized.includes(at) ? (sizes[at] ?? sizes[first ?? at]) : undefined;
   });
 }
 
@@ -63,7 +63,7 @@ export function PastePanel({ tool: { lang, linked }, onClose }: Props): JSX.Elem
     found.some((other) => other !== one && other.label === one.label);
   const reading = found[at];
   const pool = reading && 'setup' in reading ? reading : undefined;
-  const asked = pool ? openVdevs(pool) : [];
+  const asked = pool ? unsizedVdevs(pool) : [];
   const answers = pool ? answersOf(pool, sizes) : [];
   const setup = pool && (asked.length > 0 ? setupOfShown(pool.shown, answers) : pool.setup);
   const isComplete = asked.every((vdev) => answers[vdev]);

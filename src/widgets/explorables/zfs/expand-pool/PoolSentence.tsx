@@ -14,7 +14,7 @@ import {
 import { SelectInput } from '../../../authoring.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import { setupTexts } from '../pool-setup/texts.ts';
-import { poolNotes } from './pasted-text.ts';
+import { poolNotes } from './pool-notes.ts';
 import { poolText } from './pool-text.ts';
 import { toolTexts } from './texts.ts';
 import type { ToolWithExtras } from './useTool.ts';

@@ -1,7 +1,4 @@
-/**
- * Draws the pool as it is after an expansion option. `Choices` puts one below each option's card on a slide. It is
- * visible only in print, where the slide cannot be stepped through.
- */
+/** Draws the pool after an expansion option, for printed slides, which cannot be stepped through to preview it. */
 import type { JSX } from 'preact';
 import type { ExpansionOption } from '#course/models/expand-pool/options.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';

@@ -1,4 +1,4 @@
-/** The parts of the pool tool that load when they are first needed: the forms, the planner and the folded details. */
+/** Bundles the lazily loaded parts of "Expand a ZFS pool": the forms, the layout planner and the collapsed details. */
 import { replayGame } from '#course/models/expand-pool/game.ts';
 import { expansionOptionOf } from '#course/models/expand-pool/options.ts';
 import { setupOf } from '#course/models/expand-pool/own-pool.ts';
@@ -10,7 +10,7 @@ import { PoolForm, TargetForm } from './PoolForm.tsx';
 import { planFeedback } from './plan-text.ts';
 import type { Settings } from './settings.ts';
 
-/** Until the reader enters a target, it is the result of an expansion option, preferably one without new disks. */
+/** The planner's target layout. It defaults to the result of an expansion option, preferably one without new disks. */
 function targetOf(settings: Settings): readonly VdevRow[] {
   if (settings.wanted) return settings.wanted;
   const options = (['protect', 'add', 'widen'] as const).flatMap(

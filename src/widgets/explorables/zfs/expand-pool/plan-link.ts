@@ -1,7 +1,4 @@
-/**
- * The link codec of `<FromAToB>`. Besides the pool tool's links, it reads this tag's legacy format, a pool and a target
- * layout: `start:mirror.2.hdd4,wanted:mirror.3.hdd4,free:1.hdd4,zfs:2.4,used:60`.
- */
+/** Encodes the state of the MDX tag `<FromAToB>` in the URL, and also decodes its legacy format, a pool and a target. */
 import { gameOfRequest, type PlanRequest } from '#course/models/expand-pool/plan-request.ts';
 import { maxRackSlots, versions } from '#course/models/pool-setup/design.ts';
 import { MAX_USED } from '#course/models/pool-setup/rows.ts';

@@ -10,7 +10,7 @@ import { decimalText, type Lang } from '../../../authoring.ts';
 import { refusalText } from '../capacity-calculator/refusal-text.ts';
 import { sizeText } from '../pool-setup/size-notation.ts';
 import { extraTexts } from './extra-texts.ts';
-import { limitValues } from './pasted-text.ts';
+import { limitValues } from './pool-notes.ts';
 import { buyText } from './pool-text.ts';
 import { toolTexts } from './texts.ts';
 import type { Feedback } from './tool.ts';

@@ -1,6 +1,6 @@
 /**
- * Keeps the names of a pasted pool, which often contain serial numbers, out of the address. The address has
- * placeholders and the key under which this tab stores the names, so that they survive a reload.
+ * Keeps the disk names of a pasted ZFS pool, which often contain serial numbers, out of the URL. The URL gets
+ * placeholders and a key under which `sessionStorage` has the real names, so that they survive a reload.
  */
 import { useState } from 'preact/hooks';
 import { anonymised, isAnonymised, type RealNames } from '#course/models/expand-pool/real-names.ts';
@@ -51,7 +51,7 @@ function withoutRealNames(settings: Settings): Settings {
   return names ? { ...settings, names: anonymised(names, mayBoot(settings)) } : settings;
 }
 
-const addressCodec = (codec: SettingsCodec<Settings>): SettingsCodec<Settings> => ({
+const urlCodec = (codec: SettingsCodec<Settings>): SettingsCodec<Settings> => ({
   ...codec,
   encode(settings) {
     const names = realNamesOf(settings);
@@ -71,17 +71,17 @@ export function usePrivateNames(codec: SettingsCodec<Settings>): {
   readonly linked: LinkedSettings<Settings>;
   readonly sharing: NameSharing | undefined;
 } {
-  const linked = useLinkedSettings(addressCodec(codec));
+  const linked = useLinkedSettings(urlCodec(codec));
   // The choice applies to one pool's names, and not to those of the next paste.
-  const [released, setReleased] = useState<RealNames>();
+  const [sharedNames, setSharedNames] = useState<RealNames>();
   const names = realNamesOf(linked.settings);
   const link = (settings = linked.settings): string =>
-    linkWith(codec.id, codec.encode(settings.names === released ? settings : withoutRealNames(settings)));
+    linkWith(codec.id, codec.encode(settings.names === sharedNames ? settings : withoutRealNames(settings)));
   return {
     linked: { ...linked, link },
     sharing: names && {
-      value: names === released,
-      onChange: (keepsNames) => setReleased(keepsNames ? names : undefined),
+      value: names === sharedNames,
+      onChange: (keepsNames) => setSharedNames(keepsNames ? names : undefined),
     },
   };
 }

@@ -1,4 +1,7 @@
-/** The sentence below the pool's picture for the chosen expansion option or other change, or while none is chosen. */
+/**
+ * Words the feedback below the picture in "Expand a ZFS pool" for the selected change. An `Attempt` is a `zpool`
+ * operation (`move`) with its result, and `facts` marks each value of a pasted pool as `given`, `derived` or `assumed`.
+ */
 import { usageLimit } from '#course/models/expand-pool/capacity.ts';
 import { claimedBy, gainOf } from '#course/models/expand-pool/change.ts';
 import { poolSurvival, worstDisks } from '#course/models/expand-pool/failure.ts';
@@ -23,7 +26,7 @@ import { hasParity } from '#simulator/zfs/planner/goal.ts';
 import { smallestDiskBytes } from '#simulator/zfs/planner/state.ts';
 import { decimalText, type Lang, zfsSizeText } from '../../../authoring.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
-import { limitValues } from './pasted-text.ts';
+import { limitValues } from './pool-notes.ts';
 import { toolTexts } from './texts.ts';
 import type { Feedback, Tool } from './tool.ts';
 
@@ -65,7 +68,7 @@ export function optionFeedback(
   return { title: text(`result.${key}`, values), body };
 }
 
-/** The verdict on a removal that ZFS accepts as far as the pool is known. It names the first thing that is not. */
+/** The title for a removal that ZFS would accept. It names the first precondition that is not confirmed. */
 function removableText(lang: Lang, setup: OwnPool, attempt: Attempt): string {
   const text = toolTexts(lang);
   const { facts } = setup;
@@ -78,7 +81,7 @@ function removableText(lang: Lang, setup: OwnPool, attempt: Attempt): string {
   return text(facts.enabled.includes('device_removal') ? 'result.removable' : 'result.removable.feature');
 }
 
-/** The answer to a move that only an assumed value stands against. */
+/** The feedback for an operation that fails only because of a value that the tool has assumed. */
 export function doubtFeedback(lang: Lang, attempt: Attempt, facts?: PoolFacts): Feedback | undefined {
   const text = toolTexts(lang);
   const assumption = assumptionOfRefusal(attempt, facts);

@@ -18,7 +18,7 @@ export interface Tool {
   readonly view: GameView;
   readonly options: readonly ExpansionOption[];
   readonly otherChanges: readonly OtherChange[];
-  /** The answer to the open question is one of these three. `plan` is undefined until its search has finished. */
+  /** At most one of these three describes the selected change. `plan` is undefined until its search has finished. */
   readonly option: ExpansionOption | undefined;
   readonly otherChange: OtherChange | undefined;
   readonly plan: Change | TargetProblem | undefined;
@@ -27,7 +27,7 @@ export interface Tool {
   named(text: string): string;
   loadExtras(): void;
   setInput(input: Input): void;
-  /** Shows the answer to a question. Without one, it clears the choice. */
+  /** Selects a change to preview. Without an argument, it clears the selection. */
   ask(question?: Question): void;
   /** Applies the previewed change or the planned move to the pool. */
   applyChange(): void;

@@ -1,4 +1,4 @@
-/** Names every check that the options of these commands turn off. It belongs beside any command for copying. */
+/** Warns, beside `zpool` commands that can be copied, which safety checks their options such as `-f` turn off. */
 import type { JSX } from 'preact';
 import { overridesIn } from '#course/models/pool-setup/force.ts';
 import { Status, useLang } from '../../../authoring.ts';
@@ -10,7 +10,7 @@ interface Props {
 
 export function ForceNote({ commands }: Props): JSX.Element {
   const text = setupTexts(useLang());
-  // The sentence on adding a vdev also names all that is turned off when a pool is created.
+  // The warning for `add` includes everything in the warning for `create`.
   const kinds = overridesIn(commands).filter((kind, _, all) => kind !== 'create' || !all.includes('add'));
   return (
     <>

@@ -1,11 +1,8 @@
-/**
- * The checksum in the links of the ZFS tools. Many of their fields are still valid when cut short, and then describe
- * another pool. The checksum is the first field, so that a cut cannot remove it, and covers all others.
- */
+/** Adds a checksum as the first field of the ZFS tools' URLs, because a truncated URL could describe another pool. */
 import { fingerprintOf } from '#course/base/fingerprint.ts';
 import type { Fields, SettingsCodec } from '../../../authoring.ts';
 
-/** Six letters and digits miss one damaged link in two billion. */
+/** Six letters and digits miss one corrupted URL in two billion. */
 const LENGTH = 6;
 
 const checksumOf = (fields: Fields): string => fingerprintOf(fields).slice(-LENGTH);

@@ -1,4 +1,4 @@
-/** A row for each shop or part. After the answer, its outages join into one bar of downtime. */
+/** Draws the availability quiz question: a row for each shop or device, whose outages merge into a downtime bar. */
 import type { JSX } from 'preact';
 import {
   type AvailabilityFacts,
@@ -71,6 +71,7 @@ function outageMarks(row: Row, width: number, joined: number): JSX.Element {
 function draw({ facts, lang, time }: DrawingInput<AvailabilityFacts>): Drawing {
   const text = availabilityTexts(lang);
   const rows = facts.rows.map((row, at) => ({ row, at, y: ROW.top + at * ROW.pitch }));
+  // The form `promise` asks about an SLA, and marks the downtime that it allows on each bar.
   const budget = facts.form === 'promise' ? budgetOf(facts.percent) : 0;
   const longest = Math.max(budget, ...rows.map(({ row }) => downtimeOf(row)));
   const scale = BAR.width / longest;

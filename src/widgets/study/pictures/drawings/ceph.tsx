@@ -1,4 +1,4 @@
-/** Ceph stores the copies of a write. A node then loses power, and the copies and monitors are counted. */
+/** Draws the Ceph quiz question. After the answer, a write is stored, a node fails, and copies and monitors are counted. */
 import {
   type CephFacts,
   type CephFailure,

@@ -1,4 +1,4 @@
-/** The orders on PMX1, the replication runs below them, and what PMX2 has after the crash. */
+/** Draws the data loss quiz question: a VM's orders on PMX1, the replication runs, and what PMX2 has after the crash. */
 import {
   type DataLossFacts,
   dataLoss,

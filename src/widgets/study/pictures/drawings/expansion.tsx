@@ -1,4 +1,4 @@
-/** One row for each vdev. The command is tried on each row in turn, and its outcome stays there. */
+/** Draws the quiz question on growing or shrinking a ZFS pool. After the answer, the change is tried on each vdev. */
 import {
   type ExpansionFacts,
   expansion,

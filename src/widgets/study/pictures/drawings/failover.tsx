@@ -1,4 +1,4 @@
-/** Two or three nodes below their LAN, and five minutes after a fault in time-lapse. */
+/** Draws the failover quiz question: the nodes, their LAN and the example VM ("the shop"), then the fault in time-lapse. */
 import type { ComponentChildren } from 'preact';
 import {
   deciderOf,
@@ -33,6 +33,7 @@ type Input = DrawingInput<Failover>;
 
 const TOP = 112;
 const DEVICE = { x: 268, y: 44 } as const;
+/** Pairs of animation time and the seconds that the stopwatch shows then. */
 const CLOCK = [
   [PHASES.fault, 0],
   [PHASES.count, 10],

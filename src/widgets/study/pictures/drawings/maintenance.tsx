@@ -1,4 +1,4 @@
-/** A node's guests migrate away as far as they can, and then it reboots. */
+/** Draws the quiz question on rebooting a node. After the answer, its guests migrate where possible, and it reboots. */
 import { MAINTENANCE } from '../../../../course/quiz/pictures/families/maintenance.ts';
 import { guestDrawing } from '../parts/guest-nodes.tsx';
 

@@ -1,4 +1,4 @@
-/** A terminal with lines to tap. After the answer, they move together and make room for what they describe. */
+/** Draws the quiz question on command output. After the answer, its lines collapse and a diagram of them appears. */
 import type { ComponentChildren } from 'preact';
 import {
   decidingLine,
@@ -22,10 +22,10 @@ import { Vdevs } from '../parts/Vdevs.tsx';
 
 const HEIGHT = 320;
 /** The heights of rows. A marked line keeps room for its badge and its tag. */
-const ROWS = { top: 26, title: 22, marked: 46, folded: 16 };
+const ROWS = { top: 26, title: 22, marked: 46, collapsed: 16 };
 const VIEW_Y = 166;
 
-/** What printed the lines, in a box that is 150 units high. */
+/** Draws the cluster or pool that the lines describe, in a box that is 150 units high. */
 type View = (lines: readonly Line[], text: ReturnType<typeof outputTexts>) => ComponentChildren;
 
 function tile(at: number, columns: number, height: number): Box {
@@ -125,22 +125,22 @@ function draw({ facts, lang, time, chosen }: DrawingInput<OutputFacts>): Drawing
   const text = outputTexts(lang);
   const lines = tappableLines(facts.lines);
   const marked = [decidingLine(facts)?.id, ...chosen];
-  const [folded, shown] = [eased(time, 0.2, 1), eased(time, 1.3, 0.8)];
+  const [collapsed, shown] = [eased(time, 0.2, 1), eased(time, 1.3, 0.8)];
   const pitch = (HEIGHT - ROWS.top - 4 - (facts.lines.length - lines.length) * ROWS.title) / lines.length;
   let [before, after] = [ROWS.top, ROWS.top];
   const rows = facts.lines.map((content, at) => {
     const line = lines.find((one) => one.at === at);
     const isMarked = line !== undefined && marked.includes(line.id);
     const tall = line ? pitch : ROWS.title;
-    const [y, height] = isMarked ? [after + 5, ROWS.marked - 13] : [after, ROWS.folded];
+    const [y, height] = isMarked ? [after + 5, ROWS.marked - 13] : [after, ROWS.collapsed];
     const box = {
       x: 4,
-      y: mix(before, y, folded),
+      y: mix(before, y, collapsed),
       width: DRAWING_WIDTH - 8,
-      height: mix(tall - 2, height, folded),
+      height: mix(tall - 2, height, collapsed),
     };
     before += tall;
-    after += isMarked ? ROWS.marked : ROWS.folded;
+    after += isMarked ? ROWS.marked : ROWS.collapsed;
     return { content, line, box };
   });
   const picture = (

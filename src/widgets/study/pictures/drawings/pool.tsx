@@ -1,4 +1,4 @@
-/** One disk of each vdev fails in turn, and is put back. What that showed about the vdev stays. */
+/** Draws the quiz question on fatal disk failures. After the answer, one disk of each vdev fails in turn. */
 import {
   layoutNote,
   type PoolFacts,

@@ -1,4 +1,4 @@
-/** Two rows of nodes, each on a switch. The marked cables part, and each node gathers the votes that it still sees. */
+/** Draws the quorum quiz question. After the answer, the marked cables break and each node collects the votes it sees. */
 import type { ComponentChildren } from 'preact';
 import {
   hasDeviceVote,
@@ -24,7 +24,7 @@ import { MarkedCable, routeOf } from '../parts/MarkedCable.tsx';
 import { around, STATE_COLOURS } from '../parts/ShopNode.tsx';
 
 const DEVICE = { x: 222, y: 156 } as const;
-/** The heights of a row's nodes, of the corners of their cables, and of its switch. */
+/** The y coordinates for the upper and lower row: its nodes, the corners of their cables, its switch and the QDevice. */
 const ROWS = {
   upper: { top: 6, port: 74, elbow: 93, socket: 110, hub: 121, device: 140 },
   lower: { top: 238, port: 238, elbow: 219, socket: 202, hub: 191, device: 172 },

@@ -1,4 +1,4 @@
-/** A block spans the rows that refer to it, with a dot for each. The deletion takes dots away, and a block without any is free. */
+/** Draws the snapshot quiz question. A block spans the snapshots that refer to it, and is freed if all are deleted. */
 import {
   blocksOf,
   FILES,

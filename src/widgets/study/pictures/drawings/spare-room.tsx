@@ -1,4 +1,4 @@
-/** A node loses power, and its guests restart wherever they find room. */
+/** Draws the quiz question on N+1 capacity. After the answer, a node fails and its guests restart where they fit. */
 import { SPARE_ROOM } from '../../../../course/quiz/pictures/families/spare-room.ts';
 import { guestDrawing } from '../parts/guest-nodes.tsx';
 

@@ -1,4 +1,7 @@
-/** A dual node with its wiring. The weak point fails, or without one the part that the learner suspected. */
+/**
+ * Draws the quiz question on single points of failure: two nodes with their wiring and the example VM, "the shop".
+ * After the answer, the weak point fails, or the learner's choice if there is none. `3 - node` is the other node.
+ */
 import type { ComponentChildren } from 'preact';
 import { fateOf, hostOf, tallyOf } from '../../../../course/quiz/pictures/cluster-fate.ts';
 import {
@@ -24,7 +27,7 @@ import { MarkedCable, routeOf } from '../parts/MarkedCable.tsx';
 import { around, PHASES, ShopNode, stateAt } from '../parts/ShopNode.tsx';
 
 interface Props extends DrawingInput<WeakPoint> {
-  /** The part that fails in the event. */
+  /** The part that fails in the animation. */
   readonly failing: Part | undefined;
 }
 

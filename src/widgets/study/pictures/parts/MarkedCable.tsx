@@ -1,4 +1,4 @@
-/** Cables, and the mark that announces a fault before it happens. */
+/** Draws a network cable for the picture questions, with a lightning bolt where it is about to be cut. */
 import type { ComponentChildren } from 'preact';
 import { At, type Placement } from '../../../ui/drawings/cast/At.tsx';
 import { Cable, cutPoint } from '../../../ui/drawings/cast/Cable.tsx';
@@ -6,7 +6,7 @@ import type { Point, Route } from '../../../ui/drawings/cast/geometry.ts';
 
 interface Props {
   readonly route: Route;
-  /** From 0, where a bolt marks the cable that is about to be cut, to 1. Undefined for a cable that stays whole. */
+  /** The progress of the cut, from 0 (only marked) to 1. Undefined for a cable that stays intact. */
   readonly cut: number | undefined;
 }
 type Corner = readonly [x: number, y: number];

@@ -1,3 +1,4 @@
+/** Draws a node with the example VM ("the shop") or its replica during a quiz question's fault animation. */
 import type { ComponentChildren } from 'preact';
 import {
   fateOf,
@@ -10,11 +11,11 @@ import { Server, type ServerState } from '../../../ui/drawings/cast/Server.tsx';
 import { EmptyLot, Shop } from '../../../ui/drawings/cast/Shop.tsx';
 import { eased } from '../../../ui/live-figure/time.ts';
 
-/** The second of an event at which each phase begins. */
+/** The second at which each phase begins: the fault, the vote count, the fencing and the VM's restart. */
 export const PHASES = { fault: 0.3, count: 0.9, reset: 1.5, start: 2.1 } as const;
 export const STATE_COLOURS = { on: 'healthy', off: 'muted', blocked: 'blocked', fenced: 'fenced' } as const;
 
-/** A node's target, whose outline stands clear of the node's own. */
+/** Enlarges a node's box to its tap target, so that the two outlines do not touch. */
 export function around({ x, y, width, height }: Box): Box {
   return { x: x - 4, y: y - 4, width: width + 8, height: height + 8 };
 }
@@ -28,7 +29,7 @@ interface Props extends Box {
   readonly wasOff: boolean;
   /** Whether the fault takes the shop's only disk. */
   readonly hasLostDisk?: boolean;
-  /** Of the shop, which stands right below the faceplate. */
+  /** The scale of the shop's symbol. */
   readonly scale: number;
   readonly children: ComponentChildren;
 }
@@ -41,7 +42,6 @@ export function stateAt(moment: Pick<Props, 'situation' | 'node' | 'time' | 'was
   return time >= PHASES.count && !hasQuorum(situation, node) ? 'blocked' : 'on';
 }
 
-/** A node with the shop or its replica, as it goes through a fault. */
 export function ShopNode(props: Props): ComponentChildren {
   const { situation, node, time, wasOff, hasLostDisk, scale, children, ...box } = props;
   const fate = fateOf(situation, node);

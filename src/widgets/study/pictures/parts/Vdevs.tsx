@@ -1,4 +1,4 @@
-/** The vdevs of a pool with their disks, in rows of up to six disks. */
+/** Lays out and draws a ZFS pool's vdevs for the picture questions, in rows of up to six disks. */
 import { At } from '../../../ui/drawings/cast/At.tsx';
 import { Disk } from '../../../ui/drawings/cast/Disk.tsx';
 import type { Box } from '../../../ui/drawings/cast/geometry.ts';
@@ -54,7 +54,6 @@ export function VdevFrame({ tone, ...box }: Box & Pick<VdevLook, 'tone'>) {
   return <rect {...box} rx={9} fill="var(--panel)" stroke={stroke} stroke-width={tone ? 2 : 1} />;
 }
 
-/** A disk in its cell, with its name below it. */
 function PoolDisk({ label, state, x, y }: DiskLook & Box) {
   return (
     <At x={x + CELL.width / 2} y={y}>
@@ -67,7 +66,6 @@ function PoolDisk({ label, state, x, y }: DiskLook & Box) {
   );
 }
 
-/** Draws the vdevs where `placeVdevs` puts them. */
 export function Vdevs({ vdevs, top }: { readonly vdevs: readonly VdevLook[]; readonly top: number }) {
   const counts = vdevs.map(({ disks }) => disks.length);
   return (

@@ -1,4 +1,4 @@
-/** Nodes side by side, with their guests and free memory to scale. One of them gives up its guests. */
+/** Draws the quiz questions on reboots and N+1 capacity: nodes with their guests and free memory, of which one goes down. */
 import {
   arrivalsOn,
   evacuationsOf,
@@ -25,7 +25,7 @@ import { eased } from '../../../ui/live-figure/time.ts';
 import { DRAWING_WIDTH, type Drawing, type DrawingInput, type FamilyDrawing } from '../drawing.ts';
 
 const UNITS_PER_GIB = 2.7;
-/** The room below the guests, which the player's tag covers. */
+/** The space below the guests for the tag that marks the learner's answer. */
 const FOOT = 12;
 
 const heightOf = ({ guests, free, isOff }: GuestNode): number =>
@@ -61,7 +61,7 @@ function draw({ facts, lang, time, chosen }: DrawingInput<GuestFacts>, rules: Gu
 
   const played = all.find(rules.decides) ?? all.find(({ node }) => chosen.includes(node.name)) ?? all[0];
   const moves = played?.moves ?? [];
-  // Guests leave before a reboot, but only after a failure.
+  // For maintenance, the guests move before the node goes down. After a failure, they move afterwards.
   const [moveAt, offAt] = rules.id === 'maintenance' ? [0.1, 1.6] : [0.9, 0.2];
   const shareOf = (move: number): number => eased(time, moveAt + move * 0.25, 0.8);
   const arrived = moves.filter((_, at) => shareOf(at) > 0.8);

@@ -1,4 +1,8 @@
-/** Sentences on a pasted pool: what its text shows, and what an answer requires where the text leaves it open. */
+/**
+ * Writes the notes that "Expand a ZFS pool" shows for a pool read from pasted `zpool` output: what was found, and what
+ * the reader must check before running the commands. `facts` marks each value as `given`, `derived` or `assumed`. An
+ * `Attempt` is one `zpool` operation with the pool before it and its result.
+ */
 import { reportedBytes } from '#course/models/expand-pool/capacity.ts';
 import type { Attempt } from '#course/models/expand-pool/game.ts';
 import { type OwnPool, startOf } from '#course/models/expand-pool/own-pool.ts';
@@ -17,7 +21,7 @@ import { hasParity } from '#simulator/zfs/planner/goal.ts';
 import { type Lang, zfsSizeText } from '../../../authoring.ts';
 import { toolTexts } from './texts.ts';
 
-const present = (sentences: readonly (string | false | undefined)[]): string[] =>
+const compact = (sentences: readonly (string | false | undefined)[]): string[] =>
   sentences.filter((sentence) => typeof sentence === 'string');
 
 /** The pool's size and usage, and whatever else makes it differ from a new pool on the same disks. */
@@ -28,11 +32,12 @@ export function poolNotes(lang: Lang, setup: OwnPool): string[] {
   const blockSize =
     facts.hasBlockSizeNote &&
     text('pasted.blockSize', { ashift: Math.min(...(setup.ashifts ?? [setup.ashift])) });
-  if (setup.rack.includes(0)) return present([blockSize]);
+  // `rack` lists the disk sizes. While one is unknown (0), the pool's size cannot be calculated.
+  if (setup.rack.includes(0)) return compact([blockSize]);
   const { pool, usedBytes } = startOf(setup);
   const values = { used, bytes: zfsSizeText(usedBytes), listed: zfsSizeText(reportedBytes(pool.vdevs)) };
   const widened = new Intl.ListFormat(lang).format(pool.vdevs.filter(isWidened).map(vdevName));
-  return present([
+  return compact([
     text(`pasted.usage.${facts.usage}`, values),
     facts.sizes === 'assumed' && text('pasted.sizes'),
     widened !== '' && text('pasted.expanded', { name: widened }),
@@ -44,12 +49,12 @@ export function poolNotes(lang: Lang, setup: OwnPool): string[] {
 
 export const limitValues = ({ bytes, percent }: UsageLimit) => ({ bytes: zfsSizeText(bytes), percent });
 
-/** The features that the moves need, or that taking them back would need. */
+/** Notes on the feature flags that the operations, or their rollback, need and that the pool may lack. */
 function featureNotes(
   lang: Lang,
   facts: PoolFacts,
   attempts: readonly Attempt[],
-  hasWayBack: boolean,
+  canRollBack: boolean,
 ): string[] {
   const text = toolTexts(lang);
   // The commands enable `raidz_expansion` in any case.
@@ -61,13 +66,12 @@ function featureNotes(
     .map((feature) =>
       text(facts.disabled.includes(feature) ? 'needs.disabled' : 'needs.feature', { feature }),
     );
-  const isOpen =
-    hasWayBack && !needed.includes('device_removal') && !facts.enabled.includes('device_removal');
-  const wayBack = facts.disabled.includes('device_removal') ? 'needs.back.disabled' : 'needs.back.feature';
-  return present([...notes, isOpen && text(wayBack)]);
+  const needsRollbackNote =
+    canRollBack && !needed.includes('device_removal') && !facts.enabled.includes('device_removal');
+  const rollback = facts.disabled.includes('device_removal') ? 'needs.back.disabled' : 'needs.back.feature';
+  return compact([...notes, needsRollbackNote && text(rollback)]);
 }
 
-/** What the reader must check before running the commands for these moves. */
 export function requirementNotes(lang: Lang, setup: OwnPool, attempts: readonly Attempt[]): string[] {
   const text = toolTexts(lang);
   const { facts } = setup;
@@ -77,18 +81,19 @@ export function requirementNotes(lang: Lang, setup: OwnPool, attempts: readonly 
     limit &&
     (hasUncheckedUsage(setup) || facts?.usedBytes === undefined) &&
     text('needs.usage', limitValues(limit));
-  if (!facts) return present([usage]);
+  if (!facts) return compact([usage]);
   const isRemoving = attempts.some(isEvacuation);
-  const hasWayBack = attempts.some(
+  // An added vdev can be removed again only without RAIDZ and with one ashift. `ashifts` is set only if they differ.
+  const canRollBack = attempts.some(
     (attempt) => addsEssentialVdev(attempt) && !attempt.before.vdevs.some(hasParity) && !setup.ashifts,
   );
   const isWidening = attempts.some((attempt) => featureOf(attempt) === 'raidz_expansion');
-  return present([
+  return compact([
     usage,
     isWidening && facts.usage === 'assumed' && text('needs.gain', { used: setup.used }),
     facts.ashift === 'assumed' &&
-      (isRemoving || hasWayBack) &&
+      (isRemoving || canRollBack) &&
       text(isRemoving ? 'needs.ashift' : 'needs.back.ashift'),
-    ...featureNotes(lang, facts, attempts, hasWayBack),
+    ...featureNotes(lang, facts, attempts, canRollBack),
   ]);
 }
