@@ -3,7 +3,7 @@
 import de from '../../content/i18n/site.de.json' with { type: 'json' };
 import en from '../../content/i18n/site.en.json' with { type: 'json' };
 import { LANGUAGES, type Lang, ROOT_LANGUAGE } from '../i18n/language.ts';
-import { type Texts, textsFor } from '../i18n/texts.ts';
+import { textsFor } from '../i18n/texts.ts';
 
 export { toLang } from '../i18n/language.ts';
 export { pagePath } from '../widgets/ui/frame/page-path.ts';
@@ -15,6 +15,4 @@ export const ROUTE_LOCALES = LANGUAGES.map((lang) => ({
 }));
 
 /** Lookup of the site's texts. */
-export function siteTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}
+export const siteTexts = (lang: Lang) => textsFor(lang, { de, en });

@@ -4,11 +4,11 @@ import en from '../../../content/i18n/applies-to.en.json' with { type: 'json' };
 import type { Outcome } from '../../course/how-to/run-variant.ts';
 import type { GuideFile } from '../../course/how-to/schema.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { type Texts, textsFor } from '../../i18n/texts.ts';
+import { textsFor } from '../../i18n/texts.ts';
 
 type TextKey = keyof typeof de;
 
-export const appliesTexts = (lang: Lang): Texts<TextKey> => textsFor(lang, { de, en });
+export const appliesTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 export const stopAnchor = (condition: string): string =>
   `stop-${condition.replaceAll('!', 'not-').replace(/\s+/g, '-')}`;

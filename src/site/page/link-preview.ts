@@ -2,7 +2,7 @@
 import de from '../../../content/i18n/link-preview.de.json' with { type: 'json' };
 import en from '../../../content/i18n/link-preview.en.json' with { type: 'json' };
 import type { Lang } from '../../i18n/language.ts';
-import { type Texts, textsFor } from '../../i18n/texts.ts';
+import { textsFor } from '../../i18n/texts.ts';
 import { sectionOf } from '../navigation/sections.ts';
 
 export const PREVIEW_SIZE = { width: 1200, height: 630 } as const;
@@ -34,4 +34,4 @@ export function previewOf(slug: string): Preview {
 export const previewPath = (preview: Preview, lang: Lang): string =>
   `previews/${preview.replaceAll('/', '-')}.${lang}.png`;
 
-export const previewTexts = (lang: Lang): Texts<keyof typeof de> => textsFor(lang, { de, en });
+export const previewTexts = (lang: Lang) => textsFor(lang, { de, en });

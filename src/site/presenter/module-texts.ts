@@ -2,8 +2,6 @@
 import de from '../../../content/i18n/module-slides.de.json' with { type: 'json' };
 import en from '../../../content/i18n/module-slides.en.json' with { type: 'json' };
 import type { Lang } from '../../i18n/language.ts';
-import { type Texts, textsFor } from '../../i18n/texts.ts';
+import { textsFor } from '../../i18n/texts.ts';
 
-export function moduleSlideTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}
+export const moduleSlideTexts = (lang: Lang) => textsFor(lang, { de, en });

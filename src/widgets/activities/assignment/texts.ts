@@ -6,11 +6,9 @@ import de from '#content/i18n/assignment.de.json' with { type: 'json' };
 import en from '#content/i18n/assignment.en.json' with { type: 'json' };
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { type Lang, LOCALES } from '../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../i18n/texts.ts';
+import { textsFor } from '../../../i18n/texts.ts';
 
-export function assignmentTexts(lang: Lang): Texts<keyof typeof en> {
-  return textsFor(lang, { de, en });
-}
+export const assignmentTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 export function timeText(atMs: number, lang: Lang): string {
   return new Date(atMs).toLocaleString(LOCALES[lang], { dateStyle: 'medium', timeStyle: 'short' });

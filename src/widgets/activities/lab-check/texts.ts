@@ -6,9 +6,7 @@ import { type Texts, textsFor } from '../../../i18n/texts.ts';
 
 export type LabCheckTexts = Texts<keyof typeof en>;
 
-export function labCheckTexts(lang: Lang): LabCheckTexts {
-  return textsFor(lang, { de, en });
-}
+export const labCheckTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 const LOOK_FOR: Readonly<Record<string, keyof typeof en>> = {
   'failover/recovered': 'lookFor.failover',

@@ -16,9 +16,7 @@ import { type Texts, textsFor } from '../../../i18n/texts.ts';
 
 export type ResultsTexts = Texts<keyof typeof en>;
 
-export function resultsTexts(lang: Lang): ResultsTexts {
-  return textsFor(lang, { de, en });
-}
+export const resultsTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 export const isQuestionTask = ({ kind }: AssignedTask) => kind === 'quiz' || kind === 'exam';
 

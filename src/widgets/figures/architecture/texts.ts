@@ -1,8 +1,6 @@
 /** The texts of the figure that compares the three architectures. */
 import de from '#content/i18n/figure-architecture.de.json' with { type: 'json' };
 import en from '#content/i18n/figure-architecture.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../authoring.ts';
+import { type Lang, textsFor } from '../authoring.ts';
 
-export function architectureTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}
+export const architectureTexts = (lang: Lang) => textsFor(lang, { de, en });

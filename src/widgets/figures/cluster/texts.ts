@@ -1,8 +1,6 @@
 /** The texts of the figures that introduce a cluster. */
 import de from '#content/i18n/figure-cluster.de.json' with { type: 'json' };
 import en from '#content/i18n/figure-cluster.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../authoring.ts';
+import { type Lang, textsFor } from '../authoring.ts';
 
-export function configurationTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}
+export const configurationTexts = (lang: Lang) => textsFor(lang, { de, en });

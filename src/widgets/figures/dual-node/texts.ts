@@ -1,8 +1,6 @@
 /** The texts of the figures on the parts of a dual-node cluster. */
 import de from '#content/i18n/figure-dual-node.de.json' with { type: 'json' };
 import en from '#content/i18n/figure-dual-node.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../authoring.ts';
+import { type Lang, textsFor } from '../authoring.ts';
 
-export function dualNodeTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}
+export const dualNodeTexts = (lang: Lang) => textsFor(lang, { de, en });

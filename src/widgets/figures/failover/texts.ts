@@ -1,8 +1,6 @@
 /** The texts of the figures on a failover. */
 import de from '#content/i18n/figure-failover.de.json' with { type: 'json' };
 import en from '#content/i18n/figure-failover.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../authoring.ts';
+import { type Lang, textsFor } from '../authoring.ts';
 
-export function failoverTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}
+export const failoverTexts = (lang: Lang) => textsFor(lang, { de, en });

@@ -1,8 +1,6 @@
 /** The texts of the figures on pools and their limits. */
 import de from '#content/i18n/figure-pool.de.json' with { type: 'json' };
 import en from '#content/i18n/figure-pool.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../authoring.ts';
+import { type Lang, textsFor } from '../authoring.ts';
 
-export function poolTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}
+export const poolTexts = (lang: Lang) => textsFor(lang, { de, en });

@@ -1,8 +1,6 @@
 /** The texts of the figures on votes and quorum. */
 import de from '#content/i18n/figure-quorum.de.json' with { type: 'json' };
 import en from '#content/i18n/figure-quorum.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../authoring.ts';
+import { type Lang, textsFor } from '../authoring.ts';
 
-export function quorumTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}
+export const quorumTexts = (lang: Lang) => textsFor(lang, { de, en });

@@ -1,8 +1,6 @@
 /** The texts of the figures on RAID and checksums. */
 import de from '#content/i18n/figure-raid-and-checksum.de.json' with { type: 'json' };
 import en from '#content/i18n/figure-raid-and-checksum.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../authoring.ts';
+import { type Lang, textsFor } from '../authoring.ts';
 
-export function mirrorTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}
+export const mirrorTexts = (lang: Lang) => textsFor(lang, { de, en });

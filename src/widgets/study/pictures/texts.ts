@@ -1,9 +1,7 @@
 import de from '#content/i18n/pictures.de.json' with { type: 'json' };
 import en from '#content/i18n/pictures.en.json' with { type: 'json' };
 import type { Lang } from '../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../i18n/texts.ts';
+import { textsFor } from '../../../i18n/texts.ts';
 
 /** The texts that all picture questions share. Each family has its own file. */
-export function pictureTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}
+export const pictureTexts = (lang: Lang) => textsFor(lang, { de, en });

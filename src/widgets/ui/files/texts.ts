@@ -3,11 +3,9 @@ import de from '#content/i18n/files.de.json' with { type: 'json' };
 import en from '#content/i18n/files.en.json' with { type: 'json' };
 import type { FileKind, FileProblem } from '../../../course/files/problem.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../i18n/texts.ts';
+import { textsFor } from '../../../i18n/texts.ts';
 
-export function fileTexts(lang: Lang): Texts<keyof typeof en> {
-  return textsFor(lang, { de, en });
-}
+export const fileTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 export function fileProblemText(lang: Lang, expected: FileKind, refusal: FileProblem): string {
   const text = fileTexts(lang);

@@ -2,12 +2,10 @@
 import de from '#content/i18n/live-figure.de.json' with { type: 'json' };
 import en from '#content/i18n/live-figure.en.json' with { type: 'json' };
 import type { Lang } from '../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../i18n/texts.ts';
+import { textsFor } from '../../../i18n/texts.ts';
 import type { FigureTexts } from './figure.ts';
 
-export function liveFigureTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}
+export const liveFigureTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 /** The texts of a live figure, from the keys `NAME.title`, `NAME.ask` and `NAME.description`. */
 export function textsOfFigure<const Name extends string>(

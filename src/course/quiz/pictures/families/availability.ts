@@ -7,10 +7,10 @@ import { yearHours } from '../../../../availability/downtime.ts';
 import { formatNumber, significant } from '../../../../availability/notation/format-number.ts';
 import { durationText } from '../../../../i18n/duration.ts';
 import type { Lang } from '../../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import { type AskedCase, type CaseSource, type Family, NONE, type Twin } from '../family.ts';
 
-export const availabilityTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
+export const availabilityTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 const PARTS = ['ups', 'router', 'switch', 'server'] as const;
 const CITIES = ['Oslo', 'Riga', 'Bern'] as const;

@@ -4,11 +4,11 @@ import de from '../../../../../content/i18n/picture-data-loss.de.json' with { ty
 import en from '../../../../../content/i18n/picture-data-loss.en.json' with { type: 'json' };
 import { clockText } from '../../../../i18n/duration.ts';
 import type { Lang } from '../../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import { lossAt, nextStartS, type Run } from '../../../models/cluster/replication-timeline.ts';
 import { type AskedCase, type CaseSource, type Family, NONE } from '../family.ts';
 
-export const dataLossTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
+export const dataLossTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 /** In seconds. A run is slow if an order arrives during it, and the crash follows the start of the last run. */
 const TIMES = { first: 600 * 60, interval: 300, quick: 10, slow: 180, crash: 240 } as const;

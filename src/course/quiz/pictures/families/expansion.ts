@@ -4,11 +4,11 @@ import de from '../../../../../content/i18n/picture-expansion.de.json' with { ty
 import en from '../../../../../content/i18n/picture-expansion.en.json' with { type: 'json' };
 import type { Lang } from '../../../../i18n/language.ts';
 import { formatList } from '../../../../i18n/list.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import { type AskedCase, answerOf, type CaseSource, type Family, NONE, type Random } from '../family.ts';
 import { isHelper, isUsualWidth, parityOf, toleranceOf } from '../vdev-kinds.ts';
 
-export const expansionTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
+export const expansionTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 const SIZES = [1, 2, 4, 8] as const;
 const vdev = z.strictObject({

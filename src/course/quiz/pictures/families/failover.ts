@@ -4,7 +4,7 @@ import de from '#content/i18n/picture-failover.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-failover.en.json' with { type: 'json' };
 import type { Lang } from '../../../../i18n/language.ts';
 import { formatList } from '../../../../i18n/list.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import {
   contenders,
   deciderOf,
@@ -27,7 +27,7 @@ import {
 } from '../family.ts';
 
 type Key = keyof typeof en;
-export const failoverTexts = (lang: Lang): Texts<Key> => textsFor(lang, { de, en });
+export const failoverTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 /** `isolate` cuts all cables of a node, `lan` one of its LAN cables, `link` one Corosync link and `links` both. */
 const NODE_FAULTS = ['power', 'isolate', 'lan'] as const;

@@ -4,11 +4,11 @@ import de from '#content/i18n/picture-guests.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-guests.en.json' with { type: 'json' };
 import type { Lang } from '../../../../i18n/language.ts';
 import { formatList } from '../../../../i18n/list.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import { type AskedCase, type Family, NONE, type Random, type Twin } from '../family.ts';
 import { type Evacuation, evacuationsOf, type GuestFacts, gibOf, nodesOf, votesOf } from './guest-cluster.ts';
 
-export const guestTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
+export const guestTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 const NODE = /^(off|(vm8 |(vm|ct|usb|pci)(16|24|32|40) ){1,2}free(0|8|16|24|32|40|48|56))$/;
 const NODE_GIB_MAX = 64;

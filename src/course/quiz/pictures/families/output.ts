@@ -3,10 +3,10 @@ import * as z from 'zod/mini';
 import de from '../../../../../content/i18n/picture-output.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/picture-output.en.json' with { type: 'json' };
 import type { Lang } from '../../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import type { AskedCase, Family } from '../family.ts';
 
-export const outputTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
+export const outputTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 const service = (state: string) => RegExp(`^service vm:(?<id>\\d+) \\((?<node>PMX\\d), ${state}\\)$`);
 const job = (count: string) =>

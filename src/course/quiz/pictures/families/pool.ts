@@ -4,11 +4,11 @@ import de from '../../../../../content/i18n/picture-pool.de.json' with { type: '
 import en from '../../../../../content/i18n/picture-pool.en.json' with { type: 'json' };
 import type { Lang } from '../../../../i18n/language.ts';
 import { formatList } from '../../../../i18n/list.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import { type AskedCase, type CaseSource, type Family, NONE, type Random } from '../family.ts';
 import { isHelper, isUsualWidth, parityOf, toleranceOf, VDEV_KINDS } from '../vdev-kinds.ts';
 
-export const poolTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
+export const poolTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 const shape = z.strictObject({
   vdevs: z

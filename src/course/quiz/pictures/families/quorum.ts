@@ -4,7 +4,7 @@ import de from '#content/i18n/picture-quorum.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-quorum.en.json' with { type: 'json' };
 import type { Lang } from '../../../../i18n/language.ts';
 import { formatList } from '../../../../i18n/list.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import {
   contenders,
   hasDeviceVote,
@@ -25,7 +25,7 @@ import {
 } from '../family.ts';
 
 type Key = keyof typeof en;
-export const quorumTexts = (lang: Lang): Texts<Key> => textsFor(lang, { de, en });
+export const quorumTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 const nodeList = z.array(z.int()).check(z.maxLength(3));
 const fields = z.strictObject({

@@ -4,10 +4,10 @@ import de from '../../../../../content/i18n/picture-snapshots.de.json' with { ty
 import en from '../../../../../content/i18n/picture-snapshots.en.json' with { type: 'json' };
 import type { Lang } from '../../../../i18n/language.ts';
 import { formatList } from '../../../../i18n/list.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import { type AskedCase, type CaseSource, type Family, NONE } from '../family.ts';
 
-export const snapshotsTexts = (lang: Lang): Texts<keyof typeof en> => textsFor(lang, { de, en });
+export const snapshotsTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 const SNAPSHOTS = ['mon', 'tue', 'wed'] as const;
 /** Each file has two positions. */

@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import de from '#content/i18n/picture-weak-point.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-weak-point.en.json' with { type: 'json' };
 import type { Lang } from '../../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
 import {
   contenders,
   deciderOf,
@@ -25,7 +25,7 @@ import {
 } from '../family.ts';
 
 type Key = keyof typeof en;
-export const weakPointTexts = (lang: Lang): Texts<Key> => textsFor(lang, { de, en });
+export const weakPointTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 /** In reading order. A cable or disk is the first of that node, and `link2` can only be broken already. */
 const PARTS = [

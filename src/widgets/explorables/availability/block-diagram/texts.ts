@@ -1,9 +1,7 @@
 import de from '#content/i18n/block-diagram.de.json' with { type: 'json' };
 import en from '#content/i18n/block-diagram.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../../../authoring.ts';
+import { type Lang, textsFor } from '../../../authoring.ts';
 
 export type BlockDiagramText = keyof typeof de;
 
-export function blockDiagramTexts(lang: Lang): Texts<BlockDiagramText> {
-  return textsFor(lang, { de, en });
-}
+export const blockDiagramTexts = (lang: Lang) => textsFor(lang, { de, en });

@@ -1,9 +1,5 @@
 import de from '#content/i18n/calculator.de.json' with { type: 'json' };
 import en from '#content/i18n/calculator.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../../../authoring.ts';
+import { type Lang, textsFor } from '../../../authoring.ts';
 
-export type CalculatorText = keyof typeof de;
-
-export function calculatorTexts(lang: Lang): Texts<CalculatorText> {
-  return textsFor(lang, { de, en });
-}
+export const calculatorTexts = (lang: Lang) => textsFor(lang, { de, en });

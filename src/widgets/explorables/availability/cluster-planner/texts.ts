@@ -5,12 +5,12 @@ import de from '#content/i18n/cluster-planner.de.json' with { type: 'json' };
 import en from '#content/i18n/cluster-planner.en.json' with { type: 'json' };
 import { TB } from '#course/models/cluster-planner/disks.ts';
 import { type Lang, noBreakSpace } from '#i18n/language.ts';
-import { type Texts, textsFor } from '#i18n/texts.ts';
+import { textsFor } from '#i18n/texts.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 import type { Money } from './notation.ts';
 
 export type TextKey = keyof typeof de;
-export const plannerTexts = (lang: Lang): Texts<TextKey> => textsFor(lang, { de, en });
+export const plannerTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 export const withSymbol = (lang: Lang, value: number, symbol: string, digits = significant(5)): string =>
   `${formatNumber(value, lang, digits)}${noBreakSpace}${symbol}`.trim();

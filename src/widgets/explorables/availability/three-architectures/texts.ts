@@ -2,10 +2,6 @@
 import de from '#content/i18n/three-architectures.de.json' with { type: 'json' };
 import en from '#content/i18n/three-architectures.en.json' with { type: 'json' };
 import type { Lang } from '#i18n/language.ts';
-import { type Texts, textsFor } from '#i18n/texts.ts';
+import { textsFor } from '#i18n/texts.ts';
 
-export type ComparisonText = keyof typeof de;
-
-export function comparisonTexts(lang: Lang): Texts<ComparisonText> {
-  return textsFor(lang, { de, en });
-}
+export const comparisonTexts = (lang: Lang) => textsFor(lang, { de, en });

@@ -1,9 +1,7 @@
 import de from '#content/i18n/capacity-calculator.de.json' with { type: 'json' };
 import en from '#content/i18n/capacity-calculator.en.json' with { type: 'json' };
-import { type Lang, type Texts, textsFor } from '../../../authoring.ts';
+import { type Lang, textsFor } from '../../../authoring.ts';
 
 export type CapacityText = keyof typeof de;
 
-export function capacityTexts(lang: Lang): Texts<CapacityText> {
-  return textsFor(lang, { de, en });
-}
+export const capacityTexts = (lang: Lang) => textsFor(lang, { de, en });
