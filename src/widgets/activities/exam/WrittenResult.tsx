@@ -13,11 +13,7 @@ export function PassBadge({ isPassed }: { readonly isPassed: boolean }) {
   );
 }
 
-interface Props {
-  readonly score: WrittenScore;
-}
-
-export function WrittenResult({ score }: Props) {
+export function WrittenResult({ score }: { readonly score: WrittenScore }) {
   const lang = useLang();
   const low = score.blocks.filter(({ isTooLow }) => isTooLow);
   const text = examTexts(lang);

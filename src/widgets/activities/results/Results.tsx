@@ -22,11 +22,7 @@ import './results.css';
 import { resultsTexts, timeText } from './texts.ts';
 import { useInbox } from './useInbox.ts';
 
-interface Props {
-  readonly tickets: readonly TicketEntry[];
-}
-
-function Results({ tickets }: Props) {
+function Results({ tickets }: { readonly tickets: readonly TicketEntry[] }) {
   const lang = useLang();
   const text = resultsTexts(lang);
   const { inbox, setInbox, unread, add } = useInbox();

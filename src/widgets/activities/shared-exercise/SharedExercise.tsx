@@ -12,10 +12,6 @@ import './played.css';
 import { EXERCISE_PART, sharedTexts } from './texts.ts';
 import { useFragmentFields } from './useFragmentFields.ts';
 
-interface Props {
-  readonly lessons: LessonLinks;
-}
-
 const loadPlayer = () => import('./open.tsx');
 
 /** Asks for an exercise file and encodes it in the URL, so that it survives a reload or a language switch. */
@@ -49,7 +45,7 @@ function ExerciseFilePicker({ problem = '' }: { readonly problem?: string }) {
   );
 }
 
-function SharedExercise({ lessons }: Props) {
+function SharedExercise({ lessons }: { readonly lessons: LessonLinks }) {
   const lang = useLang();
   const fields = useFragmentFields(EXERCISE_PART);
   const player = useModule(loadPlayer, Boolean(fields));

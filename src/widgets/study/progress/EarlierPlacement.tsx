@@ -20,11 +20,7 @@ const TOPICS = [
   ['ceph', 'M10-Q2 M10-Q4 M10-Q7 M10-Q9 M10-Q13 M10-Q15 M10-Q16'],
 ] as const;
 
-interface Props {
-  readonly record: SavedProgress;
-}
-
-export function EarlierPlacement({ record }: Props) {
+export function EarlierPlacement({ record }: { readonly record: SavedProgress }) {
   const text = progressTexts(useLang());
   const result = readEntry(record, 'placement', 'result');
   // Only results from version 0.3.0 lack a `round`.

@@ -15,11 +15,7 @@ import './progress.css';
 import { Totals } from './Totals.tsx';
 import { progressTexts } from './texts.ts';
 
-interface Props {
-  readonly course: TitledCourse;
-}
-
-function Progress({ course }: Props) {
+function Progress({ course }: { readonly course: TitledCourse }) {
   const lang = useLang();
   const text = progressTexts(lang);
   const { record } = useProgress();

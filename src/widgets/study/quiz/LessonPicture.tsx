@@ -16,10 +16,6 @@ import { QuestionForm } from './QuestionForm.tsx';
 
 type Entry = Omit<PictureEntry, 'levels' | 'only'>;
 
-interface Props {
-  readonly entry: Entry;
-}
-
 /** The stored answer, unless it was given to an example that the lesson no longer shows. */
 function storedAnswer({ id, example }: Entry): Answer | undefined {
   const stored: unknown = progressStore.get('answers', id);
@@ -28,7 +24,7 @@ function storedAnswer({ id, example }: Entry): Answer | undefined {
   return Array.isArray(chosen) && chosen.length > 0 ? { kind: 'choice', chosen } : undefined;
 }
 
-function LessonPicture({ entry }: Props): JSX.Element {
+function LessonPicture({ entry }: { readonly entry: Entry }): JSX.Element {
   const lang = useLang();
   const question = useMemo(
     () => pictureQuestion(entry.example, entry, loadedDrawing(entry.family).family, lang),

@@ -9,11 +9,7 @@ import { AnswerCard } from './AnswerCard.tsx';
 import { optionState } from './answer-state.ts';
 import { quizTexts } from './texts.ts';
 
-interface Props {
-  readonly graded: SettledGrade;
-}
-
-export function RowFeedback({ graded }: Props) {
+export function RowFeedback({ graded }: { readonly graded: SettledGrade }) {
   const lang = useLang();
   return (
     <div class="answer-cards">

@@ -12,11 +12,7 @@ import { yearsTexts } from './texts.ts';
 import { useYears } from './useYears.ts';
 import './years.css';
 
-interface YearsProps {
-  readonly id?: string;
-}
-
-function Years({ id = 'years' }: YearsProps) {
+function Years({ id = 'years' }: { readonly id?: string }) {
   const lang = useLang();
   const text = yearsTexts(lang);
   const { linked, request, job, rows, play } = useYears(id);

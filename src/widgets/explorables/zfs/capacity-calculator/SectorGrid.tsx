@@ -17,10 +17,6 @@ const rowLimit = 8;
 const [fullColumns, letterColumns] = [8, 16] as const;
 const letters = { data: 'D', parity: 'P', padding: '' } as const;
 
-interface Props {
-  readonly block: BlockFacts;
-}
-
 /**
  * Describes a block's sectors, as in `4 data + 2 parity + 0 padding = 6 sectors of 4 KiB, together 24 KiB. Of these
  * 66.7 % are data.`
@@ -45,7 +41,7 @@ function shapeName(lang: Lang, { layout, disks }: Geometry): string {
   return `${kind} × ${disks}`;
 }
 
-export function SectorGrid({ block }: Props) {
+export function SectorGrid({ block }: { readonly block: BlockFacts }) {
   const lang = useLang();
   const text = capacityTexts(lang);
   const { vdev, physicalBytes, logicalBytes, chargedBytes } = block;

@@ -20,11 +20,7 @@ import {
 import { MAX_DELETED_PERCENT, nextSeed } from './settings.ts';
 import { fillTexts } from './texts.ts';
 
-interface Props {
-  readonly linked: LinkedSettings<FillSettings>;
-}
-
-export function Controls({ linked }: Props) {
+export function Controls({ linked }: { readonly linked: LinkedSettings<FillSettings> }) {
   const { settings, update, field } = linked;
   const text = fillTexts(useLang());
   const { level, deleted } = settings;

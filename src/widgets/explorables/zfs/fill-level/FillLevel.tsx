@@ -22,11 +22,7 @@ import { fillCodec } from './settings.ts';
 import { summaryText } from './summary.ts';
 import { fillTexts } from './texts.ts';
 
-interface FillLevelProps {
-  readonly id?: string;
-}
-
-function FillLevel({ id = 'fill-level' }: FillLevelProps) {
+function FillLevel({ id = 'fill-level' }: { readonly id?: string }) {
   const lang = useLang();
   const text = fillTexts(lang);
   const codec = fillCodec(id);

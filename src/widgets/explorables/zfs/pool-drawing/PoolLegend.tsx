@@ -4,11 +4,7 @@ import { Legend, useLang } from '../../../authoring.ts';
 import type { DrawnGroup } from './parts.ts';
 import { drawingTexts } from './texts.ts';
 
-interface Props {
-  readonly groups: readonly DrawnGroup[];
-}
-
-export function PoolLegend({ groups }: Props): JSX.Element {
+export function PoolLegend({ groups }: { readonly groups: readonly DrawnGroup[] }): JSX.Element {
   const text = drawingTexts(useLang());
   const sectors = groups.flatMap(({ disks }) => disks.flatMap((disk) => disk.sectors ?? []));
   const entries = [{ swatch: 'pool-sector', label: text('data') }];

@@ -4,11 +4,7 @@ import { overridesIn } from '#course/models/pool-setup/force.ts';
 import { Status, useLang } from '../../../authoring.ts';
 import { setupTexts } from './texts.ts';
 
-interface Props {
-  readonly commands: readonly string[];
-}
-
-export function ForceNote({ commands }: Props): JSX.Element {
+export function ForceNote({ commands }: { readonly commands: readonly string[] }): JSX.Element {
   const text = setupTexts(useLang());
   // The warning for `add` includes everything in the warning for `create`.
   const kinds = overridesIn(commands).filter((kind, _, all) => kind !== 'create' || !all.includes('add'));
