@@ -1,5 +1,5 @@
 /** An SVG line chart with axes and a grid. It is drawn at its real width, so its text keeps its size on a phone. */
-import { type ScaleContinuousNumeric, scaleLinear, scaleLog } from 'd3-scale';
+import { type ScaleContinuousNumeric, scaleLinear } from 'd3-scale';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import './chart.css';
@@ -8,19 +8,11 @@ export interface Axis {
   readonly domain: readonly [number, number];
   readonly label: string;
   readonly format: (value: number) => string;
-  readonly isLog?: boolean;
   /** The values at which to draw ticks. Defaults to as many round values as fit. */
   readonly ticks?: readonly number[];
 }
 
-export interface Series {
-  readonly id: string;
-  readonly points: readonly (readonly [x: number, y: number])[];
-  /** The line's colour: the name of a CSS custom property without the leading `--`. Defaults to `accent`. */
-  readonly tone?: string;
-  readonly isDashed?: boolean;
-  readonly isStepped?: boolean;
-}
+type Point = readonly [x: number, y: number];
 
 type Scale = ScaleContinuousNumeric<number, number>;
 
@@ -42,8 +34,9 @@ interface Props {
   readonly height?: number;
   /** Width reserved on the left for the names of lanes. A narrow chart ignores it. */
   readonly nameWidth?: number;
-  readonly series?: readonly Series[];
-  /** Further SVG marks, drawn below the series. */
+  /** The points of a curve. */
+  readonly line?: readonly Point[] | undefined;
+  /** Further SVG marks, drawn below the line. */
   readonly children?: (plot: Plot) => ComponentChildren;
   /** Called with the x value under a click or drag. Offer a `Slider` for the keyboard too. */
   readonly onPick?: (x: number) => void;
@@ -66,29 +59,12 @@ function useWidth() {
 }
 
 function scaleOf(axis: Axis | undefined, range: readonly [number, number]): Scale {
-  const scale: Scale = axis?.isLog ? scaleLog() : scaleLinear();
-  return scale.domain(axis?.domain ?? [0, 1]).range(range);
+  return scaleLinear(axis?.domain ?? [0, 1], range);
 }
 
-/** Returns the SVG path of a series. A stepped line keeps each value until the next point. */
-function pathOf(plot: Plot, { points, isStepped }: Series): string {
-  const commands = points.map(([x, y], index) => {
-    const [left, top] = [plot.x(x), plot.y(y)].map((pixels) => Math.round(pixels * 10) / 10);
-    if (index === 0) return `M${left},${top}`;
-    return isStepped ? `H${left}V${top}` : `L${left},${top}`;
-  });
-  return commands.join('');
-}
-
-function SeriesLine({ plot, series }: { readonly plot: Plot; readonly series: Series }) {
-  return (
-    <path
-      class="chart-line"
-      d={pathOf(plot, series)}
-      stroke={`var(--${series.tone ?? 'accent'})`}
-      stroke-dasharray={series.isDashed ? '6 4' : undefined}
-    />
-  );
+function pathOf(plot: Plot, points: readonly Point[]): string {
+  const rounded = (pixels: number) => Math.round(pixels * 10) / 10;
+  return `M${points.map(([x, y]) => `${rounded(plot.x(x))},${rounded(plot.y(y))}`).join('L')}`;
 }
 
 function Axes({ plot, x, y }: { readonly plot: Plot } & Pick<Props, 'x' | 'y'>) {
@@ -122,7 +98,7 @@ function Axes({ plot, x, y }: { readonly plot: Plot } & Pick<Props, 'x' | 'y'>) 
   );
 }
 
-export function Chart({ description, x, y, height = 220, nameWidth, series = [], children, onPick }: Props) {
+export function Chart({ description, x, y, height = 220, nameWidth, line, children, onPick }: Props) {
   const { ref, width } = useWidth();
   const left = (width >= NARROW_WIDTH && nameWidth) || (y ? 58 : 24);
   const [right, top, bottom] = [width - 24, y ? 28 : 4, height - (x.label ? 44 : 24)];
@@ -146,9 +122,7 @@ export function Chart({ description, x, y, height = 220, nameWidth, series = [],
       >
         <Axes plot={plot} x={x} y={y} />
         {children?.(plot)}
-        {series.map((one) => (
-          <SeriesLine key={one.id} plot={plot} series={one} />
-        ))}
+        {line && <path class="chart-line" d={pathOf(plot, line)} stroke="var(--accent)" />}
       </svg>
     </div>
   );

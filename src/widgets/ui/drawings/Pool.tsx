@@ -2,7 +2,7 @@
  * Components that draw a pool's vdevs and disks, for use inside a `.drawing` element. With a `selection`, a vdev's
  * name or a disk is a button.
  */
-import type { ComponentChildren, JSX, Ref } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import './disk.css';
 import './pool.css';
 import { Status, type Tone } from './StatusIcon.tsx';
@@ -70,11 +70,8 @@ export function Vdev({ heading, note, problem, tone, selection, children, ...ite
   );
 }
 
-export function Disks({
-  listRef = null,
-  ...list
-}: JSX.IntrinsicElements['ul'] & { readonly listRef?: Ref<HTMLUListElement> }) {
-  return <ul class="draw-disks" ref={listRef} {...list} />;
+export function Disks(list: JSX.IntrinsicElements['ul']) {
+  return <ul class="draw-disks" {...list} />;
 }
 
 /** Draws one disk. Put its name in a `<b>` among the children. */

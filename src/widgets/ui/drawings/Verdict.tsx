@@ -4,15 +4,9 @@ import './drawing.css';
 import type { Tone } from './StatusIcon.tsx';
 import './verdict.css';
 
-interface Props {
-  readonly tone: Tone;
-  readonly label?: string;
-  readonly children: ComponentChildren;
-}
-
-export function Verdict({ tone, label, children }: Props) {
+export function Verdict({ tone, children }: { readonly tone: Tone; readonly children: ComponentChildren }) {
   return (
-    <section class="draw-panel draw-verdict" data-tone={tone} aria-label={label}>
+    <section class="draw-panel draw-verdict" data-tone={tone}>
       {children}
     </section>
   );

@@ -132,7 +132,7 @@ function Curve({ view: { text, setup, rebuild, values } }: Props) {
       height={170}
       x={{ domain: [0, max], label: text('curve.x'), format: String }}
       y={{ domain: [0, 1], ticks: [0, 0.5, 1], label: text('curve.y'), format: (y) => `${100 * y}\u202f%` }}
-      series={setup.isHealthy ? [] : [{ id: 'chance', points }]}
+      line={setup.isHealthy ? undefined : points}
     >
       {({ x, y, left, bottom }) => (
         <g class="risk-marker">
