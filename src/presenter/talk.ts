@@ -19,7 +19,6 @@ import {
 import { SlideShow, toFormat } from './state.ts';
 import { LeaderElection } from './sync/leader.ts';
 import { mirror } from './sync/mirror.ts';
-import { keepScreenAwake } from './wake-lock.ts';
 import { hideUnusedPresets, widgetStepsOn } from './widget-steps.ts';
 
 /** Preloads the formula fonts. A hidden slide does not request them, and the network may be gone when it is shown. */
@@ -115,6 +114,18 @@ function chosenDeck(): Choice {
     history.replaceState(history.state, '', url);
   }
   return choice;
+}
+
+/** Keeps the screen on while a talk is open. Does nothing in browsers without the Wake Lock API. */
+function keepScreenAwake(): void {
+  const requestLock = async () => {
+    if (document.visibilityState !== 'visible' || !('wakeLock' in navigator)) return;
+    // The request is refused on low battery, which must not stop the talk.
+    await navigator.wakeLock.request('screen').catch(() => undefined);
+  };
+  // The browser releases the lock whenever the window is hidden.
+  document.addEventListener('visibilitychange', requestLock);
+  void requestLock();
 }
 
 /** Opens the talk that the URL selects. Call it once. Returns undefined if it redirects to another page. */

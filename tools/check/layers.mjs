@@ -71,7 +71,7 @@ const shopGamePlayer = `${widgets}figures/shop-game/ShopGame\\.tsx$`;
 const LOADED_OUTSIDE_PAGES = [
   '/widget\\.ts$',
   '/cluster-planner/(figures|settings|texts)\\.ts$',
-  '/three-architectures/(moment-text|result|texts)\\.ts$',
+  '/three-architectures/(result|texts)\\.ts$',
 ];
 
 const belowCourse = [shell, simulator, availability];

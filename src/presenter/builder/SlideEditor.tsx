@@ -1,18 +1,77 @@
 /** The fields of the selected slide, beside its preview. */
+
+import { useMemo, useState } from 'preact/hooks';
 import { isPictureKey } from '../../course/quiz/key.ts';
-import { type DeckSlide, LIMITS } from '../custom/deck.ts';
+import { announced } from '../../widgets/ui/announce/announced.ts';
+import { type DeckSlide, LIMITS, type SlideOf } from '../custom/deck.ts';
 import { DEMO_SLIDE } from '../custom/demo-plan.ts';
+import type { Fit } from '../custom/FittedBody.tsx';
+import { renderMarkdown } from '../custom/markdown.tsx';
+import { originalText, textPlacesOf } from '../custom/wording.ts';
 import type { Props } from './context.ts';
 import { courseNotes, hasList } from './course-slides.ts';
 import { DemoSteps } from './DemoSteps.tsx';
 import { ExerciseFields } from './ExerciseFields.tsx';
-import { withSlide } from './edit.ts';
+import { withSlide, withWords } from './edit.ts';
 import { TextInput, TimeInput } from './fields.tsx';
 import { Images } from './Images.tsx';
 import { LiveDemoSteps } from './LiveDemoSteps.tsx';
 import { OtherCase } from './OtherCase.tsx';
-import { Preview } from './Preview.tsx';
-import { WordingFields } from './WordingFields.tsx';
+import { SlidePicture } from './SlideList.tsx';
+
+const TARGET_LENGTH = 80;
+
+/** A preview of the selected slide, with warnings about text that does not fit and Markdown problems. */
+function Preview({ editing, slide }: Props & { readonly slide: DeckSlide }) {
+  const { text, deck } = editing;
+  const [fit, setFit] = useState<Fit>('good');
+  const body = 'body' in slide ? slide.body : '';
+  const { issues } = useMemo(() => renderMarkdown(body, deck.images), [body, deck.images]);
+  const warnings = new Set([
+    ...(fit === 'good' ? [] : [text(`warning.${fit}`)]),
+    ...issues.map(({ issue, target }) =>
+      text(`warning.${issue}`, { target: target.slice(0, TARGET_LENGTH) }),
+    ),
+  ]);
+  return (
+    <div class="builder-preview">
+      <SlidePicture editing={editing} slide={slide} onFit={setFit} />
+      <div role="status" {...announced}>
+        {[...warnings].map((warning) => (
+          <p key={warning} class="builder-notice">
+            {warning}
+          </p>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** Renders the deck builder's text fields for overriding the title and bullet points of a built-in slide. */
+function WordingFields({ editing: { text, change }, slide }: Props & { readonly slide: SlideOf<'course'> }) {
+  const source = document.getElementById(slide.id);
+  return (source ? textPlacesOf(source) : []).map((place) => {
+    const { key, kind, number = 0 } = place;
+    const original = originalText(place);
+    const own = slide.wording?.[key];
+    const reword = (words: string) =>
+      change(
+        (deck) => withSlide(deck, withWords(slide, key, words === original ? undefined : words)),
+        `${slide.id} ${key}`,
+      );
+    return (
+      <TextInput
+        key={key}
+        label={text(kind, { number })}
+        hint={own === undefined ? undefined : text('original', { text: original })}
+        rows={kind === 'point' ? 2 : undefined}
+        value={own ?? original}
+        maxLength={LIMITS.body}
+        onChange={reword}
+      />
+    );
+  });
+}
 
 export function SlideEditor({ editing, slide }: Props & { readonly slide: DeckSlide }) {
   const { text, change } = editing;

@@ -12,7 +12,7 @@ import { ASSUMPTIONS } from '../../../src/course/models/cluster-planner/needs.ts
 import { FULL_PERCENT } from '../../../src/my-cluster/limits.ts';
 import { FILL_LIMIT_PERCENT } from '../../../src/my-cluster/risks/remedies/plan.ts';
 import { workedValue } from '../../../src/site/figures/worked/worked-values.ts';
-import { QUESTION_DESIGN } from '../../../src/widgets/explorables/zfs/capacity-calculator/guess.ts';
+import { QUESTION_DESIGN } from '../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import { play } from '../shell/damage/play.ts';
 
 const TEXTS = globSync(['content/docs/**/*.mdx', 'labs/*/{de,en}.yaml']).map((path) => ({

@@ -4,13 +4,13 @@ import { LEVEL_IDS } from '../../../src/course/models/expand-pool/levels.ts';
 import { puzzles } from '../../../src/course/models/expand-pool/plan-request.ts';
 import { diskCatalogue } from '../../../src/course/models/pool-setup/design.ts';
 import { brokenParts, SAFEGUARDS } from '../../../src/course/models/shop-game/game.ts';
+import { diagramCodec } from '../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
 import { presetDiagrams } from '../../../src/widgets/explorables/availability/block-diagram/presets.ts';
-import { capacityCodec as blockCodec } from '../../../src/widgets/explorables/availability/block-diagram/settings.ts';
 import {
   calculatorCodec,
   calculatorPresets,
 } from '../../../src/widgets/explorables/availability/calculator/settings.ts';
-import { rulerCodec } from '../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
+import { rulerCodec } from '../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
 import {
   timelineCodec,
   timelinePresets,
@@ -40,7 +40,7 @@ import { OPENED } from './opened.ts';
 
 const CODECS: readonly SettingsCodec<unknown>[] = [
   comparisonCodec('arena', presetSettings('F3')),
-  blockCodec('block-builder', presetDiagrams(String).chain),
+  diagramCodec('block-builder', presetDiagrams(String).chain),
   calculatorCodec('calculator', calculatorPresets.server),
   fillCodec('fill-level'),
   ...Object.values(puzzles).map((puzzle) => planCodec('from-a-to-b', puzzle)),

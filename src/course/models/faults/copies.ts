@@ -1,17 +1,40 @@
 /** The replicas of guests' disks on other nodes, and their age. Loaded together with the simulator. */
-
 import type { World } from '../../../simulator/cluster.ts';
+import { GUEST_PARSERS, guestPath } from '../../../simulator/guests/config.ts';
+import { attachedDisks } from '../../../simulator/guests/disks.ts';
 import { missingWrites } from '../../../simulator/guests/written-data.ts';
-import type { GuestFile } from '../../../simulator/pmxcfs/guests.ts';
+import { entryAt } from '../../../simulator/pmxcfs/database.ts';
+import { type GuestFile, guestsOf } from '../../../simulator/pmxcfs/guests.ts';
 import { storedJobsOf } from '../../../simulator/replication/jobs.ts';
 import { stateOf } from '../../../simulator/replication/state.ts';
 import type { JobState, ReplicationJob } from '../../../simulator/replication/types.ts';
 import { snapshotName } from '../../../simulator/replication/volumes.ts';
+import { readStorages, STORAGE_CFG } from '../../../simulator/storage/config.ts';
+import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { guestLabel } from '../../../simulator/story/outages.ts';
+import type { Dataset } from '../../../simulator/zfs/dataset-types.ts';
 import { lastHeartbeatMsOf } from '../../../simulator/zfs/guest-workload.ts';
 import type { DrawnCopy } from './parts.ts';
 import { replicationState, secondsUntilRetry } from './replication-state.ts';
-import { storedDisks } from './stored-disks.ts';
+
+/**
+ * Finds a guest's ZFS disks on a host from what the host has stored. Unlike the programs, this needs neither power nor
+ * a mounted `/etc/pve`.
+ */
+function storedDisks(world: World, host: string, vmid: string): readonly Dataset[] {
+  const database = world.pmxcfs.hosts[host]?.database;
+  const guest = database && guestsOf(database).find((one) => one.vmid === vmid);
+  if (!guest) return [];
+  const textAt = (path: string): string => entryAt(database, path)?.content ?? '';
+  const { config } = GUEST_PARSERS[guest.type](textAt(guestPath(guest.node, guest.type, vmid))).file;
+  const storages = readStorages(textAt(STORAGE_CFG));
+  const pools = Object.values(world.zfs[host]?.pools ?? {}).filter(({ state }) => state === 'active');
+  return attachedDisks(config).flatMap(({ volume }) => {
+    const storage = storages.find(({ id, type }) => type === 'zfspool' && id === storageOf(volume));
+    const name = `${storage?.properties.pool}/${volume.replace(/^.*[:/]/, '')}`;
+    return storage ? pools.flatMap(({ content }) => content.datasets[name] ?? []) : [];
+  });
+}
 
 /**
  * Whether another node has replicated this guest before, so that both nodes have its disks. The current node has no

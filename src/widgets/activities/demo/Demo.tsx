@@ -6,11 +6,14 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { type DemoPlan, playingOrder } from '../../../course/demo/plan.ts';
 import { isParsing, whenParsed } from '../../ui/browser/parsing.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
-import { linkWith } from '../../ui/frame/address.ts';
+import { linkWith, partInAddress } from '../../ui/frame/address.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { embedCode, embedTexts, isEmbedPage } from '../../ui/frame/embed-code.ts';
+import type { Fields } from '../../ui/frame/fragment.ts';
+import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
+import { initialPart } from '../../ui/frame/saved-part.ts';
 import { chooseInputMode } from '../../workbench/input-mode.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { Caption, type DemoQuestion } from './Caption.tsx';
@@ -24,6 +27,7 @@ import {
   openingFields,
   openingOf,
   planOfVersion,
+  VERSIONS,
   type Version,
   versionOf,
 } from './opening.ts';
@@ -38,11 +42,55 @@ import { demoTexts } from './texts.ts';
 import { type StepTimes, timelineOf } from './timeline.ts';
 import { useDemoPlayback } from './useDemoPlayback.ts';
 import { useFullScreen } from './useFullScreen.ts';
-import { useLinkedFields } from './useLinkedFields.ts';
 import { usePlayerKeys } from './usePlayerKeys.ts';
 import { useSavedDemo } from './useSavedDemo.ts';
 import { stepStartMsOf, useStage } from './useStage.tsx';
-import { VersionSwitch } from './VersionSwitch.tsx';
+
+interface VersionSwitchProps {
+  readonly value: Version;
+  readonly onChange: (version: Version) => void;
+}
+
+/** Switches between the short and the full demo. Styled like the adjacent input mode switch. */
+function VersionSwitch({ value, onChange }: VersionSwitchProps) {
+  const text = demoTexts(useLang());
+  return (
+    <fieldset class="input-mode" aria-label={text('version')}>
+      {VERSIONS.map((version) => (
+        <button
+          key={version}
+          type="button"
+          aria-pressed={version === value}
+          title={text(`version.${version}.title`)}
+          onClick={() => onChange(version)}
+        >
+          {text(`version.${version}`)}
+        </button>
+      ))}
+    </fieldset>
+  );
+}
+
+/**
+ * Returns the demo's fields from the URL fragment or saved state that the page opened with, or from a link followed
+ * since.
+ */
+function useLinkedFields(name: string, isLinkable: boolean): Fields | undefined {
+  const [fields, setFields] = useState<Fields>();
+  useLayoutEffect(() => {
+    if (!isLinkable) return undefined;
+    const first = initialPart(name);
+    if (first.kind === 'fields') setFields(first.fields);
+    const onLink = ({ newURL }: HashChangeEvent): void => {
+      const part = partInAddress(name);
+      // A link to a heading keeps the demo's fields in the URL, but must not apply them again.
+      if (part.kind === 'fields' && newURL.includes(`${name}=`)) setFields({ ...part.fields });
+    };
+    addEventListener('hashchange', onLink);
+    return () => removeEventListener('hashchange', onLink);
+  }, []);
+  return fields;
+}
 
 export interface DemoProps extends DemoSource {
   /**

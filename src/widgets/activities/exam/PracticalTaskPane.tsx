@@ -7,12 +7,13 @@ import { type Attempt, submitPractical } from '../../../course/exam/attempt.ts';
 import { nextOpenTask } from '../../../course/exam/next-task.ts';
 import { checkTasks, gradedFailover, gradePractical } from '../../../course/exam/practical.ts';
 import { assignmentOf, REPORTS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
-import type { Exercise } from '../../../course/exercise/exercise.ts';
+import type { Exercise, Step } from '../../../course/exercise/exercise.ts';
 import { type Failover, failoversOf } from '../../../course/exercise/facts/failovers.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { progressStore } from '../../ui/progress/store.ts';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { asOwner } from '../../workbench/scene/owner.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { quickSave } from '../../workbench/scene/quick-save.ts';
@@ -21,8 +22,8 @@ import { TaskPaneFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
 import { WaitButton } from '../drill/WaitButton.tsx';
 import { changeAttempt } from './actions.ts';
 import { Measurements } from './Measurements.tsx';
-import { PracticalTask } from './PracticalTask.tsx';
 import { Submit } from './Submit.tsx';
+import { TaskList } from './TaskList.tsx';
 import { Timer } from './Timer.tsx';
 import { examTexts } from './texts.ts';
 
@@ -60,6 +61,38 @@ function failoverStatus(
   return revealedUntilS === undefined
     ? text('gradedNone')
     : text('gradedNext', { since: String(revealedUntilS) });
+}
+
+/**
+ * The tasks that explain how to measure a failover, instead of repeating the introduction. The candidate must know this
+ * before cutting the power: a later task and the reported downtime and data loss depend on the same failover.
+ */
+const FAILOVER_TASKS = ['failover', 'master-failover'];
+
+interface PracticalTaskProps {
+  readonly task: Step;
+  readonly isMet: boolean;
+  readonly facts: string;
+}
+
+/**
+ * Shows one task of the practical exam's cluster build and whether it is complete. `facts` is the exercise's
+ * introduction, repeated below the task.
+ */
+function PracticalTask({ task, isMet, facts }: PracticalTaskProps) {
+  const text = examTexts(useLang());
+  return (
+    <>
+      <div class={isMet ? 'guide-result' : 'guide-task'}>
+        <TaskList tasks={[task]} met={isMet ? [task.id] : []} />
+      </div>
+      <p class="guide-note">
+        <InlineMarkdown
+          text={FAILOVER_TASKS.includes(task.id) ? `**${text('readAhead')}** ${text('measure.cut')}` : facts}
+        />
+      </p>
+    </>
+  );
 }
 
 export function PracticalTaskPane(props: Props) {

@@ -21,9 +21,8 @@ import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { PasteForm } from '../my-cluster/PasteForm.tsx';
 import { useEdits } from '../my-cluster/useEdits.ts';
 import './lab-check.css';
-import { resultText } from './summary.ts';
 import { type ClickPaths, TaskList } from './TaskList.tsx';
-import { labCheckTexts } from './texts.ts';
+import { type LabCheckTexts, labCheckTexts } from './texts.ts';
 
 interface Props {
   readonly exercise: CompiledExercise;
@@ -34,6 +33,19 @@ interface Props {
 
 /** Whether at least one goal could be checked. A result without any checked goal does not replace the saved one. */
 const hasCheckedGoals = ({ met, unmet }: PastedResult) => met.length + unmet.length > 0;
+
+/** Says how many goals are met. Goals that the learner must check by hand count neither as met nor as missed. */
+export function resultText(text: LabCheckTexts, { met, unmet, unseen, byHand }: PastedResult): string {
+  const total = met.length + unmet.length + unseen.length;
+  return [
+    text(met.length === total ? 'summary.all' : 'summary.some', { met: met.length, total }),
+    unmet.length > 0 && text('summary.unmet', { count: unmet.length }),
+    unseen.length > 0 && text('summary.unseen', { count: unseen.length }),
+    byHand.length > 0 && text('summary.byHand', { count: byHand.length }),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
 
 function LabCheck({ exercise, tasks, paths }: Props) {
   const lang = useLang();

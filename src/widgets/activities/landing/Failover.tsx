@@ -9,11 +9,26 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { ClusterPicture } from '../../workbench/picture/ClusterPicture.tsx';
 import { loadModel } from '../../workbench/picture/usePicture.ts';
-import type { ClusterView } from '../../workbench/picture/view.ts';
+import type { ClusterView, NodeItem } from '../../workbench/picture/view.ts';
 import { runPageClock } from '../../workbench/scene/page-clock.ts';
 import './failover.css';
+import { Customers } from '../../ui/drawings/cast/Customer.tsx';
 import { FailoverRun, SPEED } from './failover-run.ts';
-import { ShopCustomers } from './ShopCustomers.tsx';
+
+/** The customers in front of the shop. A node without the shop keeps their place free, so that nothing shifts. */
+function ShopCustomers({ node, texts }: { readonly node: NodeItem; readonly texts: typeof de }) {
+  const shop = node.guests.find(({ isShop }) => isShop);
+  if (!shop) return <p class="failover-customers" />;
+  const areTurnedAway = shop.open < 1 || shop.tone === 'failed' || shop.tone === 'blocked';
+  return (
+    <p class="failover-customers" data-tone={areTurnedAway ? 'failed' : undefined}>
+      <svg viewBox="-34 -18 68 36" aria-hidden="true">
+        <Customers x={0} y={0} areTurnedAway={areTurnedAway} />
+      </svg>
+      <span>{texts[areTurnedAway ? 'customers.turnedAway' : 'customers']}</span>
+    </p>
+  );
+}
 
 interface Props {
   readonly texts: typeof de;

@@ -6,8 +6,9 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Assumptions, Cluster } from '../../../my-cluster/assumptions.ts';
 import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
 import { assumedSentences } from '../../../my-cluster/sentences/assumed-text.ts';
+import { neverChecked } from '../../../my-cluster/sentences/never-checked.ts';
 import { assess, dateText, isoDay, titleText } from '../../../my-cluster/sentences/report-text.ts';
-import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import { type ClusterTexts, myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { withAssumedStorage } from '../../../my-cluster/simulated-copy/guests.ts';
 import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -15,9 +16,9 @@ import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { linkWith } from '../../ui/frame/address.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
+import { usePrinting } from '../../ui/frame/usePrinting.ts';
 import { AssumptionFields } from './AssumptionFields.tsx';
 import { FailureTable } from './FailureTable.tsx';
-import { NeverChecked } from './NeverChecked.tsx';
 import { NodeCards } from './NodeCards.tsx';
 import { Progress } from './Progress.tsx';
 import { Notes, ReadLines } from './ReadLines.tsx';
@@ -62,6 +63,25 @@ function Sentences({ sentences }: { readonly sentences: readonly string[] }) {
         <li key={sentence}>{sentence}</li>
       ))}
     </ul>
+  );
+}
+
+const ALWAYS_SHOWN = 2;
+
+/** The list of what is never checked. Where it stands below the verdict, most of it is folded. */
+function NeverChecked({ text }: { readonly text: ClusterTexts }) {
+  const [isWide] = useState(() => matchMedia('(width >= 64rem)').matches);
+  const isPrinting = usePrinting();
+  const labels = neverChecked(text);
+  const rest = labels.slice(ALWAYS_SHOWN);
+  return (
+    <details class="mc-never" open={isWide || isPrinting}>
+      <summary>
+        <b>{text('never.title')}:</b>{' '}
+        {text('more', { names: labels.slice(0, ALWAYS_SHOWN).join(', '), count: rest.length })}
+      </summary>
+      {rest.join('; ')}
+    </details>
   );
 }
 

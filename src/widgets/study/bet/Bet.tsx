@@ -4,20 +4,55 @@
  */
 import { useState } from 'preact/hooks';
 import { readEntry } from '../../../course/progress/saved-progress.ts';
+import type { Measurement } from '../../../course/progress/sections.ts';
 import { type Architecture, architectures } from '../../../course/three-architectures/architectures.ts';
+import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { WidgetFrame } from '../../ui/frame/WidgetFrame.tsx';
 import { useProgress } from '../../ui/progress/useProgress.ts';
+import { Table } from '../../ui/readouts/Table.tsx';
 import { BetForm } from './BetForm.tsx';
-import { BuildAClusterFigures } from './BuildAClusterFigures.tsx';
 import { type Answers, type BetDraft, guessKinds } from './model.ts';
 import { PlacedBet } from './PlacedBet.tsx';
 import { betTexts } from './texts.ts';
 import { type BetStatus, useBet } from './useBet.ts';
 import './bet.css';
+
+interface BuildAClusterFiguresProps {
+  readonly measured: Measurement;
+  readonly answers: Answers;
+}
+
+/** Shows the downtime and data loss that the learner measured in "Build a cluster", above the simulator's results. */
+function BuildAClusterFigures({ measured, answers }: BuildAClusterFiguresProps) {
+  const lang = useLang();
+  const text = betTexts(lang);
+  return (
+    <div class="wager-placed">
+      <Table
+        caption={text('answers')}
+        headings={[text('architecture'), ...guessKinds.map((kind) => text(kind))]}
+      >
+        <tr>
+          <th scope="row">{text('buildACluster.setup')}</th>
+          <td>{spanText(Math.round(measured.downtimeS * 1000), lang)}</td>
+          <td>{spanText(Math.round(measured.lostS * 1000), lang)}</td>
+        </tr>
+        {architectures.map((architecture) => (
+          <tr key={architecture}>
+            <th scope="row">{text(`servers.${architecture}`)}</th>
+            {guessKinds.map((kind) => (
+              <td key={kind}>{answers[architecture]?.[kind]}</td>
+            ))}
+          </tr>
+        ))}
+      </Table>
+    </div>
+  );
+}
 
 interface Props {
   readonly id?: string;

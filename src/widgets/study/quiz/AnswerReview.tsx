@@ -2,14 +2,17 @@
 import { Check, Minus, X } from 'lucide-preact';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type Answer, isSkipped } from '../../../course/quiz/grade.ts';
+import { type Answer, finalGrade, isSkipped } from '../../../course/quiz/grade.ts';
 import { moduleOfKey } from '../../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import './answer-review.css';
-import { QuestionReview } from './QuestionReview.tsx';
+import { Verdict } from './AnswerCard.tsx';
+import type { QuestionProps } from './entry.ts';
+import { QuestionFields } from './QuestionFields.tsx';
+import { QuestionLinks } from './QuestionLinks.tsx';
 import { quizTexts } from './texts.ts';
 import { WithQuestions } from './WithQuestions.tsx';
 
@@ -26,6 +29,31 @@ interface Props {
 }
 
 const ICONS = { right: Check, wrong: X, skipped: Minus };
+
+interface QuestionReviewProps extends QuestionProps {
+  readonly label: string;
+  /** The learner's answer; undefined if the question was skipped. */
+  readonly answer: Answer | undefined;
+  /** The verdict to show for an older result that stored only the verdict, not the answer. */
+  readonly storedVerdict?: 'right' | 'wrong' | undefined;
+}
+
+/** A question whose answer is final: the verdict, the correct answer and the reasons. */
+export function QuestionReview(props: QuestionReviewProps) {
+  const lang = useLang();
+  const { question, storedVerdict } = props;
+  const answer = isSkipped(question, props.answer) ? undefined : props.answer;
+  const graded = finalGrade(question, answer, lang);
+  const verdict = answer ? graded.verdict : storedVerdict;
+  return (
+    <div class="question" data-verdict={storedVerdict ?? graded.verdict}>
+      <QuestionFields {...props} answer={answer} graded={graded} onChange={() => undefined}>
+        <Verdict verdict={verdict} hint={verdict ? undefined : quizTexts(lang)('unanswered')} />
+      </QuestionFields>
+      <QuestionLinks question={question} />
+    </div>
+  );
+}
 
 function Item({
   keys,

@@ -2,12 +2,25 @@
 import type { ComponentChildren } from 'preact';
 import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
 import { useLang } from '../../ui/frame/lang.ts';
+import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import { Entry } from './Entry.tsx';
 import type { QuestionProps } from './entry.ts';
 import { blankAnswer } from './model.ts';
 import { QuestionFieldset } from './QuestionFieldset.tsx';
-import { TerminalText } from './TerminalText.tsx';
 import { quizTexts } from './texts.ts';
+
+/** Shows terminal output verbatim. It scrolls horizontally, also by keyboard. */
+function TerminalText({ label, output }: { readonly label: string; readonly output: string }) {
+  const { ref, tabIndex } = useScrollStop<HTMLPreElement>();
+  return (
+    <figure class="quiz-terminal">
+      <figcaption class="question-hint">{label}</figcaption>
+      <pre class="question-output" ref={ref} tabIndex={tabIndex}>
+        {output}
+      </pre>
+    </figure>
+  );
+}
 
 interface Props extends QuestionProps {
   /** A label shown above the question, such as its number. */

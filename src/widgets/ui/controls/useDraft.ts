@@ -4,7 +4,6 @@
  */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Checked, Issue } from '../../../availability/issue.ts';
-import { continuesEntry } from './typing.ts';
 
 export interface DraftOptions<Value, Problem> {
   readonly value: Value;
@@ -53,6 +52,23 @@ interface Origin {
   readonly restore: () => void;
   /** Whether the entry has changed anything since. */
   hasChanged: boolean;
+}
+
+/** Whether `longer` is `shorter` with text inserted in one place. */
+function hasInsertion(shorter: string, longer: string): boolean {
+  let common = 0;
+  while (common < shorter.length && shorter[common] === longer[common]) common++;
+  return longer.length >= shorter.length && longer.endsWith(shorter.slice(common));
+}
+
+/**
+ * Whether `next` continues the entry `previous`, by an insertion or one deleted character, instead of replacing it.
+ * This decides which value a rejected entry falls back to.
+ */
+export function continuesEntry(previous: string, next: string): boolean {
+  return (
+    hasInsertion(previous, next) || (next.length === previous.length - 1 && hasInsertion(next, previous))
+  );
 }
 
 /** Keeps typed text until the value changes from elsewhere (a slider, a preset, reset). */

@@ -2,13 +2,23 @@
 import type { FunctionComponent, RefObject } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Controls } from './Controls.tsx';
-import { type Figure, type Figures, figureNamed, type Layout, type Moment, type Setting } from './figure.ts';
+import {
+  type Figure,
+  type Figures,
+  type Frame,
+  figureNamed,
+  type Layout,
+  type Moment,
+  type Setting,
+} from './figure.ts';
 import './live-figure.css';
-import { promptOf } from './prompt.ts';
-import { Spoken } from './Spoken.tsx';
+import type { Lang } from '../../../i18n/language.ts';
+import { announced } from '../announce/announced.ts';
+import { useLang } from '../frame/lang.ts';
 import { Stage } from './Stage.tsx';
+import { pressesOf } from './steps.ts';
 import { liveFigureTexts } from './texts.ts';
-import { usePlayback } from './usePlayback.ts';
+import { type Playback, usePlayback } from './usePlayback.ts';
 
 export const LAYOUTS: readonly Layout[] = ['wide', 'narrow'];
 
@@ -38,6 +48,50 @@ function useKeptFocus(stages: RefObject<HTMLElement>, isPlaying: boolean): void 
     const handle = isPlaying ? null : stages.current?.querySelector('button');
     (handle ?? stages.current)?.focus({ preventScroll: true });
   });
+}
+
+/**
+ * The line above a figure, which says what to do now. A retired line asks for nothing. The figure's own question
+ * stays while its first press plays out.
+ */
+export function promptOf(lang: Lang, ask: string, { moment, frame, isPlaying }: Playback) {
+  const text = liveFigureTexts(lang);
+  const presses = pressesOf(moment.actions).length;
+  const [next, another] = [...(frame.handles ?? []), ...(frame.sliders ?? [])];
+  if (presses === 0) return { text: ask };
+  if (isPlaying) return { text: presses === 1 ? ask : text('prompt.watch'), isRetired: true };
+  if (frame.nextStop !== undefined) return { text: text('prompt.step') };
+  if (!next) return { text: text('prompt.done'), isRetired: true };
+  return { text: another ? text('prompt.choose') : text('prompt.next', { name: next.name }) };
+}
+
+interface SpokenProps {
+  readonly playback: Playback;
+  readonly frameAt: (moment: Moment) => Frame;
+  readonly prompt: string;
+}
+
+/** What a screen reader hears of a figure. Each paragraph is spoken when it appears or changes. */
+function Spoken({ playback: { moment, frame, isSettled, isPlaying }, frameAt, prompt }: SpokenProps) {
+  const text = liveFigureTexts(useLang());
+  const press = pressesOf(moment.actions).at(-1);
+  const earlier = useMemo(
+    () =>
+      press && frameAt({ time: press.at, actions: moment.actions.filter((one) => one !== press) }).handles,
+    [press],
+  );
+  const pressed = earlier?.find(({ action }) => action === press?.name);
+  const offered = (frame.handles ?? []).map(({ action }) => action);
+  // A handle that takes the focus can cut off the result, so the reason repeats it.
+  const repeats = isSettled && pressed && offered.length > 0 && !offered.includes(pressed.action);
+  return (
+    <div class="sr-only" role="status" {...announced}>
+      {pressed && <p key="pressed">{text('pressed', { name: pressed.name })}</p>}
+      {(isSettled || moment.actions.length > 0) && !repeats && <p key="result">{frame.result}</p>}
+      {isSettled && <p key="detail">{repeats ? `${frame.result} ${frame.detail}` : frame.detail}</p>}
+      {press && !isPlaying && <p key="prompt">{prompt}</p>}
+    </div>
+  );
 }
 
 function LiveFigure({

@@ -4,7 +4,7 @@ import { storedResult } from '../../../../src/my-cluster/lab-check/result.ts';
 import { DUAL_NODE_ID } from '../../../../src/site/exercises/catalog.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { stepPaths } from '../../../../src/site/labs/step-paths.ts';
-import { resultText } from '../../../../src/widgets/activities/lab-check/summary.ts';
+import { resultText } from '../../../../src/widgets/activities/lab-check/LabCheck.tsx';
 import { labCheckTexts, lookForText } from '../../../../src/widgets/activities/lab-check/texts.ts';
 import { build, collect, exercise } from '../../my-cluster/lab-check/builds.ts';
 import { importOrThrow } from '../../my-cluster/support.ts';

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
 import { figureNamed, WIDTHS } from '../../../../src/widgets/ui/live-figure/figure.ts';
-import { promptOf } from '../../../../src/widgets/ui/live-figure/prompt.ts';
+import { promptOf } from '../../../../src/widgets/ui/live-figure/LiveFigure.tsx';
 import { advance } from '../../../../src/widgets/ui/live-figure/reading.ts';
 import { currentStep, stepsOf } from '../../../../src/widgets/ui/live-figure/steps.ts';
 import { htmlIn } from '../../support/language.ts';

@@ -12,15 +12,16 @@ import { useLang } from '../../../ui/frame/lang.ts';
 import { progressStore } from '../../../ui/progress/store.ts';
 import { useProgress } from '../../../ui/progress/useProgress.ts';
 import '../assignment.css';
-import { ASSIGNMENT_FRAGMENT_KEY } from '../links.ts';
+import { ASSIGNMENT_FRAGMENT_KEY, savedAssignmentFragment } from '../links.ts';
 import { type Notice, Notices } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
 import { SavedAssignmentList } from './SavedAssignmentList.tsx';
 import './learner.css';
+import type { TaskOf } from '#course/assignment/assignment.ts';
+import { useModule } from '../../../ui/frame/useModule.ts';
 import { Overview } from './Overview.tsx';
 import { openFile, openLink } from './open.ts';
-import { QuestionTask } from './QuestionTask.tsx';
-import { taskRows } from './task-rows.ts';
+import { type AssignmentContext, taskRows } from './task-rows.ts';
 
 interface Props {
   readonly syllabus: Syllabus;
@@ -42,6 +43,27 @@ function viewFromUrl(lang: Lang): View {
   // Shorten the URL only if the assignment was stored. Otherwise the URL is the only copy that survives a reload.
   if (opened.id !== undefined && opened.isStored) writePart(ASSIGNMENT_FRAGMENT_KEY, { id: opened.id });
   return opened;
+}
+
+interface QuestionTaskProps {
+  readonly context: AssignmentContext;
+  readonly title: string;
+  readonly task: TaskOf<'quiz' | 'exam'>;
+}
+
+/** The page of an assigned quiz or exam. Its questions and their code are loaded when it opens. */
+function QuestionTask({ context, title, task }: QuestionTaskProps) {
+  const text = assignmentTexts(context.lang);
+  const module = useModule(() => import('./questions/Questions.tsx'), true);
+  return (
+    <>
+      <div class={task.kind === 'quiz' ? 'assignment-head learner-narrow' : 'assignment-head'}>
+        <h2 tabIndex={-1}>{title}</h2>
+        <a href={savedAssignmentFragment(context.id)}>{text('back')}</a>
+      </div>
+      {module ? <module.Questions context={context} task={task} /> : <p role="status">{text('loading')}</p>}
+    </>
+  );
 }
 
 function Assignments({ syllabus, tickets }: Props) {

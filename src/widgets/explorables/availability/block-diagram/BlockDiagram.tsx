@@ -6,27 +6,86 @@ import { useState } from 'preact/hooks';
 import { formatHours } from '#availability/notation/duration.ts';
 import {
   Disclosure,
+  type Lang,
   LinkedFrame,
   Presets,
+  type SettingsCodec,
   useLang,
   useLinkedSettings,
   withErrorBoundary,
 } from '../../../authoring.ts';
 import './block-diagram.css';
-import { moveBeside } from '#course/models/block-diagram/edit.ts';
-import { buildDiagramView } from '#course/models/block-diagram/model.ts';
-import { writeDiagram } from '#course/models/block-diagram/notation.ts';
-import { type Group, selectableId } from '#course/models/block-diagram/tree.ts';
+import { formatAvailability } from '#availability/notation/percent.ts';
+import { addInParallel, moveBeside } from '#course/models/block-diagram/edit.ts';
+import { type BlockDiagramView, buildDiagramView } from '#course/models/block-diagram/model.ts';
+import { readDiagram, writeDiagram } from '#course/models/block-diagram/notation.ts';
+import { findNode, type Group, nameOf, positionOf, selectableId } from '#course/models/block-diagram/tree.ts';
 import { Actions } from './Actions.tsx';
 import { DiagramView } from './DiagramView.tsx';
 import { Editor } from './Editor.tsx';
 import { Findings, Total } from './Findings.tsx';
-import { bestDevice, DEVICES, savings } from './guess.ts';
 import { type BlockDiagramPreset, presetDiagrams } from './presets.ts';
-import { capacityCodec } from './settings.ts';
-import { selectionText, summaryText } from './summary.ts';
 import { blockDiagramTexts } from './texts.ts';
 import { useDragging } from './useDragging.ts';
+
+/** Encodes the block builder's diagram in the URL. */
+export function diagramCodec(id: string, initial: Group): SettingsCodec<Group> {
+  return {
+    id,
+    initial,
+    opening: initial,
+    encode: (root) => ({ blocks: writeDiagram(root) }),
+    decode: ({ blocks }) => (blocks === undefined ? initial : readDiagram(blocks)),
+  };
+}
+
+/** Describes the selected node's position, so that screen readers announce a move. */
+export function selectionText(lang: Lang, root: Group, id: string): string {
+  const node = findNode(root, id);
+  const place = positionOf(root, id);
+  if (!node || !place) return '';
+  return blockDiagramTexts(lang)('happenedSelected', {
+    name: nameOf(node),
+    place: place.index + 1,
+    count: place.parent.members.length,
+  });
+}
+
+/** The block builder's live summary: the selection, the availability and the block most worth improving. */
+export function summaryText(lang: Lang, view: BlockDiagramView): string {
+  const text = blockDiagramTexts(lang);
+  const whole = text('happened', {
+    availability: formatAvailability(view.result.unavailability, lang),
+    downtime: formatHours(view.downtimeHours, lang),
+  });
+  if (!view.best) return whole;
+  const saved = formatHours(view.best.savedIfHalvedHours, lang);
+  return `${whole} ${text('happenedBest', { name: view.best.block.name, saved })}`;
+}
+
+/** The first three blocks of the chain, in order. */
+export const DEVICES = ['ups', 'switch', 'server'] as const;
+
+/** Returns, for each device, the hours of annual downtime saved by duplicating it. */
+function savings(chain: Group): readonly number[] {
+  const before = buildDiagramView(chain).downtimeHours;
+  return chain.members
+    .slice(0, DEVICES.length)
+    .map(({ id }) => before - buildDiagramView(addInParallel(chain, id)).downtimeHours);
+}
+
+/**
+ * Answers the prediction question: which device of the chain saves the most downtime if it is duplicated? Undefined
+ * until the reader has duplicated one of the devices and changed nothing else.
+ */
+export function bestDevice(chain: Group, now: Group) {
+  const singleDuplications = chain.members
+    .slice(0, DEVICES.length)
+    .map(({ id }) => writeDiagram(addInParallel(chain, id)));
+  if (!singleDuplications.includes(writeDiagram(now))) return undefined;
+  const saved = savings(chain);
+  return DEVICES[saved.indexOf(Math.max(...saved))];
+}
 
 interface Props {
   readonly preset?: BlockDiagramPreset;
@@ -37,7 +96,7 @@ function BlockDiagram({ preset = 'chain', id = 'block-builder' }: Props) {
   const lang = useLang();
   const text = blockDiagramTexts(lang);
   const presets = presetDiagrams(text);
-  const linked = useLinkedSettings(capacityCodec(id, presets[preset]));
+  const linked = useLinkedSettings(diagramCodec(id, presets[preset]));
   const { settings: root, change } = linked;
   const [wanted, select] = useState('');
   const selectedId = selectableId(root, wanted);

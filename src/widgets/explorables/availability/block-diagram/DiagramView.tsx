@@ -1,11 +1,9 @@
 /** Renders the block diagram as nested lists of buttons, so that screen readers get its structure. */
-
-import type { Diagram } from '#availability/diagram.ts';
-import { formatAvailability } from '#availability/notation/percent.ts';
+import type { Diagram, Redundant } from '#availability/diagram.ts';
+import { formatAvailability, formatPercent } from '#availability/notation/percent.ts';
 import type { BlockDiagramView } from '#course/models/block-diagram/model.ts';
 import { type Group, nameOf } from '#course/models/block-diagram/tree.ts';
-import { Status, useLang } from '../../../authoring.ts';
-import { groupRule } from './group-rule.ts';
+import { type Lang, Status, useLang } from '../../../authoring.ts';
 import { blockDiagramTexts } from './texts.ts';
 import type { Dragging } from './useDragging.ts';
 
@@ -25,6 +23,14 @@ export function DiagramView({ group, ...shared }: DiagramViewProps & { readonly 
       ))}
     </ol>
   );
+}
+
+/** Describes a redundant group's rule: how many of its members must work, and the common-cause share β. */
+function groupRule({ required, beta, members }: Redundant, lang: Lang): string {
+  const text = blockDiagramTexts(lang);
+  const count = members.length;
+  const rule = required === 1 ? text('parallelOf', { count }) : text('kOfN', { required, count });
+  return beta === 0 ? rule : `${rule}, ${text('commonCause', { beta: formatPercent(beta, lang) })}`;
 }
 
 function Node({

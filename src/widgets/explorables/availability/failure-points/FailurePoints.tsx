@@ -1,5 +1,4 @@
 /** Lets the reader fail components to find the single points of failure, then add redundancy to remove them. */
-
 import { outcomeOf, QDEVICE_PLACES, singlePointsOf } from '#course/models/architecture/failure-points.ts';
 import {
   announced,
@@ -14,7 +13,6 @@ import {
 } from '../../../authoring.ts';
 import { Drawing, SERVICE_TONES, type View } from './Drawing.tsx';
 import './failure-points.css';
-import { ANSWERS, answerOf } from './guess.ts';
 import {
   codecFor,
   EXAMPLES,
@@ -50,6 +48,24 @@ function Score({ view: { text, outcome, found }, total }: { readonly view: View;
       </span>
     </p>
   );
+}
+
+const ANSWERS = {
+  stages: ['takesOver', 'staysDown'],
+  'dual-node': ['node1', 'qdevice', 'switch1', 'ups1'],
+} as const;
+
+/**
+ * Answers the topic's prediction question. Undefined until PMX1 has failed (`stages`, which compares the
+ * architectures), or a single failure has stopped the service (`dual-node`, which examines the two-node cluster).
+ */
+export function answerOf(topic: Topic, settings: Settings) {
+  const [part, second] = settings.failed;
+  if (second !== undefined || settings.architecture !== 'dual-node') return undefined;
+  const isDown = outcomeOf(settings, settings.failed).service === 'down';
+  if (topic === 'dual-node') return isDown ? ANSWERS[topic].find((answer) => answer === part) : undefined;
+  if (part !== 'node1') return undefined;
+  return isDown ? 'staysDown' : 'takesOver';
 }
 
 function FailurePoints({ preset: topic }: { readonly preset: Topic }) {

@@ -1,7 +1,12 @@
 /** Lets the reader draw outages on a timeline, and derives the availability, MTTF and MTTR from them. */
 import type { TimeUnit } from '#availability/notation/time-unit.ts';
 import { splitLongest } from '#course/models/outage-timeline/edit.ts';
-import { evaluateTimeline, maximumOutages, recordRange } from '#course/models/outage-timeline/model.ts';
+import {
+  evaluateTimeline,
+  maximumOutages,
+  recordRange,
+  type TimelineSettings,
+} from '#course/models/outage-timeline/model.ts';
 import {
   Button,
   Choice,
@@ -12,7 +17,6 @@ import {
   useLinkedSettings,
   withErrorBoundary,
 } from '../../../authoring.ts';
-import { TRENDS, trendAfterSplit } from './guess.ts';
 import { OutageList } from './OutageList.tsx';
 import { Strips } from './Strips.tsx';
 import { type TimelinePreset, timelineCodec, timelinePresets } from './settings.ts';
@@ -22,6 +26,20 @@ import './outage-timeline.css';
 import { MtbfComparison, ObservedFigures } from './ObservedFigures.tsx';
 
 const recordUnits: readonly TimeUnit[] = ['h', 'd', 'a'];
+
+const TRENDS = ['rises', 'same', 'falls'] as const;
+
+/**
+ * Answers the prediction question: how does splitting an outage affect the availability? Undefined unless the current
+ * timeline (`now`) is the initial one (`opening`) with its outage split once.
+ */
+export function trendAfterSplit(opening: TimelineSettings, now: TimelineSettings) {
+  if (JSON.stringify(now) !== JSON.stringify(splitLongest(opening))) return undefined;
+  const difference =
+    evaluateTimeline(now).observed.unavailability - evaluateTimeline(opening).observed.unavailability;
+  if (Math.abs(difference) < 1e-9) return 'same';
+  return difference < 0 ? 'rises' : 'falls';
+}
 
 interface Props {
   readonly preset?: TimelinePreset;

@@ -11,10 +11,36 @@ import {
   toFieldDuration,
 } from '#course/models/outage-timeline/model.ts';
 import { type Lang, useLang } from '../../../authoring.ts';
-import { Strip } from './Strip.tsx';
+import '../../../ui/drawings/tones.css';
+import '../../../ui/drawings/meter.css';
+import type { Outage } from '#availability/observed.ts';
 import { hoursText } from './summary.ts';
 import { timelineTexts } from './texts.ts';
 import { useDrawing } from './useDrawing.ts';
+
+interface StripProps {
+  readonly recordHours: number;
+  readonly outages: readonly Outage[];
+  readonly alt: string;
+  readonly class: string;
+  readonly handlers?: Readonly<Record<string, (event: PointerEvent) => void>>;
+}
+
+/** A horizontal time bar that spans `recordHours`: uptime is plain, downtime is red and hatched. */
+function Strip({ recordHours, outages, alt, class: name, handlers = {} }: StripProps) {
+  const percent = (hours: number) => `${(100 * hours) / recordHours}%`;
+  return (
+    <div class={`draw-track ${name}`} data-tone="healthy" role="img" aria-label={alt} {...handlers}>
+      {outages.map(({ startHours, lengthHours }) => (
+        <span
+          key={startHours}
+          class="strip-down"
+          style={{ left: percent(startHours), width: percent(lengthHours) }}
+        />
+      ))}
+    </div>
+  );
+}
 
 interface Props {
   readonly settings: TimelineSettings;

@@ -3,7 +3,7 @@
  * data loss that a client sees.
  */
 import { architectures } from '#course/three-architectures/architectures.ts';
-import { masterLocations, presetNames } from '#course/three-architectures/timeline.ts';
+import { type FaultPreset, masterLocations, presetNames } from '#course/three-architectures/timeline.ts';
 import {
   Button,
   Choice,
@@ -17,16 +17,15 @@ import {
 } from '../../../authoring.ts';
 import { usePlacedBet } from '../../../study/bet/usePlacedBet.ts';
 import './three-architectures.css';
+import { Steps } from '../../../workbench/timeline/Steps.tsx';
 import { FaultList } from './FaultList.tsx';
-import { ANSWERS, fasterToRecover } from './guess.ts';
 import { Lanes } from './Lanes.tsx';
 import { ResultTable } from './ResultTable.tsx';
 import type { ComparisonResult } from './result.ts';
-import { StepLists } from './StepLists.tsx';
 import { NO_FAULT, presetOf, presetSettings } from './settings.ts';
 import { summaryText } from './summary.ts';
 import { comparisonTexts } from './texts.ts';
-import { useComparison } from './useComparison.ts';
+import { type ShownResults, useComparison } from './useComparison.ts';
 
 interface Props {
   readonly id?: string;
@@ -36,6 +35,40 @@ interface Props {
 
 /** The fault presets that a presenter's clicker steps through, in the order of the slide's speaker notes. */
 const PRESENTATION_PRESETS = ['F3', 'F9', 'F8'] as const;
+
+const ANSWERS = ['dual-node', 'ceph', 'same'] as const;
+
+/** The minimum difference in downtime at which one cluster counts as faster. */
+const LEAD_S = 60;
+
+/**
+ * Answers the prediction question: does the two-node ZFS cluster or the Ceph cluster recover at least a minute
+ * sooner? Undefined until both have been simulated with a plain power cut (preset F3 or F4).
+ */
+export function fasterToRecover(preset: FaultPreset | undefined, { 'dual-node': dual, ceph }: ShownResults) {
+  if ((preset !== 'F3' && preset !== 'F4') || !dual || !ceph) return undefined;
+  if (Math.abs(dual.downtimeS - ceph.downtimeS) < LEAD_S) return 'same';
+  return dual.downtimeS < ceph.downtimeS ? 'dual-node' : 'ceph';
+}
+
+/** A collapsible list of events for each architecture. */
+function StepLists({ results }: { readonly results: ShownResults }) {
+  const text = comparisonTexts(useLang());
+  return (
+    <>
+      {architectures.map((each) => {
+        const steps = results[each]?.steps ?? [];
+        if (steps.length === 0) return null;
+        return (
+          <details key={each} class="arena-steps">
+            <summary>{text('steps', { architecture: text(`architecture.${each}`) })}</summary>
+            <Steps steps={steps} startMs={0} />
+          </details>
+        );
+      })}
+    </>
+  );
+}
 
 function ThreeArchitectures({ id = 'arena', initial }: Props) {
   const lang = useLang();

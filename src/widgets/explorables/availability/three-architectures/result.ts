@@ -4,7 +4,7 @@
  */
 import type { Architecture } from '#course/three-architectures/architectures.ts';
 import type { TimelineRun } from '#course/three-architectures/run.ts';
-import { spanText } from '#i18n/duration.ts';
+import { clockText, spanText } from '#i18n/duration.ts';
 import type { Lang } from '#i18n/language.ts';
 import { typedLine } from '#shell/typed-line.ts';
 import { downtimeMs, missingRecords } from '#simulator/experiments/client-view.ts';
@@ -14,7 +14,6 @@ import { guestLabel } from '#simulator/story/outages.ts';
 import type { StoryStep } from '#simulator/story/step.ts';
 import { storiesOf } from '#simulator/story/stories.ts';
 import { describeStoryStep, type ShownStep } from '../../../workbench/timeline/shown-step.ts';
-import { momentText } from './moment-text.ts';
 import { comparisonTexts } from './texts.ts';
 
 /** A period, in seconds since the timeline began. */
@@ -70,6 +69,11 @@ function secondsSince(startMs: number) {
     sinceS: (sinceMs - startMs) / 1000,
     untilS: (untilMs - startMs) / 1000,
   });
+}
+
+/** Formats a time relative to the start of a timeline: `+04:00`, `+8:04:00`, or `−00:02` for a time before it. */
+export function momentText(ms: number): string {
+  return `${ms < 0 ? '−' : '+'}${clockText(Math.abs(ms))}`;
 }
 
 /** Summarises a run as figures and localised text; `null` if there was no run. */

@@ -1,8 +1,12 @@
 /** The capacity tool: compare the layouts of some disks, and see one's capacity, fault tolerance and expansion options. */
 import { useMemo } from 'preact/hooks';
 import { capacityAdapter } from '#course/models/capacity-calculator/adapter.ts';
+import { capacityOf, effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
+import { writeCommand } from '#course/models/capacity-calculator/command-line.ts';
 import { capacityViewOf } from '#course/models/capacity-calculator/model.ts';
 import { type CapacityPreset, presetDesigns } from '#course/models/capacity-calculator/presets.ts';
+import { blockBytes, type Design } from '#course/models/pool-setup/design.ts';
+import { isData } from '#course/models/pool-setup/purpose.ts';
 import {
   Disclosure,
   LinkedFrame,
@@ -11,23 +15,42 @@ import {
   useLinkedSettings,
   withErrorBoundary,
 } from '../../../authoring.ts';
-import { terminalLink } from '../../../workbench/scene/zfs-sandbox-link.ts';
+import { terminalLink, type ZfsSandboxStart } from '../../../workbench/scene/zfs-sandbox-link.ts';
 import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { CommandField } from './CommandField.tsx';
 import { DesignBoard } from './DesignBoard.tsx';
 import { DesignRows } from './DesignRows.tsx';
 import { DiskFields } from './DiskFields.tsx';
 import { Comparison, Headline } from './Figures.tsx';
-import { capacityOutcome, QUESTION_DESIGN } from './guess.ts';
 import { LayoutTable } from './LayoutTable.tsx';
 import { Panels } from './Panels.tsx';
 import { Properties } from './Properties.tsx';
 import { Refusals } from './Refusals.tsx';
 import { capacityCodec } from './settings.ts';
 import { summaryText } from './summary.ts';
-import { capacityStart } from './terminal-start.ts';
 import { capacityTexts } from './texts.ts';
 import './capacity-calculator.css';
+
+export const QUESTION_DESIGN = presetDesigns['six-raidz2'];
+const SMALL_BLOCK_BYTES = 8192;
+
+/**
+ * Answers the prediction question: how much of the capacity of `QUESTION_DESIGN` is left with 8 KiB blocks? Undefined
+ * until the reader has chosen that size.
+ */
+export function capacityOutcome(design: Design): 'all' | 'most' | 'half' | undefined {
+  if (blockBytes(design) !== SMALL_BLOCK_BYTES) return undefined;
+  const bytesWith = (recordBytes: number) => effectiveBytes(capacityOf({ ...QUESTION_DESIGN, recordBytes }));
+  const share = bytesWith(SMALL_BLOCK_BYTES) / bytesWith(QUESTION_DESIGN.recordBytes);
+  if (share > 0.9) return 'all';
+  return share > 0.6 ? 'most' : 'half';
+}
+
+/** The terminal link's disks and the command that creates the pool; undefined while there is no data vdev. */
+export function capacityStart(design: Design): ZfsSandboxStart | undefined {
+  if (!design.vdevs.some(isData)) return undefined;
+  return { bench: { version: design.version, disks: design.rack }, lines: [writeCommand(design)] };
+}
 
 interface Props {
   readonly preset?: CapacityPreset;

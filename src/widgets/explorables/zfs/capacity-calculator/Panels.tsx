@@ -7,8 +7,7 @@ import { binaryText, Disclosure, decimalText, useLang } from '../../../authoring
 import { Failures } from './Failures.tsx';
 import { NextMoves } from './NextMoves.tsx';
 import './panels.css';
-import { CapacityBreakdown } from './CapacityBreakdown.tsx';
-import { capacityStepsOf } from './capacity-steps.ts';
+import { type CapacityStep, capacityStepsOf } from './capacity-steps.ts';
 import { SectorGrid, SectorLegend } from './SectorGrid.tsx';
 import { capacityTexts } from './texts.ts';
 
@@ -19,6 +18,37 @@ interface Props {
 
 /** The maximum number of distinct vdev geometries for which a block is drawn. */
 const blockLimit = 3;
+
+/** Formats a total, or a change with its typographic sign. */
+function signed(bytes: number, isTotal: boolean, write: (bytes: number) => string): string {
+  return isTotal ? write(bytes) : `${bytes < 0 ? '−' : '+'}${write(Math.abs(bytes))}`;
+}
+
+/** Lists the steps of a ZFS pool's capacity calculation, each with its formula and size. */
+function CapacityBreakdown({ steps }: { readonly steps: readonly CapacityStep[] }) {
+  const lang = useLang();
+  return (
+    <ol class="plain-list vb-way">
+      {steps.map(({ key, label, how, bytes, isTotal }) => (
+        <li key={key} class={isTotal ? 'widget-subtitle' : undefined}>
+          <span class="vb-way-what">
+            {label}
+            {how === '' ? null : (
+              <>
+                {' '}
+                <span class="widget-note">{how}</span>
+              </>
+            )}
+          </span>{' '}
+          <span class="num">
+            {signed(bytes, isTotal, (size) => decimalText(size, lang))}{' '}
+            <span class="widget-note">{signed(bytes, isTotal, (size) => binaryText(size, lang))}</span>
+          </span>
+        </li>
+      ))}
+    </ol>
+  );
+}
 
 export function Panels({ design, view }: Props) {
   const lang = useLang();

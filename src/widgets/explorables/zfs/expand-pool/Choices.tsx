@@ -10,8 +10,11 @@ import { MAX_USED } from '#course/models/pool-setup/rows.ts';
 import { isLarger } from '#simulator/zfs/planner/disk-choice.ts';
 import { vdevName } from '#simulator/zfs/planner/format.ts';
 import { Button, decimalText, Select, Slider, Status } from '../../../authoring.ts';
+import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import { diskSizeText } from '../pool-drawing/texts.ts';
-import { PrintedExpansion } from './PrintedExpansion.tsx';
+import { EMPTY_DRAFT } from './draft.ts';
+import { gameViewOf } from './game-view.ts';
+import { groupsOf } from './groups.ts';
 import { buyText } from './pool-text.ts';
 import type { Question } from './settings.ts';
 import { toolTexts } from './texts.ts';
@@ -38,6 +41,20 @@ const toggle =
       kind === 'remove' ? currentTarget.closest('.pool-choices')?.firstElementChild : currentTarget;
     requestAnimationFrame(() => target?.scrollIntoView({ block: 'nearest' }));
   };
+
+/** Draws the pool after an expansion option, for printed slides, which cannot be stepped through to preview it. */
+function PrintedExpansion({
+  tool,
+  option,
+  label,
+}: {
+  tool: Tool;
+  option: ExpansionOption;
+  label: string;
+}): JSX.Element {
+  const view = gameViewOf(tool.view.position, { draft: EMPTY_DRAFT }, option);
+  return <PoolDrawing label={label} groups={groupsOf(tool.lang, view)} scale={view.pool.scale} />;
+}
 
 function OptionCard({
   tool,

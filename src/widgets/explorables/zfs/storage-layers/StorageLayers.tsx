@@ -1,9 +1,9 @@
 /** Injects one fault into three storage stacks and shows how far the bad data gets. */
-
 import de from '#content/i18n/storage-layers.de.json' with { type: 'json' };
 import en from '#content/i18n/storage-layers.en.json' with { type: 'json' };
 import {
   FAULTS,
+  type Fault,
   LAYERS,
   type Layer,
   ORIGINS,
@@ -14,13 +14,14 @@ import {
 } from '#course/models/architecture/storage-layers.ts';
 import {
   LinkedFrame,
+  oneOf,
+  type SettingsCodec,
   StatusIcon,
   textsFor,
   useLang,
   useLinkedSettings,
   withErrorBoundary,
 } from '../../../authoring.ts';
-import { codec, layersOutcome, type Selection } from './settings.ts';
 import './storage-layers.css';
 
 const RESULT_TONES = { correct: 'healthy', impossible: 'healthy', readError: 'degraded', corrupt: 'failed' };
@@ -39,6 +40,23 @@ function nameOf(stack: Stack, layer: Layer) {
   if (layer === 'fileSystem' && stack !== 'ext4') return 'zfs';
   return layer === 'controller' && stack === 'zfsHba' ? 'hba' : layer;
 }
+
+type Selection = Fault | 'none';
+
+/** Encodes the selected fault in the URL. */
+export const codec: SettingsCodec<Selection> = {
+  id: 'storage-layers',
+  initial: 'lostWrite',
+  opening: 'none',
+  encode: (fault) => ({ fault }),
+  decode: ({ fault }) => oneOf([...FAULTS, 'none']).read(fault ?? codec.initial),
+};
+
+/** The answer to the prediction question: the number of stacks that return correct data after a lost write. */
+export const layersOutcome = (fault: Selection) =>
+  fault === 'lostWrite'
+    ? String(STACKS.filter((stack) => traceFault(stack, fault).result === 'correct').length)
+    : undefined;
 
 function Column({ stack, fault }: { readonly stack: Stack; readonly fault: Selection }) {
   const text = textsFor(useLang(), { de, en });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import * as spof from '../../../../../src/widgets/explorables/availability/failure-points/settings.ts';
 import * as ceph from '../../../../../src/widgets/explorables/cluster/ceph/settings.ts';
-import * as layers from '../../../../../src/widgets/explorables/zfs/storage-layers/settings.ts';
+import * as layers from '../../../../../src/widgets/explorables/zfs/storage-layers/StorageLayers.tsx';
 import type { SettingsCodec } from '../../../../../src/widgets/ui/frame/useLinkedSettings.ts';
 
 function expectRoundTrip<Settings>(codec: SettingsCodec<Settings>, examples: readonly Settings[]) {

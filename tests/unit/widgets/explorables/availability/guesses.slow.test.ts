@@ -7,29 +7,31 @@ import { faultResults } from '../../../../../src/site/worlds/fault-runs.ts';
 import {
   bestDevice,
   DEVICES,
-} from '../../../../../src/widgets/explorables/availability/block-diagram/guess.ts';
+} from '../../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
 import { presetDiagrams } from '../../../../../src/widgets/explorables/availability/block-diagram/presets.ts';
 import { blockDiagramTexts } from '../../../../../src/widgets/explorables/availability/block-diagram/texts.ts';
-import { answerOf } from '../../../../../src/widgets/explorables/availability/failure-points/guess.ts';
+import { answerOf } from '../../../../../src/widgets/explorables/availability/failure-points/FailurePoints.tsx';
 import {
   codecFor,
   withPartToggled,
 } from '../../../../../src/widgets/explorables/availability/failure-points/settings.ts';
-import { allowedDowntimeAnswer } from '../../../../../src/widgets/explorables/availability/nines-ruler/guess.ts';
-import { rulerCodec } from '../../../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
-import { trendAfterSplit } from '../../../../../src/widgets/explorables/availability/outage-timeline/guess.ts';
+import {
+  allowedDowntimeAnswer,
+  rulerCodec,
+} from '../../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
+import { trendAfterSplit } from '../../../../../src/widgets/explorables/availability/outage-timeline/OutageTimeline.tsx';
 import { timelinePresets } from '../../../../../src/widgets/explorables/availability/outage-timeline/settings.ts';
-import { outageFreeYearsAnswer } from '../../../../../src/widgets/explorables/availability/thousand-years/guess.ts';
 import { summarise } from '../../../../../src/widgets/explorables/availability/thousand-years/model.ts';
 import {
   requestOf,
   yearsCodec,
 } from '../../../../../src/widgets/explorables/availability/thousand-years/settings.ts';
-import { fasterToRecover } from '../../../../../src/widgets/explorables/availability/three-architectures/guess.ts';
+import { outageFreeYearsAnswer } from '../../../../../src/widgets/explorables/availability/thousand-years/Years.tsx';
 import {
   NO_FAULT,
   presetOf,
 } from '../../../../../src/widgets/explorables/availability/three-architectures/settings.ts';
+import { fasterToRecover } from '../../../../../src/widgets/explorables/availability/three-architectures/ThreeArchitectures.tsx';
 
 const text = blockDiagramTexts('en');
 const diagrams = presetDiagrams(text);

@@ -19,7 +19,7 @@ import * as flip from '../../../../../src/widgets/explorables/zfs/bit-flip/setti
 import * as cut from '../../../../../src/widgets/explorables/zfs/power-cut/settings.ts';
 import * as rebuild from '../../../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
 import * as shared from '../../../../../src/widgets/explorables/zfs/shared-blocks/settings.ts';
-import * as layers from '../../../../../src/widgets/explorables/zfs/storage-layers/settings.ts';
+import * as layers from '../../../../../src/widgets/explorables/zfs/storage-layers/StorageLayers.tsx';
 
 it('the mirror guess is resolved once the flipped copy has been read', () => {
   const after = (...actions: MirrorAction[]) =>

@@ -4,9 +4,9 @@ import { byKey } from '../../../../../src/course/quiz/local-bank.ts';
 import { rightAnswer } from '../../../../../src/course/quiz/right-answer.ts';
 import { retiredBank } from '../../../../../src/site/quizzes/bank.ts';
 import { LessonAnswerCards } from '../../../../../src/site/quizzes/LessonAnswerCards.tsx';
+import { QuestionReview } from '../../../../../src/widgets/study/quiz/AnswerReview.tsx';
 import { Entry } from '../../../../../src/widgets/study/quiz/Entry.tsx';
 import { QuestionFields } from '../../../../../src/widgets/study/quiz/QuestionFields.tsx';
-import { QuestionReview } from '../../../../../src/widgets/study/quiz/QuestionReview.tsx';
 import { htmlIn } from '../../../support/language.ts';
 
 const questions = [...byKey(retiredBank('en')).values()];

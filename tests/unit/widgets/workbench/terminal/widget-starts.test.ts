@@ -15,13 +15,13 @@ import { vdevName as shownName } from '../../../../../src/simulator/zfs/planner/
 import { wholeDiskBytes } from '../../../../../src/simulator/zfs/vdev/device.ts';
 import { vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
-import { capacityStart } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/terminal-start.ts';
+import { capacityStart } from '../../../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import { sandboxStart } from '../../../../../src/widgets/explorables/zfs/expand-pool/Details.tsx';
 import {
   REMOVALS,
   removalCodec,
 } from '../../../../../src/widgets/explorables/zfs/expand-pool/removal-link.ts';
-import { fillStart } from '../../../../../src/widgets/explorables/zfs/fill-level/terminal-start.ts';
+import { fillStart } from '../../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
 import { openSessions } from '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import {
   decodeZfsSandboxStart,

@@ -8,14 +8,14 @@ import {
 import { readDiagram, writeDiagram } from '../../../../../../src/course/models/block-diagram/notation.ts';
 import { nameOf } from '../../../../../../src/course/models/block-diagram/tree.ts';
 import {
+  selectionText,
+  summaryText,
+} from '../../../../../../src/widgets/explorables/availability/block-diagram/BlockDiagram.tsx';
+import {
   type BlockDiagramPreset,
   paletteBlock,
   presetDiagrams,
 } from '../../../../../../src/widgets/explorables/availability/block-diagram/presets.ts';
-import {
-  selectionText,
-  summaryText,
-} from '../../../../../../src/widgets/explorables/availability/block-diagram/summary.ts';
 import { blockDiagramTexts } from '../../../../../../src/widgets/explorables/availability/block-diagram/texts.ts';
 
 const text = blockDiagramTexts('de');

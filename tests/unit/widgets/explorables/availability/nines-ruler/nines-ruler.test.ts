@@ -8,6 +8,10 @@ import {
   rulerViewOf,
 } from '../../../../../../src/widgets/explorables/availability/nines-ruler/model.ts';
 import {
+  rulerCodec,
+  summaryText,
+} from '../../../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
+import {
   availabilityAt,
   CLASS_SCALE,
   NINES_SCALE,
@@ -15,8 +19,6 @@ import {
   sliderStepOf,
   stepCount,
 } from '../../../../../../src/widgets/explorables/availability/nines-ruler/scale.ts';
-import { rulerCodec } from '../../../../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
-import { summaryText } from '../../../../../../src/widgets/explorables/availability/nines-ruler/summary.ts';
 import type { Fields } from '../../../../../../src/widgets/ui/frame/fragment.ts';
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');

@@ -5,8 +5,10 @@ import {
   wholeAxis,
   zoomedAxisOf,
 } from '../../../../../../src/widgets/explorables/availability/three-architectures/axis.ts';
-import { momentText } from '../../../../../../src/widgets/explorables/availability/three-architectures/moment-text.ts';
-import type { ArchitectureResult } from '../../../../../../src/widgets/explorables/availability/three-architectures/result.ts';
+import {
+  type ArchitectureResult,
+  momentText,
+} from '../../../../../../src/widgets/explorables/availability/three-architectures/result.ts';
 import {
   comparisonCodec,
   presetOf,

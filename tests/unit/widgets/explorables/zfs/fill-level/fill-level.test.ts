@@ -10,8 +10,8 @@ import {
 import { type FillSettings, fillView, runOf } from '../../../../../../src/course/models/fill-level/model.ts';
 import { fileKindNames } from '../../../../../../src/course/models/fill-level/workload.ts';
 import { lengthOf } from '../../../../../../src/simulator/zfs/space/ranges.ts';
+import { summaryText } from '../../../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
 import { fillCodec, nextSeed } from '../../../../../../src/widgets/explorables/zfs/fill-level/settings.ts';
-import { summaryText } from '../../../../../../src/widgets/explorables/zfs/fill-level/summary.ts';
 
 const codec = fillCodec('fill-level');
 const first = codec.initial;
