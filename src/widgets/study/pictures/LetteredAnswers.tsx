@@ -1,6 +1,5 @@
 /** Lists the answer options of an audience question with the letters A, B, C…, and can mark the right one. */
 import { Check } from 'lucide-preact';
-import type { JSX } from 'preact';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pictureTexts } from './texts.ts';
 import './lettered-answers.css';
@@ -15,7 +14,7 @@ interface Props {
   readonly name?: string;
 }
 
-export function LetteredAnswers({ answers, right, name }: Props): JSX.Element {
+export function LetteredAnswers({ answers, right, name }: Props) {
   const lang = useLang();
   const choice = (letter: string, answer: string) => (
     <label>

@@ -1,6 +1,5 @@
 /** Every question of a finished test, with the answer that was given and the explanation. */
 import { Check, Minus, X } from 'lucide-preact';
-import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { type Answer, finalGrade, isSkipped } from '../../../course/quiz/grade.ts';
 import { moduleOfKey } from '../../../course/quiz/key.ts';
@@ -62,7 +61,7 @@ function Item({
   answers,
   unanswered,
   question,
-}: Props & { readonly question: LocalQuestion }): JSX.Element {
+}: Props & { readonly question: LocalQuestion }) {
   const text = quizTexts(useLang());
   const [isOpen, setOpen] = useState(false);
   const number = keys.indexOf(question.id) + 1;
@@ -98,7 +97,7 @@ function Item({
   );
 }
 
-export function AnswerReview(props: Props): JSX.Element {
+export function AnswerReview(props: Props) {
   const { keys, missed, modules = [...new Set(keys.map(moduleOfKey))] } = props;
   const text = quizTexts(useLang());
   const [showsAll, setShowsAll] = useState(missed.length === 0);

@@ -22,7 +22,7 @@ interface Props extends QuizSpec {
   readonly skipsOldResult?: boolean;
 }
 
-function Quiz(props: Props): JSX.Element {
+function Quiz(props: Props) {
   const { lang, size, quiz, title, lessons = [], onClose, skipsOldResult } = props;
   const { record } = useProgress();
   const text = quizTexts(lang);

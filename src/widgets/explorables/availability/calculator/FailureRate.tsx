@@ -1,5 +1,4 @@
 /** Lets the availability calculator accept an annual failure rate (AFR) as the MTBF, and show the odds of a failure. */
-import type { JSX } from 'preact';
 import { failureChance, isRateText, mtbfHoursOf, readFailureRate } from '#availability/failure-rate.ts';
 import { accepted, rangeIssue, refused } from '#availability/issue.ts';
 import { formatDuration, spellDuration } from '#availability/notation/duration.ts';
@@ -44,7 +43,7 @@ export function rateNotation(lang: Lang): AlternativeNotation {
   };
 }
 
-export function FailureRate({ linked }: PartProps): JSX.Element {
+export function FailureRate({ linked }: PartProps) {
   const lang = useLang();
   const text = calculatorTexts(lang);
   const { settings, field } = linked;

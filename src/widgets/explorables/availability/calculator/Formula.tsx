@@ -1,5 +1,4 @@
 /** Shows the availability formula in symbols, with the reader's numbers, and with its result. */
-import type { JSX } from 'preact';
 import type { Expression } from '#availability/expression.ts';
 import { repairOf } from '#course/models/calculator/values.ts';
 import { ExpressionMath, useLang } from '../../../authoring.ts';
@@ -25,7 +24,7 @@ function withMtbf(expression: Expression): Expression {
   }
 }
 
-export function Formula({ linked: { settings }, view }: ResultProps): JSX.Element | null {
+export function Formula({ linked: { settings }, view }: ResultProps) {
   const lang = useLang();
   const expression = repairOf(settings).steps.at(-1)?.expression;
   if (!expression) return null;

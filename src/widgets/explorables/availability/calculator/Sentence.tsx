@@ -1,5 +1,4 @@
 /** Renders the availability calculator's MTBF and MTTR inputs as the gaps of a sentence. */
-import type { JSX } from 'preact';
 import { timeUnits } from '#availability/notation/time-unit.ts';
 import { type CalculatorView, timeRange } from '#course/models/calculator/model.ts';
 import { shownTime } from '#course/models/calculator/values.ts';
@@ -15,7 +14,7 @@ interface Props extends PartProps {
   readonly view: CalculatorView;
 }
 
-export function Sentence(props: Props): JSX.Element {
+export function Sentence(props: Props) {
   return (
     <div class="field-sentence calc-sentence">
       <Time {...props} time="mtbf" />
@@ -24,7 +23,7 @@ export function Sentence(props: Props): JSX.Element {
   );
 }
 
-function Time({ linked, view, time }: Props & { readonly time: Offer }): JSX.Element {
+function Time({ linked, view, time }: Props & { readonly time: Offer }) {
   const lang = useLang();
   const text = calculatorTexts(lang);
   const { settings } = linked;

@@ -2,7 +2,6 @@
  * The cases that a presenter's clicker steps through: the initial values, a slow repair, and four nines. A slide
  * compares their downtimes as bars.
  */
-import type { JSX } from 'preact';
 import { formatHours, spellDuration } from '#availability/notation/duration.ts';
 import { type CalculatorSettings, calculate } from '#course/models/calculator/model.ts';
 import { shownTime } from '#course/models/calculator/values.ts';
@@ -15,10 +14,7 @@ import { calculatorPresets } from './settings.ts';
 import './slide.css';
 import { calculatorTexts } from './texts.ts';
 
-export function Steps({
-  linked,
-  initial,
-}: PartProps & { readonly initial: CalculatorSettings }): JSX.Element {
+export function Steps({ linked, initial }: PartProps & { readonly initial: CalculatorSettings }) {
   const lang = useLang();
   const text = calculatorTexts(lang);
   const slow = calculatorPresets['slow-repair'];

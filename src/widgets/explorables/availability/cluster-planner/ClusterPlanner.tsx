@@ -1,5 +1,4 @@
 /** Renders the tool "Plan a cluster", which recommends an architecture and hardware for a workload, RTO and RPO. */
-import type { JSX } from 'preact';
 import { excessOf, planCluster } from '#course/models/cluster-planner/plan.ts';
 import type { Architecture } from '#course/three-architectures/architectures.ts';
 import {
@@ -38,7 +37,7 @@ function chooserNotice(lang: Lang, { unused }: Settings): string | undefined {
   );
 }
 
-function ClusterPlanner({ preset, plugRuns }: Props): JSX.Element {
+function ClusterPlanner({ preset, plugRuns }: Props) {
   const lang = useLang();
   const text = plannerTexts(lang);
   const linked = useLinkedSettings(plannerCodec(preset));

@@ -1,5 +1,4 @@
 /** Renders the cluster planner's inputs for an amount with a unit and for a price. */
-import type { JSX } from 'preact';
 import { readQuantity } from '#availability/notation/quantity.ts';
 import {
   fieldNote,
@@ -23,11 +22,7 @@ interface AmountProps extends NumberFieldProps {
   readonly example: number;
 }
 
-export function AmountField({
-  amount: { unit, symbol, range },
-  example,
-  ...field
-}: AmountProps): JSX.Element {
+export function AmountField({ amount: { unit, symbol, range }, example, ...field }: AmountProps) {
   const lang = useLang();
   const format = (value: number): string => withSymbol(lang, value, symbol);
   return (
@@ -52,7 +47,7 @@ interface PriceProps extends PlannerProps {
   readonly label: string;
 }
 
-export function PriceField({ linked, name, label }: PriceProps): JSX.Element {
+export function PriceField({ linked, name, label }: PriceProps) {
   const lang = useLang();
   const { id, value, onChange } = linked.field(name);
   const format = (money: Money | undefined): string => (money ? moneyText(lang, money) : '');

@@ -1,5 +1,4 @@
 /** Renders the cluster planner's shopping list and caveats, and the header and footer of its printed proposal. */
-import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { needsSpare } from '#course/models/cluster-planner/needs.ts';
 import type { Plan } from '#course/models/cluster-planner/plan.ts';
@@ -36,7 +35,7 @@ const PARTS = {
   ceph: ['buy.ceph', 'buy.boot.ceph', 'buy.ssds', 'buy.network.ceph', 'buy.backup'],
 } as const;
 
-export function PartsAndGaps({ plan }: Props): JSX.Element {
+export function PartsAndGaps({ plan }: Props) {
   const lang = useLang();
   const text = plannerTexts(lang);
   const { recommended } = plan;
@@ -85,7 +84,7 @@ function useSender(): Record<'company' | 'logo' | 'date', string> | undefined {
   }, [isRunning, isPrinting, lang]);
 }
 
-export function PrintedHead({ plan }: Props): JSX.Element {
+export function PrintedHead({ plan }: Props) {
   const lang = useLang();
   const text = plannerTexts(lang);
   const { vms, memoryGb } = plan.needs;
@@ -103,7 +102,7 @@ export function PrintedHead({ plan }: Props): JSX.Element {
   );
 }
 
-export function PrintedFoot({ linked: { settings } }: PlannerProps): JSX.Element {
+export function PrintedFoot({ linked: { settings } }: PlannerProps) {
   const lang = useLang();
   const text = plannerTexts(lang);
   const address = useSender() && publicAddress(toolPath(lang, settings));

@@ -1,5 +1,4 @@
 /** A scale of nines on which the reader chooses an availability, marked with the course's four classes. */
-import type { JSX } from 'preact';
 import { type SlideClass, slideClasses } from '#availability/classes.ts';
 import { formatHours } from '#availability/notation/duration.ts';
 import { formatPercentExactly } from '#availability/notation/percent.ts';
@@ -26,7 +25,7 @@ interface Props {
 
 const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
-export function Ruler(props: Props): JSX.Element {
+export function Ruler(props: Props) {
   const { unavailability, comparison } = props;
   const text = rulerTexts(useLang());
   const scale = comparison ? CLASS_SCALE : NINES_SCALE;
@@ -88,12 +87,7 @@ export function Ruler(props: Props): JSX.Element {
   );
 }
 
-function ClassLabel({
-  unavailability,
-  comparison,
-  onChange,
-  row,
-}: Props & { readonly row: SlideClass }): JSX.Element {
+function ClassLabel({ unavailability, comparison, onChange, row }: Props & { readonly row: SlideClass }) {
   const lang = useLang();
   const limit = fromAvailability(row.availability).unavailability;
   return (

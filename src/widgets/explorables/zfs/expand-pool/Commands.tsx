@@ -1,5 +1,4 @@
 /** Renders the `zpool` commands in "Expand a ZFS pool" with a copy button, and the error message if ZFS refuses them. */
-import type { JSX } from 'preact';
 import { CopyButton, useLang } from '../../../authoring.ts';
 import { ForceNote } from '../pool-setup/ForceNote.tsx';
 import { toolTexts } from './texts.ts';
@@ -11,7 +10,7 @@ interface Props {
   readonly refusal?: string | undefined;
 }
 
-export function Commands({ lines, copied, refusal }: Props): JSX.Element | null {
+export function Commands({ lines, copied, refusal }: Props) {
   const text = toolTexts(useLang());
   if (lines.length === 0 && !refusal) return null;
   return (

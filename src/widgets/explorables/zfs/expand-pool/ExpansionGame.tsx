@@ -1,5 +1,4 @@
 /** Implements the MDX tag `<ExpansionGame>`: "Expand a ZFS pool" with a puzzle, or an example pool for level `free`. */
-import type { JSX } from 'preact';
 import type { Game } from '#course/models/expand-pool/game.ts';
 import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
 import { withErrorBoundary } from '../../../authoring.ts';
@@ -17,7 +16,7 @@ function ExpansionGame({
   hasWays = false,
   level = hasWays ? 'free' : 'protect',
   id = 'expansion-game',
-}: Props): JSX.Element {
+}: Props) {
   const codec = toolCodec(id, { level, setup: EXAMPLE, version: '2.4', moves: [] });
   return <ExpandPool codec={codec} hasClickerSteps={hasWays} />;
 }

@@ -1,5 +1,4 @@
 /** The part of the pool tool below the result: the commands, the buttons to apply or undo, and the collapsed details. */
-import type { JSX } from 'preact';
 import { stepOf, stepsOf, withFacts } from '#course/models/expand-pool/commands.ts';
 import { poolSurvival } from '#course/models/expand-pool/failure.ts';
 import { LEVEL_IDS, POOL } from '#course/models/expand-pool/levels.ts';
@@ -38,7 +37,7 @@ function stepsTo({ position, change, attempts, draft: { move } }: GameView): Ste
 }
 
 /** The buttons use `aria-disabled`, so that they keep the focus. */
-function PuzzleButtons({ tool }: Props): JSX.Element {
+function PuzzleButtons({ tool }: Props) {
   const { position, draft, canRun, hasHint } = tool.view;
   const { hint, status } = position;
   const text = toolTexts(tool.lang);
@@ -66,7 +65,7 @@ function PuzzleButtons({ tool }: Props): JSX.Element {
   );
 }
 
-function Buttons({ tool }: Props): JSX.Element {
+function Buttons({ tool }: Props) {
   const { view } = tool;
   const { position, draft, failed, change, canRun } = view;
   const text = toolTexts(tool.lang);
@@ -102,7 +101,7 @@ function Buttons({ tool }: Props): JSX.Element {
   );
 }
 
-export function NextSteps({ tool }: Props): JSX.Element {
+export function NextSteps({ tool }: Props) {
   const { lang, linked, view, extras, otherChange } = tool;
   const { position, draft, attempt, change } = view;
   const text = toolTexts(lang);

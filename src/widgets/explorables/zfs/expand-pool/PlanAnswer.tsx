@@ -28,7 +28,7 @@ interface NewPoolProps {
   readonly rebuild: Rebuild;
 }
 
-function NewPool({ tool, task, rebuild }: NewPoolProps): JSX.Element {
+function NewPool({ tool, task, rebuild }: NewPoolProps) {
   const { lang } = tool;
   const text = extraTexts(lang);
   const { missingDisks } = rebuild;

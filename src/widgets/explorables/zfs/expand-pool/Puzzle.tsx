@@ -1,5 +1,4 @@
 /** The choice among the puzzles, and the task, goal and score of the open one. */
-import type { JSX } from 'preact';
 import { type Requirement, requirementsOf } from '#course/models/expand-pool/goal.ts';
 import { LEVEL_IDS } from '#course/models/expand-pool/levels.ts';
 import { decimalText, type Lang, Select, StatusIcon } from '../../../authoring.ts';
@@ -23,7 +22,7 @@ export function briefingOf(tool: Tool): string[] {
   return level === 'free' ? [] : [toolTexts(tool.lang)(`task.${level}`), ...requirements];
 }
 
-export function Puzzle({ tool }: { readonly tool: Tool }): JSX.Element {
+export function Puzzle({ tool }: { readonly tool: Tool }) {
   const { lang, linked, view } = tool;
   const { accepted, par = '–' } = view.position;
   const text = toolTexts(lang);
