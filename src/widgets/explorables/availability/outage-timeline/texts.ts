@@ -2,6 +2,4 @@ import de from '#content/i18n/outage-timeline.de.json' with { type: 'json' };
 import en from '#content/i18n/outage-timeline.en.json' with { type: 'json' };
 import { type Lang, textsFor } from '../../../authoring.ts';
 
-export type TimelineText = keyof typeof de;
-
 export const timelineTexts = (lang: Lang) => textsFor(lang, { de, en });
