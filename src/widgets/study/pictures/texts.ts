@@ -3,5 +3,5 @@ import en from '#content/i18n/pictures.en.json' with { type: 'json' };
 import type { Lang } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';
 
-/** The texts that all picture questions share. Each family has its own file. */
+/** Returns the translated texts that all types of picture question share. */
 export const pictureTexts = (lang: Lang) => textsFor(lang, { de, en });

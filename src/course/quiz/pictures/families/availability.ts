@@ -1,4 +1,8 @@
-/** Availability: the best outage record, the one that keeps a promise, or the part of a chain that is worth doubling. */
+/**
+ * Generates quiz questions on availability, in three forms: which of three shops has the least downtime (`records`),
+ * which meets an SLA (`promise`), and which part of a chain gains most from redundancy (`chain`). `facts` are the
+ * parameters of one question, and each of its rows, a shop or a part, is an answer option.
+ */
 import * as z from 'zod/mini';
 import de from '../../../../../content/i18n/picture-availability.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/picture-availability.en.json' with { type: 'json' };
@@ -16,13 +20,14 @@ const PARTS = ['ups', 'router', 'switch', 'server'] as const;
 const CITIES = ['Oslo', 'Riga', 'Bern'] as const;
 const MINUTES = [1, 2, 5, 10, 15, 20, 30, 60, 120, 180, 240, 360, 480, 720, 1440] as const;
 const OUTAGES = [1, 2, 3, 4, 6, 10, 12] as const;
-const PROMISES = [99.5, 99.9, 99.99] as const;
+const SLA_PERCENTS = [99.5, 99.9, 99.99] as const;
 const PERCENTS = [99, 99.5, 99.9, 99.95, 99.99] as const;
-/** The factor by which the answer must be apart from its rivals, so that a rough estimate finds it. */
+/** The right answer must differ from the others, or from the SLA, by this factor, so that an estimate finds it. */
 const MARGINS = { records: 1.5, promise: 1.3, chain: 1.9 } as const;
 
 const record = { outages: z.literal(OUTAGES), minutes: z.literal(MINUTES) };
 const records = z.array(z.strictObject(record)).check(z.length(3));
+/** `doubled` means that the part is redundant: two devices run in parallel. */
 const device = { part: z.enum(PARTS), doubled: z.optional(z.literal(true)) };
 /** A part has an outage record, an MTBF in years and an MTTR, or an availability. */
 const part = z.union([
@@ -30,17 +35,17 @@ const part = z.union([
   z.strictObject({ ...device, years: z.literal([2, 3, 4]), minutes: record.minutes }),
   z.strictObject({ ...device, percent: z.literal(PERCENTS) }),
 ]);
-const anyCase = z.union([
+const anyForm = z.union([
   z.strictObject({ form: z.literal('records'), rows: records }),
-  z.strictObject({ form: z.literal('promise'), percent: z.literal(PROMISES), rows: records }),
+  z.strictObject({ form: z.literal('promise'), percent: z.literal(SLA_PERCENTS), rows: records }),
   z.strictObject({ form: z.literal('chain'), rows: z.array(part).check(z.minLength(3), z.maxLength(4)) }),
 ]);
-export type AvailabilityFacts = z.infer<typeof anyCase>;
+export type AvailabilityFacts = z.infer<typeof anyForm>;
 export type Row = AvailabilityFacts['rows'][number];
 
 export const isDoubled = (row: Row): boolean => 'doubled' in row;
 
-/** The hours of downtime a year that a promise allows. */
+/** The hours of downtime a year that an SLA allows. */
 export const budgetOf = (percent: number): number => (1 - percent / 100) * yearHours.common;
 
 /** Hours of downtime a year, with `added` more devices in parallel. */
@@ -53,7 +58,7 @@ export function downtimeOf(row: Row, added = 0): number {
 
 export const savingOf = (row: Row): number => downtimeOf(row) - downtimeOf(row, 1);
 
-/** The position of the right row, -1 for none, or undefined if the answer is not clear. */
+/** The index of the correct row, -1 if no row meets the SLA, or undefined if the result is too close to ask. */
 export function rightRow(facts: AvailabilityFacts): number | undefined {
   const margin = MARGINS[facts.form];
   if (facts.form === 'promise') {
@@ -92,6 +97,7 @@ export function figureOf(row: Row, lang: Lang): string {
   return text.plural('part' in row ? 'yearly' : 'outages', row.outages, { length });
 }
 
+/** Words the question, its answer options and their explanations. */
 function ask(facts: AvailabilityFacts, lang: Lang): AskedCase {
   const text = availabilityTexts(lang);
   const { form } = facts;
@@ -132,14 +138,14 @@ function ask(facts: AvailabilityFacts, lang: Lang): AskedCase {
   };
 }
 
-const schema = anyCase.check(
+const schema = anyForm.check(
   z.refine((facts) => rightRow(facts) !== undefined),
   z.refine(
     ({ rows }) => new Set(rows.map((row, at) => ('part' in row ? row.part : at))).size === rows.length,
   ),
 );
 
-/** Doubles a part or takes its double away, or else changes the length of a shop's outages as little as possible. */
+/** Builds the follow-up question: toggles a part's redundancy or changes an outage length until the answer differs. */
 function twin(facts: AvailabilityFacts, lang: Lang): Twin<AvailabilityFacts> | undefined {
   const text = availabilityTexts(lang);
   const rows: readonly Row[] = facts.rows;
@@ -166,6 +172,7 @@ function twin(facts: AvailabilityFacts, lang: Lang): Twin<AvailabilityFacts> | u
 
 export const availability: Family<AvailabilityFacts> = { schema, ask, twin };
 
+/** For the build: `draw` samples a random question of a difficulty level, and questions of equal `shape` are duplicates. */
 export const availabilityCases: CaseSource<AvailabilityFacts> = {
   family: availability,
   draw(level, { int, pick, shuffle }) {
@@ -176,21 +183,22 @@ export const availabilityCases: CaseSource<AvailabilityFacts> = {
       const lengths = three(MINUTES.slice(first, first + 6)).toSorted((a, b) => b - a);
       const counts = three(OUTAGES).toSorted((a, b) => a - b);
       const rows = shuffle(counts.map((outages, at) => ({ outages, minutes: lengths[at] })));
-      const form = level === 1 ? { form: 'records' } : { form: 'promise', percent: pick(PROMISES) };
+      const form = level === 1 ? { form: 'records' } : { form: 'promise', percent: pick(SLA_PERCENTS) };
       return schema.safeParse({ ...form, rows }).data;
     }
-    const left = level === 2 ? int(0, 3) : -1;
-    const parts = PARTS.filter((_, at) => at !== left);
+    const omitted = level === 2 ? int(0, 3) : -1;
+    const parts = PARTS.filter((_, at) => at !== omitted);
     const doubled = shuffle(parts).slice(0, level === 2 ? int(0, 1) : int(1, 2));
     const rows = parts.map((part) => {
       const percent = { percent: pick(PERCENTS) };
       const yearly = { outages: pick([1, 2, 3, 4]), minutes: pick([15, 30, 60, 120, 240, 480]) };
-      const means = { years: pick([2, 3, 4]), minutes: pick([240, 480, 720, 1440]) };
-      const figure = [percent, yearly, means][int(0, level - 1)];
+      const mtbfAndMttr = { years: pick([2, 3, 4]), minutes: pick([240, 480, 720, 1440]) };
+      const figure = [percent, yearly, mtbfAndMttr][int(0, level - 1)];
       return { part, ...figure, ...(doubled.includes(part) && { doubled: true }) };
     });
     return schema.safeParse({ form: 'chain', rows }).data;
   },
+  // `part: 0` blanks the device's name, so that only the figures count.
   shape: ({ rows, ...form }) =>
     JSON.stringify([form, rows.map((row) => JSON.stringify({ ...row, part: 0 })).sort()]),
   brokenParts: () => 0,

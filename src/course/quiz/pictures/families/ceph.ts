@@ -1,4 +1,7 @@
-/** Which node's failure stops Ceph's writes? They need `min_size` copies, and a majority of the monitors. */
+/**
+ * Generates quiz questions that ask which node's failure would stop writes to a Ceph pool. Writes need `min_size`
+ * copies and a majority of the monitors. `facts` are the parameters of one question, and `ask` words it.
+ */
 import * as z from 'zod/mini';
 import de from '#content/i18n/picture-ceph.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-ceph.en.json' with { type: 'json' };
@@ -26,7 +29,7 @@ export interface CephNode {
   readonly disk: 'osd' | 'failed' | 'none';
 }
 
-/** The picture for readers who have not met monitors, OSDs and `min_size` speaks of nodes, disks and copies. */
+/** `plain` wording says nodes, disks and copies, for learners who do not know monitors, OSDs and `min_size` yet. */
 export const wordingOf = ({ nodes }: CephFacts): 'plain' | 'full' =>
   nodes.some((node) => node.includes('mon')) ? 'full' : 'plain';
 
@@ -38,7 +41,7 @@ export const cephNodesOf = (facts: CephFacts): readonly CephNode[] =>
     disk: node.endsWith('osd') ? 'osd' : node.endsWith('failed') ? 'failed' : 'none',
   }));
 
-/** The cluster right after the node has failed, or without a node, as it is. `copies` are the fewest of any data. */
+/** The state right after `node` fails, or the current state without that argument. `copies` is the worst case. */
 function stateWithout(facts: CephFacts, node?: CephNode) {
   const { size, minSize, noout } = facts;
   const nodes = cephNodesOf(facts);
@@ -59,8 +62,9 @@ export const failuresOf = (facts: CephFacts): readonly CephFailure[] =>
   cephNodesOf(facts).flatMap((node) => (node.isOff ? [] : { node, ...stateWithout(facts, node) }));
 
 /**
- * Refuses what the picture cannot decide. Without Corosync's quorum, HA may reset the nodes. A single OSD cannot get a
- * failed one marked down for 15 minutes. Without monitors, connected clients go on writing as long as no OSD fails.
+ * Rejects cases whose answer the picture does not determine. Without Corosync's quorum, HA may reset the nodes. A
+ * single OSD cannot get a failed one marked down for 15 minutes. Without monitors, clients keep writing until an OSD
+ * fails.
  */
 function canAsk(facts: CephFacts): boolean {
   const { size, minSize, noout } = facts;
@@ -125,6 +129,7 @@ function ask(facts: CephFacts, lang: Lang): AskedCase {
   };
 }
 
+/** Builds the follow-up question: the same cluster with one change that alters the answer. */
 function twin(facts: CephFacts, lang: Lang): Twin<CephFacts> | undefined {
   const text = cephTexts(lang);
   const { noout, ...healed } = facts;
@@ -140,7 +145,7 @@ function twin(facts: CephFacts, lang: Lang): Twin<CephFacts> | undefined {
     ...[2, 3, 1].map((minSize) => ({ facts: { ...facts, minSize }, label: text('twin.min', { minSize }) })),
     ...changed('osd', 'failed'),
   ];
-  // The change must decide about a node other than the changed one.
+  // The change must alter the answer for a node other than the changed one.
   const decides = (other: CephFacts): boolean =>
     cephNodesOf(facts)
       .filter(({ isOff }, at) => !isOff && facts.nodes[at] === other.nodes[at])
@@ -150,6 +155,7 @@ function twin(facts: CephFacts, lang: Lang): Twin<CephFacts> | undefined {
 
 export const ceph: Family<CephFacts> = { schema, ask, twin };
 
+/** For the build: `draw` samples a random question of a difficulty level, and questions of equal `shape` are duplicates. */
 export const cephCases: CaseSource<CephFacts> = {
   family: ceph,
   draw(level, random) {

@@ -1,4 +1,8 @@
-/** Data loss: which orders the replica has when its source dies, after slow and failed replication runs. */
+/**
+ * Generates quiz questions on data loss with ZFS replication. An example VM takes numbered orders while replication
+ * runs finish, fail or are still running. Its node then crashes, and the learner picks the last order on the replica.
+ * `facts` are the parameters of one question, and `ask` words it.
+ */
 import * as z from 'zod/mini';
 import de from '../../../../../content/i18n/picture-data-loss.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/picture-data-loss.en.json' with { type: 'json' };
@@ -10,11 +14,11 @@ import { type AskedCase, type CaseSource, type Family, NONE } from '../family.ts
 
 export const dataLossTexts = (lang: Lang) => textsFor(lang, { de, en });
 
-/** In seconds. A run is slow if an order arrives during it, and the crash follows the start of the last run. */
+/** In seconds. The first run starts at 10:00, and the crash comes `crash` after the start of the last run. */
 const TIMES = { first: 600 * 60, interval: 300, quick: 10, slow: 180, crash: 240 } as const;
 
 const orderCount = () => z.int().check(z.gte(0), z.lte(6));
-/** `start` and `end` count the orders that have arrived by then. */
+/** One replication run. `start` and `end` are the numbers of orders that have arrived when it starts and ends. */
 const runSchema = () =>
   z.strictObject({
     start: orderCount(),
@@ -39,7 +43,7 @@ const isInOrder = ({ orders, runs }: DataLossFacts): boolean =>
 type TimedRun = RunFacts & Run & { readonly from: string };
 const clock = (seconds: number): string => clockText(seconds * 1000).slice(0, -3);
 
-/** The runs on the schedule of pvesr, and the run whose state the replica has after the crash. */
+/** Gives the runs their times, as pvesr schedules them. `copy` is the last finished run, whose snapshot the replica has. */
 export function timelineOf(facts: DataLossFacts): {
   runs: TimedRun[];
   crash: string;
@@ -89,6 +93,7 @@ function ask(facts: DataLossFacts, lang: Lang): AskedCase {
     description: [text('describe', { orders: facts.orders }), ...described].join(' '),
     action: text('action'),
     isMultiple: false,
+    // Order 0 stands for the option "none".
     options: [...orders, 0].map((order) => ({
       id: order > 0 ? `order-${order}` : NONE,
       text: order > 0 ? text('order', { order }) : text('none'),
@@ -108,7 +113,7 @@ export const dataLoss: Family<DataLossFacts> = {
     })
     .check(z.refine(isInOrder)),
   ask,
-  /** Changes the outcome of the latest run that matters. */
+  /** Builds the follow-up question: flips the outcome of the latest run that affects the answer. */
   twin(facts, lang) {
     const twins = timelineOf(facts).runs.map(({ start, end, state, from }, at) => {
       const other = state === 'finished' ? 'failed' : 'finished';
@@ -124,6 +129,7 @@ export const dataLoss: Family<DataLossFacts> = {
 const countOf = (runs: readonly RunFacts[], wanted: RunFacts['state']): number =>
   runs.filter(({ state }) => state === wanted).length;
 
+/** For the build: `draw` samples a random question. Level 2 has a slow run, and level 3 also a failed one. */
 export const dataLossCases: CaseSource<DataLossFacts> = {
   family: dataLoss,
   draw(level, { int, pick, shuffle }) {

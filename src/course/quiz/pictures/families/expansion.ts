@@ -1,4 +1,8 @@
-/** Where new disks add space without lowering redundancy, and which vdevs can be removed. Sizes are in TB. */
+/**
+ * Generates quiz questions on changing a ZFS pool: where new disks add space without lowering redundancy (`grow`), and
+ * which vdevs can be removed (`remove`). `facts` are the parameters of one question, `ask` words it, and `twin` builds
+ * a follow-up in which one change alters the answer. Sizes are in TB.
+ */
 import * as z from 'zod/mini';
 import de from '../../../../../content/i18n/picture-expansion.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/picture-expansion.en.json' with { type: 'json' };
@@ -18,7 +22,7 @@ const vdev = z.strictObject({
   ashift: z.optional(z.literal(9)),
 });
 const vdevs = z.array(vdev).check(z.minLength(1), z.maxLength(4));
-const shape = z.discriminatedUnion('task', [
+const fields = z.discriminatedUnion('task', [
   z.strictObject({
     task: z.literal('grow'),
     vdevs,
@@ -28,7 +32,7 @@ const shape = z.discriminatedUnion('task', [
   }),
   z.strictObject({ task: z.literal('remove'), vdevs, usedTb: z.int().check(z.positive()) }),
 ]);
-export type ExpansionFacts = z.infer<typeof shape>;
+export type ExpansionFacts = z.infer<typeof fields>;
 type Task<Name> = Extract<ExpansionFacts, { task: Name }>;
 type Vdev = z.infer<typeof vdev>;
 
@@ -88,14 +92,14 @@ function isAskable(facts: ExpansionFacts): boolean {
       new Set(vdevs.map(tolerance)).size === 1 &&
       vdevs.every((one) => tolerance(one) > 0 && !isHelper(one.kind) && !one.ashift)
     );
-  // If the data nearly fills the rest, the reserve of ZFS may decide, and the picture does not show it.
+  // Near the limit, ZFS's reserved space may decide whether the data fits, and the picture does not show that.
   const isClose = (one: Vdev): boolean => {
     const share = facts.usedTb / (poolTb(vdevs) - usableTb(one));
     return share > 0.8 && share <= 1;
   };
   return data.length > 1 && facts.usedTb < poolTb(vdevs) && !data.some(isClose);
 }
-const schema = shape.check(z.refine(isAskable));
+const schema = fields.check(z.refine(isAskable));
 
 /** The rows of the picture: each vdev, and the place for a new one, with what the command does there. */
 export function placesOf(facts: ExpansionFacts, lang: Lang) {
@@ -133,7 +137,7 @@ function ask(facts: ExpansionFacts, lang: Lang): AskedCase {
       ? [text(`cause.${reason}`, { vdevs: formatList(names, lang, 'disjunction') })]
       : [];
   };
-  // If no vdev with data can go, the cause says what keeps them in the pool.
+  // If no data vdev can be removed, the explanation names the obstacle.
   const obstacles = causeOf('moved').length > 0 ? [] : (['raidz', 'ashift', 'full'] as const);
   const cause = [...obstacles, ...POSSIBLE].flatMap(causeOf).join(' ') || text('cause.grow');
   return {
@@ -212,6 +216,7 @@ function drawRemoval(level: number, { int, pick }: Random): Task<'remove'> {
   return { task: 'remove', vdevs, usedTb: int(1, poolTb(vdevs) - 1) };
 }
 
+/** For the build: `draw` samples a random question of a difficulty level, and questions of equal `shape` are duplicates. */
 export const expansionCases: CaseSource<ExpansionFacts> = {
   family: expansion,
   draw: (level, random) =>

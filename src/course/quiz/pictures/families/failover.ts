@@ -1,4 +1,8 @@
-/** The shop's fate: where does it serve customers five minutes after a fault? */
+/**
+ * Generates quiz questions that ask on which node the example VM, "the shop", serves customers five minutes after a
+ * fault. `facts` are the parameters of one question, `ask` words it, and `twin` builds a follow-up in which one change
+ * alters the answer. For the build, `draw` samples random questions, and those of equal `shape` are duplicates.
+ */
 import * as z from 'zod/mini';
 import de from '#content/i18n/picture-failover.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-failover.en.json' with { type: 'json' };
@@ -65,7 +69,7 @@ function canAsk({ shop, qdevice, links, fault, at, next, off }: Failover): boole
   );
 }
 
-/** The shop's own node has one id in all cases, so that `selectCases` counts "it stays" as a guess. */
+/** The shop's own node always has the id `home`, so that `selectCases` can limit how often "it stays" is right. */
 export const optionId = ({ shop }: Failover, node?: number): string =>
   node === shop ? 'home' : node ? nodeName(node) : NONE;
 
@@ -86,7 +90,7 @@ export function situationOf(facts: Failover): Situation {
   return { ...facts, nodes, groups, onLan, deviceClients };
 }
 
-/** The fact that the deciding node's fate leaves unsaid. */
+/** The key of an extra sentence for the explanation, if the outcome needs one. */
 function noteOf(facts: Failover, situation: Situation): Key | undefined {
   const fate = fateOf(situation, deciderOf(situation));
   if (contenders(situation).length > 1) return 'note.tie';
@@ -161,7 +165,7 @@ function twin(facts: Failover, lang: Lang): Twin<Failover> | undefined {
 
 export const failover: Family<Failover> = { schema: fields.check(z.refine(canAsk)), ask, twin };
 
-/** Level 1 lacks at most one safeguard. Level 2 adds the LAN and a second gap, and level 3 a third node or gap. */
+/** The difficulty grows with the missing safeguards (`gaps`). A LAN fault means at least 2, and a third node 3. */
 function levelOf(facts: Failover): CaseLevel {
   const { ha, replica, qdevice, links, fault } = facts;
   const situation = situationOf(facts);

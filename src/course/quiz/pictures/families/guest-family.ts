@@ -1,4 +1,8 @@
-/** What the families `maintenance` and `spare-room` share. Each asks for the one node with a certain verdict. */
+/**
+ * Builds the quiz question generators `maintenance` (which node can be rebooted without an outage?) and `spare-room`
+ * (which node's guests would not fit on the others?). `facts` are the parameters of one question, `ask` words it, and
+ * `twin` builds a follow-up in which one change alters the answer.
+ */
 import * as z from 'zod/mini';
 import de from '#content/i18n/picture-guests.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-guests.en.json' with { type: 'json' };
@@ -15,7 +19,7 @@ const NODE_GIB_MAX = 64;
 
 export interface GuestRules {
   readonly id: 'maintenance' | 'spare-room';
-  /** Marks the one node that explains the case. It is the answer, unless quorum is lost. */
+  /** Whether this is the node that the question looks for. It is the answer, unless quorum would be lost. */
   readonly decides: (evacuation: Evacuation) => boolean;
   readonly canAsk: (evacuation: Evacuation) => boolean;
 }
@@ -26,7 +30,7 @@ const answerIn = (facts: GuestFacts, { decides }: GuestRules): string =>
 export const faultsOf = ({ nodes, qdevice }: GuestFacts): number =>
   [...nodes, qdevice].filter((part) => part === 'off').length;
 
-/** Three running nodes need no QDevice, and are asked before the course explains it. */
+/** Hides the votes for three running nodes, because those questions come before the course explains the QDevice. */
 export const showsVotes = (facts: GuestFacts): boolean => facts.nodes.length !== 3 || faultsOf(facts) > 0;
 
 function canAsk(facts: GuestFacts, rules: GuestRules): boolean {
@@ -107,7 +111,7 @@ export function guestFamily(rules: GuestRules): Family<GuestFacts> {
   return { schema, twin, ask: (facts, lang) => ask(facts, rules, lang) };
 }
 
-/** A node with one or two guests, of which the first is of this kind. */
+/** A random node with one or two guests, of which the first is of this kind. */
 export function drawNode(random: Random, kind = 'vm'): string {
   const [first, second] = [random.pick([16, 16, 24, 32, 40]), random.pick([0, 0, 0, 8, 8, 16])];
   const free = Math.min(NODE_GIB_MAX - first - second, random.pick([0, 8, 8, 16, 16, 24, 24, 32, 40]));

@@ -1,4 +1,7 @@
-/** Reading output: the deciding line of a status command. The facts are lines that the simulator printed. */
+/**
+ * Words and validates quiz questions in which the learner taps the line of a status command's output that answers them.
+ * `facts` are one question's parameters: the simulator's lines, and a follow-up (`twin`) with another answer.
+ */
 import * as z from 'zod/mini';
 import de from '../../../../../content/i18n/picture-output.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/picture-output.en.json' with { type: 'json' };
@@ -37,7 +40,7 @@ const LINES = [
 ] as const;
 type LineKind = Exclude<(typeof LINES)[number][0], 'title'>;
 
-/** The kinds of each command's lines, in their order, and what may be asked about them. No guest is the only odd one. */
+/** Validates `ASK: KIND KIND …` for each command. Three started guests are rejected: the fourth would stand out. */
 const COMMANDS = {
   pvecm:
     /^(expected|total|needed|verdict): provider expected total (blocked (flags|qdevice)|needed quorate)$/,
@@ -129,7 +132,7 @@ const wordsOf = (line = ''): string[] => line.trim().split(/ +/);
 function ask(facts: OutputFacts, lang: Lang): AskedCase {
   const text = outputTexts(lang);
   const right = decidingLine(facts);
-  // A listener cannot look up a column or an indentation, so each value gets its title, and each disk its mirror.
+  // For screen readers, which convey no columns or indentation, each value gets its heading and each disk its mirror.
   const spoken = ({ at, text: line, values: { disk } }: Line): string => {
     if (!facts.lines.some((one) => kindOf(one)?.[0] === 'title')) return wordsOf(line).join(' ');
     const columns = wordsOf(facts.lines[0]);

@@ -1,4 +1,7 @@
-/** Which disks of a pool must not fail next. */
+/**
+ * Generates quiz questions that ask which further disk failures would destroy a degraded ZFS pool. `facts` are the
+ * parameters of one question, `ask` words it, and `twin` builds a follow-up in which one change alters the answer.
+ */
 import * as z from 'zod/mini';
 import de from '../../../../../content/i18n/picture-pool.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/picture-pool.en.json' with { type: 'json' };
@@ -10,7 +13,7 @@ import { isHelper, isUsualWidth, parityOf, toleranceOf, VDEV_KINDS } from '../vd
 
 export const poolTexts = (lang: Lang) => textsFor(lang, { de, en });
 
-const shape = z.strictObject({
+const fields = z.strictObject({
   vdevs: z
     .array(z.strictObject({ kind: z.enum(VDEV_KINDS), disks: z.literal([1, 2, 3, 4, 5, 6]) }))
     .check(z.minLength(2), z.maxLength(4)),
@@ -19,7 +22,7 @@ const shape = z.strictObject({
   /** A new disk that has taken the place of a failed one. */
   resilvering: z.array(z.string()).check(z.maxLength(1)),
 });
-export type PoolFacts = z.infer<typeof shape>;
+export type PoolFacts = z.infer<typeof fields>;
 type VdevFacts = PoolFacts['vdevs'][number];
 
 export function vdevsOf({ vdevs, failed, resilvering }: PoolFacts) {
@@ -58,7 +61,7 @@ function isAskable(facts: PoolFacts): boolean {
     vdevs.every(({ kind, disks, margin }) => margin >= 0 && isUsualWidth(kind, disks.length))
   );
 }
-const schema = shape.check(z.refine(isAskable));
+const schema = fields.check(z.refine(isAskable));
 
 export function titleOf({ kind, at }: Vdev, lang: Lang): string {
   if (kind === 'special' || isHelper(kind)) return kind;
@@ -148,7 +151,7 @@ export const pool: Family<PoolFacts> = {
   },
 };
 
-/** Level 1 has only mirrors. Level 2 may add a vdev of another layout to like ones, and level 3 adds SSDs. */
+/** Level 1 has only mirrors, level 2 may mix layouts, and level 3 adds special, log or cache vdevs. */
 function drawVdevs(level: number, { int, pick, shuffle }: Random): VdevFacts[] {
   const drawData = (): VdevFacts => {
     const kind = level === 1 ? 'mirror' : pick(['mirror', 'raidz1', 'raidz2', 'raidz2', 'raidz3']);
@@ -162,6 +165,7 @@ function drawVdevs(level: number, { int, pick, shuffle }: Random): VdevFacts[] {
   return [...data, ...others.map((kind) => ({ kind, disks: pick([1, 2]) }))];
 }
 
+/** For the build: `draw` samples a random question of a difficulty level, and questions of equal `shape` are duplicates. */
 export const poolCases: CaseSource<PoolFacts> = {
   family: pool,
   draw(level, random) {

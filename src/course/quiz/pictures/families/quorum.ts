@@ -1,4 +1,8 @@
-/** Quorum: which nodes may still act after the network has split? */
+/**
+ * Generates quiz questions that ask which nodes keep quorum when nodes fail or the network splits. `facts` are the
+ * parameters of one question, `ask` words it, and `twin` builds a follow-up in which one change alters the answer. For
+ * the build, `draw` samples random questions, and those of equal `shape` are duplicates.
+ */
 import * as z from 'zod/mini';
 import de from '#content/i18n/picture-quorum.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-quorum.en.json' with { type: 'json' };
@@ -29,7 +33,7 @@ export const quorumTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 const nodeList = z.array(z.int()).check(z.maxLength(3));
 const fields = z.strictObject({
-  /** The nodes on each of the two switches. */
+  /** The IDs of the nodes on the picture's upper and lower switch. */
   upper: nodeList,
   lower: nodeList,
   off: nodeList,
@@ -37,19 +41,19 @@ const fields = z.strictObject({
   cut: nodeList,
   /** Whether the cable between the switches is cut. */
   split: z.boolean(),
-  /** The switches that have a way to the QDevice. */
+  /** Which switches can reach the QDevice. `none`: the cluster has no QDevice. `off`: it has failed. */
   qdevice: z.enum(['none', 'both', 'upper', 'lower', 'off']),
 });
 export type Quorum = z.infer<typeof fields>;
 
-/** Proxmox VE supports a QDevice only for an even number of nodes. */
+/** Validates a question. Proxmox VE supports a QDevice only for an even number of nodes. */
 function canAsk({ upper, lower, off, cut, qdevice }: Quorum): boolean {
   const all = [...upper, ...lower];
-  const hit = [...off, ...cut];
+  const faulty = [...off, ...cut];
   const hasRows = upper.length > 0 && lower.length > 0 && all.length <= 5;
   const hasAll = nodeIds(all.length).every((id) => all.includes(id));
   const hasFaults =
-    hit.length < all.length && hit.every((id, at) => all.includes(id) && hit.indexOf(id) === at);
+    faulty.length < all.length && faulty.every((id, at) => all.includes(id) && faulty.indexOf(id) === at);
   return hasRows && hasAll && hasFaults && (qdevice === 'none' || all.length % 2 === 0);
 }
 
@@ -65,12 +69,12 @@ export function networkOf({ upper, lower, off, cut, split, qdevice }: Quorum): N
   };
 }
 
-function actingNodes(facts: Quorum): number[] {
+function quorateNodes(facts: Quorum): number[] {
   const network = networkOf(facts);
   return nodeIds(network.nodes).filter((id) => hasQuorum(network, id));
 }
 
-/** The fact that the count of votes leaves unsaid. */
+/** The key of an extra sentence for the explanation. The last three are for 0, 1 or 2 halves that reach the QDevice. */
 function noteOf({ off, qdevice }: Quorum, network: Network): Key | undefined {
   const hasHalf = network.groups.some((group) => group.length * 2 === network.nodes);
   if (qdevice === 'off') return 'note.deviceOff';
@@ -82,7 +86,7 @@ function ask(facts: Quorum, lang: Lang): AskedCase {
   const text = quorumTexts(lang);
   const { upper, lower, off, cut, split, qdevice } = facts;
   const network = networkOf(facts);
-  const acting = actingNodes(facts);
+  const acting = quorateNodes(facts);
   const names = (ids: readonly number[]): string => formatList(ids.map(nodeName), lang);
   const why = (id: number): string => {
     const group = network.groups.find((one) => one.includes(id))?.filter((one) => one !== id);
@@ -138,7 +142,7 @@ function twin(facts: Quorum, lang: Lang): Twin<Quorum> | undefined {
     label: quorumTexts(lang)(key, { node: nodeName(id) }),
   });
   const devices = facts.qdevice === 'none' ? [] : (['both', 'upper', 'lower', 'off'] as const);
-  const acting = actingNodes(facts);
+  const acting = quorateNodes(facts);
   const twins = [
     ...devices.map((qdevice) => changed({ qdevice }, `twin.qdevice.${qdevice}`)),
     ...off.map((id, at) => changed({ off: off.toSpliced(at, 1) }, 'twin.off.false', id)),
@@ -146,10 +150,10 @@ function twin(facts: Quorum, lang: Lang): Twin<Quorum> | undefined {
     ...acting.map((id) => changed({ off: [...off, id] }, 'twin.off.true', id)),
     changed({ split: !split }, `twin.split.${!split}`),
   ].filter(
-    (one) => quorum.schema.safeParse(one.facts).success && actingNodes(one.facts).join() !== acting.join(),
+    (one) => quorum.schema.safeParse(one.facts).success && quorateNodes(one.facts).join() !== acting.join(),
   );
   // A majority that appears or vanishes teaches more than one that gains or loses a node.
-  return twins.find((one) => !actingNodes(one.facts).some((id) => acting.includes(id))) ?? twins[0];
+  return twins.find((one) => !quorateNodes(one.facts).some((id) => acting.includes(id))) ?? twins[0];
 }
 
 export const quorum: Family<Quorum> = { schema: fields.check(z.refine(canAsk)), ask, twin };
@@ -157,16 +161,16 @@ export const quorum: Family<Quorum> = { schema: fields.check(z.refine(canAsk)), 
 /** Level 1 has a split or up to two lost nodes, level 2 both or three of them, and level 3 a QDevice. */
 function draw(level: CaseLevel, { int, pick, shuffle }: Random): Quorum | undefined {
   const ids = shuffle(nodeIds(level === 3 ? pick([2, 4, 4]) : int(2, 5)));
-  const [row, hit, offCount] = [int(1, 3), shuffle(ids).slice(0, pick([0, 0, 1, 1, 2, 3])), int(0, 2)];
+  const [row, faulty, offCount] = [int(1, 3), shuffle(ids).slice(0, pick([0, 0, 1, 1, 2, 3])), int(0, 2)];
   const facts: Quorum = {
     upper: ids.slice(0, row).toSorted(),
     lower: ids.slice(row).toSorted(),
-    off: hit.slice(0, offCount).toSorted(),
-    cut: hit.slice(offCount).toSorted(),
+    off: faulty.slice(0, offCount).toSorted(),
+    cut: faulty.slice(offCount).toSorted(),
     split: int(0, 2) > 0,
     qdevice: level === 3 ? pick(['both', 'both', 'upper', 'lower', 'off']) : 'none',
   };
-  const weight = hit.length + 2 * Number(facts.split);
+  const weight = faulty.length + 2 * Number(facts.split);
   // One of four nodes that is merely off, beside a running QDevice, is too easy for level 3.
   const isEasy = weight === 1 && ids.length === 4 && facts.cut.length === 0 && facts.qdevice !== 'off';
   const fits = weight > 0 && (level === 3 ? !isEasy : weight > 2 === (level === 2));

@@ -1,4 +1,8 @@
-/** Which blocks a deletion frees. The rows are the snapshots, oldest first, and then the dataset. */
+/**
+ * Generates quiz questions that ask which blocks ZFS frees when snapshots or files are deleted. The picture has a row
+ * for each snapshot, oldest first, and one for the dataset. `facts` are the parameters of one question, `ask` words it,
+ * and `twin` builds a follow-up in which one more or one fewer deletion alters the answer.
+ */
 import * as z from 'zod/mini';
 import de from '../../../../../content/i18n/picture-snapshots.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/picture-snapshots.en.json' with { type: 'json' };
@@ -10,22 +14,22 @@ import { type AskedCase, type CaseSource, type Family, NONE } from '../family.ts
 export const snapshotsTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 const SNAPSHOTS = ['mon', 'tue', 'wed'] as const;
-/** Each file has two positions. */
+/** The dataset's files. Each consists of two block positions, the picture's columns. */
 export const FILES = ['shop', 'mail'] as const;
 const DELETABLE = [...SNAPSHOTS, ...FILES] as const;
 type Name = (typeof DELETABLE)[number];
 
-const shape = z.strictObject({
+const fields = z.strictObject({
   /** For each of the four positions, the block's version in each row. `112` was overwritten after the second snapshot. */
   versions: z.array(z.string().check(z.regex(/^(?=.{2,4}$)1+(2+(3+4?)?)?$/))).check(z.length(4)),
   deleted: z.array(z.enum(DELETABLE)).check(z.minLength(1), z.maxLength(3)),
 });
-export type SnapshotsFacts = z.infer<typeof shape>;
+export type SnapshotsFacts = z.infer<typeof fields>;
 
 export const snapshotsOf = ({ versions }: SnapshotsFacts): Name[] =>
   SNAPSHOTS.slice(0, (versions[0]?.length ?? 1) - 1);
 
-const schema = shape.check(
+const schema = fields.check(
   z.refine(({ versions }) => new Set(versions.map(({ length }) => length)).size === 1),
   z.refine(
     (facts) =>
@@ -99,6 +103,7 @@ export const snapshots: Family<SnapshotsFacts> = {
   },
 };
 
+/** For the build: `draw` samples a random question of a difficulty level, and questions of equal `shape` are duplicates. */
 export const snapshotsCases: CaseSource<SnapshotsFacts> = {
   family: snapshots,
   draw(level, { int, shuffle }) {

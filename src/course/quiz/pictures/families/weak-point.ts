@@ -1,4 +1,9 @@
-/** Single point of failure: which part of a dual node closes the shop until somebody repairs it? */
+/**
+ * Generates quiz questions that ask for the single point of failure in a two-node cluster: the part whose failure stops
+ * the example VM, "the shop", until it is repaired. `facts` are the parameters of one question, `ask` words it, and
+ * `twin` builds a follow-up in which one change alters the answer. For the build, `draw` samples random questions, and
+ * those of equal `shape` are duplicates.
+ */
 import * as z from 'zod/mini';
 import de from '#content/i18n/picture-weak-point.de.json' with { type: 'json' };
 import en from '#content/i18n/picture-weak-point.en.json' with { type: 'json' };
@@ -27,7 +32,7 @@ import {
 type Key = keyof typeof en;
 export const weakPointTexts = (lang: Lang) => textsFor(lang, { de, en });
 
-/** In reading order. A cable or disk is the first of that node, and `link2` can only be broken already. */
+/** `cable1` and `disk1` are node 1's first cable and disk. The Corosync link `link2` is never an answer option. */
 const PARTS = [
   'qdevice',
   'switch1',
@@ -44,7 +49,7 @@ const PARTS = [
   'disk2',
 ] as const;
 export type Part = (typeof PARTS)[number];
-/** The values of each fact of the design, the safest first. */
+/** The choices for each aspect of the cluster's design, the safest first. */
 const DESIGNS = {
   lan: ['switches', 'bond', 'single'],
   ups: ['own', 'shared'],
@@ -55,6 +60,7 @@ const DESIGNS = {
 } as const;
 
 const fields = z.strictObject({
+  /** The node that runs the shop. The other node is `3 - shop`. */
   shop: z.literal([1, 2]),
   /** Each node has a cable to each of two switches, two cables to one switch, or a single cable. */
   lan: z.enum(DESIGNS.lan),
@@ -66,7 +72,7 @@ const fields = z.strictObject({
   links: z.literal(DESIGNS.links),
   disks: z.literal(DESIGNS.disks),
   broken: z.optional(z.enum(PARTS)),
-  /** The parts on offer, of which at most one closes the shop. */
+  /** The answer options, of which at most one stops the shop. */
   parts: z.array(z.enum(PARTS)).check(z.minLength(3), z.maxLength(4)),
 });
 export type WeakPoint = z.infer<typeof fields>;
@@ -82,7 +88,7 @@ function partsOf({ lan, ups, qdevice, links }: Omit<WeakPoint, 'parts'>): Part[]
   return PARTS.filter((part) => !lacks[part]);
 }
 
-/** The cluster once this part has failed too. */
+/** Computes which nodes run and reach each other, the LAN and the QDevice once `part` has failed too. */
 export function situationOf(facts: WeakPoint, part?: Part): Situation {
   const { lan, qdevice, links } = facts;
   const works = (name: string): boolean => name !== part && name !== facts.broken;
@@ -109,25 +115,25 @@ export function situationOf(facts: WeakPoint, part?: Part): Situation {
 
 export const losesDisk = ({ shop, disks }: WeakPoint, part?: Part): boolean =>
   disks === 1 && part === `disk${shop}`;
-const closes = (facts: WeakPoint, part: Part): boolean =>
+const stopsShop = (facts: WeakPoint, part: Part): boolean =>
   losesDisk(facts, part) || !hostOf(situationOf(facts, part));
 export const weakPointOf = (facts: WeakPoint): Part | undefined =>
-  facts.parts.find((part) => closes(facts, part));
+  facts.parts.find((part) => stopsShop(facts, part));
 
 function canAsk(facts: WeakPoint): boolean {
   const { shop, qdevice, links, disks, broken, parts } = facts;
   const [present, before] = [partsOf(facts), situationOf(facts)];
-  const offered = present.filter((part) => parts.includes(part) && part !== broken && part !== 'link2');
-  const isWhole = before.groups.length === 1 || broken === `node${3 - shop}`;
-  if (offered.join() !== parts.join() || !isWhole || hostOf(before) !== shop) return false;
+  const candidates = present.filter((part) => parts.includes(part) && part !== broken && part !== 'link2');
+  const isUnsplit = before.groups.length === 1 || broken === `node${3 - shop}`;
+  if (candidates.join() !== parts.join() || !isUnsplit || hostOf(before) !== shop) return false;
   if (broken && (!present.includes(broken) || /disk|ups/.test(broken))) return false;
   // After a split, a QDevice that is a VM could stop halfway through the failover.
   if (qdevice.startsWith('vm') && (links < 2 || broken)) return false;
   // The short course does not say whether a node outlives its only disk, so the answer must not depend on that.
   const isUnclear = (id: 1 | 2): boolean =>
-    parts.includes(`disk${id}`) && closes(facts, `disk${id}`) !== closes(facts, `node${id}`);
+    parts.includes(`disk${id}`) && stopsShop(facts, `disk${id}`) !== stopsShop(facts, `node${id}`);
   if (disks === 1 && (isUnclear(1) || isUnclear(2))) return false;
-  return parts.filter((part) => closes(facts, part)).length <= 1;
+  return parts.filter((part) => stopsShop(facts, part)).length <= 1;
 }
 
 function nameOf({ lan, ups, links, disks }: WeakPoint, part: Part, lang: Lang): string {
@@ -145,7 +151,7 @@ function nameOf({ lan, ups, links, disks }: WeakPoint, part: Part, lang: Lang): 
 
 const capitalized = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
 const isTie = (facts: WeakPoint, part: Part): boolean => contenders(situationOf(facts, part)).length > 1;
-const TOLD_FATES = ['keeps', 'dead', 'reset', 'unreachable', 'noQuorum', 'noReplica'] as const;
+const OUTCOMES_WITH_TEXT = ['keeps', 'dead', 'reset', 'unreachable', 'noQuorum', 'noReplica'] as const;
 
 /** What the part's failure does, as the second half of a sentence. */
 function effectOf(facts: WeakPoint, part: Part, lang: Lang): string {
@@ -158,13 +164,13 @@ function effectOf(facts: WeakPoint, part: Part, lang: Lang): string {
   if (!facts.broken && JSON.stringify(situation) === JSON.stringify(situationOf(facts)))
     return text(part === 'link1' ? 'effect.otherLink' : 'effect.otherCable');
   if (situation.onLan.length === 0 && part.startsWith('switch')) return text('effect.noLan');
-  const fate = TOLD_FATES.find((one) => one === fateOf(situation, node)) ?? 'takesOver';
+  const fate = OUTCOMES_WITH_TEXT.find((one) => one === fateOf(situation, node)) ?? 'takesOver';
   const effect = text(`effect.${fate}`, values);
   if (isTie(facts, part)) return text('effect.tie', { effect });
   return facts.qdevice.startsWith('vm') && values.votes === 1 ? text('effect.vm', { effect }) : effect;
 }
 
-/** Leaves out the facts on which no part on offer depends. */
+/** Describes the picture for screen readers, without the details that no answer option depends on. */
 function descriptionOf(facts: WeakPoint, lang: Lang): string {
   const text = weakPointTexts(lang);
   const { shop, broken } = facts;
@@ -186,7 +192,7 @@ function causeOf(facts: WeakPoint, weak: Part, lang: Lang): string {
   const text = weakPointTexts(lang);
   const { broken, ...repaired } = facts;
   const effect = effectOf(facts, weak, lang);
-  if (!broken || closes(repaired, weak)) return text('why', { part: nameOf(facts, weak, lang), effect });
+  if (!broken || stopsShop(repaired, weak)) return text('why', { part: nameOf(facts, weak, lang), effect });
   return capitalized(text('cause.broken', { part: nameOf(facts, broken, lang), effect }));
 }
 
@@ -246,17 +252,17 @@ function draw(level: CaseLevel, { pick, shuffle }: Random): WeakPoint | undefine
     ...(level === 3 && { broken: pick(PARTS) }),
     parts: [],
   };
-  const offered = shuffle(partsOf(design)).filter(
+  const candidates = shuffle(partsOf(design)).filter(
     (part) => part !== design.broken && part !== 'link2' && (level > 1 || !/cable|link/.test(part)),
   );
   const wanted = pick([NONE, 'switch', 'node', 'disk', 'ups', ...RARE_KINDS, ...RARE_KINDS, ...RARE_KINDS]);
-  const weak = offered.filter((part) => part.startsWith(wanted) && closes(design, part)).slice(0, 1);
-  // That the last running node must not fail is no question.
-  const isPlain = design.broken?.startsWith('node') && (wanted === 'node' || wanted === 'ups');
+  const weak = candidates.filter((part) => part.startsWith(wanted) && stopsShop(design, part)).slice(0, 1);
+  // Skip the trivial question in which one node is already down and the answer is the other node or its UPS.
+  const isTrivial = design.broken?.startsWith('node') && (wanted === 'node' || wanted === 'ups');
   const isOfLevel1 = design.lan !== 'bond' && design.links === 2 && !/cable|link/.test(wanted);
   if (level === 2 && isOfLevel1) return undefined;
-  if (isPlain || (weak.length === 0 && wanted !== NONE)) return undefined;
-  const chosen = [...weak, ...offered.filter((part) => !closes(design, part))].slice(0, 4);
+  if (isTrivial || (weak.length === 0 && wanted !== NONE)) return undefined;
+  const chosen = [...weak, ...candidates.filter((part) => !stopsShop(design, part))].slice(0, 4);
   const facts = { ...design, parts: PARTS.filter((part) => chosen.includes(part)) };
   return chosen.length === 4 && canAsk(facts) ? facts : undefined;
 }

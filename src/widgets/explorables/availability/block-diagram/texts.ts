@@ -4,4 +4,5 @@ import { type Lang, textsFor } from '../../../authoring.ts';
 
 export type BlockDiagramText = keyof typeof de;
 
+/** Returns the translated texts of the widget "Block diagram of a service". */
 export const blockDiagramTexts = (lang: Lang) => textsFor(lang, { de, en });

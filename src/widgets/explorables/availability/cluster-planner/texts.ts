@@ -1,4 +1,4 @@
-/** The planner's texts, and how it writes times, amounts and prices. */
+/** Returns the cluster planner's translated texts, and formats its times, amounts and prices. */
 import { fixedDecimals, formatNumber, significant } from '#availability/notation/format-number.ts';
 import { roundFloatNoise } from '#availability/notation/units.ts';
 import de from '#content/i18n/cluster-planner.de.json' with { type: 'json' };

@@ -4,4 +4,5 @@ import { type Lang, textsFor } from '../../../authoring.ts';
 
 export type CapacityText = keyof typeof de;
 
+/** Returns the translated texts of the ZFS capacity calculator. */
 export const capacityTexts = (lang: Lang) => textsFor(lang, { de, en });
