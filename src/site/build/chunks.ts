@@ -18,9 +18,9 @@ const PAGE_SCRIPT = 'src/site/client/page.ts';
  */
 const KINDS = {
   preloaded: { importance: 300, growth: 0.3 },
-  pageScript: { importance: 30, growth: 0.2 },
-  island: { importance: 3, growth: 0.3 },
-  dynamicImport: { importance: 1, growth: 1 },
+  pageScript: { importance: 30, growth: 0.12 },
+  island: { importance: 6, growth: 0.25 },
+  dynamicImport: { importance: 0.5, growth: 1 },
 };
 /** A page's HTML and styles take about as long as this much source. It counts towards each download's size. */
 const PAGE_SIZE = 100_000;
