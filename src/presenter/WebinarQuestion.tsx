@@ -1,4 +1,5 @@
 /** Renders a webinar slide's picture question, and reveals the answer and its explanation on the slide's next step. */
+import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { PictureQuestion } from '../course/quiz/local-question.ts';
 import { type Choices, LetteredPicture } from '../widgets/study/pictures/LetteredPicture.tsx';
@@ -12,7 +13,7 @@ interface Props extends Choices {
   readonly explanation: string;
 }
 
-function WebinarQuestion({ picture, explanation, ...choices }: Props) {
+function WebinarQuestion({ picture, explanation, ...choices }: Props): JSX.Element {
   const reason = useRef<HTMLParagraphElement>(null);
   const event = useEventState(reason);
   return (

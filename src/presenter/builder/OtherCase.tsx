@@ -1,4 +1,5 @@
 /** Renders the deck builder's buttons that swap a slide's picture question for the next variant of a difficulty. */
+import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { idOfKey } from '../../course/quiz/key.ts';
 import { caseKey, casesOf, type PictureEntry } from '../../course/quiz/pictures/entry.ts';
@@ -10,7 +11,10 @@ import type { SlideOf } from '../custom/deck.ts';
 import type { Props } from './context.ts';
 import { withSlide } from './edit.ts';
 
-export function OtherCase({ editing, slide }: Props & { readonly slide: SlideOf<'question'> }) {
+export function OtherCase({
+  editing,
+  slide,
+}: Props & { readonly slide: SlideOf<'question'> }): JSX.Element | null {
   const { lang, text, change } = editing;
   const [entries, setEntries] = useState<readonly PictureEntry[]>([]);
   useEffect(() => void loadWithRetry(() => loadPictureEntries(lang)).then(setEntries), []);

@@ -1,4 +1,5 @@
 /** A quiz question on a slide. Its answer is the slide's one reveal step. */
+import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { LocalQuestion, PictureQuestion } from '../../course/quiz/local-question.ts';
 import { shownOrder } from '../../course/quiz/shuffle.ts';
@@ -69,7 +70,7 @@ export function Answer({ question }: Props) {
   );
 }
 
-function PictureBody({ question }: Props & { readonly question: PictureQuestion }) {
+function PictureBody({ question }: Props & { readonly question: PictureQuestion }): JSX.Element {
   const answer = useRef<HTMLDivElement>(null);
   return (
     <LetteredPicture question={question} event={useEventState(answer)}>

@@ -1,4 +1,5 @@
 /** One flash card on a question screen. Its button turns it, and four buttons then rate how well it was known. */
+import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { GRADES, type Grade } from '../../../course/cards/schedule.ts';
 import { announced } from '../../ui/announce/announced.ts';
@@ -18,7 +19,7 @@ interface Props {
   readonly onGrade: (grade: Grade) => void;
 }
 
-export function Card({ card, isReversed, onGrade }: Props) {
+export function Card({ card, isReversed, onGrade }: Props): JSX.Element {
   const text = textsFor(useLang(), { de, en });
   const [isTurned, setTurned] = useState(false);
   const goodButton = useRef<HTMLButtonElement>(null);

@@ -1,5 +1,6 @@
 /** Lists the answer options of an audience question with the letters A, B, C…, and can mark the right one. */
 import { Check } from 'lucide-preact';
+import type { JSX } from 'preact';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pictureTexts } from './texts.ts';
 import './lettered-answers.css';
@@ -14,7 +15,7 @@ interface Props {
   readonly name?: string;
 }
 
-export function LetteredAnswers({ answers, right, name }: Props) {
+export function LetteredAnswers({ answers, right, name }: Props): JSX.Element {
   const lang = useLang();
   const choice = (letter: string, answer: string) => (
     <label>

@@ -1,6 +1,6 @@
 /** Renders a picture question for a slide, with letters in place of tap targets, so that an audience can answer it. */
 import { Check } from 'lucide-preact';
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import type { PictureQuestion } from '../../../course/quiz/local-question.ts';
 import { NONE } from '../../../course/quiz/pictures/family.ts';
 import { useLang } from '../../ui/frame/lang.ts';
@@ -26,7 +26,7 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-function Wording({ question, choices, event }: Omit<Props, 'children'>) {
+function Wording({ question, choices, event }: Omit<Props, 'children'>): JSX.Element {
   const lang = useLang();
   if (choices)
     return (
@@ -52,7 +52,7 @@ function Wording({ question, choices, event }: Omit<Props, 'children'>) {
   );
 }
 
-export function LetteredPicture({ children, ...props }: Props) {
+export function LetteredPicture({ children, ...props }: Props): JSX.Element {
   const { question, choices, event } = props;
   return (
     <div class="lettered-picture">

@@ -41,7 +41,7 @@ function useEventTime(event: EventState, stage: RefObject<Element>): number {
   return { waiting: 0, playing: moment.time, over: EVENT_S }[event];
 }
 
-export function PictureStage({ question, event, chosen = [], children }: Props) {
+export function PictureStage({ question, event, chosen = [], children }: Props): JSX.Element {
   const lang = useLang();
   const stage = useRef<HTMLDivElement>(null);
   const time = useEventTime(event, stage);

@@ -1,6 +1,6 @@
 /** The result of the placement test: the weakest lesson, those to skip in each part, and the answers. */
 import { BookOpen, SkipForward } from 'lucide-preact';
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { isGuessed, placementScore } from '../../../course/advice/placement.ts';
 import { lessonsIn } from '../../../course/progress/learning-path.ts';
 import type { PlacementResult as Result } from '../../../course/progress/sections.ts';
@@ -25,7 +25,7 @@ interface Props {
   readonly children?: ComponentChildren;
 }
 
-function Parts({ course, result }: Props) {
+function Parts({ course, result }: Props): JSX.Element {
   const text = placementTexts(useLang());
   return (
     <ul class="plain-list placement-parts">
@@ -49,7 +49,7 @@ function Parts({ course, result }: Props) {
   );
 }
 
-export function PlacementResult({ course, result, children }: Props) {
+export function PlacementResult({ course, result, children }: Props): JSX.Element {
   const lang = useLang();
   const text = placementTexts(lang);
   const { right, wrong, unknown, skipped } = result;

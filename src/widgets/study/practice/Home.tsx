@@ -1,4 +1,5 @@
 /** Renders the top of the practice page: a picture, the button that starts a round, and a summary of that round. */
+import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { lessonsOf } from '../../../course/practice/candidates.ts';
 import type { Plan } from '../../../course/practice/plan.ts';
@@ -42,7 +43,7 @@ const CABLE = [
   { x: 152, y: 72 },
 ] as const;
 
-export function Home({ plan, begun, takesFocus, onStart }: Props) {
+export function Home({ plan, begun, takesFocus, onStart }: Props): JSX.Element {
   const lang = useLang();
   const text = practiceTexts(lang);
   const progress = begun && progressOf(begun);

@@ -39,7 +39,7 @@ function hasOpenRound(record: SavedProgress, block?: Block): boolean {
 
 const randomSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0] ?? 1;
 
-function Practice({ catalog, blockNames, quizzes }: Props) {
+function Practice({ catalog, blockNames, quizzes }: Props): JSX.Element {
   const lang = useLang();
   const text = practiceTexts(lang);
   const { record, isLoaded } = useProgress();

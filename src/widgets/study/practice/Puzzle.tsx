@@ -1,4 +1,5 @@
 /** Renders the daily puzzle, one shareable picture question: its teaser box, and the screen on which it is answered. */
+import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { readRound } from '../../../course/practice/practice-round.ts';
 import { puzzleOf, puzzleState, withPuzzleResult } from '../../../course/practice/puzzle.ts';
@@ -24,7 +25,7 @@ interface Props {
   readonly entries: readonly PictureEntry[];
 }
 
-export function PuzzleBox({ entries, onPlay }: Props & { readonly onPlay: () => void }) {
+export function PuzzleBox({ entries, onPlay }: Props & { readonly onPlay: () => void }): JSX.Element {
   const lang = useLang();
   const text = practiceTexts(lang);
   const state = puzzleState(useProgress().record, Date.now());
@@ -61,7 +62,7 @@ const isLearner = (record: SavedProgress): boolean =>
   readRound(record) !== undefined ||
   (['tour', 'lessons', 'placement'] as const).some((section) => readSection(record, section).size > 0);
 
-export function PuzzleScreen({ entries, caseKey, onClose, onStart, onDamaged }: ScreenProps) {
+export function PuzzleScreen({ entries, caseKey, onClose, onStart, onDamaged }: ScreenProps): JSX.Element {
   const lang = useLang();
   const text = practiceTexts(lang);
   const item = useItem(caseKey);

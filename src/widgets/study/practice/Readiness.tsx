@@ -1,5 +1,6 @@
 /** Renders the learner's exam readiness as one bar for each block (topic area) of the exam. */
 import { Star } from 'lucide-preact';
+import type { JSX } from 'preact';
 import { BLOCKS, type Block, isInBlock, SHORT_COURSE_PERCENT } from '../../../course/exam/blueprint.ts';
 import type { PracticeRound } from '../../../course/practice/practice-round.ts';
 import { RATINGS, readinessOf } from '../../../course/practice/readiness.ts';
@@ -14,7 +15,7 @@ interface Props {
   readonly onPractise?: (block: Block) => void;
 }
 
-export function Readiness({ blockNames, after, onPractise }: Props) {
+export function Readiness({ blockNames, after, onPractise }: Props): JSX.Element {
   const text = practiceTexts(useLang());
   const { record, isLoaded } = useProgress();
   const ratings = readinessOf(record, Date.now());

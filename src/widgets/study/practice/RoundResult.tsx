@@ -1,5 +1,5 @@
 /** Renders the result of a practice round: the score, the weakest topic, the change in exam readiness and a next step. */
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Catalog } from '../../../course/practice/catalog.ts';
 import type { PracticeRound } from '../../../course/practice/practice-round.ts';
@@ -35,7 +35,7 @@ function weakestKey({ pictures, lessons }: Catalog, { asked, round }: PracticeRo
   return weakestTopic(questions, round.missed)?.id;
 }
 
-export function RoundResult(props: Props) {
+export function RoundResult(props: Props): JSX.Element {
   const lang = useLang();
   const { catalog, practice, blockNames, onMore, onClose, children } = props;
   const text = practiceTexts(lang);

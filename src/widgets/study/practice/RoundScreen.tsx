@@ -20,7 +20,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-export function LoadingScreen({ onClose }: Omit<Props, 'practice'>) {
+export function LoadingScreen({ onClose }: Omit<Props, 'practice'>): JSX.Element {
   const lang = useLang();
   return (
     <QuestionScreen at={0} count={1} onClose={onClose}>
@@ -29,7 +29,7 @@ export function LoadingScreen({ onClose }: Omit<Props, 'practice'>) {
   );
 }
 
-export function RoundScreen({ practice, onClose }: Props) {
+export function RoundScreen({ practice, onClose }: Props): JSX.Element {
   const lang = useLang();
   const text = practiceTexts(lang);
   const { round, puzzle } = practice;

@@ -1,4 +1,5 @@
 /** The primary button at the end of an activity. It names the learner's next step. */
+import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { LearningPath } from '../../../course/progress/learning-path.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -30,7 +31,7 @@ async function loadPath(lang: Lang): Promise<LearningPath> {
  * Links to the learner's next step. Until the learning path has loaded, or if that fails, it links to the course
  * page, which names the same step.
  */
-export function NextStepButton({ from, path: known, isSkip, isPrimary = true }: Props) {
+export function NextStepButton({ from, path: known, isSkip, isPrimary = true }: Props): JSX.Element {
   const lang = useLang();
   const { record, isLoaded } = useProgress();
   const [path, setPath] = useState(known);

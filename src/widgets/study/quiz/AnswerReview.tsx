@@ -1,5 +1,6 @@
 /** Every question of a finished test, with the answer that was given and the explanation. */
 import { Check, Minus, X } from 'lucide-preact';
+import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { type Answer, finalGrade, isSkipped } from '../../../course/quiz/grade.ts';
 import { moduleOfKey } from '../../../course/quiz/key.ts';
@@ -61,7 +62,7 @@ function Item({
   answers,
   unanswered,
   question,
-}: Props & { readonly question: LocalQuestion }) {
+}: Props & { readonly question: LocalQuestion }): JSX.Element {
   const text = quizTexts(useLang());
   const [isOpen, setOpen] = useState(false);
   const number = keys.indexOf(question.id) + 1;
@@ -97,7 +98,7 @@ function Item({
   );
 }
 
-export function AnswerReview(props: Props) {
+export function AnswerReview(props: Props): JSX.Element {
   const { keys, missed, modules = [...new Set(keys.map(moduleOfKey))] } = props;
   const text = quizTexts(useLang());
   const [showsAll, setShowsAll] = useState(missed.length === 0);

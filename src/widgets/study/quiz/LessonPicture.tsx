@@ -1,4 +1,5 @@
 /** Renders the picture question at the end of a lesson. It restores the saved answer, and offers another try. */
+import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { isObject } from '../../../course/base/json.ts';
 import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
@@ -23,7 +24,7 @@ function storedAnswer({ id, example }: Entry): Answer | undefined {
   return Array.isArray(chosen) && chosen.length > 0 ? { kind: 'choice', chosen } : undefined;
 }
 
-function LessonPicture({ entry }: { readonly entry: Entry }) {
+function LessonPicture({ entry }: { readonly entry: Entry }): JSX.Element {
   const lang = useLang();
   const question = useMemo(
     () => pictureQuestion(entry.example, entry, loadedDrawing(entry.family).family, lang),

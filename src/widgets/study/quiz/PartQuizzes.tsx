@@ -1,5 +1,6 @@
 /** Lists the quizzes on the course's parts. A click or a URL opens one, and only then is the quiz's code loaded. */
 import { ChevronRight } from 'lucide-preact';
+import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { readEntry } from '../../../course/progress/saved-progress.ts';
 import { parseRound } from '../../../course/quiz/saved-round.ts';
@@ -29,7 +30,7 @@ export const QUIZ_ANCHOR = 'quiz';
 const MIXED = 0;
 const NONE_OPEN = -1;
 
-function PartQuizzes({ quizzes }: Props) {
+function PartQuizzes({ quizzes }: Props): JSX.Element {
   const lang = useLang();
   const text = quizTexts(lang);
   const { record, isLoaded } = useProgress();

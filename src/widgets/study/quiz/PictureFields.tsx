@@ -39,7 +39,7 @@ function reasonOf({ options, cause }: PictureQuestion, given: readonly Target[])
 
 const BADGES = { right: Check, wrong: X, missed: Check, leftOut: CircleAlert };
 
-export function PictureFields(props: Props) {
+export function PictureFields(props: Props): JSX.Element {
   const lang = useLang();
   const { id, question, label, answer, verdict, onChange, children } = props;
   const { options, isMultiple } = question;

@@ -1,5 +1,5 @@
 /** Groups the fields of a question under its text, and lets the digit keys choose among them. */
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import './quiz.css';
 
@@ -13,7 +13,7 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-export function QuestionFieldset({ class: name, label, question, overlay, children }: Props) {
+export function QuestionFieldset({ class: name, label, question, overlay, children }: Props): JSX.Element {
   return (
     <fieldset class={name} onKeyDown={chooseByDigit}>
       <legend tabIndex={-1}>

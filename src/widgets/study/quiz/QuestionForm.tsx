@@ -1,5 +1,5 @@
 /** The form for one question: the answer input, the button that submits it and, once answered, the explanations. */
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
@@ -33,7 +33,7 @@ interface FormProps extends Props {
   readonly onTwin: (key: string) => void;
 }
 
-function Form(props: FormProps) {
+function Form(props: FormProps): JSX.Element {
   const lang = useLang();
   const { id, question, seed, label, isPrimary = true, settled, onSettle, children } = props;
   const text = quizTexts(lang);
@@ -146,7 +146,7 @@ interface PlayedTwin {
   readonly answer?: Answer;
 }
 
-export function QuestionForm(props: Props) {
+export function QuestionForm(props: Props): JSX.Element {
   const lang = useLang();
   const { question, settled } = props;
   const [played, setPlayed] = useState<PlayedTwin>();

@@ -1,5 +1,5 @@
 /** Links shown after an answer: to the section that teaches the topic, and to the scenario in the sandbox. */
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
@@ -11,7 +11,7 @@ interface Props {
   readonly children?: ComponentChildren;
 }
 
-export function QuestionLinks({ question, children }: Props) {
+export function QuestionLinks({ question, children }: Props): JSX.Element | null {
   const lang = useLang();
   const { place, anchor, watch } = question;
   const text = quizTexts(lang);

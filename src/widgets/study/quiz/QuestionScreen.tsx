@@ -1,6 +1,6 @@
 /** Frames one question of a quiz or practice round with a progress bar and a close button, and focuses the question. */
 import { X } from 'lucide-preact';
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
@@ -17,7 +17,7 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-export function QuestionScreen({ at, count, onClose, children }: Props) {
+export function QuestionScreen({ at, count, onClose, children }: Props): JSX.Element {
   const text = quizTexts(useLang());
   const screen = useRef<HTMLDivElement>(null);
   const focusedAt = useRef<number>();

@@ -22,7 +22,7 @@ interface Props extends QuizSpec {
   readonly skipsOldResult?: boolean;
 }
 
-function Quiz(props: Props) {
+function Quiz(props: Props): JSX.Element {
   const { lang, size, quiz, title, lessons = [], onClose, skipsOldResult } = props;
   const { record } = useProgress();
   const text = quizTexts(lang);

@@ -25,7 +25,7 @@ interface Props {
   readonly onClose: (() => void) | undefined;
 }
 
-export function Result(props: Props) {
+export function Result(props: Props): JSX.Element {
   const lang = useLang();
   const { title, round, questions, best, endsShortCourse, onRetry, onRestart, onClose } = props;
   const text = quizTexts(lang);

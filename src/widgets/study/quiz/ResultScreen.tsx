@@ -1,5 +1,5 @@
 /** Renders the result of a quiz or practice round: the score, the weakest topic and one next step. */
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { useLang } from '../../ui/frame/lang.ts';
@@ -34,7 +34,7 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-export function ResultScreen({ title, score, outcome, weakest, nextStep, children }: Props) {
+export function ResultScreen({ title, score, outcome, weakest, nextStep, children }: Props): JSX.Element {
   const lang = useLang();
   return (
     <div class="quiz-result">

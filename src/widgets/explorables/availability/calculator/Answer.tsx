@@ -1,4 +1,5 @@
 /** The calculator's results, which are fields too: the availability, and its downtime in each period. */
+import type { JSX } from 'preact';
 import type { Period } from '#availability/downtime.ts';
 import { formatHours } from '#availability/notation/duration.ts';
 import { fromAvailability } from '#availability/step.ts';
@@ -25,7 +26,7 @@ import { useOpenedByLink } from './useOpenedByLink.ts';
 
 const OTHER_PERIODS: readonly Period[] = ['month', 'quarter', 'week', 'day'];
 
-export function Answer(props: ResultProps) {
+export function Answer(props: ResultProps): JSX.Element {
   return (
     <div class="calc-answer">
       <Downtime {...props} period="year" />
@@ -34,7 +35,7 @@ export function Answer(props: ResultProps) {
   );
 }
 
-export function Periods(props: ResultProps) {
+export function Periods(props: ResultProps): JSX.Element {
   const lang = useLang();
   const { linked, view } = props;
   const { month, service } = linked.settings;
@@ -58,7 +59,7 @@ function Before({ value }: { readonly value: string | undefined }) {
   return value && <span class="calc-before">{calculatorTexts(lang)('before', { value })}</span>;
 }
 
-function Availability({ linked, shownState, view }: ResultProps) {
+function Availability({ linked, shownState, view }: ResultProps): JSX.Element {
   const lang = useLang();
   const { settings } = linked;
   const shown = shownAvailability(settings, view.value.unavailability);

@@ -1,4 +1,5 @@
 /** The three architectures as examples, with their downtime and data loss, and how they compare with the talk. */
+import type { JSX } from 'preact';
 import { formatHours } from '#availability/notation/duration.ts';
 import { REPLICATION_MINUTES } from '#course/models/architecture/mean-times.ts';
 import { Button, Disclosure, durationText, pagePath, useLang } from '../../../authoring.ts';
@@ -8,7 +9,7 @@ import type { PartProps } from './props.ts';
 import { calculatorPresets, exampleOf } from './settings.ts';
 import { calculatorTexts } from './texts.ts';
 
-export function Architectures({ linked, isTool }: PartProps) {
+export function Architectures({ linked, isTool }: PartProps): JSX.Element {
   const lang = useLang();
   const text = calculatorTexts(lang);
   const { settings } = linked;

@@ -1,4 +1,5 @@
 /** The availability calculator: availability, downtime, MTBF and MTTR can each be entered, and the others follow. */
+import type { JSX } from 'preact';
 import { calculate } from '#course/models/calculator/model.ts';
 import {
   InlineMarkdown,
@@ -32,7 +33,7 @@ interface CalculatorProps {
   readonly isTool?: boolean;
 }
 
-function Calculator({ preset = 'server', id = 'calculator', isTool = false }: CalculatorProps) {
+function Calculator({ preset = 'server', id = 'calculator', isTool = false }: CalculatorProps): JSX.Element {
   const lang = useLang();
   const text = calculatorTexts(lang);
   const initial = calculatorPresets[preset];
@@ -69,7 +70,7 @@ function Calculator({ preset = 'server', id = 'calculator', isTool = false }: Ca
   );
 }
 
-function Explanation({ shownState, isTool, view }: ResultProps) {
+function Explanation({ shownState, isTool, view }: ResultProps): JSX.Element {
   const lang = useLang();
   const text = calculatorTexts(lang);
   const erratum = isTool ? undefined : erratumText(lang, shownState);

@@ -1,4 +1,5 @@
 /** The calculator's collapsible definitions of the MTBF, the year and the month. */
+import type { JSX } from 'preact';
 import { formatHours } from '#availability/notation/duration.ts';
 import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
 import { formatAvailability } from '#availability/notation/percent.ts';
@@ -15,7 +16,7 @@ import type { PartProps } from './props.ts';
 import { calculatorTexts } from './texts.ts';
 import { useOpenedByLink } from './useOpenedByLink.ts';
 
-export function Definitions(props: PartProps & { readonly view: CalculatorView }) {
+export function Definitions(props: PartProps & { readonly view: CalculatorView }): JSX.Element {
   const lang = useLang();
   const { linked, view } = props;
   const text = calculatorTexts(lang);

@@ -1,4 +1,5 @@
 /** Lets the availability calculator accept an annual failure rate (AFR) as the MTBF, and show the odds of a failure. */
+import type { JSX } from 'preact';
 import { failureChance, isRateText, mtbfHoursOf, readFailureRate } from '#availability/failure-rate.ts';
 import { accepted, rangeIssue, refused } from '#availability/issue.ts';
 import { formatDuration, spellDuration } from '#availability/notation/duration.ts';
@@ -43,7 +44,7 @@ export function rateNotation(lang: Lang): AlternativeNotation {
   };
 }
 
-export function FailureRate({ linked }: PartProps) {
+export function FailureRate({ linked }: PartProps): JSX.Element {
   const lang = useLang();
   const text = calculatorTexts(lang);
   const { settings, field } = linked;

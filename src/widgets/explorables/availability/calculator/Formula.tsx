@@ -1,4 +1,5 @@
 /** Shows the availability formula in symbols, with the reader's numbers, and with its result. */
+import type { JSX } from 'preact';
 import type { Expression } from '#availability/expression.ts';
 import { repairOf } from '#course/models/calculator/values.ts';
 import { ExpressionMath, useLang } from '../../../authoring.ts';
@@ -24,7 +25,7 @@ function withMtbf(expression: Expression): Expression {
   }
 }
 
-export function Formula({ linked: { settings }, view }: ResultProps) {
+export function Formula({ linked: { settings }, view }: ResultProps): JSX.Element | null {
   const lang = useLang();
   const expression = repairOf(settings).steps.at(-1)?.expression;
   if (!expression) return null;

@@ -1,4 +1,5 @@
 /** Draws the availability calculator's result as grids of hours: one for a single outage, one for a year's downtime. */
+import type { JSX } from 'preact';
 import { formatHours } from '#availability/notation/duration.ts';
 import { hoursOf } from '#availability/notation/time-unit.ts';
 import { shownTime } from '#course/models/calculator/values.ts';
@@ -10,7 +11,7 @@ import { calculatorTexts } from './texts.ts';
 const SQUARES = 48;
 const COLUMNS = 24;
 
-export function Outages({ linked: { settings }, view }: ResultProps) {
+export function Outages({ linked: { settings }, view }: ResultProps): JSX.Element {
   const lang = useLang();
   const text = calculatorTexts(lang);
   const hours = { one: hoursOf(shownTime('mttr', settings)), year: view.annualHours };

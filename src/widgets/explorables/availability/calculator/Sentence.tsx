@@ -1,4 +1,5 @@
 /** Renders the availability calculator's MTBF and MTTR inputs as the gaps of a sentence. */
+import type { JSX } from 'preact';
 import { timeUnits } from '#availability/notation/time-unit.ts';
 import { type CalculatorView, timeRange } from '#course/models/calculator/model.ts';
 import { shownTime } from '#course/models/calculator/values.ts';
@@ -14,7 +15,7 @@ interface Props extends PartProps {
   readonly view: CalculatorView;
 }
 
-export function Sentence(props: Props) {
+export function Sentence(props: Props): JSX.Element {
   return (
     <div class="field-sentence calc-sentence">
       <Time {...props} time="mtbf" />
@@ -23,7 +24,7 @@ export function Sentence(props: Props) {
   );
 }
 
-function Time({ linked, view, time }: Props & { readonly time: Offer }) {
+function Time({ linked, view, time }: Props & { readonly time: Offer }): JSX.Element {
   const lang = useLang();
   const text = calculatorTexts(lang);
   const { settings } = linked;

@@ -1,4 +1,5 @@
 /** The field for the service hours, with a button that switches between office hours and around the clock. */
+import type { JSX } from 'preact';
 import { formatNumber, upToDecimals } from '#availability/notation/format-number.ts';
 import { readServiceHours } from '#availability/notation/service-hours.ts';
 import { countedHours } from '#course/models/calculator/model.ts';
@@ -7,7 +8,7 @@ import { applyDefinitions } from './entry.ts';
 import type { PartProps } from './props.ts';
 import { calculatorTexts } from './texts.ts';
 
-export function ServiceField({ linked }: PartProps) {
+export function ServiceField({ linked }: PartProps): JSX.Element {
   const lang = useLang();
   const text = calculatorTexts(lang);
   const { settings } = linked;

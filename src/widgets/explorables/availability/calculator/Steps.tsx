@@ -2,6 +2,7 @@
  * The cases that a presenter's clicker steps through: the initial values, a slow repair, and four nines. A slide
  * compares their downtimes as bars.
  */
+import type { JSX } from 'preact';
 import { formatHours, spellDuration } from '#availability/notation/duration.ts';
 import { type CalculatorSettings, calculate } from '#course/models/calculator/model.ts';
 import { shownTime } from '#course/models/calculator/values.ts';
@@ -14,7 +15,10 @@ import { calculatorPresets } from './settings.ts';
 import './slide.css';
 import { calculatorTexts } from './texts.ts';
 
-export function Steps({ linked, initial }: PartProps & { readonly initial: CalculatorSettings }) {
+export function Steps({
+  linked,
+  initial,
+}: PartProps & { readonly initial: CalculatorSettings }): JSX.Element {
   const lang = useLang();
   const text = calculatorTexts(lang);
   const slow = calculatorPresets['slow-repair'];

@@ -1,4 +1,5 @@
 /** Renders the availability calculator's controls for reaching a target. `OFFERS` double the MTBF or halve the MTTR. */
+import type { JSX } from 'preact';
 import { rangeIssue } from '#availability/issue.ts';
 import { hoursOf } from '#availability/notation/time-unit.ts';
 import { countedHours, soughtKinds, timeRange } from '#course/models/calculator/model.ts';
@@ -14,7 +15,7 @@ import { chainUrl } from './tool-link.ts';
 import { useEdit } from './useEdit.ts';
 import { useOpenedByLink } from './useOpenedByLink.ts';
 
-export function Target(props: ResultProps) {
+export function Target(props: ResultProps): JSX.Element {
   const { linked, shownState, view } = props;
   const lang = useLang();
   const text = calculatorTexts(lang);

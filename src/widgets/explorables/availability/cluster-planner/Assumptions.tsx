@@ -7,7 +7,7 @@ import { AmountField, type PlannerProps } from './Fields.tsx';
 import { ASSUMED, assumedIn, CIRCUMSTANCES, RULES_OF_THUMB } from './settings.ts';
 import { plannerTexts, timeText, withSymbol } from './texts.ts';
 
-export function Assumptions({ linked }: PlannerProps) {
+export function Assumptions({ linked }: PlannerProps): JSX.Element {
   const lang = useLang();
   const text = plannerTexts(lang);
   const { settings } = linked;

@@ -1,4 +1,5 @@
 /** Renders the tool "Plan a cluster", which recommends an architecture and hardware for a workload, RTO and RPO. */
+import type { JSX } from 'preact';
 import { excessOf, planCluster } from '#course/models/cluster-planner/plan.ts';
 import type { Architecture } from '#course/three-architectures/architectures.ts';
 import {
@@ -37,7 +38,7 @@ function chooserNotice(lang: Lang, { unused }: Settings): string | undefined {
   );
 }
 
-function ClusterPlanner({ preset, plugRuns }: Props) {
+function ClusterPlanner({ preset, plugRuns }: Props): JSX.Element {
   const lang = useLang();
   const text = plannerTexts(lang);
   const linked = useLinkedSettings(plannerCodec(preset));

@@ -18,7 +18,7 @@ interface Props extends PlannerProps {
   readonly isCompact: boolean;
 }
 
-function Column({ linked, plan, option, isCompact }: Props & { readonly option: Option }) {
+function Column({ linked, plan, option, isCompact }: Props & { readonly option: Option }): JSX.Element {
   const lang = useLang();
   const { architecture, memory } = option;
   const figures = optionFigures(lang, plan, option);
@@ -91,7 +91,7 @@ function Column({ linked, plan, option, isCompact }: Props & { readonly option: 
   );
 }
 
-export function Comparison(props: Props) {
+export function Comparison(props: Props): JSX.Element {
   const lang = useLang();
   const money = props.linked.settings.hourlyCost ? (['price', 'cost'] as const) : (['price'] as const);
   const rows = props.isCompact ? COMPACT_ROWS : [...ROWS, ...money];

@@ -1,4 +1,5 @@
 /** Renders the cluster planner's inputs for an amount with a unit and for a price. */
+import type { JSX } from 'preact';
 import { readQuantity } from '#availability/notation/quantity.ts';
 import {
   fieldNote,
@@ -22,7 +23,11 @@ interface AmountProps extends NumberFieldProps {
   readonly example: number;
 }
 
-export function AmountField({ amount: { unit, symbol, range }, example, ...field }: AmountProps) {
+export function AmountField({
+  amount: { unit, symbol, range },
+  example,
+  ...field
+}: AmountProps): JSX.Element {
   const lang = useLang();
   const format = (value: number): string => withSymbol(lang, value, symbol);
   return (
@@ -47,7 +52,7 @@ interface PriceProps extends PlannerProps {
   readonly label: string;
 }
 
-export function PriceField({ linked, name, label }: PriceProps) {
+export function PriceField({ linked, name, label }: PriceProps): JSX.Element {
   const lang = useLang();
   const { id, value, onChange } = linked.field(name);
   const format = (money: Money | undefined): string => (money ? moneyText(lang, money) : '');

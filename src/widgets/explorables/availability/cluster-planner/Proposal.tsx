@@ -1,4 +1,5 @@
 /** Renders the cluster planner's shopping list and caveats, and the header and footer of its printed proposal. */
+import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { needsSpare } from '#course/models/cluster-planner/needs.ts';
 import type { Plan } from '#course/models/cluster-planner/plan.ts';
@@ -35,7 +36,7 @@ const PARTS = {
   ceph: ['buy.ceph', 'buy.boot.ceph', 'buy.ssds', 'buy.network.ceph', 'buy.backup'],
 } as const;
 
-export function PartsAndGaps({ plan }: Props) {
+export function PartsAndGaps({ plan }: Props): JSX.Element {
   const lang = useLang();
   const text = plannerTexts(lang);
   const { recommended } = plan;
@@ -84,7 +85,7 @@ function useSender(): Record<'company' | 'logo' | 'date', string> | undefined {
   }, [isRunning, isPrinting, lang]);
 }
 
-export function PrintedHead({ plan }: Props) {
+export function PrintedHead({ plan }: Props): JSX.Element {
   const lang = useLang();
   const text = plannerTexts(lang);
   const { vms, memoryGb } = plan.needs;
@@ -102,7 +103,7 @@ export function PrintedHead({ plan }: Props) {
   );
 }
 
-export function PrintedFoot({ linked: { settings } }: PlannerProps) {
+export function PrintedFoot({ linked: { settings } }: PlannerProps): JSX.Element {
   const lang = useLang();
   const text = plannerTexts(lang);
   const address = useSender() && publicAddress(toolPath(lang, settings));

@@ -9,7 +9,7 @@ import { plannerTexts, timeText } from './texts.ts';
 const withFields = (sentence: string, fields: Readonly<Record<string, JSX.Element>>): ComponentChild[] =>
   sentence.split(/\{(\w+)\}/).map((part, at) => (at % 2 === 0 ? part : fields[part]));
 
-export function Sentences({ linked }: PlannerProps) {
+export function Sentences({ linked }: PlannerProps): JSX.Element {
   const lang = useLang();
   const text = plannerTexts(lang);
   const amount = (key: keyof typeof WORKLOAD): JSX.Element => (

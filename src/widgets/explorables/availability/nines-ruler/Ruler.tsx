@@ -1,4 +1,5 @@
 /** A scale of nines on which the reader chooses an availability, marked with the course's four classes. */
+import type { JSX } from 'preact';
 import { type SlideClass, slideClasses } from '#availability/classes.ts';
 import { formatHours } from '#availability/notation/duration.ts';
 import { formatPercentExactly } from '#availability/notation/percent.ts';
@@ -25,7 +26,7 @@ interface Props {
 
 const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
-export function Ruler(props: Props) {
+export function Ruler(props: Props): JSX.Element {
   const { unavailability, comparison } = props;
   const text = rulerTexts(useLang());
   const scale = comparison ? CLASS_SCALE : NINES_SCALE;
@@ -87,7 +88,12 @@ export function Ruler(props: Props) {
   );
 }
 
-function ClassLabel({ unavailability, comparison, onChange, row }: Props & { readonly row: SlideClass }) {
+function ClassLabel({
+  unavailability,
+  comparison,
+  onChange,
+  row,
+}: Props & { readonly row: SlideClass }): JSX.Element {
   const lang = useLang();
   const limit = fromAvailability(row.availability).unavailability;
   return (

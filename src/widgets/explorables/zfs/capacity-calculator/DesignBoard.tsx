@@ -1,4 +1,5 @@
 /** The capacity tool's drawing of the pool. Picking a disk or a vdev makes it fail, and picking it again repairs it. */
+import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { poolState } from '#course/models/capacity-calculator/failure.ts';
 import type { Design } from '#course/models/pool-setup/design.ts';
@@ -20,7 +21,7 @@ interface Props {
 
 const ROWS = 3;
 
-export function DesignBoard({ design, used, isValid }: Props) {
+export function DesignBoard({ design, used, isValid }: Props): JSX.Element {
   const lang = useLang();
   const text = capacityTexts(lang);
   const [failure, setFailure] = useState<{

@@ -1,4 +1,5 @@
 /** The capacity tool's form for the pool: one row for each group of equal vdevs. */
+import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { type Design, maxRackSlots } from '#course/models/pool-setup/design.ts';
 import { vdevKinds } from '#course/models/pool-setup/edit.ts';
@@ -11,7 +12,7 @@ import { capacityTexts } from './texts.ts';
 
 const keyOf = ({ rack, vdevs }: Design): string => `${writeRack(rack)} ${writeVdevs(vdevs)}`;
 
-export function DesignRows({ linked }: EditorProps) {
+export function DesignRows({ linked }: EditorProps): JSX.Element {
   const lang = useLang();
   const { id, settings: design, change } = linked;
   // A design lists single disks first, but a row must stay in its place while it is being edited.

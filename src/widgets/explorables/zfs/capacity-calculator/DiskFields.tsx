@@ -1,4 +1,5 @@
 /** Renders the ZFS capacity calculator's main inputs as a sentence: disk count and size, type of data and block size. */
+import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { arrangedSlots, withDisks } from '#course/models/capacity-calculator/layouts.ts';
 import { followRecommendation } from '#course/models/capacity-calculator/recommendation.ts';
@@ -12,7 +13,7 @@ import { BlockSize } from './Properties.tsx';
 import type { EditorProps } from './props.ts';
 import { capacityTexts } from './texts.ts';
 
-export function DiskFields({ linked, isTool }: EditorProps & { readonly isTool: boolean }) {
+export function DiskFields({ linked, isTool }: EditorProps & { readonly isTool: boolean }): JSX.Element {
   const lang = useLang();
   const text = capacityTexts(lang);
   const { id, settings: design, change } = linked;

@@ -1,5 +1,6 @@
 /** Renders the ZFS capacity calculator's results: usable space and fault tolerance, and the sizes that ZFS reports. */
 
+import type { JSX } from 'preact';
 import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
 import { efficiencyOf } from '#course/models/capacity-calculator/layouts.ts';
 import type { CapacityResult } from '#course/models/capacity-calculator/model.ts';
@@ -30,7 +31,7 @@ interface Props {
   readonly view: CapacityResult;
 }
 
-export function Headline({ view }: Props) {
+export function Headline({ view }: Props): JSX.Element {
   const lang = useLang();
   const text = capacityTexts(lang);
   const bytes = effectiveBytes(view.capacity);

@@ -1,5 +1,5 @@
 /** Recommends a layout for the pool's disks, and compares it with the others. Selecting a row applies its layout. */
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { effectiveBytes } from '#course/models/capacity-calculator/capacity.ts';
 import { efficiencyOf, layoutKey, layoutsOf } from '#course/models/capacity-calculator/layouts.ts';
@@ -40,7 +40,7 @@ function notesOf(lang: Lang, design: Design, isRecommended: boolean): ComponentC
   ]);
 }
 
-function Results({ design }: { readonly design: Design }) {
+function Results({ design }: { readonly design: Design }): JSX.Element {
   const lang = useLang();
   const text = capacityTexts(lang);
   const view = capacityViewOf(design);
@@ -57,7 +57,7 @@ function Results({ design }: { readonly design: Design }) {
   );
 }
 
-function Recommended({ layout, reason }: Recommendation) {
+function Recommended({ layout, reason }: Recommendation): JSX.Element {
   const lang = useLang();
   const text = capacityTexts(lang);
   const vdevs = layout.vdevs.filter(isData);
@@ -72,7 +72,7 @@ function Recommended({ layout, reason }: Recommendation) {
   );
 }
 
-export function LayoutTable({ linked }: EditorProps) {
+export function LayoutTable({ linked }: EditorProps): JSX.Element {
   const lang = useLang();
   const { id, settings: design, change } = linked;
   const text = capacityTexts(lang);

@@ -2,6 +2,7 @@
  * The pool tool's controls for the two options of `zpool add` that dragging disks cannot set: the vdev's type or
  * role, and `-f`.
  */
+import type { JSX } from 'preact';
 import { type AddMove, VDEV_TYPES } from '#course/models/expand-pool/move.ts';
 import type { Pool } from '#course/models/expand-pool/pool.ts';
 import { isData, type Purpose, purposeOf, purposes } from '#course/models/pool-setup/purpose.ts';
@@ -20,7 +21,7 @@ const CHOICES = [...VDEV_TYPES, ...purposes.filter((purpose) => purpose !== 'dat
 const isType = (choice: AddMove['type'] | Purpose): choice is AddMove['type'] =>
   purposes.every((purpose) => purpose !== choice);
 
-export function AddOptions({ pool, move, onChange }: Props) {
+export function AddOptions({ pool, move, onChange }: Props): JSX.Element {
   const text = toolTexts(useLang());
   const { verb, disks } = move;
   // A forced command must not stay forced when it becomes a different one.

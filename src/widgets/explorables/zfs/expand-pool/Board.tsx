@@ -2,6 +2,7 @@
  * The picture of the pool. Picking or dragging a disk plans a move (a `zpool` command). During a failure test, it fails
  * or repairs the disk instead.
  */
+import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { contentsOf } from '#course/models/expand-pool/contents.ts';
 import { POOL } from '#course/models/expand-pool/levels.ts';
@@ -25,7 +26,7 @@ const ROW_WIDTH = 9;
 const shortName = (name: string): string =>
   name.length > 7 ? `…${name.replace(/-part\d+$/, '').slice(-5)}` : name;
 
-export function Board({ tool }: { readonly tool: Tool }) {
+export function Board({ tool }: { readonly tool: Tool }): JSX.Element {
   const { lang, linked, view, setInput } = tool;
   const { position, draft, failed, before, attempts } = view;
   const { pool } = position;

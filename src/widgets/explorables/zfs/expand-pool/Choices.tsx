@@ -115,7 +115,7 @@ export const BackToOptions = ({ tool }: { readonly tool: Tool }): JSX.Element =>
 );
 
 /** Moving the slider makes the usage of a pasted pool a given value. */
-export function UsageField({ tool: { lang, linked } }: { readonly tool: Tool }) {
+export function UsageField({ tool: { lang, linked } }: { readonly tool: Tool }): JSX.Element {
   const { settings } = linked;
   const { setup } = settings;
   const text = toolTexts(lang);
@@ -135,7 +135,7 @@ export function UsageField({ tool: { lang, linked } }: { readonly tool: Tool }) 
 }
 
 /** The two things that decide a removal besides the layout: which vdev it is, and how full the pool is. */
-function RemovalFields({ tool }: { readonly tool: Tool }) {
+function RemovalFields({ tool }: { readonly tool: Tool }): JSX.Element {
   const { lang, linked, view } = tool;
   const text = toolTexts(lang);
   const move = view.attempt?.move;
@@ -161,7 +161,7 @@ interface Props {
   readonly order: readonly (Question | undefined)[];
 }
 
-export function Choices({ tool, order }: Props) {
+export function Choices({ tool, order }: Props): JSX.Element {
   const { lang, linked, otherChange } = tool;
   const text = toolTexts(lang);
   const obstruction = obstructionOf(linked.settings);

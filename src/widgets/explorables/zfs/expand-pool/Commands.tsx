@@ -1,4 +1,5 @@
 /** Renders the `zpool` commands in "Expand a ZFS pool" with a copy button, and the error message if ZFS refuses them. */
+import type { JSX } from 'preact';
 import { CopyButton, useLang } from '../../../authoring.ts';
 import { ForceNote } from '../pool-setup/ForceNote.tsx';
 import { toolTexts } from './texts.ts';
@@ -10,7 +11,7 @@ interface Props {
   readonly refusal?: string | undefined;
 }
 
-export function Commands({ lines, copied, refusal }: Props) {
+export function Commands({ lines, copied, refusal }: Props): JSX.Element | null {
   const text = toolTexts(useLang());
   if (lines.length === 0 && !refusal) return null;
   return (

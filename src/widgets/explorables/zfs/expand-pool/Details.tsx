@@ -1,4 +1,5 @@
 /** The pool tool's two collapsible sections: precautions for a real pool, and the details of the result. */
+import type { JSX } from 'preact';
 import { offsetOf, reportedBytes, usableBytes } from '#course/models/expand-pool/capacity.ts';
 import { poolSurvival } from '#course/models/expand-pool/failure.ts';
 import type { Game } from '#course/models/expand-pool/game.ts';
@@ -85,7 +86,7 @@ function resultNotes({ lang, view, isBootPool }: Tool): string[] {
   return notes.filter((note) => typeof note === 'string');
 }
 
-export function RealPool({ tool: { lang, linked } }: { readonly tool: Tool }) {
+export function RealPool({ tool: { lang, linked } }: { readonly tool: Tool }): JSX.Element {
   const text = extraTexts(lang);
   return (
     <>
@@ -100,7 +101,7 @@ export function RealPool({ tool: { lang, linked } }: { readonly tool: Tool }) {
   );
 }
 
-export function Details({ tool }: { readonly tool: Tool }) {
+export function Details({ tool }: { readonly tool: Tool }): JSX.Element {
   const {
     lang,
     linked: { settings },

@@ -48,7 +48,7 @@ const STEPS = [undefined, 'add', 'larger', 'widen'] as const;
 /** The OpenZFS of the talk cannot widen a RAIDZ. */
 const [TALK_VERSION, CURRENT_VERSION] = ['2.1', '2.4'] as const;
 
-function Links({ tool }: { readonly tool: Tool }) {
+function Links({ tool }: { readonly tool: Tool }): JSX.Element {
   const { level, question, version } = tool.linked.settings;
   const text = toolTexts(tool.lang);
   const link = (label: string, onClick: () => void): JSX.Element => (
@@ -72,7 +72,7 @@ function Links({ tool }: { readonly tool: Tool }) {
   );
 }
 
-export function ExpandPool({ codec, extras: given, hasClickerSteps, guess }: Props) {
+export function ExpandPool({ codec, extras: given, hasClickerSteps, guess }: Props): JSX.Element {
   const lang = useLang();
   const text = toolTexts(lang);
   const [panel, setPanel] = useState<'form' | 'paste'>();

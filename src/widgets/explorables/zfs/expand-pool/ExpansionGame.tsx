@@ -1,4 +1,5 @@
 /** Implements the MDX tag `<ExpansionGame>`: "Expand a ZFS pool" with a puzzle, or an example pool for level `free`. */
+import type { JSX } from 'preact';
 import type { Game } from '#course/models/expand-pool/game.ts';
 import { EXAMPLE } from '#course/models/expand-pool/own-pool.ts';
 import { withErrorBoundary } from '../../../authoring.ts';
@@ -16,7 +17,7 @@ function ExpansionGame({
   hasWays = false,
   level = hasWays ? 'free' : 'protect',
   id = 'expansion-game',
-}: Props) {
+}: Props): JSX.Element {
   const codec = toolCodec(id, { level, setup: EXAMPLE, version: '2.4', moves: [] });
   return <ExpandPool codec={codec} hasClickerSteps={hasWays} />;
 }

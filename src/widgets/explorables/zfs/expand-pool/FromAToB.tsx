@@ -1,4 +1,5 @@
 /** Implements the MDX tag `<FromAToB>`: "Expand a ZFS pool" in its mode that plans the steps to a target layout. */
+import type { JSX } from 'preact';
 import { type PuzzleName, puzzles } from '#course/models/expand-pool/plan-request.ts';
 import { withErrorBoundary } from '../../../authoring.ts';
 import { ExpandPool } from './ExpandPool.tsx';
@@ -10,7 +11,7 @@ interface Props {
   readonly id?: string;
 }
 
-function FromAToB({ puzzle = 'expand', id = 'from-a-to-b' }: Props) {
+function FromAToB({ puzzle = 'expand', id = 'from-a-to-b' }: Props): JSX.Element {
   return <ExpandPool codec={planCodec(id, puzzles[puzzle])} extras={EXTRAS} />;
 }
 

@@ -1,4 +1,5 @@
 /** The part of the pool tool below the result: the commands, the buttons to apply or undo, and the collapsed details. */
+import type { JSX } from 'preact';
 import { stepOf, stepsOf, withFacts } from '#course/models/expand-pool/commands.ts';
 import { poolSurvival } from '#course/models/expand-pool/failure.ts';
 import { LEVEL_IDS, POOL } from '#course/models/expand-pool/levels.ts';
@@ -37,7 +38,7 @@ function stepsTo({ position, change, attempts, draft: { move } }: GameView): Ste
 }
 
 /** The buttons use `aria-disabled`, so that they keep the focus. */
-function PuzzleButtons({ tool }: Props) {
+function PuzzleButtons({ tool }: Props): JSX.Element {
   const { position, draft, canRun, hasHint } = tool.view;
   const { hint, status } = position;
   const text = toolTexts(tool.lang);
@@ -65,7 +66,7 @@ function PuzzleButtons({ tool }: Props) {
   );
 }
 
-function Buttons({ tool }: Props) {
+function Buttons({ tool }: Props): JSX.Element {
   const { view } = tool;
   const { position, draft, failed, change, canRun } = view;
   const text = toolTexts(tool.lang);
@@ -101,7 +102,7 @@ function Buttons({ tool }: Props) {
   );
 }
 
-export function NextSteps({ tool }: Props) {
+export function NextSteps({ tool }: Props): JSX.Element {
   const { lang, linked, view, extras, otherChange } = tool;
   const { position, draft, attempt, change } = view;
   const text = toolTexts(lang);

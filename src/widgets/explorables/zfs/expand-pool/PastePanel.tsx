@@ -1,4 +1,5 @@
 /** Renders the form in "Expand a ZFS pool" that parses a pasted `zpool status`, and asks for missing disk sizes. */
+import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import de from '#content/i18n/expand-pool-paste.de.json' with { type: 'json' };
 import en from '#content/i18n/expand-pool-paste.en.json' with { type: 'json' };
@@ -46,7 +47,7 @@ function vdevLabel(lang: Lang, { vdevs }: ShownPool, at: number): string {
   return purposeName(lang, purpose) + (hasSeveral ? ` ${vdevs[at]?.name}` : '');
 }
 
-export function PastePanel({ tool: { lang, linked }, onClose }: Props) {
+export function PastePanel({ tool: { lang, linked }, onClose }: Props): JSX.Element {
   const text = textsFor(lang, { de, en });
   const id = `${linked.id}-paste`;
   const field = useRef<HTMLTextAreaElement>(null);

@@ -28,7 +28,7 @@ interface NewPoolProps {
   readonly rebuild: Rebuild;
 }
 
-function NewPool({ tool, task, rebuild }: NewPoolProps) {
+function NewPool({ tool, task, rebuild }: NewPoolProps): JSX.Element {
   const { lang } = tool;
   const text = extraTexts(lang);
   const { missingDisks } = rebuild;

@@ -46,7 +46,7 @@ function setupOfForm(form: Form, setup: OwnPool): OwnPool {
   return { ...setup, ...fromRows(form), ashift, ashifts: new Set(ashifts).size > 1 ? ashifts : undefined };
 }
 
-export function PoolForm({ tool: { lang, linked } }: { readonly tool: Tool }) {
+export function PoolForm({ tool: { lang, linked } }: { readonly tool: Tool }): JSX.Element {
   const { id, settings, field } = linked;
   const { setup, moves, trouble = 'none' } = settings;
   const [text, label] = [extraTexts(lang), setupTexts(lang)];

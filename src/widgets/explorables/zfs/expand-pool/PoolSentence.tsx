@@ -1,4 +1,5 @@
 /** The reader's pool in one sentence. A common pool is edited right there, and any other in the form below it. */
+import type { JSX } from 'preact';
 import { sizesAround } from '#course/models/expand-pool/disk-sizes.ts';
 import { withSetup } from '#course/models/expand-pool/game.ts';
 import { POOL } from '#course/models/expand-pool/levels.ts';
@@ -18,7 +19,7 @@ import { poolText } from './pool-text.ts';
 import { toolTexts } from './texts.ts';
 import type { ToolWithExtras } from './useTool.ts';
 
-function Fields({ tool, pool }: { readonly tool: ToolWithExtras; readonly pool: SimplePool }) {
+function Fields({ tool, pool }: { readonly tool: ToolWithExtras; readonly pool: SimplePool }): JSX.Element {
   const { lang, linked } = tool;
   const [text, label] = [toolTexts(lang), setupTexts(lang)];
   const edit = (changes: Partial<SimplePool>): void => {
@@ -68,7 +69,7 @@ interface Props {
   readonly onPanel: (panel: 'form' | 'paste' | undefined) => void;
 }
 
-export function PoolSentence({ tool, isFormOpen, onPanel }: Props) {
+export function PoolSentence({ tool, isFormOpen, onPanel }: Props): JSX.Element {
   const { lang, linked, extras, view } = tool;
   const { setup, names } = linked.settings;
   const { pool, conditions, accepted } = view.position;

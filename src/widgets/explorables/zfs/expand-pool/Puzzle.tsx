@@ -1,4 +1,5 @@
 /** The choice among the puzzles, and the task, goal and score of the open one. */
+import type { JSX } from 'preact';
 import { type Requirement, requirementsOf } from '#course/models/expand-pool/goal.ts';
 import { LEVEL_IDS } from '#course/models/expand-pool/levels.ts';
 import { decimalText, type Lang, Select, StatusIcon } from '../../../authoring.ts';
@@ -22,7 +23,7 @@ export function briefingOf(tool: Tool): string[] {
   return level === 'free' ? [] : [toolTexts(tool.lang)(`task.${level}`), ...requirements];
 }
 
-export function Puzzle({ tool }: { readonly tool: Tool }) {
+export function Puzzle({ tool }: { readonly tool: Tool }): JSX.Element {
   const { lang, linked, view } = tool;
   const { accepted, par = '–' } = view.position;
   const text = toolTexts(lang);

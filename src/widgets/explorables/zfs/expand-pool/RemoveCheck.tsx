@@ -2,6 +2,7 @@
  * The tag `<RemoveCheck>`: opens "Expand a ZFS pool" on the removal of a vdev. With two mirrors, a lesson first asks
  * for a prediction.
  */
+import type { JSX } from 'preact';
 import { isRefused, removalOf } from '#course/models/expand-pool/other-changes.ts';
 import { type GuessProps, type Lang, useLang, withErrorBoundary } from '../../../authoring.ts';
 import { ExpandPool } from './ExpandPool.tsx';
@@ -28,7 +29,7 @@ export function removalGuess(lang: Lang, initial: Settings, current: Settings): 
   };
 }
 
-function RemoveCheck({ preset = 'mirrors', id = 'remove-check' }: Props) {
+function RemoveCheck({ preset = 'mirrors', id = 'remove-check' }: Props): JSX.Element {
   const lang = useLang();
   const codec = removalCodec(id, REMOVALS[preset]);
   if (preset !== 'mirrors') return <ExpandPool codec={codec} extras={EXTRAS} />;

@@ -20,7 +20,7 @@ const PINNED_SHARE = 0.56;
 const BootNote = ({ tool: { lang, option } }: { readonly tool: Tool }): JSX.Element =>
   option?.kind === 'claim' ? <p class="widget-note">{toolTexts(lang)('rest.boot')}</p> : <BootWarning />;
 
-export function Result({ tool, facts, feedback: { tone, title, body } }: Props) {
+export function Result({ tool, facts, feedback: { tone, title, body } }: Props): JSX.Element {
   const root = useRef<HTMLDivElement>(null);
   const [isTall, setTall] = useState(false);
   useEffect(() => {

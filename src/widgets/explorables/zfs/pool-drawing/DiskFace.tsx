@@ -2,6 +2,7 @@
  * Draws one disk with a height proportional to its size, showing its sectors and the space that its vdev cannot use.
  */
 import { LifeBuoy, NotebookPen, Tags, Zap } from 'lucide-preact';
+import type { JSX } from 'preact';
 import { rowsOf, type Scale } from '#course/models/pool-setup/blocks.ts';
 import type { Purpose } from '#course/models/pool-setup/purpose.ts';
 import { useLang } from '../../../authoring.ts';
@@ -19,7 +20,7 @@ interface Props {
 
 const SYMBOLS = { data: undefined, special: Tags, log: NotebookPen, cache: Zap, spare: LifeBuoy };
 
-export function DiskFace({ disk, purpose, scale, lostBlocks, action }: Props) {
+export function DiskFace({ disk, purpose, scale, lostBlocks, action }: Props): JSX.Element {
   const lang = useLang();
   const { name, sizeBytes, usableBytes = sizeBytes, sectors = [], state } = disk;
   const rows = rowsOf(sizeBytes, scale);

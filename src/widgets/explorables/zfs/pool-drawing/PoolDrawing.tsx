@@ -43,7 +43,7 @@ function moveFocus(event: JSX.TargetedKeyboardEvent<HTMLElement>): void {
   buttons[buttons.findIndex((button) => button.matches(':focus')) + step]?.focus();
 }
 
-function Group({ group, ...props }: Props & { readonly group: DrawnGroup }) {
+function Group({ group, ...props }: Props & { readonly group: DrawnGroup }): JSX.Element {
   const { scale, isCompact, lostBlocks = [], selected = [], actionAt, onPick } = props;
   const { name, kind, title, note, problem, tone, disks, bay } = group;
   const groupPart: Part = { kind: 'group', name };
@@ -107,7 +107,7 @@ function Group({ group, ...props }: Props & { readonly group: DrawnGroup }) {
   );
 }
 
-export function PoolDrawing(props: Props) {
+export function PoolDrawing(props: Props): JSX.Element {
   const root = useRef<HTMLDivElement>(null);
   const drag = useRef(props.drag);
   drag.current = props.drag;

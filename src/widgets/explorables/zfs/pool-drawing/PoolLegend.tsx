@@ -1,9 +1,10 @@
 /** The legend of the pool drawing. It lists the kinds of sector shown: data, parity and padding. */
+import type { JSX } from 'preact';
 import { Legend, useLang } from '../../../authoring.ts';
 import type { DrawnGroup } from './parts.ts';
 import { drawingTexts } from './texts.ts';
 
-export function PoolLegend({ groups }: { readonly groups: readonly DrawnGroup[] }) {
+export function PoolLegend({ groups }: { readonly groups: readonly DrawnGroup[] }): JSX.Element {
   const text = drawingTexts(useLang());
   const sectors = groups.flatMap(({ disks }) => disks.flatMap((disk) => disk.sectors ?? []));
   const entries = [{ swatch: 'pool-sector', label: text('data') }];

@@ -1,5 +1,5 @@
 /** Form fields for one row of a pool setup: the vdev type, the number and size of its disks, and the number of such vdevs. */
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { diskCatalogue, diskSizeRange } from '#course/models/pool-setup/design.ts';
 import type { VdevKind } from '#course/models/pool-setup/edit.ts';
 import { isAuxiliary, isData } from '#course/models/pool-setup/purpose.ts';
@@ -41,7 +41,7 @@ const KINDS_WITHOUT_PARITY = ['stripe', 'mirror'] as const;
 
 const SEVERAL_NUMBERS = /\d[\s/]+\d|\d\D+\d+\D+\d/;
 
-export function SizeField(props: Omit<Props, 'name'>) {
+export function SizeField(props: Omit<Props, 'name'>): JSX.Element {
   const lang = useLang();
   const { id, row, knownSizes, onChange } = props;
   const text = setupTexts(lang);
@@ -89,7 +89,7 @@ export function SizeField(props: Omit<Props, 'name'>) {
   );
 }
 
-function DraidFields({ id, row, onChange }: Props) {
+function DraidFields({ id, row, onChange }: Props): JSX.Element | null {
   const lang = useLang();
   const layout = layoutOfRow({ kind: 'stripe', ...row });
   if (layout.type !== 'draid') return null;
@@ -110,7 +110,7 @@ function DraidFields({ id, row, onChange }: Props) {
   );
 }
 
-export function RowFields(props: Props) {
+export function RowFields(props: Props): JSX.Element {
   const { id, row, repeat = 1, remainingDisks, onChange, onRepeat } = props;
   const text = setupTexts(useLang());
   const { kind = 'stripe', count } = row;

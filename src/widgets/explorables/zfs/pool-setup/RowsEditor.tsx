@@ -1,5 +1,5 @@
 /** Edits a list of vdevs or of free disks. Equal vdevs share a row, which has a field for their number. */
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { diskCatalogue } from '#course/models/pool-setup/design.ts';
 import { byPurpose, isData, type Purpose, purposeOf, purposes } from '#course/models/pool-setup/purpose.ts';
@@ -33,7 +33,7 @@ interface Props<Row extends AnyRow> extends RowContext {
   readonly children?: (row: Row, edit: (changes: Partial<Row>) => void, id: string) => ComponentChildren;
 }
 
-export function RowsEditor<Row extends AnyRow>(props: Props<Row>) {
+export function RowsEditor<Row extends AnyRow>(props: Props<Row>): JSX.Element {
   const lang = useLang();
   const { legend, value: rows, onChange, firstRow, children, ...context } = props;
   const { id, kinds, remainingDisks } = context;
