@@ -96,7 +96,7 @@ function downloadsOf(graph: Graph, modules: ReadonlyMap<string, Module>): readon
 }
 
 /** The name of each module's chunk. */
-export function chunksOf(graph: Graph): ReadonlyMap<string, string> {
+function chunksOf(graph: Graph): ReadonlyMap<string, string> {
   const modules = new Map<string, Module>();
   for (const info of graph.values())
     modules.set(info.id, {

@@ -12,6 +12,8 @@ import { cached } from './graph.ts';
 /** A path in the site, such as `/questions/pictures.json`. Every other path names a module. */
 export const isSiteFile = (path: string): boolean => path.startsWith('/');
 
+const TAG = /^[A-Z]\w*$/;
+
 /** The schema of a `widget.yaml` in `folder`. It makes each path relative to the project's root. */
 function schemaIn(folder: string) {
   const fromRoot = (path: string): string =>
@@ -34,10 +36,17 @@ function schemaIn(folder: string) {
     lazy: z._default(z.record(z.string(), z.array(path)), {}),
     anchor: z.optional(z.string()),
   });
-  return z.record(
-    z.string().check(z.regex(/^[A-Z]\w*$/)),
-    fields.check(z.refine(({ start, wrapper }) => !start !== !wrapper, 'Give either `start` or `wrapper`')),
-  );
+  return z
+    .record(
+      z.string(),
+      fields.check(z.refine(({ start, wrapper }) => !start !== !wrapper, 'Give either `start` or `wrapper`')),
+    )
+    .check(
+      z.refine(
+        (widgets) => Object.keys(widgets).every((tag) => TAG.test(tag)),
+        'A tag is one word that begins with a capital letter',
+      ),
+    );
 }
 
 export interface Widget extends NonNullable<z.infer<ReturnType<typeof schemaIn>>[string]> {
@@ -56,7 +65,7 @@ const filesLike = (pattern: string): string[] =>
     .map((file) => file.replaceAll('\\', '/'))
     .sort();
 
-/** A figure needs no declaration, because its file's name says all: `DualNodeFigures.tsx` is `<DualNodeFigure>`. */
+/** A figure needs no declaration, because its tag follows from its file's name: `DualNodeFigures.tsx` is `<DualNodeFigure>`. */
 function figureIn(file: string): Widget {
   const name = posix.basename(file, 'Figures.tsx');
   const figureTopic = name.replace(/([a-z\d])([A-Z])/g, '$1-$2').toLowerCase();

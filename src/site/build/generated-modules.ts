@@ -7,11 +7,11 @@ import { moduleId } from './graph.ts';
 export interface GeneratedModules {
   /** Matches the ids of these modules, and the imports that lead to them. */
   readonly ids: RegExp;
-  /** Tells them from real files that match too. */
+  /** Returns false for a real file whose path matches `ids` too. */
   readonly has?: (id: string) => boolean;
   /** Returns a module's code. The dev server asks again when a file that was passed to `dependsOn` has changed. */
   readonly source: (id: string, dependsOn: (file: string) => void) => string | undefined;
-  /** Told of each changed file. Returns true if that outdates all of these modules. */
+  /** The dev server calls this for each changed file. It returns true if all of these modules must be generated again. */
   readonly onChange?: (file: string) => boolean;
 }
 

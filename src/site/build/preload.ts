@@ -14,7 +14,7 @@ import {
 import { isSiteFile } from './declarations.ts';
 import { reachable } from './graph.ts';
 
-/** This many of the largest scripts are requested first. They take longest, and HTTP/1.1 has only six connections. */
+/** This many of the largest scripts are requested in the head, because they take longest. More would delay the style sheets. */
 const LARGE_FILES = 2;
 
 /** Blocks rendering until the page is parsed, or the browser lays out and paints it several times. */
@@ -74,9 +74,10 @@ export async function preloader(
     }
     if (linked?.widget.anchor)
       head.push(template(linked.widget.anchor, filesToStart([linked])), `${holdForLinkedWidget}`);
-    if (eager.some(({ widget }) => widget.preloads.length > 0)) head.push(HOLD_PAINT);
     if (eager.length > 0) {
       const files = filesToStart(eager);
+      if (eager.some(({ widget }) => widget.preloads.length > 0))
+        head.push(HOLD_PAINT, ...files.slice(0, LARGE_FILES).map(linkTo));
       for (const [name, modules] of eager.flatMap(({ widget }) => Object.entries(widget.lazy)))
         end.push(
           template(

@@ -1,7 +1,7 @@
 /** Removes a page's duplicate style sheet links, which Astro emits if the server's and the client's chunk have different names. */
 import type { ClientFiles } from './client-files.ts';
 
-/** Gives the file and its hash in `<link rel="stylesheet" href="/_astro/Lab.Ab3d-f_h.css">`. */
+/** Captures the file and its hash in `<link rel="stylesheet" href="/_astro/Lab.Ab3d-f_h.css">`. */
 const STYLE_SHEET = /<link rel="stylesheet" href="[^"]*\/(_astro\/[^"]+\.([\w-]{8})\.css)">/g;
 
 /** Keeps the last link, with the client's file name, which dynamic imports request. */

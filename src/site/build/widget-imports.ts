@@ -9,9 +9,9 @@ import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
 
 const ICONS = 'lucide-preact';
-/** Gives the names and the path in `export { a, b as c } from './a.ts'`. */
+/** Captures the names and the path in `export { a, b as c } from './a.ts'`. */
 const RE_EXPORT = /^export \{([^}]*)\} from '([^']+)'/gm;
-/** The same for `import { Slider } from '../authoring.ts'` and for icons. */
+/** The same for a named import from an `authoring.ts` or from the icons' package. */
 const IMPORT = /\bimport\s*\{([^}]*)\}\s*from\s*['"]([.#][^'"]*\/authoring\.ts|lucide-preact)['"];?/g;
 
 /** Splits `a, type B, c as d` into pairs of the original and the new name, without the types. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { planChunks } from '../../../../src/site/build/chunk-plan.ts';
 import { reachable } from '../../../../src/site/build/graph.ts';
@@ -47,9 +47,9 @@ it('gives the same chunks after a rename', () => {
   expect(plan(renamed).chunks.join('|')).toBe(plan(SITE).chunks.join('|').replace('votes', 'quorum'));
 });
 
-it('in any graph, chunks form no cycle, and an island gets no other island and at most its spare bytes', () => {
+it('in any graph, chunks form no cycle, and an island gets no other island and at most its spare bytes', async () => {
   const lists = fc.array(fc.array(fc.nat(11), { maxLength: 3 }), { minLength: 17, maxLength: 17 });
-  fc.assert(
+  await fc.assert(
     fc.property(lists, fc.array(fc.nat(4000), { minLength: 12, maxLength: 12 }), (targets, bytes) => {
       const all = Object.fromEntries(
         targets.map((list, at) => [at < 12 ? `m${at}` : `I${at}`, list.map((to) => `m${to}`)]),
