@@ -5,8 +5,9 @@ import type { Module } from './chunk-plan.ts';
 
 /** `…/src/shell/programs/qm.ts` is in `shell`, `…/node_modules/zod/core.js` in `zod`, and `…/src/widgets/ui/a.ts` in `ui`. */
 const AREA = /.*\/(?:node_modules\/(?:@[^/]+\/)?|src\/(?:widgets\/)?|content\/)([^/.]+)/;
+const areaOf = (id = ''): string => AREA.exec(id)?.[1] ?? 'shared';
 
-/** A chunk is named after the island or dynamic import that it serves, or else after the area with most of its code. */
+/** A chunk is named after its island, after the one dynamic import that it mostly serves, or after the area with most of its code. */
 export function chunkNames(
   chunks: readonly (readonly string[])[],
   graph: ReadonlyMap<string, ModuleInfo>,
@@ -17,11 +18,12 @@ export function chunkNames(
   const counts = new Map<string, number>();
   const names = new Map<string, string>();
   for (const ids of chunks.toSorted((a, b) => sizeOf(b) - sizeOf(a))) {
-    const imported = ids.filter((id) => graph.get(id)?.dynamicImporters.length);
-    const served =
-      ids.find((id) => graph.get(id)?.isEntry) ?? (imported.length === 1 ? imported[0] : undefined);
-    const areas = [...Map.groupBy(ids, (id) => AREA.exec(id)?.[1] ?? 'shared')];
-    const [[area = ''] = []] = areas.sort(([, a], [, b]) => sizeOf(b) - sizeOf(a));
+    const areas = [...Map.groupBy(ids, areaOf)];
+    const [[area = '', [largest = ''] = []] = []] = areas.sort(([, a], [, b]) => sizeOf(b) - sizeOf(a));
+    const [imported, ...others] = ids.filter((id) => graph.get(id)?.dynamicImporters.length);
+    const isOfImport =
+      others.length === 0 && (areaOf(imported) === area || largest.includes('/node_modules/'));
+    const served = ids.find((id) => graph.get(id)?.isEntry) ?? (isOfImport ? imported : undefined);
     const name = served
       ? posix.basename(served.replace(/\?.*|\/index\.ts$|\.tsx?$/g, '')).replace(/[^\w.-]/g, '')
       : area;
