@@ -1,4 +1,4 @@
-/** Merges imported progress into the saved one (`record`). It is separate from `record.ts`, which every page loads. */
+/** Merges imported progress into the saved one (`record`). It is separate from `saved-progress.ts`, which every page loads. */
 import { isObject } from '../base/json.ts';
 import { LOG_PREFIX, latestAnswers, parseLog } from './answer-log.ts';
 import { extentOf, isWrittenPassed } from './further-work.ts';
@@ -20,22 +20,23 @@ import { isFinishedWork, rankOf, type Section } from './sections.ts';
 /** The name of the placement test among the quizzes. */
 const PLACEMENT = 'placement';
 
+/** When the work was done. `at` is when the entry was written, which an import may have moved forward. */
 const madeAtOf = ({ at, madeAt = at }: Entry): number => madeAt;
 
 const caseOf = ({ value }: Entry): unknown => isObject(value) && value.case;
 
-/** Whether the unfinished drill `open` wins over `closed`, a finished one on another case, whose result is stored anyway. */
-const outlastsOtherCase = (open: Entry, closed: Entry): boolean =>
+/** Whether to keep a drill's unfinished run instead of a finished run on another incident. The finished one's result is stored separately. */
+const prefersUnfinishedDrill = (open: Entry, closed: Entry): boolean =>
   !isFinishedWork('runs', open.value) &&
   isFinishedWork('runs', closed.value) &&
   caseOf(open) !== caseOf(closed) &&
   ((open.rounds ?? 0) >= (closed.rounds ?? 0) || madeAtOf(open) > madeAtOf(closed));
 
-/** Whether `entry` wins over `other`: by the better result, then the more advanced work, then the later time. */
-function isFurther(section: string, id: string, entry: Entry, other: Entry): boolean {
+/** Whether `entry` is kept instead of `other`: by the better result, then the more advanced work, then the later time. */
+function isMoreAdvanced(section: string, id: string, entry: Entry, other: Entry): boolean {
   if (section === 'runs' && id.startsWith('drill:')) {
-    if (outlastsOtherCase(entry, other)) return true;
-    if (outlastsOtherCase(other, entry)) return false;
+    if (prefersUnfinishedDrill(entry, other)) return true;
+    if (prefersUnfinishedDrill(other, entry)) return false;
   }
   const [text, otherText] = [JSON.stringify(entry.value), JSON.stringify(other.value)];
   // Equal values need not be measured, which can mean unpacking a long run.
@@ -60,9 +61,9 @@ function unitedLog(own: Entry, imported: Entry): Entry {
 }
 
 /** Returns the entry to keep, with a timestamp that also wins against a tab that still has the other one. */
-function furtherOf(section: string, id: string, own: Entry, imported: Entry): Entry {
+function entryToKeep(section: string, id: string, own: Entry, imported: Entry): Entry {
   if (section === 'practice' && id.startsWith(LOG_PREFIX)) return unitedLog(own, imported);
-  const isReplaced = own.value === null || isFurther(section, id, imported, own);
+  const isReplaced = own.value === null || isMoreAdvanced(section, id, imported, own);
   const [kept, dropped] = isReplaced ? [imported, own] : [own, imported];
   return wins(section, dropped, kept) ? notBefore(kept, dropped.at + 1) : kept;
 }
@@ -71,10 +72,10 @@ const seedOf = (saved: unknown): unknown =>
   isObject(saved) && isObject(saved.round) ? saved.round.seed : Number.NaN;
 
 /** Lists the entries that a merge makes obsolete: open work on a finished lab or test, and superseded failing grades. */
-function overtakenIn(record: SavedProgress): readonly (readonly [Section, string])[] {
+function obsoleteIn(record: SavedProgress): readonly (readonly [Section, string])[] {
   const result = readEntry(record, 'placement', 'result');
   const round = readEntry(record, 'quizzes', PLACEMENT);
-  const isPlaced =
+  const isPlacementFinished =
     result &&
     (seedOf(round) === seedOf(result.round) ||
       writtenAt(record, 'quizzes', PLACEMENT) < writtenAt(record, 'placement', 'result'));
@@ -84,7 +85,7 @@ function overtakenIn(record: SavedProgress): readonly (readonly [Section, string
   return [
     ...[...readSection(record, 'labs').keys()].map((lab) => ['runs', `lab:${lab}`] as const),
     ...failures.map(([id]) => ['grades', id] as const),
-    ...(isPlaced ? [['quizzes', PLACEMENT] as const] : []),
+    ...(isPlacementFinished ? [['quizzes', PLACEMENT] as const] : []),
   ];
 }
 
@@ -93,13 +94,13 @@ export function withImported(record: SavedProgress, imported: SavedProgress): Sa
   const entries = listEntries(imported).flatMap(([section, id, entry]) => {
     if (entry.value === null) return [];
     const own = entryIn(record, section, id);
-    const kept = own ? furtherOf(section, id, own, entry) : entry;
+    const kept = own ? entryToKeep(section, id, own, entry) : entry;
     return [[section, id, notBefore(kept, record.clearedAt)] as const];
   });
   const merge = (added: typeof entries) => recordOf([...listEntries(record), ...added], record.clearedAt);
-  const overtaken = overtakenIn(merge(entries));
-  return overtaken.reduce(
+  const obsolete = obsoleteIn(merge(entries));
+  return obsolete.reduce(
     (rest, [section, id]) => withEntry(rest, section, id, undefined, 0),
-    merge(entries.filter(([section, id]) => !overtaken.some((one) => one[0] === section && one[1] === id))),
+    merge(entries.filter(([section, id]) => !obsolete.some((one) => one[0] === section && one[1] === id))),
   );
 }

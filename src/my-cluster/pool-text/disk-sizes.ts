@@ -63,18 +63,20 @@ const UNCLAIMED_FROM = 0.03;
 /** The same holds for a gap of one metaslab, which is 512 MiB in a small vdev. */
 const SMALL_METASLAB = 2 ** 29;
 
-/** The sizes from the vdev's own rows in `zpool list -v`. */
+/** The sizes from the vdev's own rows in `zpool list -v`. Log, cache and spare devices (not `isEssential`) need no correction. */
 function listedSizes(vdev: ShownVdev): VdevSizes {
   const { rawBytes: raw, expandBytes = 0 } = vdev;
   const shown = vdev.disks.map(({ sizeBytes }) => soldSize(sizeBytes));
   if (!raw || !isEssential(vdev))
     return { disks: shown.map((size) => size || (raw ? sizeForRaw(vdev, raw) : 0)), claimedBytes: 0 };
   // Older releases print no size for a disk, and a disk that has itself grown still shows its old partition.
-  const isTooSmall =
+  const needsDerivedSize =
     shown.includes(0) ||
     (expandBytes > 0 &&
       rawBytes(modelOf(vdev, Math.min(...shown))) < (raw + expandBytes) * (1 - UNCLAIMED_FROM));
-  const disks = isTooSmall ? shown.map((size) => Math.max(size, sizeForRaw(vdev, raw + expandBytes))) : shown;
+  const disks = needsDerivedSize
+    ? shown.map((size) => Math.max(size, sizeForRaw(vdev, raw + expandBytes)))
+    : shown;
   const gap = rawBytes(modelOf(vdev, Math.min(...disks))) - raw;
   const isUnclaimed = gap > Math.max(raw * UNCLAIMED_FROM, expandBytes > 0 ? 0 : SMALL_METASLAB);
   return { disks, claimedBytes: isUnclaimed ? sizeForRaw(vdev, raw) : 0 };
@@ -106,7 +108,7 @@ function sizeFromTotal({ pool, dataset, vdevs }: ShownPool): number | undefined 
 
 export interface PoolSizes {
   readonly vdevs: readonly VdevSizes[];
-  /** The pool's total was divided among several vdevs. */
+  /** Disk sizes or unclaimed space were estimated by spreading the pool's total over several vdevs. */
   readonly isDivided: boolean;
 }
 
@@ -114,10 +116,10 @@ export interface PoolSizes {
 export function sizesOf(shown: ShownPool, chosen: readonly (number | undefined)[]): PoolSizes {
   const listed = shown.vdevs.map(listedSizes);
   const data = shown.vdevs.filter(isData);
-  const isOpen = shown.vdevs.every((vdev, at) => !isData(vdev) || listed[at]?.disks.includes(0));
-  const total = isOpen ? sizeFromTotal(shown) : undefined;
+  const lacksAllSizes = shown.vdevs.every((vdev, at) => !isData(vdev) || listed[at]?.disks.includes(0));
+  const diskSize = lacksAllSizes ? sizeFromTotal(shown) : undefined;
   // Several vdevs are probably not alike if their disks would have a size that no shop sells.
-  const derived = total && (data.length === 1 || COMMON_SIZES.includes(total)) ? total : undefined;
+  const derived = diskSize && (data.length === 1 || COMMON_SIZES.includes(diskSize)) ? diskSize : undefined;
   const { sizeBytes = 0, expandBytes = 0 } = shown.pool ?? {};
   const vdevs = shown.vdevs.map((vdev, at): VdevSizes => {
     const own = listed[at];
@@ -130,5 +132,5 @@ export function sizesOf(shown: ShownPool, chosen: readonly (number | undefined)[
       claimedBytes: raw ? sizeForRaw(vdev, raw) : 0,
     };
   });
-  return { vdevs, isDivided: isOpen && data.length > 1 && (derived !== undefined || expandBytes > 0) };
+  return { vdevs, isDivided: lacksAllSizes && data.length > 1 && (derived !== undefined || expandBytes > 0) };
 }

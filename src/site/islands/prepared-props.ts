@@ -46,7 +46,7 @@ type Prepare<Component> =
     ? (lang: Lang, page: AstroGlobal) => Promise<Omit<Props, 'lang' | 'preset'>>
     : never;
 
-/** The drills' tickets without their texts. */
+/** The support tickets that introduce the incident drills, without their texts. */
 export const untitledTickets = async (lang: Lang) =>
   (await ticketSummaries(lang)).map(({ id, position, drills }) => ({ id, position, drills }));
 
@@ -68,7 +68,7 @@ export const assignments: Prepare<typeof Assignments> = async (lang) => ({
   syllabus: await learnerSyllabus(lang),
 });
 
-/** A link with `preset: NAME` in the part `composer` opens one of the `presets`. */
+/** `presets` are prefilled assignments, which a link ending in `#?composer=preset:NAME` opens. */
 export const createAssignment: Prepare<typeof CreateAssignment> = async (lang) => ({
   presets: {
     workshop: { title: workshopTexts(lang)('assignment'), tasks: workshopTasks(await workshopSlots(lang)) },
@@ -90,7 +90,7 @@ export const failoverExplorer: Prepare<typeof FailoverExplorer> = async () => ({
   bootS: BOOT_SECONDS,
 });
 
-/** Only a lesson answers the bet at once. */
+/** In a lesson, the reader's prediction of downtime and data loss is compared with these results at once. */
 export const bet: Prepare<typeof Bet> = async (lang, { locals }) =>
   lessonOf(locals.starlightRoute.entry.data)
     ? { answers: Object.fromEntries(architectures.map((each) => [each, betAnswer(each, lang)])) }
