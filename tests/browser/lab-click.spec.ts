@@ -8,17 +8,14 @@ const PATIENT = { timeout: 60_000 };
 test.describe.configure({ timeout: 180_000 });
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('help marks each control of a step, also in a web interface that loads late', async ({
-  page,
-  network,
-}) => {
+test('help marks each control of a step, also if the marker loads late', async ({ page, network }) => {
   const complaints = collectPageErrors(page);
   const taskPane = page.getByRole('region', { name: 'Guide' });
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const sentence = taskPane.locator('.lab-sentence');
   const marked = page.locator('[data-marked]');
-  // As on a slow connection, the web interface arrives after its page was asked for.
-  const releasePage = await network.hold('**/_astro/WebInterface.*.js');
+  // As on a slow connection, the code that marks a control arrives after the learner has asked for it.
+  const releaseMarker = await network.hold('**/_astro/MarkerView.*.js');
   await page.goto('/en/labs/lab-01/');
   await expect(taskPane.locator('.guide-task')).toBeVisible(PATIENT);
   await expect(button('Type')).toHaveAttribute('aria-pressed', 'true', PATIENT);
@@ -32,7 +29,7 @@ test('help marks each control of a step, also in a web interface that loads late
   await expect(sentence).toContainText('Create Cluster');
   await page.evaluate(() => new Promise(requestAnimationFrame));
   await expect(marked).toHaveCount(0);
-  releasePage();
+  releaseMarker();
   await expect(marked).toHaveText('Create Cluster');
   await expect(marked).toBeFocused();
   await button('Go there').click();

@@ -18,8 +18,8 @@ const PAGE_SCRIPT = 'src/site/client/page.ts';
  */
 const KINDS = {
   preloaded: { importance: 300, growth: 0.3 },
-  pageScript: { importance: 30, growth: 0.12 },
-  island: { importance: 6, growth: 0.25 },
+  pageScript: { importance: 30, growth: 0.1 },
+  island: { importance: 12, growth: 0.18 },
   dynamicImport: { importance: 0.5, growth: 1 },
 };
 /** A page's HTML and styles take about as long as this much source. It counts towards each download's size. */

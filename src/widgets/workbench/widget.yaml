@@ -7,3 +7,5 @@ Terminal:
     - picture/model/index.ts
     - picture/model/pools.ts
     - timeline/story-view.ts
+  lazy:
+    web-interface: [browser-view/index.ts]
