@@ -6,7 +6,7 @@
 import { reachable } from './graph.ts';
 
 export interface Module {
-  /** Bytes of source without comments, which is about five times the gzipped size. */
+  /** Bytes of source without comments and imports, which is about five times the gzipped size. */
   readonly size: number;
   readonly imports: readonly string[];
   /** Only the downloads that need it may get it, as for an island, a page's script or a style sheet. */

@@ -19,18 +19,21 @@ const PAGE_SCRIPT = 'src/site/client/page.ts';
 const KINDS = {
   preloaded: { importance: 300, growth: 0.3 },
   pageScript: { importance: 30, growth: 0.1 },
-  island: { importance: 12, growth: 0.18 },
+  island: { importance: 12, growth: 0.15 },
   dynamicImport: { importance: 0.5, growth: 1 },
 };
 /** A page's HTML and styles take about as long as this much source. It counts towards each download's size. */
 const PAGE_SIZE = 100_000;
+
+/** Matches block comments and `import … from '…';`, so that neither prose nor a path changes a module's size. */
+const NOT_BUNDLED = /\/\*.*?\*\/|\bimport [^;(]*;/gs;
 
 const isStyle = (id: string): boolean => id.endsWith('.css');
 
 function sizeOf({ id, code }: ModuleInfo): number {
   if (isStyle(id)) return 0;
   // The bundler sees placeholders for texts, and a page gets those of one language in two.
-  return id.endsWith('.json') ? statSync(id).size / 2 : (code ?? '').replace(/\/\*.*?\*\//gs, '').length;
+  return id.endsWith('.json') ? statSync(id).size / 2 : (code ?? '').replace(NOT_BUNDLED, '').length;
 }
 
 /** What each dynamically imported module can rely on: the modules that every download with one of its importers has. */
@@ -119,7 +122,8 @@ export function chunksPlugin(): Plugin {
     applyToEnvironment: ({ name }) => name === 'client',
     options: (options) => ({ ...options, preserveEntrySignatures: 'allow-extension' }),
     buildEnd(error) {
-      const modules = Array.from(this.getModuleIds(), (id) => this.getModuleInfo(id) ?? []).flat();
+      // The bundler lists the modules in the order of loading, which varies.
+      const modules = [...this.getModuleIds()].sort().flatMap((id) => this.getModuleInfo(id) ?? []);
       if (!error) chunks = chunksOf(new Map(modules.map((module) => [module.id, module])));
     },
     outputOptions: (options) => ({

@@ -23,9 +23,12 @@ export function wrappedWidgets(): ReadonlyMap<string, Widget> {
 }
 
 /** Imports `FILE#EXPORT` under another name, which is undefined without such a reference. */
-function importAs(name: string, reference: string | undefined): string {
-  const [file, exported] = reference?.split('#') ?? [];
-  return file ? `import { ${exported} as ${name} } from ${quoted(file)};` : `const ${name} = undefined;`;
+function importAs({ file: declaration, tag }: Widget, name: string, reference: string | undefined): string {
+  if (!reference) return `const ${name} = undefined;`;
+  const [file = '', exported] = reference.split('#');
+  // The dev server gives undefined for a missing export, instead of an error.
+  const message = `${declaration}: <${tag}> needs the export '${exported}' of ${file}, which has none.`;
+  return `import { ${exported} as ${name} } from ${quoted(file)};\nif (!${name}) throw new Error(${JSON.stringify(message)});`;
 }
 
 function widgetSource(widget: Widget): string {
@@ -37,12 +40,12 @@ function widgetSource(widget: Widget): string {
   });
   return `---
 ${componentsOf(widget)
-  .map((file, index) => `import Island${index} from ${quoted(file)};`)
+  .map((file, index) => importAs(widget, `Island${index}`, `${file}#default`))
   .join('\n')}
 import { islandProps } from ${quoted('src/site/islands/island-props.ts')};
-${importAs('prepare', widget.props)}
-${importAs('texts', noScript)}
-${presets.length > 0 ? `const presets = ${JSON.stringify(presets)};` : importAs('presets', widget.presets)}
+${importAs(widget, 'prepare', widget.props)}
+${importAs(widget, 'texts', noScript)}
+${presets.length > 0 ? `const presets = ${JSON.stringify(presets)};` : importAs(widget, 'presets', widget.presets)}
 const props = await islandProps(Astro, { tag: '${tag}', presets, prepare });
 ---
 {texts && <noscript><p class="no-script">{texts(props.lang)('noScript')}</p></noscript>}${islands.join('')}`;

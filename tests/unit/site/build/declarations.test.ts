@@ -40,6 +40,7 @@ it('the declaration in the manual gives its tag a wrapper', () => {
   const source = sourceOf(resolve('src/site/components/Redundancy.astro'));
   expect(source).toContain(`${FOLDER}/Redundancy.tsx";`);
   expect(source).toContain('client:visible');
+  expect(source).toMatch(/if \(!Island0\) throw .*<Redundancy> needs the export 'default'/);
 });
 
 it('reads a declaration that Windows has saved', () => {
