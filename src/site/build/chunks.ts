@@ -19,8 +19,8 @@ const PAGE_SCRIPT = 'src/site/client/page.ts';
 const KINDS = {
   preloaded: { importance: 300, growth: 0.3 },
   pageScript: { importance: 30, growth: 0.1 },
-  island: { importance: 12, growth: 0.15 },
-  dynamicImport: { importance: 0.5, growth: 1 },
+  island: { importance: 12, growth: 0.16 },
+  dynamicImport: { importance: 0.5, growth: 0.7 },
 };
 /** A page's HTML and styles take about as long as this much source. It counts towards each download's size. */
 const PAGE_SIZE = 100_000;
@@ -64,7 +64,7 @@ function downloadsOf(graph: Graph, modules: ReadonlyMap<string, Module>): readon
     has: ReadonlySet<string> = new Set(),
   ): Download => {
     const size = needs
-      .union(has)
+      .difference(has)
       .values()
       .reduce((total, id) => total + (modules.get(id)?.size ?? 0), PAGE_SIZE);
     return { needs, has, weight: importance / size, spare: growth * size };
@@ -74,7 +74,8 @@ function downloadsOf(graph: Graph, modules: ReadonlyMap<string, Module>): readon
     .map(({ id }) =>
       download(id.endsWith('.tsx') ? KINDS.island : KINDS.pageScript, withImports([id, ...always])),
     );
-  const preloaded = readWidgets().flatMap((widget) => {
+  const widgets = readWidgets();
+  const preloaded = widgets.flatMap((widget) => {
     const groups = Object.values(widget.lazy);
     const start = [...componentsOf(widget), ...widget.preloads];
     const lists = [...(widget.preloads.length > 0 ? [[]] : []), ...groups];
@@ -86,11 +87,15 @@ function downloadsOf(graph: Graph, modules: ReadonlyMap<string, Module>): readon
       );
     });
   });
-  const imported = graph.values().filter(({ dynamicImporters }) => dynamicImporters.length > 0);
+  // A preloaded module never loads by itself, but with the rest of its widget.
+  const declared = new Set(widgets.flatMap(({ preloads }) => preloads.map(moduleId)));
+  const imported = graph
+    .values()
+    .filter(({ id, dynamicImporters }) => dynamicImporters.length > 0 && !declared.has(id));
   const imports = new Map(imported.map((module) => [module, withImports([module.id])]));
   const dynamic = Array.from(
     loadedBefore(
-      entries.map(({ needs }) => needs),
+      [...entries, ...preloaded].map(({ needs }) => needs),
       imports,
     ),
     ([module, has]) => download(KINDS.dynamicImport, withImports([module.id]), has),
