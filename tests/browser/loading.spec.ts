@@ -14,7 +14,7 @@ test.use({ sharesContext: false });
 const budgets = (measured: Record<string, number>): Record<string, number> =>
   Object.fromEntries(Object.entries(measured).map(([name, value]) => [name, Math.ceil(value * 1.1)]));
 
-/** Gzipped kilobytes, from the sizes in docs/code/performance.md. */
+/** Gzipped kilobytes. docs/code/performance.md has today's sizes. */
 const BUDGET_KB = budgets({
   landing: 298,
   firstCommand: 417,
