@@ -30,6 +30,8 @@ export function generatedModulesPlugin({
     resolveId: {
       filter: { id: ids },
       handler(imported, importer = '') {
+        // Vite may resolve a module's own id once more.
+        if (imported.startsWith(VIRTUAL)) return imported;
         if (imported.startsWith('virtual:')) return VIRTUAL + imported;
         const id = moduleId(resolve(dirname(importer), imported));
         return has(id) ? id : undefined;

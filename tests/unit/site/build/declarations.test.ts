@@ -82,6 +82,11 @@ it.each(['Terminal', 'Unknown'])('leaves %s.astro to the bundler', (name) => {
   expect(sourceOf(resolve(`src/site/components/${name}.astro`))).toBeUndefined();
 });
 
+it('the id of a virtual module resolves to itself', () => {
+  const { handler } = generatedModulesPlugin({ ids: /virtual:/, source: () => '' }).resolveId;
+  expect(handler(handler('virtual:list'))).toBe('\0virtual:list');
+});
+
 it('an island gets its language, the first preset and its prepared props, and no unknown preset', async () => {
   const declared = { tag: 'Votes', presets: { few: 1, many: 7 }, prepare: async (lang) => ({ table: lang }) };
   const propsOf = (props) => islandProps({ props, locals: { starlightRoute: { lang: 'en' } } }, declared);
