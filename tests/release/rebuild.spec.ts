@@ -53,7 +53,7 @@ function changesInSite() {
   return {
     ruleInLab: has(/^labs\/lab-09\//, '"bootMs":41000'),
     ruleInDemo: has(/^en\/demo-steps\/.*start\.bin$/, '"bootMs":41000'),
-    ruleInScript: has(/^_astro\/simulator\..*js$/, '=41e3'),
+    ruleInScript: has(/^_astro\/simulator[.-].*js$/, '=41e3'),
     lessonText: has(/^en\/clustering\/quorum\//, 'A reworded lesson'),
     lessonTextInSearch: has(/^en\/search.*json$/, 'A reworded lesson'),
     lessonTextOffline: has(/^offline\/en-/, 'A reworded lesson'),
