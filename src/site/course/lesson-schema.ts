@@ -20,8 +20,6 @@ const lesson = z.object({
   slide: z.union([z.number(), z.string()], SLIDE).refine((slide) => SLIDES.test(String(slide)), SLIDE),
   /** The whole lesson in one sentence. */
   summary: sentence('The summary'),
-  /** A remark on the talk's claims about the subject, if the lesson does not cover them. Shown with the sources. */
-  talk: sentence('The remark on the talk').optional(),
   sources: z.array(source, 'A lesson lists its sources').min(1, 'A lesson names at least one source'),
 });
 

@@ -110,7 +110,9 @@ describe.each(LANGUAGES)('the core (%s)', (lang) => {
     expect(
       figures.filter(({ name, attributes }) => figureOf(name, attributes.view).texts(lang).ask),
     ).not.toEqual([]);
-    expect(elementsOf(page.tree).map(({ name }) => name)).not.toContain('InDepth');
+    const folds = elementsOf(page.tree).filter(({ name }) => name === 'InDepth');
+    const folded = folds.flatMap(({ node }) => elementsOf(node)).map(({ name }) => name);
+    expect(['InDepth', 'Session', 'Command', 'Stand', 'Ui']).toEqual(expect.arrayContaining(folded));
   });
 
   it.each(pages)('$slug has its summary before its questions', (page) => {
