@@ -32,12 +32,11 @@ describe.each(['de', 'en'])('a guide that says it was tried on the real programs
   });
 });
 
-it('counts the same followed guides in both languages and in the README', () => {
+it('counts the same followed guides in both languages and in the manual', () => {
   expect(followedIn('de')).toEqual(followedIn('en'));
-  const counts = readFileSync('README.md', 'utf8').match(/\d+ of the \d+ guides|\d+ how-to guides/g);
-  expect(counts, 'Update the numbers of guides in README.md').toEqual([
+  const page = 'docs/simulator/conformance.md';
+  expect(readFileSync(page, 'utf8').match(/\d+ of the \d+ guides/g), `Update ${page}`).toEqual([
     `${followedIn('en').length} of the ${slugs.length} guides`,
-    `${slugs.length} how-to guides`,
   ]);
 });
 

@@ -32,7 +32,7 @@ export function mapPages(site: SiteFiles, change: (html: string, path: string) =
 
 /** Matches files that downloadable copies omit: older font formats, and files that only matter on a web server. */
 const NOT_FOR_LEARNERS =
-  /\.(ttf|woff)$|^embed[/.]|^previews\/|^_astro\/powerpoint\.|^(404\.html|screenshot\.png|service-worker\.js|sitemap.*)$/;
+  /\.(ttf|woff)$|^embed[/.]|^previews\/|^_astro\/powerpoint\.|^(404\.html|service-worker\.js|sitemap.*)$/;
 
 const SCRIPT_LANGUAGE = new RegExp(`\\.(${LANGUAGES.join('|')})\\.js$`);
 

@@ -1,9 +1,10 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 const read = (file) => readFileSync(file, 'utf8').replace(/\r\n/g, '\n');
 const matches = (text, pattern) => [...text.matchAll(pattern)].map((match) => match[1]);
+const INDEX = 'docs/README.md';
 const pages = globSync('docs/**/*.md').map((file) => file.replaceAll('\\', '/'));
 
 function anchorsOf(file) {
@@ -15,17 +16,32 @@ function anchorsOf(file) {
   );
 }
 
+/** The files and anchors that a page links to, without links to other sites. */
+function linksOf(file) {
+  const prose = read(file).replace(/^```[\s\S]*?^```|`[^`\n]*`/gm, '');
+  return matches(prose, /\]\((?!https?:)([^)]+)\)/g).map((link) => {
+    const [path, anchor] = link.split('#');
+    return { target: path ? posix.join(file, '..', path) : file, anchor };
+  });
+}
+
+/** npm always packs the README and the licence. */
+const packed = ['README.md', 'LICENSE', ...JSON.parse(read('package.json')).files];
+const isPacked = (file) => packed.some((entry) => `${file}/`.startsWith(`${entry}/`));
+
 describe.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...pages])('%s', (file) => {
   const text = read(file);
 
   it('links to files and headings that exist', () => {
-    const prose = text.replace(/^```[\s\S]*?^```|`[^`\n]*`/gm, '');
-    const broken = matches(prose, /\]\((?!https?:)([^)]+)\)/g).filter((link) => {
-      const [path, anchor] = link.split('#');
-      const target = path ? join(dirname(file), path) : file;
-      return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
-    });
+    const broken = linksOf(file).filter(
+      ({ target, anchor }) =>
+        !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor)),
+    );
     expect(broken).toEqual([]);
+  });
+
+  it('links only to files that are in the npm archive', () => {
+    expect(linksOf(file).filter(({ target }) => !isPacked(target))).toEqual([]);
   });
 
   it('names paths and npm scripts that exist', () => {
@@ -40,11 +56,10 @@ it.each(pages.filter((page) => page.startsWith('docs/using/')))('%s names no sou
   expect(matches(read(page), /(\b(?:src|tests)\/[\w./-]*|[\w-]+\.(?:tsx?|astro)\b)/g)).toEqual([]);
 });
 
-it('a changelog entry begins with its upgrade steps', () => {
+it('from version 2 on, a changelog entry says what is new before how to upgrade', () => {
   const entries = read('CHANGELOG.md').split(/^## /m).slice(1);
-  const upgrades = entries.filter((entry) => entry.includes('### Upgrading'));
-  expect(upgrades.length).toBeGreaterThan(0);
-  for (const entry of upgrades) expect(entry).toMatch(/^.+\n\n### Upgrading\n/);
+  for (const entry of entries.filter((text) => Number.parseInt(text, 10) >= 2))
+    expect(entry).not.toMatch(/^.+\n\n### Upgrading\n/);
 });
 
 it("the changelog's first released entry is the package's version", () => {
@@ -52,21 +67,19 @@ it("the changelog's first released entry is the package's version", () => {
   expect(newest).toBe(JSON.parse(read('package.json')).version);
 });
 
-it('the README shows every picture of the manual, and only pictures that exist', () => {
-  const shown = matches(read('README.md'), /[("]((?:docs|public)\/[\w/-]+\.png)/g);
-  expect(shown.filter((file) => !existsSync(file))).toEqual([]);
-  expect(shown).toEqual(
-    expect.arrayContaining(globSync('docs/images/*').map((file) => file.replaceAll('\\', '/'))),
-  );
+it('the README shows exactly the pictures of the manual', () => {
+  const pictures = globSync('docs/images/*').map((file) => file.replaceAll('\\', '/'));
+  expect(matches(read('README.md'), /<img src="([^"]+)"/g).sort()).toEqual(pictures.sort());
 });
 
-it('the README lists every page of the manual', () => {
-  expect(pages.filter((page) => !read('README.md').includes(`](${page})`))).toEqual([]);
+it('the index lists every page of the manual', () => {
+  const listed = [INDEX, ...linksOf(INDEX).map(({ target }) => target)];
+  expect(pages.filter((page) => !listed.includes(page))).toEqual([]);
 });
 
-it('the README quotes the current conformance figures', () => {
+it('the manual quotes the current conformance figures', () => {
   for (const { steps, stepsPassed } of JSON.parse(read('content/conformance.json')).families)
-    expect(read('README.md')).toContain(
+    expect(read('docs/simulator/conformance.md')).toContain(
       `${stepsPassed.toLocaleString('en')} of ${steps.toLocaleString('en')}`,
     );
 });

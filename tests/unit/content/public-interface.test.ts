@@ -7,7 +7,7 @@ import { exportedNames } from '../support/exported-names.ts';
 const WIDGET_ENTRY = 'src/widgets/authoring.ts';
 const FIGURE_ENTRY = 'src/widgets/figures/authoring.ts';
 const ENTRIES = ['src/authoring.ts', WIDGET_ENTRY, FIGURE_ENTRY];
-const WIDGET_PAGES = ['docs/code/widgets.md', 'docs/authoring/tools.md'];
+const WIDGET_PAGE = 'docs/code/widgets.md';
 
 /** The places that authors' pages name because authors read them or add to them. Do not extend this list. */
 const PLACES = `
@@ -41,18 +41,16 @@ it('the examples import only the entry modules, texts and each other', () => {
 });
 
 it("the authors' pages name no further path", () => {
-  const pages = [...globSync('docs/authoring/*.md'), ...WIDGET_PAGES];
+  const pages = [...globSync('docs/authoring/*.md'), WIDGET_PAGE];
   const paths = pages.flatMap((page) => captures(proseOf(page), /(\bsrc\/[\w./-]*[\w/])/g));
   expect(paths.filter((path) => !ENTRIES.includes(path) && !PLACES.includes(path))).toEqual([]);
 });
 
-it("the entry module has every shared part that the widgets' pages name", () => {
+it("the entry module has every shared part that the widgets' page names", () => {
   const shared = globSync('src/widgets/ui/**/*.{ts,tsx}').flatMap((file) =>
     captures(read(file), /^export (?:async )?(?:function|const) (\w+)/gm),
   );
-  const named = captures(WIDGET_PAGES.map(proseOf).join(''), /`(\w+)`/g).filter((name) =>
-    shared.includes(name),
-  );
+  const named = captures(proseOf(WIDGET_PAGE), /`(\w+)`/g).filter((name) => shared.includes(name));
   expect(named).not.toEqual([]);
   expect(exportedNames(WIDGET_ENTRY)).toEqual(expect.arrayContaining(named));
 });

@@ -6,7 +6,7 @@ const read = (path: string) => readFileSync(path, 'latin1');
 const THUMBNAIL = '\xff\xe1\x00\x0a\xff\xd8\xff\xda\x00\x02\xff\xd9';
 
 it.each([
-  ['PNG', read('docs/images/calculator.png')],
+  ['PNG', read('docs/images/tour.png')],
   ['WebP', read('src/site/landing/web-interface.en.webp')],
   ['JPEG with a thumbnail', `\xff\xd8${THUMBNAIL}\xff\xda\x00\x02${'\x12\xff\x00'.repeat(20)}\xff\xd9`],
 ])('finds a %s cut off, but accepts data after its end', (_, bytes) => {

@@ -17,7 +17,7 @@ import { parse } from 'yaml';
 import { guideFields } from '../../../../src/site/how-to/schema.ts';
 import { docExample, docExamples } from '../../support/doc-examples.ts';
 
-const MANUAL = 'docs/authoring/how-to.md';
+const MANUAL = 'docs/authoring/first-guide.md';
 const FILES = [...docExamples(MANUAL)].filter(([title]) => title.includes('/'));
 
 function treeWithExample(): string {
