@@ -9,7 +9,7 @@
     de: Wie lange ist der Shop geschlossen?
     en: How long is the shop closed?
   explanation:
-    de: Der zweite Server wartet, bis der erste sicher steht, und bootet dann den Shop.
+    de: Der zweite Server wartet, bis der erste sicher aus ist, und startet dann den Shop.
     en: The second server waits until the first has definitely stopped, and then boots the shop.
 
 - id: nines
@@ -43,13 +43,16 @@
     de: Ein ZFS-Pool verteilt seine Daten auf drei Mirrors. Die Disk sdc ist defekt.
     en: A ZFS pool spreads its data over three mirrors. The disk sdc has failed.
   question:
-    de: Welche Disks sind jetzt unverzichtbar?
-    en: Which disks can the pool not do without?
+    de: Welche Disks dürfen jetzt nicht ausfallen?
+    en: Which disks must not fail now?
   answers:
     - { de: Alle fünf, en: All five, options: [sda, sdb, sdd, sde, sdf] }
     - { de: sda und sdb, en: sda and sdb, options: [sda, sdb] }
     - { de: Nur sdd, en: Only sdd, options: [sdd] }
     - { de: Eine beliebige darf ausfallen, en: Any one may fail, options: [none] }
+  explanation:
+    de: Nur sdd hat noch die Daten von mirror-1. Fällt auch sie aus, ist der ganze Pool verloren.
+    en: Only sdd still has the data of mirror-1. If it fails too, the whole pool is lost.
   notes:
     ask:
       de: Bevor ich ZFS erkläre, fragen wir Ihr Bauchgefühl. Diese sechs Disks bilden drei gespiegelte Paare, die Mirrors. Zusammen ergeben sie einen Speicher, den Pool. Eine Disk ist schon defekt. Welche darf jetzt auf keinen Fall auch noch ausfallen?
@@ -73,6 +76,9 @@
     - { de: Nur PMX2, en: Only PMX2, options: [PMX2] }
     - { de: Beide, en: Both, options: [PMX1, PMX2] }
     - { de: Keiner, en: Neither, options: [none] }
+  explanation:
+    de: Das QDevice stimmt für den Node mit der kleineren ID. So hat PMX1 zwei von drei Stimmen.
+    en: The QDevice votes for the node with the lower ID, so PMX1 has two of three votes.
   notes:
     ask:
       de: Nehmen wir das QDevice dazu, die kleine Maschine mit der dritten Stimme. Wieder reißt das Kabel zwischen den Nodes, aber beide erreichen das QDevice noch. Wer hat jetzt mehr als die Hälfte der Stimmen und darf handeln?
@@ -106,13 +112,16 @@
     de: Ceph hält drei Kopien und braucht zwei zum Schreiben. Die Disk von PMX2 ist defekt.
     en: Ceph keeps three copies and needs two to write. The disk of PMX2 has failed.
   question:
-    de: Welche Nodes sind jetzt unverzichtbar?
-    en: Which nodes can Ceph not do without?
+    de: Welche Nodes dürfen jetzt nicht ausfallen?
+    en: Which nodes must not fail now?
   answers:
     - { de: Nur PMX2, en: Only PMX2, options: [PMX2] }
     - { de: PMX1 und PMX3, en: PMX1 and PMX3, options: [PMX1, PMX3] }
     - { de: Alle drei, en: All three, options: [PMX1, PMX2, PMX3] }
     - { de: Ein beliebiger darf ausfallen, en: Any one may fail, options: [none] }
+  explanation:
+    de: PMX1 und PMX3 haben die letzten beiden Kopien. Fällt einer aus, kann Ceph nicht mehr schreiben.
+    en: PMX1 and PMX3 hold the last two copies. If either fails, Ceph can no longer write.
   notes:
     ask:
       de: Die letzte Frage führt zu drei Servern mit Ceph. Jeder hat hier eine Disk mit einer Kopie der Daten. Ceph schreibt, solange zwei Kopien erreichbar sind. Eine Disk ist schon defekt. Welcher Server darf jetzt nicht ausfallen?

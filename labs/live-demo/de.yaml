@@ -4,12 +4,12 @@ steps:
     chapter: Cluster
     title: Voraussetzungen prüfen
     task: "Zwei frisch installierte Nodes: Stimmen Version, Uhrzeit und Latenz?"
-    done: Die Versionen sind gleich, die Uhren synchron, und die Latenz reicht für Corosync.
+    done: Die Versionen sind gleich, die Uhren synchron, und die Latenz ist niedrig genug für einen Cluster.
     notes: Die beiden Nodes kennen einander noch nicht. Prüfen Sie Version, Uhrzeit und Latenz vor jedem Cluster-Aufbau. Corosync braucht eine Latenz unter 5 ms.
   create:
     title: Cluster erstellen
-    task: Wir erstellen den Cluster auf PMX1, mit zwei Corosync-Links in getrennten Netzen.
-    done: Die Corosync-Konfiguration ist geschrieben. PMX1 ist das einzige Mitglied.
+    task: Wir erstellen den Cluster auf PMX1. Sein Dienst Corosync bekommt zwei getrennte Verbindungen (Links).
+    done: Der Cluster ist erstellt. PMX1 ist bisher sein einziges Mitglied.
     notes: Der Cluster wird nur auf einem Node erstellt. Wählen Sie den Namen mit Bedacht, denn er lässt sich später nicht mehr ändern.
   alone:
     title: Quorum mit einem Node
@@ -18,7 +18,7 @@ steps:
     notes: Die Zeile „Quorum“ von pvecm status nennt die Stimmen, die der Cluster zum Arbeiten braucht. Behalten Sie diese Zahl im Auge.
   join:
     title: PMX2 hinzufügen
-    task: Der Beitritt beginnt auf dem neuen Node. Dafür brauchen wir das root-Passwort von PMX1.
+    task: Wir melden uns auf PMX2 an und treten dem Cluster bei. Dafür brauchen wir das root-Passwort von PMX1.
     done: PMX2 ist Mitglied des Clusters. Beide Corosync-Links sind verbunden.
     notes: Der Beitritt ersetzt /etc/pve auf PMX2, deshalb darf der Node noch keine Gäste haben. Er bekommt auch ein neues Zertifikat. Melden Sie sich danach in der Weboberfläche neu an.
   two-of-two:
@@ -30,11 +30,11 @@ steps:
   witness:
     title: QDevice-Host vorbereiten
     task: Die dritte Stimme soll von einem QDevice kommen, einem kleinen Debian-Host außerhalb des Clusters.
-    done: Der Dienst corosync-qnetd läuft und wartet auf TCP-Port 5403 auf die Nodes.
+    done: Der Dienst des QDevice, corosync-qnetd, läuft. Die Nodes erreichen ihn über TCP-Port 5403.
     notes: Ein kleiner Rechner genügt, denn er speichert keine Daten der Gäste. Er darf aber nicht als Gast auf PMX1 oder PMX2 laufen.
   packages:
     title: QDevice-Paket installieren
-    task: Beide Nodes brauchen corosync-qdevice, um die dritte Stimme anzufragen.
+    task: Beide Nodes brauchen das Paket corosync-qdevice, um die dritte Stimme anzufragen.
     done: Das Paket ist auf beiden Nodes installiert. Der Dienst startet erst mit der Einrichtung.
     notes: Fehlt das Paket auf einem Node, bricht die Einrichtung im nächsten Schritt ab.
   qdevice:
@@ -45,13 +45,13 @@ steps:
   pools:
     chapter: Storage
     title: ZFS-Pools erstellen
-    task: Jeder Node bekommt einen Mirror aus zwei NVMe-Disks.
+    task: Jeder Node bekommt einen ZFS-Pool aus zwei gespiegelten Disks (Mirror).
     done: Beide Nodes haben einen Pool „tank“. Die Replikation setzt gleiche Namen voraus.
     notes: Verwenden Sie die Namen aus /dev/disk/by-id, denn nvme0n1 kann nach einem Neustart eine andere Disk sein. Die Weboberfläche tut das von selbst. ashift=12 legt Sektoren von 4 KiB fest und lässt sich nicht mehr ändern.
   pool-status:
     title: Pool prüfen
     task: Wir prüfen die Kompression und den Zustand der Disks.
-    done: Der Mirror ist ONLINE. Auf jedem Node darf eine Disk ausfallen.
+    done: Der Mirror ist intakt (ONLINE). Auf jedem Node darf eine Disk ausfallen.
     notes: Die Kompression ist seit OpenZFS 2.2 standardmäßig aktiv. Der Mirror schützt vor einer defekten Disk, aber nicht vor dem Ausfall des ganzen Nodes.
   storage:
     title: Storage hinzufügen
@@ -67,12 +67,12 @@ steps:
     chapter: Gäste
     title: VM erstellen
     task: Wir erstellen den Shop als virtuelle Maschine (VM) auf PMX1 und starten ihn.
-    done: Der Shop läuft, und seine Disk ist ein Volume im ZFS-Pool von PMX1.
+    done: Der Shop läuft, und seine Disk liegt im ZFS-Pool von PMX1.
     notes: Die Disk ist 32 GiB groß. Dank Thin Provisioning belegt sie nur so viel Platz, wie die VM beschrieben hat.
   container:
     title: Container erstellen
     task: Als zweiten Gast erstellen wir einen kleinen Test-Container aus einem Debian-Template.
-    done: Der Container läuft, und seine Disk ist ein Dataset im selben Pool.
+    done: Der Container läuft, und seine Daten liegen im selben Pool.
     notes: Der Name des Templates ändert sich mit jeder Version. Debian 13 braucht im Container die Option nesting=1. Ein Container nutzt den Kernel seines Nodes, was bei der Migration wichtig wird.
   heartbeat:
     title: Heartbeat-Datei lesen
@@ -87,7 +87,7 @@ steps:
     notes: "Auf dem ZFS-Pool von PMX1 laufen jetzt VM 100 und Container 101. Solange jeder Lauf gelingt, begrenzt der Zeitplan den Datenverlust: ein Intervall plus die Dauer eines Laufs. Der Scheduler startet Jobs zur vollen Minute."
   snapshots:
     title: Snapshots vergleichen
-    task: Welchen Stand hat das Replikat? Wir vergleichen die Snapshots beider Nodes.
+    task: Wie aktuell ist die Kopie auf PMX2? Wir vergleichen die Snapshots beider Nodes.
     done: Beide Nodes haben denselben Snapshot. Was danach geschrieben wurde, liegt nur auf PMX1.
     notes: Die Zahl im Namen ist die Startzeit des Laufs. Der nächste Lauf überträgt die Änderungen seit diesem Snapshot.
   migrate-live:
@@ -98,18 +98,18 @@ steps:
     notes: Dank des Replikats werden nur die letzten Änderungen der Disk und der Arbeitsspeicher übertragen. Die Benutzer der VM bleiben verbunden.
   turned:
     title: Replikationsrichtung prüfen
-    task: Der Shop läuft jetzt auf dem bisherigen Ziel der Replikation. Was wird aus seinem Job?
+    task: Bisher wurde der Shop nach PMX2 repliziert, jetzt läuft er dort. Was wird aus der Replikation?
     done: Proxmox VE hat die Richtung automatisch umgekehrt. Das Ziel ist jetzt PMX1.
     notes: Nummer und Zeitplan des Jobs bleiben gleich. Die Disk auf PMX1 dient jetzt als Replikat.
   migrate-restart:
     title: Container migrieren
-    task: Wir verschieben auch den kleinen Test-Container neben dem Shop und holen dann beide zurück.
+    task: Neben dem Shop gibt es einen Test-Container. Wir verschieben auch ihn und holen dann beide zurück.
     done: Beide laufen wieder auf PMX1, doch der Container musste bei jedem Umzug neu starten.
     notes: Die Prozesse eines Containers laufen im Kernel des Nodes und lassen sich nicht live migrieren. Er fällt deshalb für einige Sekunden aus.
   arm:
     chapter: HA
     title: HA aktivieren
-    task: Wir aktivieren Hochverfügbarkeit (HA) für Shop und Container und bevorzugen dabei PMX1.
+    task: Wir aktivieren Hochverfügbarkeit (HA) für Shop und Container. Beide sollen bevorzugt auf PMX1 laufen.
     done: Fällt PMX1 aus, startet der Cluster den Shop jetzt auf PMX2.
     notes: Ein Node ist HA-Master und verteilt die Gäste auf die Nodes. Fällt er aus, muss erst ein anderer Node seine Rolle übernehmen, und der Failover dauert länger.
   plug:
@@ -119,25 +119,25 @@ steps:
     done: "Der Shop ist geschlossen, doch PMX2 und das QDevice haben noch die Mehrheit: zwei von drei Stimmen."
     notes: Ab jetzt läuft die Ausfallzeit. PMX2 kann einen Stromausfall nicht von einem Netzwerkfehler unterscheiden. Die Gäste könnten also noch auf PMX1 laufen.
   recovery:
-    title: Fencing und Recovery
+    title: Auf das Fencing warten
     task: Vielleicht ist PMX1 nur nicht erreichbar. PMX2 wartet, bis PMX1 sicher aus ist, damit der Shop nie doppelt läuft.
     done: Wäre PMX1 nur nicht erreichbar, hätte er sich inzwischen selbst gestoppt (Fencing). Also übernimmt PMX2.
     notes: "Liefe PMX1 noch ohne Quorum, hätte sein Watchdog ihn inzwischen neu gestartet. Starten Sie vor „fencing: acknowledged“ keinen Gast von Hand, sonst läuft er womöglich doppelt."
   boot:
     title: Der Shop bootet auf PMX2
-    task: PMX2 startet den Shop von seiner Kopie, der die neuesten Bestellungen fehlen.
+    task: PMX2 startet den Shop von seiner Kopie, in der die neuesten Bestellungen fehlen.
     done: Der Shop ist wieder geöffnet, jetzt auf PMX2.
     notes: „started“ bedeutet nur, dass der Prozess läuft. Ihre Anwender warten, bis auch Betriebssystem und Anwendung gestartet sind.
   measure:
     title: Ausfall messen
-    task: Was hat der Stromausfall gekostet? Das zeigt explain, ein Befehl, den nur der Simulator kennt.
+    task: Was hat der Stromausfall gekostet? Das zeigt „explain“, ein Befehl, den nur der Simulator kennt.
     done: Der Shop verliert die Bestellungen, die er nach der letzten Replikation angenommen hat.
     notes: Die Ausfallzeit besteht aus dem Warten auf das Fencing und dem Booten. Alles, was die VM seit der letzten Replikation geschrieben hat, fehlt auf PMX2. Planen Sie mit einem ganzen Intervall plus einem Transfer, nach einem fehlgeschlagenen Lauf mit mehr.
   hold:
     chapter: Failback
     title: Replikation und Failback anhalten
     task: Die fehlenden Bestellungen liegen noch auf PMX1. Wir schützen sie, bevor wir den Node einschalten.
-    done: Jobs und automatische Rückkehr (Failback) sind aus. Nichts überschreibt die Disks auf PMX1.
+    done: Replikation und automatische Rückkehr (Failback) sind aus. Nichts überschreibt die Disks auf PMX1.
     notes: Die Replikation läuft jetzt von PMX2 nach PMX1. Schon ihr erster Lauf würde die nicht replizierten Daten löschen, ebenso eine automatische Rückmigration. Folgen Sie im eigenen Cluster der Anleitung „Nach einem Failover“. Sie lässt HA die Gäste ignorieren, was auch mit den HA-Gruppen älterer Versionen funktioniert.
   power-on:
     title: PMX1 einschalten
@@ -151,8 +151,8 @@ steps:
     notes: Der Snapshot allein genügt nicht, denn die Replikation würde ihn entfernen. Anhand der Kopie kann die Fachabteilung entscheiden, was nachgetragen wird. Auf die Daten des Test-Containers verzichten wir; tank/subvol-101-disk-0 ließe sich genauso retten.
   replicate-back:
     title: Replikation fortsetzen
-    task: Wir aktivieren beide Jobs wieder und warten ihren ersten Lauf ab.
-    done: PMX1 hat aktuelle Replikate. Die alte Disk des Shops liegt nur noch in unserer Kopie.
+    task: Wir schalten die Replikation wieder ein und warten ihren ersten Lauf ab.
+    done: PMX1 ist wieder aktuell. Die geretteten Bestellungen liegen nur noch in tank/rescue-100.
     notes: zfs recv -F setzt die alte Disk auf den gemeinsamen Snapshot zurück und spielt dann die Änderungen von PMX2 ein.
   home:
     title: Gäste zurückmigrieren
@@ -161,6 +161,6 @@ steps:
     notes: Wir erteilen nur den Auftrag, und der HA-Manager migriert im Hintergrund. Dank der Replikate sind nur wenige Daten zu übertragen.
   tidy:
     title: Den Cluster kontrollieren
-    task: Wir aktivieren Failback wieder und prüfen Pool, Quorum und Replikation.
+    task: Wir aktivieren die automatische Rückkehr (Failback) wieder und prüfen Pool, Quorum und Replikation.
     done: Der Cluster ist wieder redundant.
     notes: Prüfen Sie Pool, Quorum und Replikation nach jedem Ausfall, auch wenn die Anwender längst wieder arbeiten.

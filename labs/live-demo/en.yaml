@@ -4,12 +4,12 @@ steps:
     chapter: Cluster
     title: Check the prerequisites
     task: Two freshly installed nodes. Do versions and clocks match, and is latency low?
-    done: The versions match, the clocks are in sync, and latency is low enough for Corosync.
+    done: The versions match, the clocks are in sync, and latency is low enough for a cluster.
     notes: The two nodes do not know each other yet. Check versions, clocks and latency before you build any cluster. Corosync needs a latency below 5 ms.
   create:
     title: Create the cluster
-    task: We create the cluster on PMX1, with two Corosync links on separate networks.
-    done: The Corosync configuration has been written. PMX1 is the only member.
+    task: We create the cluster on PMX1. Its messaging service, Corosync, gets two separate links.
+    done: The cluster has been created. So far, PMX1 is its only member.
     notes: The cluster is created on one node only. Choose the name carefully, because you cannot change it later.
   alone:
     title: Quorum with one node
@@ -18,40 +18,40 @@ steps:
     notes: The “Quorum” line of pvecm status shows how many votes the cluster needs to operate. Keep an eye on this number.
   join:
     title: Add PMX2
-    task: We join from the new node. This requires the root password of PMX1.
+    task: We log in to PMX2 and join the cluster. This requires the root password of PMX1.
     done: PMX2 has joined the cluster. Both Corosync links are connected.
     notes: Joining replaces /etc/pve on PMX2, so the node must not have any guests yet. It also gets a new certificate, so log in to the web interface again.
   two-of-two:
     chapter: Quorum
     title: Quorum with two nodes
     task: "Each server has one vote, and only a majority may act: the quorum. Can one of the two fail?"
-    done: Quorum needs both votes, so if one server fails, the other may not take over.
+    done: Quorum needs both votes, so if one server fails, the other is not allowed to take over.
     notes: The cluster is now more fragile than a single server, because it depends on two machines. Two nodes need a third vote.
   witness:
     title: Prepare the QDevice host
     task: The third vote will come from a QDevice, a small Debian host outside the cluster.
-    done: The corosync-qnetd service is running and listens for the nodes on TCP port 5403.
+    done: The QDevice’s service, corosync-qnetd, is running. The nodes reach it on TCP port 5403.
     notes: A small machine is enough, because it stores no guest data. However, it must not run as a guest on PMX1 or PMX2.
   packages:
     title: Install the QDevice package
-    task: Both nodes need corosync-qdevice to request the third vote.
+    task: Both nodes need the package corosync-qdevice to request the third vote.
     done: The package is installed on both nodes. The service will start once it is configured.
     notes: If the package is missing on either node, the setup in the next step fails.
   qdevice:
     title: Set up the QDevice
     task: For a third vote, we now set up a QDevice, a service on a small third machine.
-    done: Two of three votes are enough, so any one machine may now fail.
+    done: Two of three votes are enough, so the cluster now survives the loss of any one machine.
     notes: The QDevice runs on “zeuge” (witness), and its packages are already installed. The command distributes the certificates and starts the service on both nodes. From now on, if one node fails, the other keeps quorum.
   pools:
     chapter: Storage
     title: Create the ZFS pools
-    task: Each node gets a mirror of two NVMe disks.
+    task: Each node gets a ZFS pool of two mirrored disks.
     done: Both nodes have a pool called “tank”. Replication requires the names to match.
     notes: Use the names in /dev/disk/by-id, because nvme0n1 may be a different disk after a reboot. The web interface does so by itself. ashift=12 selects 4 KiB sectors and cannot be changed later.
   pool-status:
     title: Check the pool
     task: We check compression and the state of the disks.
-    done: The mirror is ONLINE. Each node can lose one disk.
+    done: The mirror is healthy (ONLINE). Each node can lose one disk.
     notes: Compression has been on by default since OpenZFS 2.2. The mirror protects against a failed disk, but not against losing the whole node.
   storage:
     title: Add the storage
@@ -67,12 +67,12 @@ steps:
     chapter: Guests
     title: Create a VM
     task: We create the shop as a virtual machine (VM) on PMX1 and start it.
-    done: The shop is running, and its disk is a volume in the ZFS pool of PMX1.
+    done: The shop is running, and its disk is in the ZFS pool of PMX1.
     notes: The disk size is 32 GiB. With thin provisioning, it uses only the space that the VM has written to.
   container:
     title: Create a container
     task: For a second guest, we create a small test container from a Debian template.
-    done: The container is running, and its disk is a dataset in the same pool.
+    done: The container is running, and its data is in the same pool.
     notes: The template name changes with each version. Debian 13 needs the option nesting=1 in a container. A container shares its node’s kernel, which matters when we migrate it.
   heartbeat:
     title: Read the heartbeat file
@@ -87,7 +87,7 @@ steps:
     notes: "PMX1 now runs VM 100 and container 101 on its ZFS pool. The schedule determines how much data you can lose if no run fails: one interval plus the duration of a run. The scheduler starts jobs on the minute."
   snapshots:
     title: Compare the snapshots
-    task: How current is the replica? We compare the snapshots on both nodes.
+    task: How recent is the copy on PMX2? We compare the snapshots on both nodes.
     done: Both nodes have the same snapshot. Anything written since then exists only on PMX1.
     notes: The number in the name is the time the run started. The next run transfers the changes since this snapshot.
   migrate-live:
@@ -98,18 +98,18 @@ steps:
     notes: Thanks to the replica, only the latest disk changes and the memory are transferred. The VM’s users stay connected.
   turned:
     title: Check the replication target
-    task: The shop now runs on what used to be the replication target. What happens to its job?
+    task: The shop was being replicated to PMX2, and now it runs there. What happens to replication?
     done: Proxmox VE has reversed the direction automatically. The target is now PMX1.
     notes: The job keeps its ID and schedule. The disk on PMX1 now serves as the replica.
   migrate-restart:
     title: Migrate the container
-    task: We also move the small test container beside the shop, and then bring both back.
+    task: Besides the shop, there is a test container. We move it too, and then bring both back.
     done: Both are back on PMX1, but the container had to restart for each move.
     notes: A container’s processes run on the node’s kernel and cannot be migrated live. It is therefore down for a few seconds.
   arm:
     chapter: HA
     title: Enable HA
-    task: We enable high availability (HA) for the shop and the container, and prefer PMX1.
+    task: We enable high availability (HA) for the shop and the container, with PMX1 as their preferred node.
     done: If PMX1 fails, the cluster now restarts the shop on PMX2.
     notes: One node is the HA master, which assigns the guests to nodes. If it fails, another node has to take over its role first, and the failover takes longer.
   plug:
@@ -119,7 +119,7 @@ steps:
     done: "The shop is closed, but PMX2 and the QDevice still have a majority: two of three votes."
     notes: The downtime starts now. PMX2 cannot tell a power cut from a network failure, so the guests might still be running on PMX1.
   recovery:
-    title: Fencing and recovery
+    title: Wait for fencing
     task: PMX1 might only be unreachable. PMX2 waits until PMX1 is certainly off, so that the shop never runs twice.
     done: If PMX1 were only unreachable, it would have stopped itself by now (fencing), so PMX2 takes over.
     notes: "If PMX1 were still running without quorum, its watchdog would have reset it by now. Never start a guest by hand before “fencing: acknowledged”, or you risk running two copies."
@@ -130,14 +130,14 @@ steps:
     notes: “started” only means that the process is running. Your users have to wait for the operating system and the application as well.
   measure:
     title: Measure the outage
-    task: What did the power cut cost? We ask the simulator’s own explain command.
+    task: What did the power cut cost? We find out with “explain”, a command that only the simulator has.
     done: The shop loses the orders that it took after the last replication.
     notes: The downtime is the wait for fencing plus the boot. Everything the VM wrote after the last replication is missing on PMX2. Plan with a whole interval plus one transfer, and more if a run fails.
   hold:
     chapter: Failback
     title: Pause replication and failback
     task: The missing orders are still on PMX1, so we protect them before we power it on.
-    done: The jobs and the automatic return (failback) are off. Nothing overwrites the disks on PMX1.
+    done: Replication and the automatic return (failback) are off. Nothing overwrites the disks on PMX1.
     notes: Replication now goes from PMX2 to PMX1. Its first run would erase the unreplicated data, and so would an automatic migration back. On your own cluster, follow the guide “After a failover”. It has HA ignore the guests, which also works with the HA groups of older versions.
   power-on:
     title: Power PMX1 on
@@ -151,8 +151,8 @@ steps:
     notes: The snapshot alone is not enough, because replication would remove it. With the copy, the owners of the data can decide what to restore. We do not need the test container’s data, but tank/subvol-101-disk-0 could be rescued the same way.
   replicate-back:
     title: Resume replication
-    task: We enable both jobs again and wait for their first run.
-    done: PMX1 has up-to-date replicas. The shop’s old disk now exists only in our copy.
+    task: We turn replication on again and wait for its first run.
+    done: PMX1 is up to date again. The rescued orders now exist only in tank/rescue-100.
     notes: zfs recv -F rolls the old disk back to the common snapshot, then applies the changes from PMX2.
   home:
     title: Migrate the guests back
@@ -161,6 +161,6 @@ steps:
     notes: We only submit a request, and the HA manager migrates in the background. Thanks to the replicas, there is little data to transfer.
   tidy:
     title: Run the final checks
-    task: We turn failback on again and check the pool, quorum and replication.
+    task: We turn the automatic return (failback) on again and check the pool, quorum and replication.
     done: The cluster is redundant again.
     notes: Check the pool, quorum and replication after every outage, even if your users are already back at work.

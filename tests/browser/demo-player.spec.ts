@@ -162,7 +162,9 @@ test('on a phone, the player says what discards changes, and Undo brings them ba
   await enterInDemo(page, 'echo kept-$((6 * 7)) > /etc/pve/note');
   await button(page, 'Keep my changes').click();
   await seekToStep(page, 'recovery');
-  await expect(page.locator('.demo-discarded')).toContainText('The jump discarded your changes.');
+  await expect(page.locator('.demo-discarded')).toContainText(
+    'Moving to another step discarded your changes.',
+  );
   await expectNoViolations(page);
   await button(page, 'Undo').click();
   await expectStep(page, 'plug', 'ready');

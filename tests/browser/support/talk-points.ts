@@ -40,25 +40,25 @@ export const TALK_POINTS = {
       'Single Node',
       'ZFS Dual Node',
       'Ceph-Cluster',
-      'SPoF Der Server Keiner',
-      'Redundanz Disks Hardware Alle Ebenen',
+      'SPoF Ja Nein Nein',
+      'Redundanz Nur die Disks Ganze Hardware Alle Ebenen',
       'Wartung Mit Downtime Im Betrieb Im Betrieb',
       'Datenverlust Hohe Wahrscheinlichkeit',
-      'Datendelta durch asynchrone Spiegelung Kein Datendelta',
+      'Kein Datendelta',
       'Zielklasse Einfache Verfügbarkeit Cluster-Verfügbarkeit Hochverfügbarkeit',
-      'Ceph beseitigt den Datenverlust, nicht die Ausfallzeit',
+      'Ceph verhindert den Datenverlust, aber nicht die Ausfallzeit',
     ],
     en: [
       'Single node',
       'ZFS dual node',
       'Ceph cluster',
-      'SPoF The server None',
-      'Redundancy Disks Hardware All levels',
+      'SPoF Yes No No',
+      'Redundancy Disks only All hardware All levels',
       'Maintenance With downtime While running While running',
       'Data loss High probability',
-      'Data delta from asynchronous mirroring No data delta',
-      'Class aimed at Basic availability Cluster availability High availability',
-      'Ceph removes the data loss, not the downtime',
+      'No data delta',
+      'Target class Basic availability Cluster availability High availability',
+      'Ceph prevents the data loss, but not the downtime',
     ],
   },
   'slide-8': {
@@ -120,7 +120,10 @@ export const TALK_POINTS = {
 /** What the full talk has on these slides, and the webinar only in their notes. */
 export const ORIGINAL_POINTS = {
   'slide-6': { de: ['0,53 h', '0,88 h'], en: ['0.53 h', '0.88 h'] },
-  'slide-7': { de: ['Ziele', 'Switch'], en: ['goals', 'switch'] },
+  'slide-7': {
+    de: ['Ziele', 'Switch', 'asynchrone Spiegelung'],
+    en: ['goals', 'switch', 'asynchronous mirroring'],
+  },
   'slide-14': {
     de: [
       'Roundup',

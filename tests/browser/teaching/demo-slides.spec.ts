@@ -28,7 +28,7 @@ test('the short talk starts at its cue, lets the speaker experiment and return, 
   await finishStep(speaker, 'PageDown');
   const result = audience.locator('.demo-result');
   await expect(result).toContainText('two of three votes');
-  await expect(speaker.locator('.slide-demo-next')).toContainText('Up next: Fencing and recovery');
+  await expect(speaker.locator('.slide-demo-next')).toContainText('Up next: Wait for fencing');
   await expectNoViolations(speaker, { within: '.slide[data-place="current"]' });
 
   const screen = currentSlide(audience).locator('.term');

@@ -84,7 +84,7 @@ it('saves the public address, and warns if the audience cannot open it', async (
 
 it('saves the form of the live demo, and checks the demo in that form', async () => {
   openPreparation();
-  await fill(fieldOf('Form of the live demo'), 'click');
+  await fill(fieldOf('Show the live demo'), 'click');
   expect(talkInputMode()).toBe('click');
   await press('Check the live demo');
   await untilText('.prep-check', 'All 10 steps of the demo have passed.');

@@ -36,8 +36,7 @@ export const explainTexts = {
     noOutage: 'Bisher ist dadurch kein Gast ausgefallen.',
     ended: (span: string, from: string, to: string) => `${span}, von ${from} bis ${to}`,
     lasting: (span: string, from: string) => `seit ${from}, bisher ${span}`,
-    lost: (span: string, from: string, to: string) =>
-      `Was von ${from} bis ${to} geschrieben wurde, fehlt seither: ${span}.`,
+    lost: (span: string, from: string, to: string) => `Datenverlust von ${from} bis ${to} Uhr: ${span}.`,
     haErrors: 'HA-Ressourcen im Zustand „error“',
     haFailed: ({ action, node, problem }: HaError, at: string) =>
       `HA konnte den Gast um ${at} auf ${node} nicht ${action === 'start' ? 'starten' : 'stoppen'}: ${problem}`,

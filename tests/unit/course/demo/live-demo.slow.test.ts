@@ -118,7 +118,7 @@ describe.each([
     ['heartbeat', /^\d{10}$/],
     ['pools', /^tank .*ONLINE/],
     ['replicate', /^10[01]-0 /],
-    ['measure', /^VM 100 |^ +(Data written|Was von) /],
+    ['measure', /^VM 100 |^ +(Data written|Datenverlust von) /],
   ])('marks nothing but the outcome in step %s', (id, outcome) => {
     const { show } = liveDemo.steps.find((step) => step.id === id) ?? {};
     for (const line of linesOf(id)) expect(isHighlighted(line, show), line).toBe(outcome.test(line));
@@ -144,7 +144,7 @@ describe.each([
     const isProse = proseLines(lines);
     const prose = lines.filter((_, at) => isProse[at]);
     expect(prose).toEqual(linesOf('measure').slice(0, prose.length));
-    expect(prose.at(-1)).toMatch(/Data written|Was von/);
+    expect(prose.at(-1)).toMatch(/Data written|Datenverlust von/);
   });
 
   it('never shows a password', () => {

@@ -88,7 +88,7 @@ it('seeks by key, plays the failover at the chosen speed, and then shows how it 
   fireEvent.keyDown(find('[role=slider]'), { key: 'ArrowRight' });
   await untilStep('recovery', 'ready');
   expect(find('[role=slider]').getAttribute('aria-valuetext')).toBe(
-    'Step 2 of 10, Power cut, Fencing and recovery',
+    'Step 2 of 10, Power cut, Wait for fencing',
   );
   await until(() => expect(location.hash).toMatch(/step:recovery,form:type,version:short$/));
 
@@ -112,7 +112,7 @@ it('seeks by key, plays the failover at the chosen speed, and then shows how it 
     '.demo-result',
     /^The shop was closed for 3.min.42.s and lost the orders of the last 32.s\.$/,
   );
-  expect(textsOf('.demo-phases')[0]).toMatch(/^Wait for fencing: 3.min Start and boot: 42.s$/);
+  expect(textsOf('.demo-phases')[0]).toMatch(/^Wait for fencing: 3.min Shop starts: 42.s$/);
   await untilStep('two-of-two', 'ready');
   await untilText('.demo-caption', /^How was this built\?/);
   fireEvent.keyDown(find('[role=slider]'), { key: 'End' });
