@@ -43,10 +43,12 @@ how-to/error-messages:
 
 index:
   de:
+    so-übersteht-ein-shop-einen-serverausfall: [ein-shop-und-wie-er-den-tod-seines-servers-übersteht]
     werkzeuge-für-ihre-eigenen-server: [drei-werkzeuge-für-ihre-eigenen-server]
     über-den-kurs: [zwölf-module, zwölf-stationen, für-wen-und-wie-lange]
     _end: [folie-heute-nachgerechnet, der-vortrag-und-was-sich-seitdem-geändert-hat]
   en:
+    how-a-shop-survives-a-server-failure: [one-shop-and-how-it-survives-the-death-of-its-server]
     tools-for-your-own-servers: [three-tools-for-your-own-servers]
     about-the-course: [twelve-modules, twelve-stations, who-it-is-for-and-how-long-it-takes]
     _end: [the-slide-today-and-the-sums, the-talk-and-what-has-changed-since]

@@ -80,13 +80,6 @@ function Failover({ texts, initial, tourHref }: Props) {
           {fillPlaceholders(texts.speed, { speed: SPEED })} <b role="timer">{clock}</b>
         </span>
       </div>
-      <div class="failover-picture">
-        <ClusterPicture
-          scene={run}
-          initial={initial}
-          belowGuests={(node) => <ShopCustomers node={node} texts={texts} />}
-        />
-      </div>
       <div class="failover-actions">
         <Button class="failover-run" onClick={onClick}>
           {isLoading ? texts.loading : label}
@@ -95,6 +88,13 @@ function Failover({ texts, initial, tourHref }: Props) {
         <Button isQuiet aria-label={texts.reset} title={texts.reset} onClick={() => run.reset()}>
           <RotateCcw size={18} aria-hidden="true" />
         </Button>
+      </div>
+      <div class="failover-picture">
+        <ClusterPicture
+          scene={run}
+          initial={initial}
+          belowGuests={(node) => <ShopCustomers node={node} texts={texts} />}
+        />
       </div>
     </section>
   );
