@@ -54,6 +54,7 @@ modules:
       - id: L1.1
         slug: what-a-cluster-is
         core: true
+        gives: server
         title:
           de: Was ein Cluster bringt
           en: What a cluster gives you
@@ -66,6 +67,7 @@ modules:
       - id: L1.3
         slug: quorum
         core: true
+        gives: heartbeat
         title:
           de: 'Quorum: Nur die Mehrheit darf handeln'
           en: 'Quorum: only the majority may act'
@@ -230,6 +232,7 @@ modules:
       - id: L5.1
         slug: checksums
         core: true
+        gives: mirror
         title:
           de: Prüfsummen und Selbstheilung
           en: Checksums and self-healing
@@ -329,6 +332,7 @@ modules:
       - id: L7.6
         slug: networks
         core: true
+        gives: link
         added: true
         splitFrom: L7.1
         title:
@@ -337,12 +341,14 @@ modules:
       - id: L7.2
         slug: replication
         core: true
+        gives: replica
         title:
           de: Replikation und RPO
           en: Replication and RPO
       - id: L7.3
         slug: qdevice
         core: true
+        gives: qdevice
         title:
           de: 'QDevice: die dritte Stimme'
           en: 'QDevice: the third vote'
@@ -396,6 +402,7 @@ modules:
       - id: L8.3
         slug: failure
         core: true
+        gives: ha
         title:
           de: Ein Failover, Phase für Phase
           en: A failover, phase by phase

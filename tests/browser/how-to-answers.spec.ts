@@ -26,9 +26,8 @@ test('on a phone, the menu leads to a verdict that is seen and heard, and to the
   page,
 }) => {
   await page.goto('/en/');
-  await expect(page.getByRole('main').getByRole('link', { name: 'Is a node down?' })).toBeInViewport();
   await button(page, 'Menu').click();
-  await page.locator('#site-sections').getByRole('link', { name: 'Is a node down?' }).click();
+  await page.locator('#site-menu').getByRole('link', { name: 'Is a node down?' }).click();
   await expect(page.locator('.guide-check').first()).toHaveAttribute('data-state', 'open');
   await expect(verdict(page)).toHaveCount(0);
   await answer(page, WAIT);

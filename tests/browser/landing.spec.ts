@@ -38,6 +38,7 @@ test('one click on the landing page shows a failover', async ({ page }) => {
 test('the picture works by keyboard at 320 px, and its menu leaves the drawing visible', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await openFully(page, '/');
+  await expect(page.locator('.failover-run')).toBeInViewport({ ratio: 1 });
   const cable = page.getByRole('button', { name: 'PMX1, Kabel Corosync 1' });
   await cable.press('Enter');
   await expect(page.getByRole('menuitem', { name: 'Kabel ziehen' })).toBeFocused();
@@ -72,7 +73,7 @@ test('new and returning learners get one primary button and at most 45 links', a
   await expect(primary).toHaveAttribute('href', '/en/tour/');
   await expect(progress).toBeHidden();
   await expect(practice).toBeHidden();
-  await page.locator('.cards li', { hasText: '3. ZFS' }).click();
+  await page.locator('.cards li', { hasText: 'wrong price' }).click();
   await expect(page.locator('#part-3')).toBeInViewport();
 
   await primary.click();
@@ -91,7 +92,7 @@ test('new and returning learners get one primary button and at most 45 links', a
   await expect(page.locator('.tour-note')).toBeHidden();
   await page.setViewportSize({ width: 390, height: 664 });
   await page.evaluate(() => scrollTo(0, 0));
-  await expect(page.locator('main a[href$="/node-down/"]').first()).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: 'Pull the plug on PMX1' })).toBeInViewport({ ratio: 1 });
   await practice.click();
   await expect(page.locator('.picture-question')).toBeVisible();
 });

@@ -1,41 +1,31 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { SECTIONS } from '../../src/site/navigation/sections.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { test } from './support/test.ts';
 
 const sectionsOf = (page: Page): Locator => page.getByRole('banner').getByRole('navigation');
 const sidebarOf = (page: Page): Locator => page.locator('.section-pages');
 
-test('each of the five sections is marked and has its own sidebar', async ({ page }) => {
+test('each section opens a page of its name, and lists its pages there or in the sidebar', async ({
+  page,
+}) => {
   await page.goto('/en/');
   for (const [name, entries] of Object.entries({
-    Course: [
-      'The tour',
-      'The short course',
-      'Recap and quiz',
-      'Build a cluster',
-      'drills',
-      'exam',
-      'demo',
-      'Placement test',
-    ],
-    Practice: ['Daily practice', 'Labs', 'Incident drills', 'Sandbox', 'Final exam'],
-    Guides: ['All how-to guides', 'Cheat sheet', 'Glossary', 'VMware', 'own hardware', 'Simulator accuracy'],
-    Tools: ['Overview', 'Plan a cluster', 'Availability calculator', 'capacity', 'Expand', 'My cluster'],
-    'Webinar & teaching': [
-      'Overview',
-      'Webinar',
-      'Deck builder',
-      'workshop',
-      'exercise',
-      'assignment',
-      'Results',
-    ],
+    Course: [],
+    Practice: ['Labs', 'Incident drills', 'Sandbox', 'Final exam'],
+    'How-to guides': ['Cheat sheet', 'Glossary', 'VMware', 'own hardware', 'Simulator accuracy'],
+    Tools: [],
+    'Webinar & teaching': [],
   })) {
     await sectionsOf(page).getByRole('link', { name }).press('Enter');
     await expect(sectionsOf(page).locator('[aria-current]')).toHaveText(name);
-    await expect(sidebarOf(page).getByRole('link')).toContainText(entries);
-    await expect(sidebarOf(page).getByRole('link')).toHaveCount(entries.length);
-    await expect(sidebarOf(page).locator('[aria-current]')).toHaveCount(1);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(name);
+    await expect(sidebarOf(page).getByRole('link')).toHaveText(entries.map((entry) => new RegExp(entry)));
+  }
+  for (const { id, home, entries } of SECTIONS.filter(({ isIndex }) => isIndex)) {
+    await page.goto(`/${home}/`);
+    for (const { slug } of entries)
+      await expect(page.locator(`main a[href="/${slug}/"]`).first(), id).toBeVisible();
   }
   await page.goto('/en/sandbox/');
   await page.getByRole('link', { name: 'First commands' }).click();
@@ -59,15 +49,15 @@ test('the header fits every width in both languages', async ({ page }) => {
       expect(overflow, `${address} at ${width} px`).toBe(0);
     }
   }
-  await sectionsOf(page).getByRole('button').press('Enter');
-  await expectNoViolations(page, { within: 'header.header' });
+  await page.getByRole('button', { name: 'Menu' }).press('Enter');
+  await expectNoViolations(page, { within: 'header.header, .sidebar' });
 });
 
 test.describe('at 320 px without JavaScript', () => {
   test.use({ javaScriptEnabled: false, viewport: { width: 320, height: 640 } });
 
-  test('the keyboard reaches the content and the sections, with or without a sidebar', async ({ page }) => {
-    for (const slug of ['', 'about/']) {
+  test('the keyboard reaches the content and the one menu, with or without a sidebar', async ({ page }) => {
+    for (const slug of ['', 'tools/plan-a-cluster/']) {
       await page.goto(`/en/${slug}`);
       await page.keyboard.press('Tab');
       const skip = page.getByRole('link', { name: 'Skip to content' });
@@ -77,15 +67,12 @@ test.describe('at 320 px without JavaScript', () => {
         'color',
         await skip.evaluate((link) => getComputedStyle(link).backgroundColor),
       );
-      await sectionsOf(page).getByRole('button').press('Enter');
-      for (const name of ['node down', 'Course', 'Practice', 'Guides', 'Tools', 'Webinar', 'Progress']) {
+      await page.getByRole('button', { name: 'Menu' }).press('Enter');
+      for (const name of ['Course', 'Practice', 'guides', 'Tools', 'Webinar', 'Progress', 'node down']) {
         await page.keyboard.press('Tab');
-        await expect(sectionsOf(page).getByRole('link', { name })).toBeFocused();
+        await expect(page.locator(':popover-open').getByRole('link', { name })).toBeFocused();
       }
     }
-    await sectionsOf(page).getByRole('link', { name: 'Tools' }).click();
-    await expect(sectionsOf(page).getByRole('button')).toHaveText('Sections: Tools');
-    await page.getByRole('button', { name: 'Menu' }).click();
     await expect(sidebarOf(page).getByRole('link', { name: 'Expand a ZFS pool' })).toBeVisible();
   });
 });

@@ -34,9 +34,11 @@ test('the overview shows the core, folds the rest and adds up the minutes', asyn
     ...SHORT_COURSE_LESSONS.map(({ title }) => title.de),
     /quiz/i,
   ]);
-  await expect(main.locator('.map-row:visible')).toHaveCount(SHORT_COURSE_LESSONS.length + 1);
+  await expect(main.locator('li.map-row:visible')).toHaveCount(SHORT_COURSE_LESSONS.length + 1);
   await expect(main.locator('.map-row > a:not([data-section])')).toHaveCount(LESSONS.length);
-  await expect(main.locator('.map-part:has(svg) h2')).toHaveText([/^1/, /^2/, /^3/, /^4/]);
+  await expect(main.locator('.map-mark:visible', { hasText: /\d/ })).toHaveText(
+    SHORT_COURSE_LESSONS.map((_, at) => String(at + 1)),
+  );
   const minutes = sum(await main.locator('.map-row > .num:visible').allInnerTexts());
   await expect(main.locator('[data-stop=core]')).toContainText(`${minutes} min`);
   await expect(main).toContainText(new RegExp(`\\b${minutes}\\sMinuten`));
@@ -60,13 +62,19 @@ test('all pages that show a learner’s progress agree on their counts', async (
     ),
   );
   const done = FIRST_MODULE.length + 1;
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('/en/course/');
+  await expect(page.locator('.button-primary')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.button-primary')).toContainText(
+    SHORT_COURSE_LESSONS[FIRST_MODULE.length].title.en,
+  );
+  await expect(page.locator('[data-growing] text:visible')).toHaveText(['PMX2', 'PMX1']);
+  await expect(page.locator('[data-growing] figcaption')).toContainText('gives each server a ZFS mirror');
   await expect(page.locator('.map-row > a:not([data-section]) > .read-mark:not([hidden])')).toHaveCount(done);
   const open = page.locator('.map-row:visible:has(> a > .read-mark[hidden]) > .num');
-  await expect(page.locator('.core-heading p')).toContainText(
+  await expect(page.locator('[data-stop=core] [data-core]')).toContainText(
     `${FIRST_MODULE.length} of ${SHORT_COURSE_LESSONS.length} lessons · ${sum(await open.allInnerTexts())} min left`,
   );
-  await expect(page.locator('.agenda summary:has(.module-mark:visible)')).toHaveText([/1. Cluster/]);
   await expect(page.locator('.map-row[aria-current]')).toContainText(
     SHORT_COURSE_LESSONS[FIRST_MODULE.length].title.en,
   );
@@ -75,7 +83,9 @@ test('all pages that show a learner’s progress agree on their counts', async (
   await expect(page.locator('.map-row:visible')).toHaveCount(labs);
   const guides = await page.locator('details .map-row').count();
   await expect(page.getByRole('main')).toContainText(`The lessons have ${labs} labs. In ${guides} more`);
+  await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('/en/progress/');
+  await expect(page.locator('.agenda summary:has(.module-mark:visible)')).toHaveText([/Cluster/]);
   await expect(page.locator('[data-total=labs]')).toHaveText(
     `Labs 1 of ${labs} In the guides: 0 of ${guides}`,
   );

@@ -34,7 +34,7 @@ test(`/${NOT_FOUND_PAGE} uses the language of the URL and breaks no rule`, async
   await page.goto('/keine-lektion/');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Diese Seite gibt es nicht');
   await page.getByRole('link', { name: 'Zur Kursübersicht' }).click();
-  await expect(page.locator('.map-part').first()).toBeVisible();
+  await expect(page.locator('.map')).toBeVisible();
 });
 
 test('the cheat sheet fills one page of A4 in each language', async ({ page }) => {

@@ -58,14 +58,12 @@ function show(page: Page, record: SavedProgress) {
 function numbersIn(place: string, text: string): [string, number][] {
   const total = SHORT_COURSE_LESSONS.length;
   const plain = text.replace(/\s+/g, ' ').replace(/^ Short course ✓/, ` ${total} of ${total} ✓`);
-  const found = plain.matchAll(
-    /([A-Za-z]+:? )?(\d+) ?(of \d+|\/\d+|%|without help|named correctly|solved)|\+(\d+)/g,
-  );
+  const found = plain.matchAll(/([A-Za-z]+:? )?(\d+) ?(of \d+|\/\d+|%|without help|named correctly|solved)/g);
   return [
     [`${place} ticks`, plain.split('✓').length - 1],
-    ...[...found].map(([, word = '', value, unit = '+', more]): [string, number] => [
+    ...[...found].map(([, word = '', value, unit]): [string, number] => [
       `${place} ${/^(without|named|solved|%)/.test(unit) ? '' : word}${unit}`,
-      Number(value ?? more),
+      Number(value),
     ]),
   ];
 }

@@ -216,7 +216,7 @@ test('the map opens a part’s quiz, whose question and button fit a phone’s s
   await expect.poll(async () => (await quizOf(page).locator('legend').boundingBox())?.y).toBeLessThan(140);
   await expect(quizOf(page).locator('.button-primary')).toBeInViewport({ ratio: 1 });
   await page.locator('.question-steps button').click();
-  await expect(page.getByRole('button', { name: '3. ZFS Fortsetzen' })).toBeFocused();
+  await expect(page.getByRole('button', { name: 'ZFS Fortsetzen' })).toBeFocused();
 });
 
 test.describe('without JavaScript', () => {
@@ -243,13 +243,12 @@ test('after the last lesson, the closing quiz finishes the short course', async 
     'quorate.quiz.course': round,
   });
   await page.goto('/en/course/quiz/');
-  await expect(page.locator('.core-heading p')).toContainText('quiz to pass');
-  await expect(page.locator('.site-progress')).toContainText(/(\d+) of \1/);
+  await expect(page.locator('.core-heading p')).toContainText('quiz not yet passed');
+  await expect(page.locator('header .site-progress')).toContainText(/(\d+) of \1/);
   await answerByKeyboard(page, 'en', true);
   await quizOf(page).getByRole('button', { name: 'Show result' }).click();
   await expect(page.locator('.quiz-score')).toHaveText('You have finished the short course.');
   await expect(page.locator('.core-heading p')).toContainText('finished');
-  await expect(page.locator('.site-progress')).toContainText(/Short course\s✓/);
+  await expect(page.locator('header .site-progress')).toContainText(/Short course\s✓/);
   await expect(page.locator('.quiz .button-primary')).toHaveText(/^Now build a cluster yourself/);
-  await expect(page.locator('.path [aria-current]')).toContainText('Build a cluster');
 });

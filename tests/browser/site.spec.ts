@@ -35,16 +35,16 @@ test('a read lesson shows in the sidebar and on the map, leads on into the core,
   await expect(page.locator('[data-done]')).toContainText('als gelesen vermerkt');
   await expect(page.locator('.agenda [data-lesson="L2.1"] .read-mark')).toBeVisible();
   await page.goto('/en/course/');
-  await expect(page.locator('.map-part [href$="/formula/"] .read-mark')).toBeVisible();
+  await expect(page.locator('.map [href$="/formula/"] .read-mark')).toBeVisible();
   await expect(page.locator('a[data-next-step]')).toHaveAttribute(
     'href',
     '/en/clustering/what-a-cluster-is/',
   );
   await page.goto('/about/');
-  await expect(page.locator('.site-progress')).toHaveAccessibleName(/ 1 von \d+$/);
+  await expect(page.locator('header .site-progress')).toHaveAccessibleName(/ 1 von \d+$/);
   await page.getByRole('button', { name: 'Alles löschen' }).click();
   await page.getByRole('button', { name: 'Endgültig löschen' }).click();
-  await expect(page.locator('.site-progress .num')).toBeEmpty();
+  await expect(page.locator('header .site-progress .num')).toBeEmpty();
 });
 
 /** The index of a question's right option. */

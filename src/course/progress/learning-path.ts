@@ -30,7 +30,6 @@ export interface LearningStep {
 }
 
 export interface PathPart {
-  /** The part's number and title. */
   readonly title: string;
   /** The slugs of the part's modules. */
   readonly modules: readonly string[];

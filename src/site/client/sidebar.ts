@@ -1,7 +1,7 @@
 /** Scrolls the sidebar to the current page. `scrollIntoView` would also move the starting point of the Tab key. */
 export function revealCurrentPage(): void {
   const pane = document.querySelector<HTMLElement>('.sidebar-pane');
-  const link = pane?.querySelector<HTMLElement>('[aria-current]');
+  const link = pane?.querySelector<HTMLElement>('.section-pages [aria-current]');
   if (!pane || !link) return;
   // Also fires when a phone's menu opens.
   const observer = new ResizeObserver(() => {

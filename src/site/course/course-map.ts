@@ -19,7 +19,7 @@ export const readCourse = contentFile(COURSE_FILE, parseCourse);
 /** The course's modules, in the order of the talk's agenda. */
 export const COURSE = readCourse();
 
-/** The numbered parts, each with its modules and lessons. */
+/** The parts, each with its modules and lessons. */
 export const PARTS = groupParts(COURSE, contentFile(COURSE_FILE, parseParts)());
 
 /** The ids of the questions that the placement test draws from. */

@@ -51,7 +51,7 @@ export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): Lear
     placement: step('placement', PLACEMENT_QUIZ, 'placement'),
     steps: steps.filter(({ slug }) => hasPage(slug)),
     parts: PARTS.map(({ quiz, number, title, modules }) => ({
-      title: text('part', { number, title: title[lang] }),
+      title: title[lang],
       modules: modules.map(({ slug }) => slug),
       quiz: step(
         'quiz',

@@ -27,6 +27,9 @@ const mergedLesson = z.strictObject(
   'expected a former lesson with id and page',
 );
 
+const CLUSTER_PIECES = ['server', 'heartbeat', 'mirror', 'link', 'replica', 'qdevice', 'ha'] as const;
+export type ClusterPiece = (typeof CLUSTER_PIECES)[number];
+
 const lesson = z.strictObject(
   {
     /** The lesson's id, as in its front matter, such as `L2.1`. It never changes and implies no position. */
@@ -37,6 +40,8 @@ const lesson = z.strictObject(
     title: bothLanguages,
     /** Whether the lesson belongs to the short route through the talk. The others are listed under "Go deeper". */
     core: z.optional(z.boolean('expected true or false')),
+    /** What the shop's cluster on the map gains when this lesson of the short course is done. */
+    gives: z.optional(z.enum(CLUSTER_PIECES, `expected one of ${CLUSTER_PIECES.join(', ')}`)),
     /** Whether the lesson was added to a released module. Learners who had finished the module do not need it. */
     added: z.optional(z.boolean('expected true or false')),
     /** The lesson that this added one was a part of. Learners who had read that one have read both. */

@@ -1,4 +1,4 @@
-/** Groups the talk's modules into the numbered parts, the table of contents that learners see. */
+/** Groups the talk's modules into the parts, the table of contents that learners see. */
 import type { CourseLesson, CourseModule, CoursePart } from './course-schema.ts';
 
 export interface Part extends CoursePart {

@@ -33,7 +33,6 @@ import { BOOT_SECONDS, HA_TIMEOUTS } from '../figures/worked/failover-plan.ts';
 import { LESSON_LABS, labPath } from '../labs/catalog.ts';
 import { stepPaths } from '../labs/step-paths.ts';
 import { pagePath } from '../lang.ts';
-import { partTitle } from '../navigation/course-items.ts';
 import { localBank } from '../quizzes/bank.ts';
 import { placementModules } from '../quizzes/placement.ts';
 import { workshopSlots, workshopTasks } from '../workshop/plan.ts';
@@ -108,7 +107,7 @@ export const exam: Prepare<typeof Exam> = async (lang) => {
     .filter(({ compiled }) => Object.keys(compiled.texts.wrongCauses ?? {}).length > 0)
     .map(({ summary: { id, position, drills, title } }) => ({ id, position, drills, title }));
   const parts = PARTS.map((part) => ({
-    title: partTitle(lang, part),
+    title: part.title[lang],
     modules: part.modules.map(({ id }) => id),
   }));
   const lessons = await readingLinks(lang);

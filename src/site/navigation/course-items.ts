@@ -15,15 +15,12 @@ export interface CourseItem {
   readonly minutes?: number;
   /** The entry of the saved progress that marks the item as done. */
   readonly entry?: {
-    readonly section: 'lessons' | 'labs' | 'scores' | 'tour';
+    readonly section: 'lessons' | 'labs' | 'scores';
     readonly id: string;
     /** For a part's quiz: the slugs of the modules whose quizzes together count as well. */
     readonly modules?: readonly string[];
   };
 }
-
-export const partTitle = (lang: Lang, { number, title }: Part): string =>
-  navigationTexts(lang)('part', { number, title: title[lang] });
 
 export function lessonItems(lang: Lang, { modules }: Part): Record<'core' | 'deeper', CourseItem[]> {
   const items = LESSON_PAGES.filter(({ module, slug }) => modules.includes(module) && hasPage(slug)).map(

@@ -1,4 +1,4 @@
-/** The pictures of the course's parts, on the landing page and in the overview. Together they tell the shop's story. */
+/** The pictures of the course's parts, on the landing page and in the list of labs. Together they tell the shop's story. */
 import type { ComponentChildren } from 'preact';
 import type { Lang } from '../../i18n/language.ts';
 import { OUTAGE } from '../../widgets/figures/availability/outages.tsx';
@@ -22,7 +22,7 @@ const QDEVICE = { x: 160, y: 24 };
 
 const cableToQDevice = (x: number): Route => [{ x, y: SERVER.y }, { x, y: QDEVICE.y }, QDEVICE];
 
-const Arrow = ({ y }: { readonly y: number }) => (
+export const Arrow = ({ y }: { readonly y: number }) => (
   <path d={`M132 ${y}h56m-8-7l8 7l-8 7`} fill="none" stroke="var(--ink)" stroke-width={2.5} />
 );
 

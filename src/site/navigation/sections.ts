@@ -3,6 +3,7 @@ import { splitLanguage } from '../../i18n/language.ts';
 import { COURSE } from '../course/course-map.ts';
 import type { NavigationText } from './texts.ts';
 
+/** The label is the page's title, so that a page has one name everywhere. */
 interface PageLink {
   readonly slug: string;
   readonly label: NavigationText;
@@ -11,14 +12,14 @@ interface PageLink {
 interface Entry extends PageLink {
   /** Pages that share this sidebar entry, including its own. */
   readonly tabs?: readonly PageLink[];
-  /** The sidebar lists each of the tabs in place of the entry, so the page shows them only while it is folded away. */
-  readonly listsTabs?: boolean;
 }
 
 interface Section {
   readonly id: 'course' | 'practice' | 'guides' | 'tools' | 'teach';
-  /** The slug of the page that the section's header link opens. */
+  /** The slug of the page that the section's header link opens. Its title is the section's name. */
   readonly home: string;
+  /** Whether that page lists all that the sidebar would, and therefore has none. */
+  readonly isIndex?: boolean;
   /** The section's fixed sidebar entries. The sidebar adds the parts to Course, and the how-to guides to Guides. */
   readonly entries: readonly Entry[];
   /** Further pages and folders that belong to the section. */
@@ -41,18 +42,17 @@ export const SECTIONS: readonly Section[] = [
   {
     id: 'course',
     home: OVERVIEW_SLUG,
-    entries: [
-      { slug: 'first-hour', label: 'buildACluster' },
-      { slug: 'demo', label: 'demo' },
-      { slug: 'placement', label: 'placement' },
+    isIndex: true,
+    entries: [],
+    unlisted: [
+      ...[TOUR_SLUG, 'first-hour', 'demo', 'placement', 'progress', 'offline'],
+      ...[...COURSE, ...FOOTER_PAGES].map(({ slug }) => slug),
     ],
-    unlisted: [TOUR_SLUG, 'progress', 'offline', ...[...COURSE, ...FOOTER_PAGES].map(({ slug }) => slug)],
   },
   {
     id: 'practice',
     home: 'practice',
     entries: [
-      { slug: 'practice', label: 'dailyPractice' },
       { slug: 'labs', label: 'labs' },
       { slug: 'drills', label: 'drills' },
       {
@@ -81,27 +81,20 @@ export const SECTIONS: readonly Section[] = [
   {
     id: 'tools',
     home: 'tools',
+    isIndex: true,
     entries: [
-      { slug: 'tools', label: 'overview' },
       { slug: 'tools/plan-a-cluster', label: 'planner' },
       { slug: 'tools/availability-calculator', label: 'calculator' },
-      {
-        slug: 'tools/vdev-builder',
-        label: 'pools',
-        listsTabs: true,
-        tabs: [
-          { slug: 'tools/vdev-builder', label: 'pools.capacity' },
-          { slug: 'tools/vdev-expansion', label: 'pools.expand' },
-        ],
-      },
+      { slug: 'tools/vdev-builder', label: 'pools.capacity' },
+      { slug: 'tools/vdev-expansion', label: 'pools.expand' },
       { slug: 'my-cluster', label: 'myCluster' },
     ],
   },
   {
     id: 'teach',
     home: 'trainer',
+    isIndex: true,
     entries: [
-      { slug: 'trainer', label: 'overview' },
       { slug: 'presenter', label: 'presenter' },
       { slug: 'presenter/builder', label: 'deckBuilder' },
       { slug: 'trainer/workshop', label: 'workshop' },
@@ -123,6 +116,9 @@ export function sectionOf(slug: string): Section | undefined {
   );
   return section ?? (slug.includes('/') ? sectionOf(slug.slice(0, slug.lastIndexOf('/'))) : undefined);
 }
+
+export const isIndexPage = (slug: string): boolean =>
+  SECTIONS.some(({ home, isIndex }) => isIndex && home === slug);
 
 export function entryOf(slug: string): Entry | undefined {
   return sectionOf(slug)?.entries.find((entry) => isEntryOf(entry, slug));

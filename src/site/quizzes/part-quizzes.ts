@@ -5,7 +5,6 @@ import type { Lang } from '../../i18n/language.ts';
 import type { ListedQuiz } from '../../widgets/study/quiz/PartQuizzes.tsx';
 import { quizTexts } from '../../widgets/study/quiz/texts.ts';
 import { PARTS } from '../course/course-map.ts';
-import { navigationTexts } from '../navigation/texts.ts';
 import { localBank } from './bank.ts';
 
 const modulesOf = (pool: readonly BankQuestion[]): string[] => [...new Set(pool.map(({ module }) => module))];
@@ -17,7 +16,7 @@ export function partQuizzes(lang: Lang): { readonly lang: Lang; readonly quizzes
   const parts = PARTS.map((part) => {
     const lessons = part.lessons.map(({ id }) => id);
     const modules = modulesOf(questionsOn(bank, lessons));
-    const title = navigationTexts(lang)('part', { number: part.number, title: part.title[lang] });
+    const title = part.title[lang];
     return { quiz: part.quiz, title, modules, lessons, size: SHORT_COURSE_QUIZ_SIZE, hasPictures: true };
   });
   return { lang, quizzes: [mixed, ...parts] };

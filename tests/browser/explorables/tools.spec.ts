@@ -12,32 +12,34 @@ test('each tool is linked from the sidebar and opens with its result in view', a
   ] as const) {
     // From another pool tool, a tool would open with that tool's pool instead of its own example.
     await page.goto('/tools/');
+    const menu = page.getByRole('button', { name: 'Menu', exact: true });
+    if (await menu.isVisible()) await menu.click();
     await page.getByRole('navigation').getByRole('link', { name }).click();
     await expect(page.locator(`#${id} .widget-headline`)).toBeInViewport({ ratio: 1 });
   }
 });
 
 test('the pool tools pass the pool on in both directions', async ({ page }) => {
-  const openTab = async (name: string, id: string): Promise<void> => {
+  const openTool = async (name: string, id: string): Promise<void> => {
     await page.getByRole('navigation').getByRole('link', { name }).click();
     await waitForWidget(page, id);
   };
   const tool = await openWidget(page, '/en/tools/vdev-expansion/', 'expansion-game');
   for (const name of ['Add one disk', 'Go on from here']) await tool.getByRole('button', { name }).click();
-  await openTab('ZFS capacity calculator', 'vdev-builder');
+  await openTool('ZFS capacity calculator', 'vdev-builder');
   await expect(page.getByText('widened RAIDZ counts as newly created')).toBeVisible();
-  await openTab('Expand a ZFS pool', 'expansion-game');
+  await openTool('Expand a ZFS pool', 'expansion-game');
   await expect(tool.getByRole('button', { name: 'Undo' })).toBeEnabled();
 
-  // On a phone, tabs take the sidebar's place.
+  // On a phone, the sidebar is the menu.
   await page.setViewportSize({ width: 320, height: 640 });
-  await openTab('ZFS capacity calculator', 'vdev-builder');
+  await openTool('ZFS capacity calculator', 'vdev-builder');
   await page.getByRole('group', { name: 'Disks and data' }).getByRole('textbox').fill('24 x 8');
   await page.getByRole('radio', { name: 'dRAID2' }).check();
-  await openTab('Expand a ZFS pool', 'expansion-game');
+  await openTool('Expand a ZFS pool', 'expansion-game');
   await expect(tool.locator('.pool-sentence')).toContainText(/dRAID2.*24/);
   await expect(tool.getByRole('button', { name: /^Add a second dRAID2.*Buy 24 × 8.TB/ })).toBeVisible();
-  await openTab('ZFS capacity calculator', 'vdev-builder');
+  await openTool('ZFS capacity calculator', 'vdev-builder');
   await expect(page.getByRole('button', { name: /^draid2:8d:24c:1s/ })).toBeVisible();
 });
 

@@ -3,8 +3,6 @@ import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { LANGUAGES, languageFolder } from '../../../src/i18n/language.ts';
-import { SECTIONS } from '../../../src/site/navigation/sections.ts';
-import { navigationTexts } from '../../../src/site/navigation/texts.ts';
 
 /** Where the interface names each tool, as `area:key` of `content/i18n`. */
 const TOOLS = {
@@ -19,7 +17,6 @@ const TOOLS = {
 const FORMER_NAMES = /vdev builder|vdev-Baukasten|expansion planner|removal check/i;
 
 const read = (path: string): string => readFileSync(path, 'utf8');
-const menu = SECTIONS.flatMap(({ entries }) => entries.flatMap((entry) => entry.tabs ?? [entry]));
 const pages = globSync('content/docs/**/*.mdx').map(read).join('\n');
 
 describe.each(LANGUAGES)('in %s', (lang) => {
@@ -31,8 +28,6 @@ describe.each(LANGUAGES)('in %s', (lang) => {
   it.each(Object.entries(TOOLS))('%s has the same name everywhere', (tool, { titles, links }) => {
     const path = `${languageFolder(lang)}tools/${tool}`;
     const { title, searchTitle } = parse(read(`content/docs/${path}.mdx`).split('---')[1] ?? '');
-    const labels = menu.filter(({ slug }) => slug === `tools/${tool}`).map(({ label }) => label);
-    expect(labels.map((label) => navigationTexts(lang)(label))).toEqual([title]);
     expect(titles.map(textAt)).toEqual(titles.map(() => title));
 
     const linkTexts = pages.match(new RegExp(`(?<=\\[)[^\\]]+(?=\\]\\(/${path}/\\))`, 'g')) ?? [];

@@ -210,7 +210,7 @@ describe('the button', () => {
     ['clustering/what-a-cluster-is', [], `Next: ${SHORT_COURSE_LESSONS[1].title.en}`],
     ['ceph/zfs-or-ceph', read(...CORE), 'Next: Recap and quiz'],
     [undefined, SHORT_COURSE_DONE, expect.stringMatching(/^Now build a cluster yourself · 30\smin$/)],
-    [undefined, [...SHORT_COURSE_DONE, ...BUILD_A_CLUSTER], 'Now repair it: Incident drills'],
+    [undefined, [...SHORT_COURSE_DONE, ...BUILD_A_CLUSTER], 'Next: Incident drills'],
     [undefined, [...SHORT_COURSE_DONE, DRILLS[0]], 'Continue: Incident drills'],
     [undefined, [...read(...CORE), score('course', 2)], 'Continue: Recap and quiz'],
     ['clustering/central-management', [], 'Start the short course'],

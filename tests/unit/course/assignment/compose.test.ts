@@ -96,7 +96,7 @@ describe('a choice', () => {
       const task = await resolve({ kind: 'part', part: id });
       expect(task.questions).toHaveLength(8);
       expect(task.questions.filter(isPictureKey)).toHaveLength(3);
-      expect(titleOf(task)).toBe(`Quiz on part ${title}`);
+      expect(titleOf(task)).toBe(`Quiz: ${title}`);
       const assignment = { title, note: '', createdAt: 0, tasks: [{ ...task, id: 't1', title }] };
       const file = writeAssignment(assignment);
       expect(JSON.parse(file).version).toBe(3);

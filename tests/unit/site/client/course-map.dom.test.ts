@@ -1,5 +1,6 @@
 /** The learner's progress on the path, on the map and in the header, on markup as the components give it. */
 import { expect, it } from 'vitest';
+import { initGrowingCluster } from '../../../../src/site/client/growing-cluster.ts';
 import { initNextStepLinks } from '../../../../src/site/client/next-step.ts';
 import { initPaths } from '../../../../src/site/client/path.ts';
 import { initCompletionDisplay } from '../../../../src/site/client/progress-map.ts';
@@ -51,7 +52,7 @@ const MARKUP = `<a data-outline="${asAttribute(outline)}"><span data-core="${asA
 
 function open(entries = [], more = ''): void {
   storeRecord(entries);
-  openPage(MARKUP + more, initPaths, initCompletionDisplay, initNextStepLinks);
+  openPage(MARKUP + more, initPaths, initCompletionDisplay, initNextStepLinks, initGrowingCluster);
 }
 
 const namesOf = (selector: string) =>
@@ -120,4 +121,33 @@ it('ticks the tour when its end comes into view', () => {
   expect(ticked()).toEqual([]);
   setInView(find('nav'));
   expect(ticked()).toEqual(['tour']);
+});
+
+it('gives the shop’s cluster the piece of each finished lesson, in any order, and names the first missing one', () => {
+  const pieces = [
+    { name: 'server', lesson: FIRST, caption: 'Next: a server' },
+    { name: 'mirror', lesson: SECOND, caption: 'Next: a mirror' },
+  ];
+  const groups = ['server', 'mirror', 'mirror'].map((name) => `<g data-piece="${name}" data-missing></g>`);
+  const growth = asAttribute({ pieces, complete: 'Complete' });
+  open(
+    [],
+    `<figure data-growing="${growth}"><svg>${groups.join('')}</svg><figcaption></figcaption></figure>`,
+  );
+  const shown = () => [
+    ...[...document.querySelectorAll('[data-piece]:not([data-missing])')].map(({ dataset }) => dataset.piece),
+    find('figcaption').textContent,
+  ];
+  expect(shown()).toEqual(['Next: a server']);
+  progressStore.set('lessons', SECOND, true);
+  expect(shown()).toEqual(['mirror', 'mirror', 'Next: a server']);
+  progressStore.set('lessons', FIRST, true);
+  expect(shown()).toEqual(['server', 'mirror', 'mirror', 'Complete']);
+  progressStore.clear();
+  expect(shown()).toEqual(['Next: a server']);
+});
+
+it('gives each piece of the shop’s cluster in one lesson of the short course', () => {
+  const given = SHORT_COURSE_LESSONS.flatMap(({ gives }) => gives ?? []);
+  expect(given).toEqual(['server', 'heartbeat', 'mirror', 'link', 'replica', 'qdevice', 'ha']);
 });

@@ -1,5 +1,8 @@
-import { readdirSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { LANGUAGES, languageFolder } from '../../../../src/i18n/language.ts';
+import { coursePath } from '../../../../src/site/course/course-path.ts';
 import {
   entryOf,
   FOOTER_PAGES,
@@ -7,6 +10,7 @@ import {
   sectionOf,
   slugOf,
 } from '../../../../src/site/navigation/sections.ts';
+import { navigationTexts } from '../../../../src/site/navigation/texts.ts';
 
 it('puts every page except the landing page into a section', () => {
   const slugs = readdirSync('content/docs', { recursive: true, encoding: 'utf8' })
@@ -35,17 +39,34 @@ it.each([
   expect(sectionOf(slug)?.id).toBe(id);
 });
 
-it.each([
-  ['terminal', 'sandbox'],
-  ['tools/vdev-builder', 'pools'],
-  ['tools/vdev-expansion', 'pools'],
-])('shows %s as a tab of %s', (slug, label) => {
-  expect(entryOf(slug)?.label).toBe(label);
+it('shows the first commands as a tab of the sandbox', () => {
+  expect(entryOf('terminal')?.slug).toBe('sandbox');
 });
+
+it.each(LANGUAGES)(
+  'calls each page by its title in the header, the sidebar, the footer and the path: %s',
+  (lang) => {
+    const titleOf = (slug: string): string => {
+      const page = `content/docs/${languageFolder(lang)}${slug}`;
+      const [file] = globSync([`${page}.mdx`, `${page}/index.mdx`]);
+      return parse(readFileSync(file, 'utf8').split('---')[1]).title;
+    };
+    const text = navigationTexts(lang);
+    const { tour, placement, shortCourseQuiz, drills, exam } = coursePath(lang, () => true);
+    const links = [
+      ...SECTIONS.flatMap(({ id, home, entries }) => [{ slug: home, label: id }, ...entries]),
+      ...FOOTER_PAGES,
+      { slug: 'progress', label: 'progress' },
+    ].map(({ slug, label }) => ({ slug, label: text(label) }));
+    for (const { slug, label } of [...links, placement, shortCourseQuiz, drills, exam])
+      expect(label, slug).toBe(titleOf(slug));
+    expect(titleOf(tour.slug).split(':')[0]).toBe(tour.label);
+  },
+);
 
 it('lists no page twice', () => {
   const pages = SECTIONS.flatMap(({ entries }) => entries.flatMap((entry) => entry.tabs ?? [entry]));
-  const slugs = [...pages, ...FOOTER_PAGES].map(({ slug }) => slug);
+  const slugs = [...[...pages, ...FOOTER_PAGES].map(({ slug }) => slug), ...SECTIONS.map(({ home }) => home)];
   expect(slugs).toEqual([...new Set(slugs)]);
 });
 

@@ -31,19 +31,18 @@ interface Handover {
 }
 
 /**
- * Updates the tabs and their sidebar links. Each tool's settings stay in the URL fragment as long as they describe this
+ * Updates the sidebar's links to the pool tools. Each tool's settings stay in the URL fragment as long as they describe this
  * pool, so that returning to the tool restores its moves and settings.
  */
-function linkTabs(id: string, pool: SharedPool, isUnchanged: boolean): void {
+function linkTools(id: string, pool: SharedPool, isUnchanged: boolean): void {
   const parts = new Map(
     [...parseFragment(location.hash).parts].filter(([name]) => isUnchanged || name === id),
   );
   const hash = formatFragment(
     withPart({ anchor: '', parts }, POOL_FRAGMENT_KEY, withChecksum(encodePool(pool))),
   );
-  const tools = [...document.querySelectorAll<HTMLAnchorElement>('.page-tabs a')].map((tab) => tab.pathname);
-  for (const link of document.querySelectorAll<HTMLAnchorElement>('.page-tabs a, .section-pages a'))
-    if (tools.includes(link.pathname)) link.hash = link.hasAttribute('aria-current') ? location.hash : hash;
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('.section-pages a[href*="/tools/vdev-"]'))
+    link.hash = link.hasAttribute('aria-current') ? location.hash : hash;
 }
 
 export function usePoolHandover<Settings extends object>(
@@ -74,11 +73,11 @@ export function usePoolHandover<Settings extends object>(
   }, [id, round]);
 
   const pool = useMemo(() => currentPool(adapter, settings, received.pool), [settings, received]);
-  // A pool that this tool cannot import is still passed on to the other tabs, until the reader edits the example
+  // A pool that this tool cannot import is still passed on to the other tool, until the reader edits the example
   // shown instead.
   const problem = received.problem && partInAddress(id).kind === 'absent' ? received.problem : undefined;
   const forwardedPool = (problem && received.pool) ?? pool;
-  useLayoutEffect(() => linkTabs(id, forwardedPool, forwardedPool === received.pool));
+  useLayoutEffect(() => linkTools(id, forwardedPool, forwardedPool === received.pool));
 
   const text = setupTexts(useLang());
   if (problem) return { pool, notice: text(`handover.${problem}`, { limit: adapter.maxDisks }) };

@@ -38,13 +38,13 @@ function openList(): void {
 it('opens a quiz with pictures at its first question, and keeps the round when it is closed', async () => {
   openList();
   expect(shown('ul')).not.toContain('All parts');
-  press('3. ZFS');
+  press('ZFS');
   await see('legend');
   const keys = queue();
   expect([keys.length, keys.filter(isPictureKey).length]).toEqual([8, 3]);
   press('Close');
-  expect(document.activeElement).toBe(button('3. ZFS Continue'));
-  press('3. ZFS');
+  expect(document.activeElement).toBe(button('ZFS Continue'));
+  press('ZFS');
   await see('legend');
   expect(queue()).toEqual(keys);
 });
@@ -53,7 +53,7 @@ it('shows the best result, and starts a new round in place of a finished one', a
   progressStore.set('quizzes', ZFS, FINISHED);
   progressStore.set('scores', ZFS, { right: 7, total: 8 });
   openList();
-  press('3. ZFS Best: 7 of 8');
+  press('ZFS Best: 7 of 8');
   await see('legend');
   expect(queue()).toHaveLength(8);
 });
@@ -61,7 +61,7 @@ it('shows the best result, and starts a new round in place of a finished one', a
 it('keeps the round of a newer version until the learner starts another', async () => {
   progressStore.set('quizzes', ZFS, { version: 99 });
   openList();
-  press('3. ZFS');
+  press('ZFS');
   await see('.quiz-start');
   expect(shown('.quiz-notice')).toContain('newer version');
   expect(progressStore.get('quizzes', ZFS)).toEqual({ version: 99 });
@@ -71,7 +71,7 @@ it('counts a missed picture for its lesson and names its topic, but makes no car
   progressStore.set('quizzes', ZFS, toSavedRound(startRound([POOL.example], 1)));
   const { options, action } = builtPictureQuestion(POOL.example, 'en');
   openList();
-  press('3. ZFS');
+  press('ZFS');
   await see('legend');
   tick(options.find(({ right }) => !right).text);
   // The first press skips the event.
