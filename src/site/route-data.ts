@@ -7,7 +7,7 @@ import { lessonOf } from './course/lesson-schema.ts';
 import { recordSuccessors } from './course/merged-lessons.ts';
 import { MESSAGES_SLUG } from './how-to/messages.ts';
 import { pagePath, toLang } from './lang.ts';
-import { isIndexPage, slugOf } from './navigation/sections.ts';
+import { replacesSidebar, slugOf } from './navigation/sections.ts';
 import { PREVIEW_SIZE, previewOf, previewPath, previewTexts } from './page/link-preview.ts';
 import { searchTitleOf } from './page/search-title.ts';
 import { TERMS_SEPARATOR } from './search/index-file.ts';
@@ -15,7 +15,7 @@ import { TERMS_SEPARATOR } from './search/index-file.ts';
 export const onRequest = defineRouteMiddleware(async ({ locals: { starlightRoute }, site, url }) => {
   const lang = toLang(starlightRoute.lang);
   const slug = slugOf(url);
-  if (isIndexPage(slug)) starlightRoute.hasSidebar = false;
+  if (replacesSidebar(slug)) starlightRoute.hasSidebar = false;
   const title = searchTitleOf(slug, starlightRoute.entry.data, lang);
   for (const tag of starlightRoute.head) {
     if (tag.tag === 'title') tag.content = `${title} | ${starlightRoute.siteTitle}`;

@@ -84,8 +84,9 @@ test('all pages that show a learner’s progress agree on their counts', async (
   const guides = await page.locator('details .map-row').count();
   await expect(page.getByRole('main')).toContainText(`The lessons have ${labs} labs. In ${guides} more`);
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.goto('/en/progress/');
+  await page.goto('/en/about/');
   await expect(page.locator('.agenda summary:has(.module-mark:visible)')).toHaveText([/Cluster/]);
+  await page.goto('/en/progress/');
   await expect(page.locator('[data-total=labs]')).toHaveText(
     `Labs 1 of ${labs} In the guides: 0 of ${guides}`,
   );

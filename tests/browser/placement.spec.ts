@@ -80,13 +80,13 @@ test('the placement test works by keyboard, survives a reload and moves the star
   await page.goto('/en/progress/');
   await expect(page.getByRole('main').getByRole('link', { name: /placement test/ })).toBeVisible();
   await expect(page.getByText('Already experienced')).toBeHidden();
-  await expect(page.locator('.path [data-stop=core]')).toContainText(/min left · \d+ can be skipped/);
   await expect(page.locator('[data-list=repeat]')).toHaveCount(0);
   await expect(page.locator('a[data-next-step]')).toHaveText(next);
   await expect(page.locator('[data-total=lessons]')).toHaveCount(0);
   await expectAccessible(page);
   await page.goto('/en/');
   await expect(page.locator('a[data-next-step]')).toHaveText(next);
+  await expect(page.locator('.path [data-stop=core]')).toContainText(/min left · \d+ can be skipped/);
   await page.goto('/en/exam/final/');
   await expect(page.locator('.exam-coverage')).toContainText(`lets you skip ${SKIPPED.length} more`);
   const unskipped = LESSONS.find(({ id, core }) => core && !SKIPPED.includes(id));

@@ -117,8 +117,9 @@ export function sectionOf(slug: string): Section | undefined {
   return section ?? (slug.includes('/') ? sectionOf(slug.slice(0, slug.lastIndexOf('/'))) : undefined);
 }
 
-export const isIndexPage = (slug: string): boolean =>
-  SECTIONS.some(({ home, isIndex }) => isIndex && home === slug);
+/** Whether the page itself shows what its sidebar would. */
+export const replacesSidebar = (slug: string): boolean =>
+  slug === 'progress' || SECTIONS.some(({ home, isIndex }) => isIndex && home === slug);
 
 export function entryOf(slug: string): Entry | undefined {
   return sectionOf(slug)?.entries.find((entry) => isEntryOf(entry, slug));
