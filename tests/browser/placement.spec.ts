@@ -86,7 +86,7 @@ test('the placement test works by keyboard, survives a reload and moves the star
   await expectAccessible(page);
   await page.goto('/en/');
   await expect(page.locator('a[data-next-step]')).toHaveText(next);
-  await expect(page.locator('.path [data-stop=core]')).toContainText(/min left · \d+ can be skipped/);
+  await expect(page.locator('.path [data-stop=core]')).toContainText(/min left · you can skip \d+/);
   await page.goto('/en/exam/final/');
   await expect(page.locator('.exam-coverage')).toContainText(`lets you skip ${SKIPPED.length} more`);
   const unskipped = LESSONS.find(({ id, core }) => core && !SKIPPED.includes(id));
