@@ -75,7 +75,7 @@ test('an incident cannot be undone, and a retry after failing gets a different o
 
   await submit(page, 'I do not know.');
   await page.reload();
-  await expect(page.getByText('Not passed. You can repeat')).toBeVisible(PATIENT);
+  await expect(page.getByText('Not passed. You can try again')).toBeVisible(PATIENT);
   await press(page, 'Continue to the overview');
   await expect(page.locator('.exam-incidents')).toContainText('1 of 2 passed');
   await expectAccessible(page, 'main');

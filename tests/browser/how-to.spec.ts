@@ -93,9 +93,9 @@ test('names and answers carry over to the next guide, and hide other branches ex
   await expect(fieldOf(page, 'spare')).toHaveAccessibleDescription(/you have chosen a VM/);
   await page.goto(UNLOCK);
   await expect(rowOf(page, ' unlock ')).toContainText('qm unlock 105');
-  await expect(fieldOf(page, 'guest')).toHaveAccessibleDescription(/From another guide/);
+  await expect(fieldOf(page, 'guest')).toHaveAccessibleDescription(/from another guide/);
   await fieldOf(page, 'guest').fill('CT 106');
-  await expect(fieldOf(page, 'guest')).not.toHaveAccessibleDescription(/From another guide/);
+  await expect(fieldOf(page, 'guest')).not.toHaveAccessibleDescription(/from another guide/);
 
   await page.goto('/en/how-to/add-node/');
   await answer(page, 'Without a QDevice');

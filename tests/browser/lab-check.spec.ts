@@ -56,8 +56,8 @@ test('pasted output is checked with its own node names, and only the verdicts ar
 
   await page.goto('/en/progress/');
   const tile = page.locator('[data-total=hardware]');
-  await expect(tile).toContainText('14 of 15 goals that pasted output can show');
-  await expect(tile).toContainText('Left to check by hand: 1.');
+  await expect(tile).toContainText('14 of 15 goals are met');
+  await expect(tile).toContainText('Goals to check by hand: 1.');
   await expect(page.locator('[data-total=labs]')).toHaveCount(0);
   const download = page.waitForEvent('download');
   await press('Export');

@@ -88,7 +88,7 @@ test('all pages that show a learner’s progress agree on their counts', async (
   await expect(page.locator('.agenda summary:has(.module-mark:visible)')).toHaveText([/Cluster/]);
   await page.goto('/en/progress/');
   await expect(page.locator('[data-total=labs]')).toHaveText(
-    `Labs 1 of ${labs} In the guides: 0 of ${guides}`,
+    `Labs 1 of ${labs} Labs in the guides: 0 of ${guides}`,
   );
   await expect(page.locator('.progress-totals')).toContainText('Build a cluster done finished with help');
   await expect(page.locator('[data-total=lessons]')).toContainText(`${done} of ${LESSONS.length}`);

@@ -116,7 +116,7 @@ test('a quiz works by keyboard through a wrong answer, a reload and a retry', as
   await expect(quiz.locator('.button-primary')).toBeInViewport({ ratio: 1 });
   await expect(quiz.locator('.button-primary')).toHaveAttribute('href', '/clustering/what-a-cluster-is/');
   await expect(page.locator('.page-end')).toBeHidden();
-  const retry = quiz.getByRole('button', { name: 'Falsche wiederholen' });
+  const retry = quiz.getByRole('button', { name: 'Falsche Antworten wiederholen' });
   await retry.press('Enter');
   await expect(quiz.locator('.question-label')).toContainText(/1 von 1$/);
   expect(await questionText(quiz)).toBe(wrong);

@@ -17,7 +17,7 @@ export const AVAILABILITY_VISITS: Record<string, Visit> = {
     lang: 'de',
     states: [
       { by: [write(/^Verfügbarkeit$/, '99,99')], says: /höchstens 2,62.Stunden.*0,53.h/s },
-      { by: [press(/^Ceph/)], says: /alle Nodes für 8.Stunden/ },
+      { by: [press(/^Ceph/)], says: /alle Nodes und dauern 8.Stunden/ },
       { by: [write(/MTTR/, 'acht')], says: /„acht“ ist keine Zahl/, isScanned: true },
     ],
   },

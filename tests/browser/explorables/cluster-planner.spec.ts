@@ -27,7 +27,7 @@ test('the landing page leads to a plan, and the plan to its failover', async ({ 
   const recommended = page.locator('[data-recommended=true]');
   await expect(recommended).toContainText(/2.×.3\.84.TB/);
   await expect(recommended.locator('[data-row=loss]')).toBeInViewport({ ratio: 1 });
-  await page.getByRole('link', { name: 'Pull its plug' }).click();
+  await page.getByRole('link', { name: 'Simulate a failure' }).click();
   await expect(page.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'off');
   await expect(page.locator('[data-node=PMX2]')).toHaveAttribute('data-power', 'on');
 });

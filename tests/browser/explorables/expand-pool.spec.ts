@@ -43,7 +43,7 @@ test('a dragged disk is attached, or refused and then forced in', async ({ page 
   await dragByMouse(button(page, 'sdd'), button(page, 'add'));
   await expect(tool.locator('samp')).toContainText('pool uses raidz and new vdev is disk');
   await tool.getByLabel('Force (-f)').check();
-  await button(page, 'Go on').click();
+  await button(page, 'Continue with').click();
   await expect(page).toHaveURL(/add\.-f/);
 });
 
@@ -55,13 +55,13 @@ test('the keyboard alone expands a pool, keeps the focus, and the result is anno
   const focused = tool.locator(':focus');
   await tool.locator('.pool-sentence').getByLabel('Type').focus();
   await device.press(button(page, 'Add one disk'));
-  await expect.poll(() => spoken.at(-1)).toMatch(/spread over 4 disks.*Usable: 7\.85 → .*Way back: None/);
+  await expect.poll(() => spoken.at(-1)).toMatch(/spread over 4 disks.*Usable: 7\.85 → .*Reversible: No/);
   await device.press(button(page, 'Copy$'));
   await expect
     .poll(clipboardOf(page))
     .toMatch(/^zpool set feature@raidz_expansion=enabled tank.*zpool attach -w tank raidz1-0 sdd$/s);
   for (const [name, shown, isScanned] of [
-    ['Go on from here', 'after the changes'],
+    ['Continue with this pool', 'after the changes'],
     ['Undo', 'Ways to get more space'],
     ['More about the pool', 'Usage in %'],
     ['Paste your', 'Output of zpool status', true],

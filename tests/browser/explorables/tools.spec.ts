@@ -25,9 +25,10 @@ test('the pool tools pass the pool on in both directions', async ({ page }) => {
     await waitForWidget(page, id);
   };
   const tool = await openWidget(page, '/en/tools/vdev-expansion/', 'expansion-game');
-  for (const name of ['Add one disk', 'Go on from here']) await tool.getByRole('button', { name }).click();
+  for (const name of ['Add one disk', 'Continue with this pool'])
+    await tool.getByRole('button', { name }).click();
   await openTool('ZFS capacity calculator', 'vdev-builder');
-  await expect(page.getByText('widened RAIDZ counts as newly created')).toBeVisible();
+  await expect(page.getByText('expanded RAIDZ as newly created')).toBeVisible();
   await openTool('Expand a ZFS pool', 'expansion-game');
   await expect(tool.getByRole('button', { name: 'Undo' })).toBeEnabled();
 

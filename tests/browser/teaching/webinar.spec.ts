@@ -151,7 +151,7 @@ test('a question is copied for a poll, played in both windows, and answered on a
   await speaker.keyboard.press('PageDown');
   for (const window of [speaker, audience]) {
     await expect(currentSlide(window).locator('[data-right]')).toHaveText('A Only PMX1', PATIENT);
-    await expect(currentSlide(window).getByText('Only PMX1 may act')).toBeVisible(PATIENT);
+    await expect(currentSlide(window).getByText('Only PMX1 has quorum')).toBeVisible(PATIENT);
   }
 
   const phone = await context.newPage();

@@ -65,7 +65,7 @@ describe.each(TICKETS.flatMap(({ drills }) => drills))('%s', (id) => {
     const { stage } = await openClicker(incident.start);
     if (typed.length === 0)
       expect(clickPath(incident.step.solution, stage.world).map(({ kind }) => kind)).not.toContain('shell');
-    const missing = typed.filter(({ note }) => /simulated|no click path/.test(note));
+    const missing = typed.filter(({ note }) => /simulated|cannot show how/.test(note));
     expect(missing.map(({ command }) => command.text.split(' ')[0])).toEqual(NOT_SIMULATED[id] ?? []);
   });
 

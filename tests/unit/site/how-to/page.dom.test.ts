@@ -170,7 +170,7 @@ it('does not call the verdict for the next guest outdated because of the steps f
   partAt(keyOf('with')).innerHTML = '<div data-verdict><p class="guide-label"></p></div>';
   form.answer(ALL_ANSWERS);
   form.answer({ 'step:lower': 'done' });
-  expect(textOf('.guide-label')).toMatch(/^Your starting point/);
+  expect(textOf('.guide-label')).toMatch(/^This was the situation when you began/);
   form.repeatFor('guest');
   form.answer({ 'check:copy': 'pass' });
   expect(textOf('.guide-label')).toBe('What to do now');

@@ -57,7 +57,7 @@ async function answerPicture(key, answerTo) {
 it('leads a newcomer through a round with a second try, which survives a reload and midnight', async () => {
   vi.setSystemTime(noon() + 11.9 * HOUR_MS);
   openPage();
-  expect(shown('.practice-start')).toContain('8 questions on the ideas of the tour');
+  expect(shown('.practice-start')).toContain('8 questions on the topics of the tour');
   press('Today’s practice');
   await see('form.question');
   await answerPicture(currentKey(), wrong);
@@ -160,7 +160,7 @@ it('credits today’s puzzle, and copies a link that opens it', async () => {
   press('Close', 'Send it');
   await see('.practice-puzzle', 'Link copied');
   expect([shown('.practice-puzzle'), new URL(writeText.mock.calls[0][0]).hash]).toEqual([
-    expect.stringContaining('You solved it'),
+    expect.stringContaining('You have solved'),
     hash,
   ]);
 });

@@ -180,7 +180,7 @@ describe('a verdict', () => {
   it('is cautious if only the search has failed', () => {
     expect(answer('raidz1.3.4T_8T raidz2.4.4T_8T', '', 'raidz1.3.8T raidz2.4.4T_4T_8T')).toEqual([
       NOT_FOUND,
-      'There is a way if you have one more free disk of 8 TB.',
+      'This is possible if you have one more free disk of 8 TB.',
     ]);
   });
 });

@@ -40,10 +40,16 @@ describe('the answer', () => {
   });
 
   it.each([
-    ['rto:1', /None of the three is back within 1 minute.*about 4 minutes.*two servers are enough/],
+    [
+      'rto:1',
+      /None of the three options is running again within 1 minute.*about 4 minutes.*two servers are enough/,
+    ],
     ['rto:2,rpo:0', /None of the three.*choose Ceph/],
     ['rto:1440,rpo:1440', /One server is enough/],
-    ['rto:1440,rpo:240', /Two servers.*One server would do as well, with at most 4 hours between backups/],
+    [
+      'rto:1440,rpo:240',
+      /Two servers.*One server would also be enough, with at most 4 hours between backups/,
+    ],
     ['gbit:1,dailyChangePercent:50', /This takes three servers.*could not keep up/],
     ['vms:100,rto:5', /Two servers.*With 100 VMs, the last ones may need longer than 4 minutes/],
     ['vms:201', /too large for three.*201 VMs.*up to 200\./],
@@ -67,9 +73,9 @@ describe('the answer', () => {
 
   it('says when the installer’s limit of the ARC is too low', () => {
     open(<Planner lang="en" />);
-    expect(shown()).not.toMatch('raise its limit');
+    expect(shown()).not.toMatch('you need to raise it');
     write('Data of all VMs', '30');
-    expectShown('raise its limit');
+    expectShown('you need to raise it');
   });
 
   it.each([

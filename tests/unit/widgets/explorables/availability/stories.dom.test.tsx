@@ -28,7 +28,7 @@ describe('the calculator', () => {
   it('gives the MTTR for a target, keeps it in the link, and is reset', () => {
     open(<Calculator lang="de" />);
     write(/^Verfügbarkeit$/, '99.95');
-    expectShown(/Die MTBF bleibt, die MTTR folgt.*höchstens 13,1 Stunden/);
+    expectShown(/bei dieser MTBF.*höchstens 13,1 Stunden/);
     expectLinkRestores();
     expect(field(/MTTR/).value).toBe('13,1');
     reset();
@@ -47,7 +47,7 @@ describe('the calculator', () => {
     press(/^Cluster ?99/);
     expectShown('at least 4.57 years');
     press('Ceph');
-    expectShown('all nodes for 8 hours');
+    expectShown('all nodes and take 8 hours');
     expectLinkRestores();
   });
 
@@ -55,7 +55,7 @@ describe('the calculator', () => {
     open(<Calculator lang="en" isTool />);
     write(/MTBF/, '4.81%');
     expectShown('annual failure rate (AFR) of 4.81 %, which is an MTBF of about 178,000 h');
-    write('Disks or other devices', '40');
+    write('Number of disks or other devices', '40');
     write('Period', '2,160 h');
     press('Halve the MTTR');
     expectLinkRestores('.widget-controls [aria-live]:has(b)');
@@ -74,7 +74,7 @@ describe('the calculator', () => {
     open(<Calculator lang="en" isTool />);
     press('Ceph');
     expect(shown('.calc-outages')).toMatch(
-      /An average outage: 27\.8 min.*per year: 9\.27 min.*square is 1 h/,
+      /Average length of one outage: 27\.8 min.*per year: 9\.27 min.*square stands for 1 h/,
     );
     expectLinkRestores('.calc-card[aria-current="true"]');
     write(/MTTR/, '4 d');

@@ -86,5 +86,5 @@ it('says after a retry how many questions are still wrong', async () => {
   press('Show result', 'Retry');
   for (const list of document.querySelectorAll('select')) fireEvent.change(list, { target: { value: '0' } });
   press('Check answer', 'Show result');
-  expect(shown('.quiz-result')).toContain('One question is still wrong.');
+  expect(shown('.quiz-result')).toContain('One of your answers is still wrong.');
 });

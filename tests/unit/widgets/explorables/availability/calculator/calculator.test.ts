@@ -65,7 +65,7 @@ describe('the calculator', () => {
     const view = calculate(failover);
     expect(shownTime('mtbf', failover)).toEqual({ value: 278, unit: 'd' });
     expect(plain(summaryText('de', failover, view))).toContain(
-      'Die MTTR bleibt, die MTBF folgt: Für ein Mittel von 5,26 min im Jahr muss die MTBF mindestens 278 Tage betragen.',
+      'Für im Mittel 5,26 min Ausfallzeit im Jahr muss die MTBF bei dieser MTTR mindestens 278 Tage betragen.',
     );
   });
 
@@ -135,11 +135,14 @@ describe('the advice', () => {
     [close, /below the lowest class\. For basic availability \(99\.5 %\), cut the MTTR to 30\.1 minutes/],
     [
       { ...server, mttr: { value: 1, unit: 's' } },
-      /Class: cluster.*up to 2\.62 hours\. Promise at most 99\.99 %/i,
+      /Class: cluster.*99\.99 %.*at most 2\.62 hours\. Do not promise more/i,
     ],
-    [{ ...server, mttr: { value: 4, unit: 'min' } }, /99\.9997.*Class: cluster.*Promise at most 99\.99 %/i],
-    [{ ...server, mttr: { value: 2, unit: 'h' } }, /one such outage exceeds the year’s 52\.6 min/],
-    [{ ...server, sought: 'mttr', goal: 0.99999 }, /No cluster can promise this goal/],
+    [
+      { ...server, mttr: { value: 4, unit: 'min' } },
+      /99\.9997.*Class: cluster.*99\.99 %.*Do not promise more/i,
+    ],
+    [{ ...server, mttr: { value: 2, unit: 'h' } }, /a single outage takes longer than the 52\.6 min/],
+    [{ ...server, sought: 'mttr', goal: 0.99999 }, /cannot promise this with a cluster/],
     [{ ...server, mttr: { value: 1e8, unit: 'h' } }, /cut the MTTR to 5\.5 days\.$/],
     [{ ...close, convention: 'cycle' }, /to 30 minutes or/],
   ])('covers the ends of the scale and exact limits (%#)', (given, says) => {

@@ -32,7 +32,7 @@ const summaryIn = (lang: Lang, preset: CapacityPreset) => {
 describe("the builder's texts", () => {
   it('describe valid, empty and invalid pools', () => {
     expect(summaryIn('de', 'six-mirrors')).toBe(
-      '3 × Mirror mit 2 Disks: 11,8 TB nutzbar. Verkraftete Disk-Ausfälle: 1, bestenfalls 3.',
+      '3 × Mirror mit 2 Disks: 11,8 TB nutzbar. Verkraftete Disk-Ausfälle: immer 1, mit Glück bis zu 3.',
     );
     expect(summaryIn('en', 'accident')).toMatch(/^stripe: 1 single disk and RAIDZ1 of 3 disks: /);
     expect(summaryIn('en', 'empty')).toBe('Enter your disks or add a data vdev to see the capacity.');

@@ -25,13 +25,17 @@ it.each([
   [
     'disks:2*hdd4,vdevs:mirror.0-1,used:95',
     0,
-    'Add a second mirror +4 TB Buy 2 × 4 TB · Needs 2 free bays · Can be undone while the data fits',
+    'Add a second mirror +4 TB Buy 2 × 4 TB · Needs 2 free bays · Reversible while the data fits',
   ],
-  ['disks:3*hdd4,vdevs:raidz1.0-2', 0, 'Add one disk +3.1 TB Buy 1 × 4 TB · Needs 1 free bay · No way back'],
+  [
+    'disks:3*hdd4,vdevs:raidz1.0-2',
+    0,
+    'Add one disk +3.1 TB Buy 1 × 4 TB · Needs 1 free bay · Not reversible',
+  ],
   [
     'disks:6*hdd4,vdevs:raidz2.0-5',
     2,
-    'Swap in larger disks +16 TB Buy 6 × 8 TB · Needs no free bay · No way back',
+    'Swap in larger disks +16 TB Buy 6 × 8 TB · Needs no free bay · Not reversible',
   ],
 ])('says what to buy, what it gives and whether it can be undone for %s', (pool, at, card) => {
   open(pool);
@@ -43,7 +47,7 @@ it('goes on from a way, keeps its commands, and takes the whole way back', () =>
   const options = textsOf('.pool-way');
   press(/^Swap in larger/);
   const swap = commands();
-  press('Go on from here');
+  press('Continue with this pool');
   expect(textsOf('.pool-sentence b')).toEqual(['RAIDZ1 (3 × 8 TB)']);
   press(/^Add one disk/);
   expect(commands()).toBe(`${swap} && zpool attach -w tank raidz1-0 sdg`);
@@ -58,7 +62,7 @@ it('goes on from a way, keeps its commands, and takes the whole way back', () =>
 });
 
 it.each([
-  ['disks:3*hdd4,vdevs:raidz1.0-2', /unprotected disk beside/, 'mismatched replication level'],
+  ['disks:3*hdd4,vdevs:raidz1.0-2', /disk without redundancy/, 'mismatched replication level'],
   ['disks:3*hdd4,vdevs:raidz1.0-2', /more parity/, 'You need a new pool'],
   ['disks:3*hdd4,vdevs:raidz1.0-2', /one disk fewer/, 'only applicable to mirror'],
   ['disks:2*hdd4,vdevs:mirror.0-1', /one disk fewer/, 'the next failure can destroy the pool'],

@@ -71,7 +71,7 @@ it('takes a pool from its sentence, and widens it', () => {
   expect(shown('.pool-facts')).toMatch(/15\.8 TB.*Any 2 disks/);
   press('Add one disk');
   expect(commands()).toBe('zpool attach -w tank raidz2-0 sdg');
-  press('Go on from here');
+  press('Continue with this pool');
   expect(shown('.pool-sentence')).toMatch(/after the changes: RAIDZ2.*7/);
   press('Undo');
   expect(shown('.pool-facts')).toContain('15.8 TB');
@@ -80,7 +80,7 @@ it('takes a pool from its sentence, and widens it', () => {
 
 it('refuses to widen a RAIDZ with the version of the talk', () => {
   openGame('level:free');
-  tick('As in the talk');
+  tick('Use the older OpenZFS');
   press('sdd', 'attach to raidz1-0');
   expect(shown('samp')).toContain('can only attach to mirrors and top-level disks');
   expectNoWayOn();

@@ -50,7 +50,7 @@ it('offers the space that is already there first, and keeps that through a reloa
   expect(textOf('.pool-way')).toMatch(/^Use the space that is already there \+5\.9 TB Costs nothing/);
   press(/^Use the space/);
   expect(textOf('.pool-board')).not.toContain('leaves');
-  press('Go on from here');
+  press('Continue with this pool');
   open(location.hash);
   expect(textOf('.pool-facts dd')).toMatch(/^7\.\d+ TB/);
   expect(textOf('.pool-way')).not.toContain('already there');
@@ -82,7 +82,7 @@ it.each([
   ['CAP', TWO_MIRRORS_LIST],
 ])('names the highest usage for a removal if the text has %s, until the reader sets one', async (_, list) => {
   await paste(statusText(TWO_MIRRORS) + list);
-  press('removing a vdev?');
+  press('remove a vdev?');
   open(location.hash);
   expect(textOf('.pool-feedback strong')).toBe('Yes, if the pool is at most 48 % full.');
   expect(textOf('.pool-next .widget-note')).toMatch(/at most 1\.70T as USED/);
@@ -99,7 +99,7 @@ it.each([
 it('refuses a removal for the reservations in zfs list', async () => {
   await paste(statusText(TWO_MIRRORS) + TWO_MIRRORS_LIST + datasetText('2.80T', '727G'));
   expect(textOf('.pool-notes')).toContain('2.80T of 3.51T is in use (80 %)');
-  press('removing a vdev?');
+  press('remove a vdev?');
   expect(textOf('.pool-feedback strong')).toBe('No, it cannot be removed.');
   expect(textOf('.pool-feedback')).toMatch(/at most 1\.\d+T as USED/);
 });
@@ -114,7 +114,7 @@ it('treats the usage in a released link of a pasted pool as unchecked', () => {
 it('takes no usage as checked that My cluster has made up', () => {
   const vdev = { class: 'data', type: 'mirror', disks: [{ name: 'sda' }, { name: 'sdb' }] };
   open(`#?pool=${encodeFields(expandPoolFields({ name: 'vm', vdevs: [vdev, vdev] }, 2000))}`);
-  press('removing a vdev?');
+  press('remove a vdev?');
   expect(textOf('.pool-feedback strong')).toBe('Yes, if the pool is at most 48 % full.');
 });
 
@@ -127,7 +127,7 @@ function plan(pool: string, usage: string) {
 
 it.each(['assumed', 'derived'])('gives up no redundancy before a removal while the usage is %s', (usage) => {
   plan('wanted:mirror.3.hdd4,disks:2*hdd8,vdevs:mirror.0-1', usage);
-  expect(textOf('.pool-feedback')).toMatch(/^There is a way if the pool is at most/);
+  expect(textOf('.pool-feedback')).toMatch(/^This is possible if the pool is at most/);
   expect(commands()).toBe('');
   setUsage(31);
   expect(commands()).toContain('zpool remove');
@@ -155,7 +155,7 @@ it('keeps the ashift that the status reports', async () => {
 
 it('prints no refusal for the assumed ashift of a vdev without the note', async () => {
   await paste(statusText(TWO_MIRRORS.with(1, `  sda${NOTE}`)));
-  press('removing a vdev?');
+  press('remove a vdev?');
   expect(textOf('.pool-feedback strong')).toMatch(/^Probably not/);
   expect(textOf('.pool-commands')).toBe('');
 });
@@ -164,8 +164,8 @@ it('names a feature that the pool may lack, and enables one that it does lack', 
   const old = statusText(TWO_MIRRORS, 'status: Some supported features are not enabled on the pool.\n');
   await paste(old);
   press(/^Add another mirror/);
-  expect(textOf('.pool-next .widget-note')).toContain('The way back needs the feature device_removal');
+  expect(textOf('.pool-next .widget-note')).toContain('Undoing this needs the feature device_removal');
   await paste(`${old}vm  feature@device_removal  disabled  local\n`);
-  press('removing a vdev?');
+  press('remove a vdev?');
   expect(commands()).toBe('zpool set feature@device_removal=enabled vm && zpool remove -w vm mirror-1');
 });
