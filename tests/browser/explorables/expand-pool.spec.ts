@@ -40,7 +40,7 @@ test('a dragged disk is attached, or refused and then forced in', async ({ page 
   await dragByMouse(button(page, 'sdd'), button(page, 'attach to raidz1-0'));
   await expect(partsOf(tool).commands).toContainText(/zpool attach .*tank raidz1-0 sdd/);
   await button(page, 'Cancel').click();
-  await dragByMouse(button(page, 'sdd'), button(page, 'add'));
+  await dragByMouse(button(page, 'sdd'), button(page, 'add as'));
   await expect(tool.locator('samp')).toContainText('pool uses raidz and new vdev is disk');
   await tool.getByLabel('Force (-f)').check();
   await button(page, 'Continue with').click();

@@ -65,7 +65,7 @@ describe('the state of HA', () => {
   it('lists it as an assumption that a node with a dead LRM is offline', () => {
     const cluster = clusterWith({ 'ha-manager status': status({ oak: DEAD }) });
     expect(assumedSentences(myClusterTexts('en'), cluster)).toContainEqual(
-      expect.stringMatching(/^Offline.*oak/),
+      expect.stringMatching(/count as offline.*oak/),
     );
   });
 

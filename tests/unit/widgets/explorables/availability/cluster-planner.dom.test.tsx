@@ -52,8 +52,8 @@ describe('the answer', () => {
     ],
     ['gbit:1,dailyChangePercent:50', /This takes three servers.*could not keep up/],
     ['vms:100,rto:5', /Two servers.*With 100 VMs, the last ones may need longer than 4 minutes/],
-    ['vms:201', /too large for three.*201 VMs.*up to 200\./],
-    ['ram:5120,tb:200.5', /too large for three.*5 TB of memory.*up to 4 TB.*200.5 TB of data/],
+    ['vms:201', /too large for three.*201 VMs.*at most 200\./],
+    ['ram:5120,tb:200.5', /too large for three.*5 TB of memory.*at most 4 TB.*200.5 TB of data/],
   ])('for %s says what would work', (fields, expected) => {
     open(<Planner lang="en" />, `#?plan=${fields}`);
     expect(answer()).toMatch(expected);

@@ -78,7 +78,7 @@ describe('the calculator', () => {
     );
     expectLinkRestores('.calc-card[aria-current="true"]');
     write(/MTTR/, '4 d');
-    expect(shown('.calc-outages')).toContain('square is 2 h');
+    expect(shown('.calc-outages')).toContain('square stands for 2 h');
   });
 
   it('refuses an MTTR that is longer than the time from failure to failure', () => {

@@ -132,7 +132,10 @@ describe('the advice', () => {
   });
 
   it.each<[CalculatorSettings, RegExp]>([
-    [close, /below the lowest class\. For basic availability \(99\.5 %\), cut the MTTR to 30\.1 minutes/],
+    [
+      close,
+      /below the lowest availability class\. To reach basic availability \(99\.5 %\), cut the MTTR to 30\.1 minutes/,
+    ],
     [
       { ...server, mttr: { value: 1, unit: 's' } },
       /Class: cluster.*99\.99 %.*at most 2\.62 hours\. Do not promise more/i,

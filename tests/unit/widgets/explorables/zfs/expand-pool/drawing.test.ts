@@ -46,7 +46,7 @@ describe('a preview', () => {
   it('reflows a RAIDZ, and promises the better ratio only for new blocks', () => {
     const { on, facts, view } = plan('attach tank raidz1-0 sdd');
     expect(['sda', 'sdb', 'sdc', 'sdd'].map(on)).toEqual(['P A, B2, C1', 'A1, P B', 'A2, C2', 'B1, P C']);
-    expect(facts).toEqual(['7.85 → 10.9 TB', 'Any one disk', 'None']);
+    expect(facts).toEqual(['7.85 → 10.9 TB', 'Any one disk', 'No']);
     expect(feedbackOn('en', view).body).toMatch(/\(2:1\).*3:1/);
   });
 
@@ -56,14 +56,14 @@ describe('a preview', () => {
     expect(first.facts).toEqual(['3.86 TB', 'Any one disk', 'Yes, with replace']);
     const last = plan('replace tank sdb sdf', { ...MIRROR, moves: 'replace.tank.sda.sde' });
     expect(last.disks.sde.usableBytes).toBe(last.disks.sde.sizeBytes);
-    expect(last.facts).toEqual(['3.86 → 7.85 TB', 'Any one disk', 'None']);
+    expect(last.facts).toEqual(['3.86 → 7.85 TB', 'Any one disk', 'No']);
   });
 
   it.each([
     ['add tank mirror sdc sdd', MIRROR, 'Yes, with remove'],
-    ['add -f tank sdd', {}, 'None'],
+    ['add -f tank sdd', {}, 'No'],
     ['detach tank sda', MIRROR, 'Yes, with attach'],
-    ['detach tank sda', { ...MIRROR, vdevs: 'mirror.0.4' }, 'None'],
+    ['detach tank sda', { ...MIRROR, vdevs: 'mirror.0.4' }, 'No'],
     ['remove tank mirror-0', { ...MIRROR, moves: 'add.tank.mirror.sde.sdf' }, 'Yes, with add'],
   ])('shows whether %s can be reversed', (command, fields, answer) => {
     expect(plan(command, fields).facts[2]).toBe(answer);
@@ -124,7 +124,7 @@ describe('special, log, cache and spare', () => {
   });
 
   it.each([
-    ['special mirror sdd sde', {}, 'None'],
+    ['special mirror sdd sde', {}, 'No'],
     ['special mirror sdc sdd', MIRROR, 'Yes, with remove'],
     ['log sdd', {}, 'Yes, with remove'],
     ['cache sdd sde', {}, 'Yes, with remove'],
@@ -168,7 +168,7 @@ describe('special, log, cache and spare', () => {
 describe('the figures', () => {
   it('quote zfs list in its own notation', () => {
     const { view } = plan('attach tank raidz1-0 sdd', { disks: '4*3000000000000' });
-    expect(detailsOn('de', view)).toMatch(/zfs list zeigt 7\.14T/);
+    expect(detailsOn('de', view)).toMatch(/USED und AVAIL zusammen 7\.14T/);
   });
 
   it.each([
@@ -179,7 +179,7 @@ describe('the figures', () => {
     expect(failing(moves, failed).facts).toMatchObject([
       { value: 'Nothing', tone: 'failed' },
       { value: 'Lost', tone: 'failed' },
-      { value: 'Only a backup' },
+      { value: 'Only from a backup' },
     ]);
   });
 

@@ -64,8 +64,8 @@ it('goes on from a way, keeps its commands, and takes the whole way back', () =>
 it.each([
   ['disks:3*hdd4,vdevs:raidz1.0-2', /disk without redundancy/, 'mismatched replication level'],
   ['disks:3*hdd4,vdevs:raidz1.0-2', /more parity/, 'You need a new pool'],
-  ['disks:3*hdd4,vdevs:raidz1.0-2', /one disk fewer/, 'only applicable to mirror'],
-  ['disks:2*hdd4,vdevs:mirror.0-1', /one disk fewer/, 'the next failure can destroy the pool'],
+  ['disks:3*hdd4,vdevs:raidz1.0-2', /remove a disk/, 'only applicable to mirror'],
+  ['disks:2*hdd4,vdevs:mirror.0-1', /remove a disk/, 'the next failure can destroy the pool'],
 ])('gives no command for the wish on %s about %s', (pool, otherChange, answer) => {
   open(pool);
   press(otherChange);

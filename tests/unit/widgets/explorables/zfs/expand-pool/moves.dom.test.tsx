@@ -88,9 +88,9 @@ it('refuses to widen a RAIDZ with the version of the talk', () => {
 
 it('loses the pool with a disk that was forced in, but not with one of the RAIDZ', () => {
   openGame('level:free');
-  press('sdd', 'add');
+  press('sdd', 'add as');
   tick('Force (-f)');
-  press('Go on');
+  press('Continue with');
   reload();
   press('Break a disk');
   expect(shown('.pool-feedback')).toContain('sdd fails, and the whole pool is lost');

@@ -64,7 +64,7 @@ it('counts unclaimed space only for a way whose commands claim it', async () => 
   expect(textOf('.pool-facts dd')).toMatch(/^1\.93 → 9\.\d+ TB/);
   press(/^Swap in larger/);
   expect(textOf('.pool-way')).toContain('Swap in larger disks +8 TB Buy 2 × 16 TB');
-  expect(textOf('.pool-feedback')).toContain('The new size includes 5.9 TB that is already there.');
+  expect(textOf('.pool-feedback')).toContain('The new size includes 5.9 TB that your disks already have');
   expect(commands()).toMatch(/zpool online -e vm NEW2$/);
 });
 

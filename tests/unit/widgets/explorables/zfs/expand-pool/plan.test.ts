@@ -68,7 +68,7 @@ describe('the puzzles of the course', () => {
       'Es geht mit 3 Befehlen.',
       '7,85 → 14,9 TB',
       'Eine beliebige Disk',
-      'Keiner',
+      'Nein',
     ]);
   });
 
