@@ -45,7 +45,6 @@ function frame(input: FrameInput): Frame {
   const level = sliderValue(input, 'level') ?? LEVELS[0];
   const { gaps, pieces } = writeAt(level);
   const isSplit = pieces.length > 1;
-  const widest = Math.max(...gaps.map(({ from, to }) => to - from));
   const middle = WIDTHS[layout] / 2;
   const width = WIDTHS[layout] - 2 * STRIP.x;
   const writeWidth = (width * WRITE_BYTES) / POOL_BYTES;
@@ -102,10 +101,7 @@ function frame(input: FrameInput): Frame {
       </>
     ),
     result: text.plural('fill.result', pieces.length),
-    detail: text(isSplit ? 'fill.split' : 'fill.fits', {
-      level,
-      share: Math.floor((100 * widest) / WRITE_BYTES),
-    }),
+    detail: text(isSplit ? 'fill.split' : 'fill.fits', { level }),
     sliders: [slider],
   };
 }

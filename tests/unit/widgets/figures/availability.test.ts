@@ -37,7 +37,7 @@ it('each class allows its share of the year', () => {
 it.each([
   [['repair'], 2, '99.9 %'],
   [['repair', 'repair'], 1, '99.5 %'],
-  [Array(6).fill('repair'), 0, 'none'],
+  [Array(6).fill('repair'), 0, 'more than any'],
   [['failover'], 4, 'all four'],
   [['failover', 'failover'], 3, '99.99 %'],
   [['repair', 'failover'], 2, '99.9 %'],

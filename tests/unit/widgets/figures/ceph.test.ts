@@ -16,7 +16,7 @@ describe('the figure on confirming an order', () => {
 
   it('confirms with one copy on ZFS first, and with three on Ceph later', () => {
     expect(figure.states.slice(0, 2).map((moment) => statusesAt(figure, moment))).toEqual([
-      ['Confirmed, held by 1 server', 'Waits for the receipt'],
+      ['Confirmed, held by 1 server', 'Waits for the confirmation'],
       ['Confirmed, held by 1 server', 'Confirmed, held by 3 servers'],
     ]);
   });
@@ -25,7 +25,7 @@ describe('the figure on confirming an order', () => {
     const statuses = statusesAt(figure, restAfter(figure, 'order', 'unplug'));
     const simulated = ['dual-node', 'ceph'].map((name) => presetRun('F3', name).client.lost.length > 0);
     expect(statuses).toEqual(
-      simulated.map((isLost) => (isLost ? 'Confirmed, but gone' : 'Confirmed and still there')),
+      simulated.map((isLost) => (isLost ? 'Confirmed, but lost' : 'Confirmed and still there')),
     );
   });
 });
@@ -37,7 +37,7 @@ describe('the figure on failing nodes', () => {
     expect(figure.states.flatMap((moment) => statusesAt(figure, moment))).toEqual([
       'Confirmed, held by 3 servers',
       'Confirmed, held by 2 servers',
-      'No receipt: the shop hangs',
+      'Waits, because the shop hangs',
     ]);
   });
 

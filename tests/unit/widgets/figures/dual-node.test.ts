@@ -98,11 +98,11 @@ it('fills the memory of PMX2 only once the simulator has restarted the shop ther
 });
 
 it.each([
-  [0.35, 'PMX2 runs both guests in 70', true],
-  [0.4, 'The shop just fits: both guests need 80', true],
-  [0.45, 'That is too much: both guests need 90', false],
-  [0.5, 'That is too much: both guests need 100', false],
-  [0.65, 'The shop does not fit: both guests need 130', false],
+  [0.35, 'two guests now use 70', true],
+  [0.4, 'The shop just fits: together, the guests need 80', true],
+  [0.45, 'That is too much: together, the guests need 90', false],
+  [0.5, 'That is too much: together, the guests need 100', false],
+  [0.65, 'The shop does not fit: together, the guests need 130', false],
 ])('fits the shop into PMX2 only beside the host, at %d, whenever the slider is set', (value, says, fits) => {
   const { time, actions } = restAfter(FIGURES.nodes, 'fail');
   for (const at of [0, time]) {

@@ -75,9 +75,10 @@ it('a large write fits into one gap up to 80 %, and is split above, in whatever 
   ]);
 });
 
-it('the widest gap shrinks as the pool fills, and is too small exactly when the write is split', () => {
-  const frames = [50, 60, 70, 80, 85, 95].map((level) => frameOf(LIMITS.fill, momentWith({ level })));
-  const shares = frames.map(({ detail }) => Number(detail.match(/(\d+)\s% of/)[1]));
-  expect(shares).toEqual(shares.toSorted((one, other) => other - one));
-  expect(shares.map((share) => share < 100)).toEqual(frames.map(({ result }) => result.includes('split')));
+it('new data fits into one gap of a half-full pool, and is split in a nearly full one', () => {
+  const [half, nearlyFull] = [50, 95].map((level) => frameOf(LIMITS.fill, momentWith({ level })));
+  expect(`${half.result} ${half.detail}`).toMatch(/fits into one gap.*enough room/);
+  expect(`${nearlyFull.result} ${nearlyFull.detail}`).toMatch(
+    /split into \d+ pieces.*no gap is large enough/,
+  );
 });

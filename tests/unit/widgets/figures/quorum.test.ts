@@ -56,8 +56,8 @@ it('leaves the shop closed on PMX2 while HA is off, and says that PMX2 may start
 });
 
 it.each([
-  [['cable'], 'PMX1', 'lowest ID'],
-  [['qdevice', 'cable', 'qdevice'], 'PMX1', 'lowest ID'],
+  [['cable'], 'PMX1', 'lower node ID'],
+  [['qdevice', 'cable', 'qdevice'], 'PMX1', 'lower node ID'],
   [['node', 'cable', 'node'], 'PMX2', 'already had quorum'],
   [['cable', 'node', 'node'], 'PMX2', 'already had quorum'],
 ])('says after %j why the QDevice votes for %s', (actions, node, reason) => {
@@ -101,7 +101,7 @@ it('shows PMX2 the same doubt whether PMX1 has failed or the cable is cut', () =
 
 it('ends in two open shops, each with its own fourth order, if PMX2 starts the shop anyway', () => {
   const texts = textsIn(frameOf(FIGURES.silence, restAfter(FIGURES.silence, 'cut', 'start')));
-  expect(texts.filter((text) => text === 'open twice' || text === '4')).toHaveLength(4);
+  expect(texts.filter((text) => text === 'runs twice' || text === '4')).toHaveLength(4);
 });
 
 it('shows that two_node gives both sides quorum, and an extra vote neither', () => {

@@ -29,9 +29,9 @@ describe.each([2, 3, 4, 5, 6, 7])('with bit %i flipped', (bit) => {
   });
 
   it('only RAID counts a wrong price, and ZFS offers every bit again', () => {
-    expect(textsIn(frameAfter(RAID['flipped-bit'], `flip-${bit}`))).toContain('Wrong prices sold: 1');
+    expect(textsIn(frameAfter(RAID['flipped-bit'], `flip-${bit}`))).toContain('Sales at a wrong price: 1');
     const again = frameAfter(ZFS.detect, 'flip-4', `flip-${bit}`);
-    expect(textsIn(again)).toContain('Wrong prices sold: 0');
+    expect(textsIn(again)).toContain('Sales at a wrong price: 0');
     expect(again.detail).toContain(`€${wrong}`);
     expect(again.handles).toHaveLength(6);
   });

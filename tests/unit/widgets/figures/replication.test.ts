@@ -22,9 +22,9 @@ describe('the figure on a crash', () => {
     const steps = stopsFrom(figure, START).slice(1, 31);
     const shown = steps.map((step) => [frameOf(figure, step).handles[0].name, ...lossIn(crashAt(step))]);
     const round = [
-      ['Pull the plug on PMX1, just before a run', '5 lost', '4:50\u00a0min lost'],
-      ['Pull the plug on PMX1, during a run', '6 lost', '5:30\u00a0min lost'],
-      ['Pull the plug on PMX1, just after a run', '1 lost', '1:10\u00a0min lost'],
+      ['Pull the plug on PMX1, just before a replication run', '5 lost', '4:50\u00a0min lost'],
+      ['Pull the plug on PMX1, during a replication run', '6 lost', '5:30\u00a0min lost'],
+      ['Pull the plug on PMX1, just after a replication run', '1 lost', '1:10\u00a0min lost'],
     ];
     expect(shown).toEqual(Array.from({ length: 10 }, () => round).flat());
   });

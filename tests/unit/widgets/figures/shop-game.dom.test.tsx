@@ -78,7 +78,7 @@ it('starts a new game for the next challenge, with all safeguards and cables', (
   open('#?shop=moves:link0.link1,challenge:sellTwice');
   fireEvent.click(page().getByLabelText('Majority rule'));
   finishRound();
-  expect(document.body.textContent).toContain('both sell the last bicycle');
+  expect(document.body.textContent).toContain('each sells the last bicycle');
   press('Next challenge');
   expect(asked()).toMatch(/^Challenge 1 of 5/);
   expect(page().getByLabelText('Majority rule').checked).toBe(true);

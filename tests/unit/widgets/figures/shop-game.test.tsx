@@ -20,9 +20,9 @@ describe('a frame of the game', () => {
     expect(playing.snapshot.missing).toEqual([]);
     const end = frameOf(['pmx1'], playing.nextStop);
     expect(end.result).toMatch(
-      /^After 3\smin\s\d+\ss, the shop is open again, on PMX2\. 3 orders are missing, and lie only on PMX1\.$/,
+      /^After 3\smin\s\d+\ss, the shop is open again, on PMX2\. 3 orders are missing, but could still be rescued from PMX1\.$/,
     );
-    expect(end.detail).toMatch(/started the replica\. PMX1 was also the HA master/);
+    expect(end.detail).toMatch(/from its replica\. .* PMX1 was also the HA master/);
     expect(end.nextStop).toBeUndefined();
   });
 

@@ -80,7 +80,7 @@ describe('sending at 1 Gbit/s, which is 8 s per GB', () => {
     const moment = restAfter(FIGURES.send, 'send', ...Array(12).fill('wait'));
     const frame = frameOf(FIGURES.send, moment);
     expect(new Set(transfersIn(moment).unsent).size).toBe(12);
-    expect(textsIn(frame)).toContain('behind');
+    expect(textsIn(frame)).toContain('outdated');
     expect(frame.handles.map(({ action }) => action)).toEqual(['send']);
   });
 });

@@ -56,7 +56,7 @@ describe('the prompt', () => {
     open(Quorum, 'qdevice');
     press('Switch off PMX1');
     playToRest();
-    expect(prompt()).toEqual(['Choose how to go on in the picture.', 'bold']);
+    expect(prompt()).toEqual(['Choose the next action in the picture.', 'bold']);
   });
 
   it('points to the steps when the figure does not play by itself', () => {
@@ -85,7 +85,7 @@ describe('the time slider', () => {
       leads.add(slider.style.getPropertyValue('--lead'));
     });
     expect([...texts]).toEqual([
-      expect.stringMatching(/^0:00 min: Cut off/),
+      expect.stringMatching(/^0:00 min: PMX1 is cut off/),
       expect.stringMatching(/ min: The watchdog resets/),
       expect.stringMatching(/ min: The lock has expired/),
       expect.stringMatching(/^2:55 min: The shop is open again/),
