@@ -23,7 +23,7 @@ test('one click on the landing page shows a failover', async ({ page }) => {
   expect(downloads).toHaveLength(1);
   await expect(cluster.locator('[data-counter=lost]')).toHaveText('VM 100 data lost 2:00 min');
   await expect.poll(() => spoken.join()).toMatch(/running on PMX2.* downtime: \d min.* data lost: 120 s\./);
-  await expect(cluster.getByRole('link', { name: 'Why does this take' })).toHaveAttribute(
+  await expect(cluster.getByRole('link', { name: 'Why does a failover take' })).toHaveAttribute(
     'href',
     '/en/tour/',
   );

@@ -65,7 +65,7 @@ test('two tabs lose nothing in a paper lab', async ({ page, context }) => {
   await offer(page).press('Enter');
   await page.getByRole('textbox').fill('3');
   await page.keyboard.press('Enter');
-  await expect(other.getByText('The saved work was changed')).toBeVisible();
+  await expect(other.getByText('Your saved work was changed')).toBeVisible();
   await offer(other).press('Enter');
   await expect(other.locator('.lab-paper')).toBeVisible();
   await expect(other.getByRole('textbox')).toHaveCount(0);

@@ -32,9 +32,9 @@ export const AVAILABILITY_VISITS: Record<string, Visit> = {
   'timeline-scale': {
     lang: 'de',
     states: [
-      { by: [press(/teilen/)], says: /2 Ausfälle: A.=.90,91.%, MTTF 50.h/ },
+      { by: [press(/teilen/)], says: /2 Ausfälle.*90,91.%, die MTTF 50.h/ },
       { by: Array(10).fill(press(/teilen/)), says: /Mehr als 12 Ausfälle/ },
-      { by: [press(/3 Jahren/)], says: /2,92.s im Jahr/ },
+      { by: [press(/3 Jahren/)], says: /2,92.s Ausfallzeit im Jahr/ },
     ],
   },
   'block-builder': {
@@ -43,7 +43,7 @@ export const AVAILABILITY_VISITS: Record<string, Visit> = {
       { by: [press(/^Switch 99/), press('„Switch“ verdoppeln')], says: /zu 99,84.% verfügbar/ },
       {
         by: [press(/Dual Node/), press(/^parallel.*β/), press(/Ausfallen lassen/)],
-        says: /Anteil der Ausfälle, der alle/,
+        says: /Anteil der Ausfälle trifft alle/,
         isScanned: true,
       },
     ],
@@ -59,8 +59,8 @@ export const AVAILABILITY_VISITS: Record<string, Visit> = {
       },
     ],
   },
-  'spof-stages': inLesson([press('Fail Switch'), key('checkbox', 'Second UPS')], 'SPoFs found: 1 of 2'),
-  'spof-dual-node': embedded([press('Fail PMX1')], 'restarts on PMX2'),
+  'spof-stages': inLesson([press('Fail Switch'), key('checkbox', 'Second UPS')], 'failure found: 1 of 2'),
+  'spof-dual-node': embedded([press('Fail PMX1')], 'HA restarts VM 100 on PMX2'),
   plan: embedded([write('Number of VMs', '300')], 'too large for three'),
   'choose-stages': inLesson([choose('Data loss (RPO)', '0')], 'This takes three servers'),
   'choose-storage': embedded([press('Data centre')], 'This takes three servers'),

@@ -9,7 +9,11 @@ test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 test('a lesson lets the reader guess and cause the damage; print, embed and link show the result', async ({
   page,
 }) => {
-  const [lesson, id, result] = ['/en/raid/silent-corruption/', 'bit-flip-mirror', 'returns 9000 unchecked'];
+  const [lesson, id, result] = [
+    '/en/raid/silent-corruption/',
+    'bit-flip-mirror',
+    'returns 9000 without checking it',
+  ];
   const widget = await openWidget(page, lesson, id);
   const height = async () => (await widget.boundingBox())?.height;
   await expect(widget).toContainText('Both disks hold the same');

@@ -4,7 +4,7 @@ export const ZFS_VISITS: Record<string, Visit> = {
   'storage-layers': inLesson([key('radio', 'Lost write', 'ArrowUp')], 'The disk reports the error itself'),
   'bit-flip-mirror': inLesson(
     [press('An error'), press('Flip a bit on sda'), press('Read the balance')],
-    'returns 9000 unchecked',
+    'returns 9000 without checking it',
   ),
   'bit-flip-tree': inLesson(
     [showMore, choose('Pool', 'single'), press(/Damage block D/), press('Run scrub')],
@@ -32,11 +32,11 @@ export const ZFS_VISITS: Record<string, Visit> = {
       /Clone$/,
       /Send to PMX2$/,
     ].map(press),
-    'sends only the blocks written after TXG 1: F',
+    'sends only the blocks written since @1 (transaction group 1): F',
   ),
   'shared-blocks-pool': inLesson(
     [key('slider', 'Data in /var', 'End')],
-    'The pool leaves /var and /db short of space.',
+    'In the pool, there is not enough space for /var and /db.',
   ),
   'vdev-builder': {
     lang: 'de',
@@ -64,7 +64,7 @@ export const ZFS_VISITS: Record<string, Visit> = {
     lang: 'de',
     states: [
       { by: [key('slider', /^Füllstand/, 'End')], says: /No space left on device/ },
-      { by: [link('level:100,deleted:40,snapshot:yes')], says: /hält sie fest/ },
+      { by: [link('level:100,deleted:40,snapshot:yes')], says: /wegen des Snapshots/ },
       { by: [link('level:90')], says: /46 von 198/, isScanned: true },
     ],
   },

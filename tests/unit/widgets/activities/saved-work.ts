@@ -73,7 +73,7 @@ export async function expectHandOver(saveInOtherTab: () => void): Promise<void> 
   const stored = storedText();
   await press('Continue here');
   expect(reload).toHaveBeenCalledOnce();
-  await untilText('.continue-here', 'The saved work was changed');
+  await untilText('.continue-here', 'Your saved work was changed');
   expect(storedText()).toBe(stored);
 }
 

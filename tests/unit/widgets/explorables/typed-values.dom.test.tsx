@@ -110,7 +110,7 @@ it('a rejected length leaves an outage unchanged', async () => {
   const length = page().getByRole('textbox', { name: 'Outage 1: duration' });
   await type(length, '25 min!');
   expect(descriptionOf(length)).toMatch(/remains 10.h/);
-  expect(document.body.textContent).toMatch(/1 outage: A.=.90\.91.%/);
+  expect(document.body.textContent).toMatch(/1 outage in .*availability is 90\.91.%/);
 });
 
 it('a rejected disk size leaves the pool unchanged', async () => {
@@ -129,8 +129,16 @@ it('a rejected disk size leaves the pool unchanged', async () => {
 
 describe('the hint that Enter announces the result', () => {
   it.each([
-    ['the calculator', <Calculator key="de" lang="de" isTool />, 'Enter liest das Ergebnis vor.'],
-    ['the capacity tool', <CapacityCalculator key="en" lang="en" isTool />, 'Enter reads out the result.'],
+    [
+      'the calculator',
+      <Calculator key="de" lang="de" isTool />,
+      'Mit Enter lassen Sie sich das Ergebnis vorlesen.',
+    ],
+    [
+      'the capacity tool',
+      <CapacityCalculator key="en" lang="en" isTool />,
+      'Press Enter to hear the result.',
+    ],
   ])('describes the text fields of %s, and no other input', (_, widget, hint) => {
     render(widget);
     const inputs = [...document.querySelectorAll('input')];
@@ -144,16 +152,18 @@ describe('the hint that Enter announces the result', () => {
   it('follows the unit once, also after a rejected entry', async () => {
     render(<Calculator lang="de" isTool />);
     await type(field('goal'), '100');
-    await expect.poll(() => descriptionOf(field('goal'))).toMatch(/^% .*gilt weiter.* Enter liest/);
+    await expect.poll(() => descriptionOf(field('goal'))).toMatch(/^% .*gilt weiter.* Mit Enter/);
     await type(field('goal'), '99,99');
-    await expect.poll(() => descriptionOf(field('goal'))).toBe('% Enter liest das Ergebnis vor.');
+    await expect
+      .poll(() => descriptionOf(field('goal')))
+      .toBe('% Mit Enter lassen Sie sich das Ergebnis vorlesen.');
   });
 
   it('describes a field that appears later', async () => {
     adoptParts('#?block-builder=blocks:s(bServer*0.99)');
     render(<BlockDiagram lang="en" />);
     act(() => page().getByText('+ Switch').click());
-    await expect.poll(() => descriptionOf(field('a'))).toContain('Enter reads out the result.');
+    await expect.poll(() => descriptionOf(field('a'))).toContain('Press Enter to hear the result.');
   });
 });
 

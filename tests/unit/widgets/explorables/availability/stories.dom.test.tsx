@@ -143,14 +143,14 @@ it('outages are added to the timeline, edited and removed', () => {
   write('Ausfall 2: Dauer', '0');
   expectShown('größer sein als 0 s');
   write('Ausfall 2: Dauer', '90 min');
-  expectShown('2 Ausfälle: A = 89,55 %');
+  expectShown('2 Ausfälle. Die Verfügbarkeit beträgt 89,55 %');
   leave();
   expect([field('Ausfall 2: Dauer').value, list('Ausfall 2: Dauer: Einheit').value]).toEqual(['90', 'min']);
   expectLinkRestores('.widget-stage');
   press('Ausfall 2 entfernen');
-  expectShown('1 Ausfall: A = 90,91 %');
+  expectShown('1 Ausfall. Die Verfügbarkeit beträgt 90,91 %');
   press('Ausfall 1 entfernen');
-  expectShown('kein Ausfall. A = 100 %');
+  expectShown('keinen Ausfall. Die Verfügbarkeit beträgt 100 %');
   expectLinkRestores();
 });
 
@@ -158,7 +158,7 @@ describe('the block diagram', () => {
   it('gets a second switch, which is moved out of its group and removed', () => {
     open(<BlockDiagram lang="de" />);
     press(/^Switch ?99/, '„Switch“ verdoppeln');
-    expectShown('Der Dienst ist zu 99,84 % verfügbar und steht 14 h im Jahr');
+    expectShown('Der Dienst ist zu 99,84 % verfügbar und fällt 14 h im Jahr aus');
     press('Nach vorn');
     expectShown('„Switch“ ist ausgewählt und steht an Stelle 2 von 6');
     expect(shown('.widget-stage')).not.toContain('parallel');
@@ -175,7 +175,7 @@ describe('the block diagram', () => {
 
   it('lets a block fail, takes its mean times, and asks for its name', () => {
     open(<BlockDiagram lang="en" />);
-    press('Fail it');
+    press('Make it fail');
     expectShown('Service is down');
     tick(/MTTF/);
     expect(field(/MTTR/).value).not.toBe('');
@@ -187,11 +187,11 @@ describe('the block diagram', () => {
 it('three single points of failure are found and removed', () => {
   open(<FailurePoints lang="en" preset="stages" />);
   press('Fail Switch', 'Fail UPS', 'Fail PMX1');
-  expectShown('SPoFs found: 3 of 3');
+  expectShown('failure found: 3 of 3');
   tick('Second switch');
   tick('Second UPS');
   choose('QDevice', 'external');
-  expectShown('No SPoF left');
-  expectShown('VM 100 restarts on PMX2');
+  expectShown('No single point of failure left');
+  expectShown('HA restarts VM 100 on PMX2');
   expectLinkRestores();
 });

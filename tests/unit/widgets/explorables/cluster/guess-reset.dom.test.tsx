@@ -8,7 +8,7 @@ preparePage();
 it('a guess that asks for a reset offers it in one click', async () => {
   open(<QuorumExplorer lang="en" preset="majority" />);
   press('Cut link: PMX1 – PMX2');
-  expectShown('This differs from the question.');
+  expectShown('Your settings no longer match the question.');
   document.querySelector<HTMLElement>('.widget-guess .button-link').click();
   await vi.waitFor(() => expect(document.activeElement).toBe(button('Both sides')));
   expectShown('Guess first');

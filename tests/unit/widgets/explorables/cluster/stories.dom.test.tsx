@@ -15,7 +15,7 @@ it('a split cluster has no quorum until a QDevice breaks the tie', () => {
   open(<QuorumExplorer lang="en" preset="majority" />);
   press('Both sides', 'Cut link: PMX2 – PMX3');
   expectShown('Not quite. Answer: Neither side');
-  expectShown('No partition has the 3 votes it needs.');
+  expectShown('No group of nodes has the 3 votes that quorum needs.');
   tick('QDevice');
   tick('HA resources');
   press('Cut link: PMX1 – QDevice', 'Repair link: PMX1 – QDevice');
@@ -33,7 +33,7 @@ it('a migration over a slow network ends only with throttling', () => {
   expectShown('VM paused');
   press('Play');
   expectShown('VM migrated');
-  expectShown('QEMU takes away up to');
+  expectShown('QEMU throttles the VM');
   expectLinkRestores();
 });
 
@@ -43,7 +43,7 @@ it('a short lock timeout lets the VM run twice', () => {
   press('1 minute', 'Cut off PMX1');
   expectShown('You guessed right.');
   slide('Lock timeout', 'min');
-  expectShown('For 30 s, two copies write conflicting data');
+  expectShown('For 30 s, the VM runs twice and writes conflicting data');
   expectLinkRestores();
 });
 
@@ -54,7 +54,7 @@ it('failed runs add to what replication loses', () => {
   slide('Failed runs', 3);
   expect(shown('.widget-happened')).not.toBe(withoutFailures);
   slide('Crash at', 'max');
-  expectShown('from 08:55:00, so 5 min of writes are lost');
+  expectShown('from 08:55:00, so the last 5 min of data are lost');
   expectLinkRestores();
 });
 

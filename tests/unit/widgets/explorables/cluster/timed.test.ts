@@ -79,7 +79,7 @@ describe('the failover explorer', () => {
 
 it('the replication explorer shows the loss of the lesson’s opening example', () => {
   expect(describeLoss('en', simulateHour(replication.PRESETS.failing))).toMatch(
-    /^3 runs have failed.*08:05:00, so 36\smin /,
+    /^3 replication runs have failed.*08:05:00, so the last 36\smin /,
   );
 });
 

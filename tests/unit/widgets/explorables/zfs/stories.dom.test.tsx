@@ -48,7 +48,7 @@ it('a bit that is flipped by keyboard reaches the application on RAID-1', () => 
   for (const key of ['ArrowDown', 'ArrowDown', 'ArrowLeft']) hit(key);
   fireEvent.click(document.activeElement);
   press('Read the balance');
-  expectShown('RAID-1 reads sda and returns 1100 unchecked. ZFS spots');
+  expectShown('RAID-1 reads sda and returns 1100 without checking it. ZFS spots');
   expectLinkRestores();
 });
 
@@ -56,7 +56,7 @@ it('a synchronous write survives a torn uberblock', () => {
   open(<TxgCut lang="en" />);
   press(/Uberblock half written/, 'Pull the plug');
   tick('synchronously');
-  expectShown('uses the previous one. After the restart, the ZIL restores the order.');
+  expectShown('uses the previous one. After the restart, ZFS restores the order');
   expectLinkRestores();
 });
 
@@ -104,7 +104,7 @@ describe('the fill level', () => {
     slide('Danach löschen', 5);
     expectShown('sind noch verfügbar');
     tick(/Snapshot/);
-    expectShown('der Snapshot hält sie fest');
+    expectShown('wegen des Snapshots aber weiter Platz');
     expectLinkRestores('.widget-stage');
   });
 

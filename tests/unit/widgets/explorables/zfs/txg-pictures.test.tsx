@@ -9,7 +9,7 @@ import { powerCutTexts } from '../../../../../src/widgets/explorables/zfs/power-
 
 it.each([
   [3, 'async', 'Order lost.', '1–6: unused', 'The intent log is empty'],
-  [4, 'sync', 'Order kept in the ZIL.', 'Uberblock 42: bad checksum', 'The intent log holds the order'],
+  [4, 'sync', 'Order restored from the ZIL.', 'Uberblock 42: bad checksum', 'The intent log holds the order'],
   [0, 'disabled', 'Order lost despite fsync.', '1–5: current', 'The intent log is empty'],
   [5, 'async', 'Order kept.', '1–6: current', 'The intent log is empty'],
 ])('a power cut at step %i of a write in mode %s is described as "%s"', (step, mode, verdict, block, log) => {

@@ -149,7 +149,7 @@ describe('the description', () => {
     expect(said()).toEqual([
       'zeuge provides a vote to the cluster.',
       'PMX1 has quorum: 3 of 3 votes, 2 needed.',
-      'PMX1 still counts PMX2, although the connection is gone.',
+      'PMX1 has not yet noticed that the connection to PMX2 is gone.',
       'PMX2 has no power.',
     ]);
     wait(30_000);
@@ -180,7 +180,7 @@ describe('the description', () => {
     const node = Object.keys(world.guests.running).find((name) => world.guests.running[name]?.['100']) ?? '';
     for (const nic of ['eno1', 'eno2', 'eno3']) toggle(port(node, nic), 'cable');
     wait(20_000);
-    const warning = new RegExp(`Without quorum, the watchdog resets ${node} in (\\d+)\u00a0s`);
+    const warning = new RegExp(`Unless quorum returns, the watchdog resets ${node} in (\\d+)\u00a0s`);
     const seconds = Number(warning.exec(said().join(' '))?.[1]);
     const boots = world.os[node]?.bootCount ?? 0;
     wait((seconds - 1) * 1000);
@@ -202,9 +202,9 @@ describe('the description', () => {
     const said = describeCluster(world, 'en', new Map([['100', back]])).sentences.map(({ text }) => text);
     expect(said).toContain('VM 100 has been unreachable for 20\u00a0s.');
     expect(said).toContainEqual(expect.stringMatching(/^The CRM master|^No node is the CRM master yet/));
-    expect(said).toContain('Without intervention, VM 100 will be reachable on PMX3 in 90\u00a0s.');
+    expect(said).toContain('If you do nothing, VM 100 will be reachable on PMX3 in 90\u00a0s.');
     expect(describeCluster(world, 'en', new Map()).sentences.map(({ text }) => text)).toContain(
-      'Without intervention, VM 100 stays down for at least 15\u00a0minutes.',
+      'If you do nothing, VM 100 stays down for at least 15\u00a0minutes.',
     );
     wait(280_000);
     expect(view().downGuests).toEqual([]);

@@ -44,7 +44,7 @@ describe('presets are the worked examples', () => {
 describe("the builder's description", () => {
   it('names the block whose improvement saves the most downtime', () => {
     expect(plain(summaryText('de', buildDiagramView(preset('chain'))))).toBe(
-      'Der Dienst ist zu 99,79 % verfügbar und steht 18,4 h im Jahr. Am meisten lohnt „Gast/App“: Die halbe Ausfallzeit dort spart 4,38 h im Jahr.',
+      'Der Dienst ist zu 99,79 % verfügbar und fällt 18,4 h im Jahr aus. Verbessern Sie zuerst „Gast/App“: Wenn sich dort die Ausfallzeit halbiert, spart das 4,38 h im Jahr.',
     );
   });
 

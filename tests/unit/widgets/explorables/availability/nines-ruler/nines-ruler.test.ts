@@ -57,7 +57,7 @@ describe('what the ruler shows', () => {
     const view = rulerViewOf(year(0.9999));
     expect(area(view.seconds)).toBeCloseTo(52.56 * 60, 6);
     expect(plain(summaryText('de', year(0.9999), view))).toBe(
-      '99,99 % erlauben im Jahr 52,6 min Ausfall: 52,6 von 525.600 Minuten.',
+      '99,99 % erlauben im Jahr 52,6 min Ausfallzeit. Das sind 52,6 von 525.600 Minuten.',
     );
   });
 
@@ -65,7 +65,7 @@ describe('what the ruler shows', () => {
     const view = rulerViewOf(year(0.995));
     expect(area(view.seconds)).toBe(3_600);
     expect(plain(summaryText('en', year(0.995), view))).toBe(
-      '99.5 % allows 43.8 h of downtime per year: 2,628 of 525,600 minutes.',
+      '99.5 % allows 43.8 h of downtime per year. That is 2,628 out of 525,600 minutes.',
     );
   });
 });

@@ -30,7 +30,7 @@ describe('the figures derived from a timeline', () => {
     expect(readings?.asMeant.availability).toBeCloseTo(100 / 110, 12);
     expect(readings?.misread?.availability).toBeCloseTo(0.9, 12);
     expect(plain(summaryText('de', tight, evaluateTimeline(tight)))).toBe(
-      '110 h beobachtet, 1 Ausfall: A = 90,91 %, MTTF 100 h, MTTR 10 h.',
+      'Der Zeitraum (110 h) enthält 1 Ausfall. Die Verfügbarkeit beträgt 90,91 %, die MTTF 100 h und die MTTR 10 h.',
     );
   });
 
@@ -55,7 +55,7 @@ describe('the figures derived from a timeline', () => {
   it('without an outage nothing is known about the mean times', () => {
     const quiet = { ...tight, outages: [] };
     expect(evaluateTimeline(quiet).readings).toBeUndefined();
-    expect(plain(summaryText('en', quiet, evaluateTimeline(quiet)))).toContain('no outage. A = 100 %');
+    expect(plain(summaryText('en', quiet, evaluateTimeline(quiet)))).toContain('availability is 100 %');
   });
 });
 

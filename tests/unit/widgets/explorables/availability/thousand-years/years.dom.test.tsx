@@ -18,7 +18,7 @@ it('asks the worker for the chosen years, and sums up its results', async () => 
     for (const downtimes of [Array(35).fill(0), Array(15).fill(0.05)])
       receive({ isDone: false, part: { architecture, downtimes } });
   receive({ isDone: true });
-  expectShown('ZFS dual node: 35 of 50 years without an outage');
+  expectShown('The ZFS dual node had no outage in 35 of 50 years');
   expectShown('You guessed right.');
   const counts = [...[...document.querySelectorAll('table')][1].querySelectorAll('tbody tr:nth-child(2) td')];
   expect(counts.map(({ textContent }) => Number(textContent))).toEqual([35, 15, 0, 0, 0]);

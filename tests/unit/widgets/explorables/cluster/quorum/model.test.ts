@@ -42,7 +42,7 @@ describe('the numbers of the lessons', () => {
 
   it('blocks four running nodes out of five', () => {
     expect(describeOutcome('en', outcomeOf(withChanges(PRESETS.five, { off: [1] })))).toBe(
-      'No partition has the 3 votes it needs. PMX2, PMX3, PMX4 and PMX5 cannot change the configuration or start guests.',
+      'No group of nodes has the 3 votes that quorum needs. PMX2, PMX3, PMX4 and PMX5 cannot change the configuration or start guests.',
     );
   });
 });

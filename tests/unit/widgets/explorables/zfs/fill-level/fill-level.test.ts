@@ -78,7 +78,7 @@ describe('a pool that fills up', () => {
     expect(end.availableBytes).toBe(0);
     expect(end.freeBytes).toBeGreaterThan(2 * 2 ** 30);
     expect(plain(summaryText('de', end))).toBe(
-      'Voll: 96 % belegt, der Rest ist Slop. Jedes Schreiben endet mit „No space left on device“.',
+      'Bei 96 % ist der Pool voll, denn den Rest hält ZFS als Reserve zurück (Slop). Jedes Schreiben endet mit „No space left on device“.',
     );
     expect(viewWith({ level: 96 }).isFull).toBe(false);
   });
@@ -94,7 +94,7 @@ describe('a pool that fills up', () => {
     expect(held.isFull).toBe(true);
     expect(held.allocatedBytes).toBe(viewWith({ level: 100 }).allocatedBytes);
     expect(held.datasetBytes).toBe(gone.allocatedBytes);
-    expect(summaryText('en', held)).toMatch(/has been deleted but is still held by the snapshot/);
+    expect(summaryText('en', held)).toMatch(/still takes up space because of the snapshot/);
   });
 
   it('is deterministic for the same settings, and differs by seed', () => {
