@@ -115,6 +115,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
         highlight={props.highlight}
         marksHighlight={props.marksHighlight}
         outputFrom={props.outputFrom}
+        hidesBanner={props.hidesBanner}
         hideStates={Boolean(props.picture)}
         isScripted={props.isScripted}
         isStaged={stage !== undefined}

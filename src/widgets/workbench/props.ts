@@ -76,6 +76,7 @@ export interface WorkbenchProps {
   readonly outputFrom?: number;
   /** The same for the web interface's command bar, if it differs. */
   readonly requestsFrom?: number | undefined;
+  readonly hidesBanner?: boolean;
   /** Returns a URL that restores the current run. */
   readonly link?: (() => string) | undefined;
   /** Handles the menu's Reset entry. By default, the scene is reset. */

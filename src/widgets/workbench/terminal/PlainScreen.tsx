@@ -1,14 +1,14 @@
 /** The terminal as plain, accessible HTML: a log and an input field. Works before anything else has loaded. */
-import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { useId, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import { InputField } from './InputField.tsx';
 import { LogLine } from './LogLine.tsx';
-import { proseLines } from './line-style.ts';
 import type { ScreenSize } from './output-scroll.ts';
 import { fieldName, questionOf } from './question.ts';
 import type { SessionView } from './session-view.ts';
+import { tableCells } from './table-cells.ts';
 import type { TerminalController } from './terminal-controller.ts';
 import type { TerminalText } from './texts.ts';
 
@@ -20,6 +20,7 @@ interface Props {
   readonly describedBy: string;
   readonly linesBack: number | undefined;
   readonly onResize: (size: ScreenSize) => void;
+  readonly columns: number;
   readonly isStaged?: boolean;
 }
 
@@ -30,7 +31,7 @@ const LINES_MAX = 500;
 const CHARACTER_EM = 0.602;
 
 /** How many columns and rows fit into the log. */
-function sizeOf(element: HTMLElement): { readonly columns: number; readonly rows: number } {
+function sizeOf(element: HTMLElement): ScreenSize {
   const { fontSize, lineHeight, paddingLeft, paddingTop } = getComputedStyle(element);
   const px = Number.parseFloat;
   // Measure the parent, because a short log does not fill the available height.
@@ -58,12 +59,12 @@ function scrollLog(log: HTMLElement, linesBack: number | undefined): void {
   log.scrollTop = isScrolledBack ? top.offsetTop - first.offsetTop : log.scrollHeight;
 }
 
-function Log({ text, view, highlight, linesBack, onResize, isStaged }: Props) {
+function Log({ text, view, highlight, linesBack, onResize, columns, isStaged }: Props) {
   const { ref: log, tabIndex } = useScrollStop<HTMLDivElement>();
   const firstLine = Math.max(0, view.lines.length - LINES_MAX);
   const question = questionOf(view);
   const lines = [...view.lines.slice(firstLine), ...(question ? [question] : [])];
-  const isProse = proseLines(lines);
+  const cells = useMemo(() => tableCells(lines, columns), [view.lines, columns]);
   const position = useRef(linesBack);
   position.current = linesBack;
   useLayoutEffect(() => {
@@ -107,7 +108,7 @@ function Log({ text, view, highlight, linesBack, onResize, isStaged }: Props) {
           key={firstLine + at}
           line={line}
           highlight={highlight}
-          isProse={isProse[at]}
+          cells={cells[at]}
           isOpenQuestion={firstLine + at === view.lines.length}
         />
       ))}

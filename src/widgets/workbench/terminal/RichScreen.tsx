@@ -65,7 +65,7 @@ export function RichScreen({
   }, [mount, scene, terminals]);
   // Reuse the terminal across hosts, because creating one is too slow for a tab click.
   useLayoutEffect(
-    () => screen.current?.show(host, { highlight, outputFrom }),
+    () => screen.current?.show(host, { highlight, outputFrom, hidesBanner: props.hidesBanner }),
     [mount, scene, terminals, host, String(highlight), outputFrom],
   );
   useLayoutEffect(

@@ -23,8 +23,6 @@ import { useSpokenOutput } from './useSpokenOutput.ts';
 
 /** The fewest rows reported to the shell. Full-screen programs need this many, even if fewer are visible. */
 const ROWS_MIN = 4;
-/** The columns that a row may lose because it breaks between words. */
-const WORD_COLUMNS = 8;
 
 interface Props extends OutputOptions {
   readonly scene: ClusterScene;
@@ -38,7 +36,7 @@ interface Props extends OutputOptions {
   readonly hideStates?: boolean;
   readonly marksHighlight?: boolean;
   readonly isScripted: boolean | undefined;
-  /** On a demo's stage, all lines wrap, and only the highlighted ones are bright. */
+  /** On a demo's stage, only the highlighted lines are bright. */
   readonly isStaged?: boolean;
   /** The keys that lead out of the terminal, as sentences for screen readers. */
   readonly waysOut: string;
@@ -47,19 +45,16 @@ interface Props extends OutputOptions {
 
 export function SessionWindow(props: Props) {
   const { scene, terminals, hosts, host, screen, panelId, highlight, outputFrom, hideStates } = props;
-  const { isStaged = false } = props;
   const text = terminalTexts(useLang());
-  const view = useSessionView(scene, host, outputFrom);
+  const view = useSessionView(scene, host, props);
   const [size, setSize] = useState<ScreenSize>();
   const usesXterm = screen.kind === 'rich';
   const onResize = useCallback(
     (next: ScreenSize) => {
       terminals.resize(next.columns, Math.max(ROWS_MIN, next.rows));
-      // Off the stage, the plain log scrolls sideways instead of wrapping.
-      const columns = isStaged ? next.columns - WORD_COLUMNS : Number.POSITIVE_INFINITY;
-      setSize(usesXterm ? next : { ...next, columns });
+      setSize(next);
     },
-    [terminals, usesXterm, isStaged],
+    [terminals],
   );
   const { linesBack, hiddenCommand, toggle } = useOutputScroll(terminals, view, size, highlight);
   const hint = terminals.hint.value;
@@ -121,11 +116,12 @@ export function SessionWindow(props: Props) {
             {...shared}
             scene={scene}
             outputFrom={outputFrom}
+            hidesBanner={props.hidesBanner}
             mount={screen.mount}
             takesFocus={isPlainFocused()}
           />
         ) : (
-          <PlainScreen {...shared} isStaged={isStaged} />
+          <PlainScreen {...shared} columns={size?.columns ?? Infinity} isStaged={props.isStaged} />
         )}
         {view.editor && !usesXterm ? null : (
           <KeyRow

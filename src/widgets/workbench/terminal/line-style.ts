@@ -9,26 +9,17 @@ export interface OutputOptions {
   readonly highlight?: readonly RegExp[];
   /** The index in `world.output` of the first chunk to show. */
   readonly outputFrom?: number;
+  /** Leaves out the kernel version and Debian's licence notice, which each login prints. */
+  readonly hidesBanner?: boolean;
 }
 
 const PROMPT = /^[\w-]+@[\w.-]+:[~/][^#$]*[#$] /;
-/** The time that starts a line of the journal, or of the log of a migration or a replication job. */
-const LOG_ENTRY = /^(?:[A-Z][a-z]{2} \d\d|\d{4}-\d\d-\d\d)[ T]\d\d:\d\d:\d\d/;
 const SGR = { prompt: '\u001b[32m', command: '\u001b[1;97m', mark: '\u001b[7;34m', reset: '\u001b[0m' };
 
 /** Splits a line into prompt and command. Returns undefined if it does not start with a shell prompt. */
 export function splitPrompt(line: string): { readonly prompt: string; readonly command: string } | undefined {
   const prompt = PROMPT.exec(line)?.[0];
   return prompt === undefined ? undefined : { prompt, command: line.slice(prompt.length) };
-}
-
-/** Tells for each line whether it is a log entry or `explain` printed it. Such prose may wrap, unlike a table. */
-export function proseLines(lines: readonly string[]): readonly boolean[] {
-  let command = '';
-  return lines.map((line) => {
-    command = splitPrompt(line)?.command ?? command;
-    return /^\s*explain\b/.test(command) || LOG_ENTRY.test(line);
-  });
 }
 
 export function isHighlighted(line: string, highlight: readonly RegExp[] = []): boolean {

@@ -57,7 +57,7 @@ export class Painter {
       this.#generation = generation;
       this.#session = session;
     }
-    const newOutput = chunksToDraw(output, session, this.#seen)
+    const newOutput = chunksToDraw(output, session, this.#seen, state.hidesBanner)
       .map((chunk) => colourChunk(chunk, highlight))
       .join('');
     // A window that mirrors another may receive `outputFrom` before it has the output up to that index. Repaint fully

@@ -83,13 +83,20 @@ export function writeToScreen(screen: Screen, text: string): Screen {
  */
 const DRAWN_CHARACTERS_MAX = 600_000;
 
+const LOGIN_BANNER = /^Linux .+\n\nThe programs included with the Debian .+ applicable law\.\n$/s;
+
 /** A session's chunks from index `from` on, without the oldest lines if they are too many to draw. */
-export function chunksToDraw(output: readonly OutputChunk[], session: string, from: number): OutputChunk[] {
+export function chunksToDraw(
+  output: readonly OutputChunk[],
+  session: string,
+  from: number,
+  hidesBanner = false,
+): OutputChunk[] {
   const chunks: OutputChunk[] = [];
   let remaining = DRAWN_CHARACTERS_MAX;
   for (let at = output.length - 1; at >= from; at--) {
     const chunk = output[at];
-    if (chunk?.session !== session) continue;
+    if (chunk?.session !== session || (hidesBanner && LOGIN_BANNER.test(chunk.text))) continue;
     if (chunk.text.length > remaining) {
       const tail = chunk.text.slice(chunk.text.length - remaining);
       // Drop the partial first line, unless it is very long.
@@ -109,9 +116,4 @@ export function screenOf(output: readonly OutputChunk[], session: string): Scree
     .map((chunk) => chunk.text)
     .join('');
   return writeToScreen(EMPTY_SCREEN, text);
-}
-
-/** The screen as text to copy or save. */
-export function transcript(screen: Screen): string {
-  return [...screen.lines, screen.last].join('\n').trimEnd();
 }

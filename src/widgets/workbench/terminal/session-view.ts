@@ -1,7 +1,7 @@
 /** Derives a terminal tab's view of its session from the World, with defaults until that has loaded. */
 import { type EditorView, editorView } from '../../../shell/programs/nano/editor-view.ts';
 import type { OutputChunk, SessionState, ShellWorld } from '../../../shell/types.ts';
-import { firstChunk } from './line-style.ts';
+import { firstChunk, type OutputOptions } from './line-style.ts';
 import { chunksToDraw, EMPTY_SCREEN, type Screen, writeToScreen } from './screen.ts';
 
 export interface SessionView {
@@ -22,12 +22,14 @@ export interface SessionView {
 export class SessionReader {
   readonly #host: string;
   readonly #outputFrom: number;
+  readonly #hidesBanner: boolean;
   #screen: Screen = EMPTY_SCREEN;
   #seen = 0;
   #generation = -1;
   #last: SessionView | undefined;
 
-  constructor(host: string, outputFrom = 0) {
+  constructor(host: string, { outputFrom = 0, hidesBanner = false }: OutputOptions = {}) {
+    this.#hidesBanner = hidesBanner;
     this.#outputFrom = outputFrom;
     this.#host = host;
   }
@@ -62,7 +64,7 @@ export class SessionReader {
   }
 
   #fresh(output: readonly OutputChunk[]): string {
-    return chunksToDraw(output, this.#host, this.#seen)
+    return chunksToDraw(output, this.#host, this.#seen, this.#hidesBanner)
       .map((chunk) => chunk.text)
       .join('');
   }

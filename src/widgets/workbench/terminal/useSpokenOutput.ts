@@ -25,7 +25,8 @@ export function useSpokenOutput(now: Options): RefObject<HTMLDivElement> {
     const before = heard.current;
     const hasTyped = view.lastExit !== undefined && panel.current?.matches(':focus-within');
     // The login banner and a restored transcript are no news, but a command typed during loading is.
-    const wasLoading = before.view.lines.length === 0 && before.view.lastExit === undefined;
+    const wasLoading =
+      before.view !== view && before.view.lines.length === 0 && before.view.lastExit === undefined;
     const isReplaced = wasLoading ? !hasTyped : generation !== before.generation;
     if (isScripted || before.isScripted || isReplaced) heard.current = now;
     else if (view.host !== before.view.host || view.lines.length < before.view.lines.length)

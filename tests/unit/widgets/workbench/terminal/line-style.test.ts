@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import {
   firstChunk,
   isHighlighted,
-  proseLines,
   splitPrompt,
 } from '../../../../../src/widgets/workbench/terminal/line-style.ts';
 
@@ -29,13 +28,4 @@ test('a cleared screen keeps the prompt that was waiting', () => {
   });
   const output = [chunk('a', 'stdout'), chunk('a', 'prompt'), chunk('b', 'stdout')];
   expect([firstChunk(output, 'a', 3), firstChunk(output, 'b', 3)]).toEqual([1, 3]);
-});
-
-test('log entries may wrap, and table rows with a time may not', () => {
-  const lines = [
-    "Mar 02 09:06:10 PMX2 pve-ha-crm[796]: node 'PMX1': state changed from 'online' => 'unknown'",
-    '2026-03-02 09:03:36 migration finished successfully (duration 00:00:11)',
-    '100-0      Yes        local/PMX2      2026-03-02_09:00:01',
-  ];
-  expect(proseLines(lines)).toEqual([true, true, false]);
 });

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import {
   EMPTY_SCREEN,
   screenOf,
-  transcript,
   writeToScreen,
 } from '../../../../../src/widgets/workbench/terminal/screen.ts';
 
@@ -59,9 +58,5 @@ describe('the plain-text screen', () => {
       text,
     });
     expect(screenOf([chunk('PMX1', 'a\n'), chunk('PMX2', 'b\n')], 'PMX2').lines).toEqual(['b']);
-  });
-
-  it('trims trailing whitespace from the transcript', () => {
-    expect(transcript(shown('$ true\n$ '))).toBe('$ true\n$');
   });
 });

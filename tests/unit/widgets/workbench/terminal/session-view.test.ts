@@ -21,8 +21,22 @@ it('omits output before its start index even if that arrives later, as in the au
   const skipped = { kind: 'shell.line', session: 'PMX1', text: 'echo skipped' } as const;
   for (const one of [leader, follower]) one.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
   leader.apply(skipped);
-  const reader = new SessionReader('PMX1', leader.world.output.length);
+  const reader = new SessionReader('PMX1', { outputFrom: leader.world.output.length });
   reader.view(follower.world, 0);
   follower.apply(skipped);
   expect(reader.view(follower.world, 0)).toMatchObject({ lines: [], prompt: 'root@PMX1:~# ' });
+});
+
+it('can leave out the banner of every login, but not the same words as a command’s output', () => {
+  const simulation = startSimulation('pair');
+  const enter = (text: string) => simulation.apply({ kind: 'shell.line', session: 'PMX1', text });
+  const shown = (hidesBanner: boolean) =>
+    new SessionReader('PMX1', { hidesBanner }).view(simulation.world, 0).lines.join('\n');
+  simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
+  enter('ssh PMX2');
+  simulation.apply({ kind: 'advance', ms: 5_000 });
+  expect(shown(false).match(/NO WARRANTY/g)).toHaveLength(2);
+  expect(shown(true)).toBe('root@PMX1:~# ssh PMX2');
+  enter('cat /etc/motd');
+  expect(shown(true)).toContain('NO WARRANTY');
 });

@@ -1,8 +1,10 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { loadCompletion } from '../../../../../src/widgets/workbench/terminal/completer.ts';
-import { screenOf, transcript } from '../../../../../src/widgets/workbench/terminal/screen.ts';
+import { type Screen, screenOf } from '../../../../../src/widgets/workbench/terminal/screen.ts';
 import { TerminalController } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
 import { type ClusterScene, openScene } from '../scene/open-scene.ts';
+
+const transcript = ({ lines, last }: Screen) => [...lines, last].join('\n').trimEnd();
 
 const HOSTS = ['PMX1', 'PMX2', 'zeuge'];
 const key = (name: string, ctrl = false) => ({ name, ctrl, alt: false });
