@@ -78,6 +78,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
     await next.keyboard.press('ArrowRight');
   await press(next, next.locator('.term-entry input'), `qm start ${vm}`);
   await next.keyboard.press('Escape');
+  await press(next, next.locator('.ticket-fold[aria-expanded=false]'));
   await press(next, next.getByRole('button', { name: 'Wait 60 s' }));
   await expect(next.locator('.guide-goals [data-met=true]')).toHaveCount(3, PATIENT);
   await press(next, next.getByRole('button', { name: 'Close ticket' }));
@@ -89,7 +90,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   while (!(await cause.isChecked()));
   await press(next, next.getByRole('button', { name: 'Answer and show the debrief' }));
   await expect(next.getByRole('heading', { name: 'Incident resolved' })).toBeFocused();
-  await expect(next.locator('.drill-help')).toHaveText(/^With help.*: 1× hint\.$/);
+  await expect(next.locator('.drill-help')).toHaveText(/^Help used.*: 1× hint\.$/);
   await expect(next.locator('.drill-answer')).toContainText('Correct.');
   await expect(next.locator('.drill-debrief')).toContainText('Both Corosync links were down');
   await expectAccessible(next, '[data-pane=guide]');
@@ -110,6 +111,30 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   const total = TICKETS.flatMap(({ drills }) => drills).length;
   await expect(next.locator('[data-total=drills]')).toHaveText(`Incidents 1 of ${total} 1 with help`);
   expect(complaints).toEqual([]);
+});
+
+test('on a phone the ticket folds above the prompt, and a wide table wraps in columns', async ({ page }) => {
+  const number = caseNumberOf(TICKETS, 'replication-1', 3);
+  const { a } = namesOf(parseCase(TICKETS, String(number))?.seed ?? 0);
+  const [field, log] = [page.locator('.term-entry input'), page.locator('.term-log')];
+  await page.setViewportSize({ width: 390, height: 500 });
+  await page.goto(`/en/drills/ticket/#drill?drill=case:${number}`);
+  await expect(page.locator('.guide-help')).toBeVisible(PATIENT);
+  await page.getByRole('tab', { name: a }).click();
+  const before = await field.boundingBox();
+  await field.pressSequentially('pvesr status');
+  await expect(page.locator('.guide-task')).toBeHidden();
+  await expect(field).toBeFocused();
+  expect(await field.boundingBox()).toEqual(before);
+  expect((await log.boundingBox())?.height).toBeGreaterThan(180);
+  await field.press('Enter');
+  const cell = (hasText: string) => log.locator('.term-cell', { hasText }).first();
+  await expect(log.locator('.term-cell').last()).toBeInViewport({ ratio: 0.9 });
+  expect((await cell('Target').boundingBox())?.x).toBe((await cell('local/').boundingBox())?.x);
+  expect(await log.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+  await log.selectText();
+  expect(await page.evaluate(() => String(getSelection()))).toMatch(/^JobID {6}Enabled .+ State$/m);
+  await expectAccessible(page, '[data-pane=guide]');
 });
 
 test('a ticket downloads the texts of no other', async ({ page }) => {
@@ -212,7 +237,7 @@ test('a guide is looked up beside the ticket, at no cost and without keeping its
   await expect(field).toHaveValue(/virtual guests/);
   await field.fill('A VM will not start');
   await pane.locator('.search-results a[href*="/drills/"]').first().click();
-  await expect(page.locator('.look-up [role="status"]')).toContainText('cannot open beside a ticket');
+  await expect(page.locator('.look-up [role="status"]')).toContainText('cannot open that page');
   await button('Close').click();
   for (const name of ['Close ticket', 'Give up and close']) await button(name).press('Enter');
   await page.getByRole('radio', { name: 'I do not know.' }).check();

@@ -2,6 +2,7 @@
  * The review shown after the learner closes a drill's ticket. It has three pages: the result and cause, the clues
  * that pointed to the cause, and the fix.
  */
+import { CircleCheckBig } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { AnswerCard, Verdict } from '../../study/quiz/AnswerCard.tsx';
@@ -10,6 +11,7 @@ import type { Fields } from '../../ui/frame/fragment.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
+import { Goals } from '../../workbench/task-pane/Goals.tsx';
 import { StepMenu } from '../../workbench/task-pane/StepMenu.tsx';
 import { TaskPaneFrame } from '../../workbench/task-pane/TaskPaneFrame.tsx';
 import { EarlierAttempt } from './EarlierAttempt.tsx';
@@ -45,6 +47,21 @@ function Cause({ incident: { cause, choices }, closing: { answer } }: Props) {
   );
 }
 
+/** Claims only what the judge has checked. It excuses a loss that the sample solution has too. */
+function Success({ incident: { cause, step }, closing: { answer, debrief } }: Props) {
+  const text = drillTexts(useLang());
+  const isIntact = debrief.lost === 0 && debrief.dataErrors.length === 0;
+  return (
+    <div class="guide-result">
+      <p class="guide-done">
+        <CircleCheckBig /> {text(isIntact ? 'success' : 'success.withLoss')}
+      </p>
+      <Goals goals={step.goals.map((goal) => ({ text: goal.text, isMet: true }))} />
+      {answer && answer !== cause.id ? <p>{text('success.wrongCause')}</p> : null}
+    </div>
+  );
+}
+
 function Result(props: Props) {
   const lang = useLang();
   const { closing, grade, earlier } = props;
@@ -55,6 +72,7 @@ function Result(props: Props) {
           {grade.text}
         </p>
       ) : null}
+      {closing.debrief.result === 'solved' ? <Success {...props} /> : null}
       <TicketResult closing={closing} />
       <h3>{drillTexts(lang)('cause')}</h3>
       <Cause {...props} />

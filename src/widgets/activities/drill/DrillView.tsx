@@ -128,6 +128,7 @@ export function TicketWorkbench({ number, incident, lessons, store, heading, not
       conceal={!isDebrief}
       isGuided
       offersInputMode
+      hidesBanner
       picture={
         isDebrief ? undefined : <ServerRoom key={scene.runs.value} incident={incident} scene={scene} />
       }

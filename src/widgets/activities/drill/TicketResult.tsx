@@ -1,6 +1,6 @@
 /**
  * The result of a closed troubleshooting ticket: the help used, the cost (time, downtime and lost data), any harm
- * done, and the remaining problems. The debrief's title is the only verdict, so everything here is worded as a fact.
+ * done, and the remaining problems. The verdict stands above it, so everything here is worded as a fact.
  */
 import { HELP_KINDS, helpVerdict } from '../../../course/progress/help.ts';
 import { spanText } from '../../../i18n/duration.ts';
@@ -53,11 +53,12 @@ export function Warnings({ title, items }: { readonly title: string; readonly it
 export function TicketResult({ closing }: Props) {
   const lang = useLang();
   const text = drillTexts(lang);
-  const { harms, remains, dataErrors, downBefore } = closing.debrief;
+  const { result, harms, remains, dataErrors, downBefore } = closing.debrief;
   const help = helpText(closing, lang);
   const notes = [
     ...downBefore.map(({ vmid, ms }) => text('downBefore', { vmid, span: spanText(ms, lang) })),
-    ...(harms.length === 0 ? [text(closing.help.undos ? 'noHarmLeft' : 'noHarm')] : []),
+    ...(harms.length === 0 && result !== 'solved' ? [text('noHarm')] : []),
+    ...(harms.length === 0 && closing.help.undos ? [text('undone')] : []),
     ...dataErrors.map((errors) => text('dataErrors', errors)),
   ];
   const sentences = (found: readonly { readonly text: string }[]) => found.map((one) => `${one.text}.`);

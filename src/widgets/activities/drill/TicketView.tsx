@@ -16,6 +16,7 @@ import { TicketHints } from './TicketHints.tsx';
 import { drillTexts } from './texts.ts';
 import type { TicketWork } from './ticket-work.ts';
 import { useDirections } from './useDirections.ts';
+import { useTicketFold } from './useTicketFold.tsx';
 import { WaitButton } from './WaitButton.tsx';
 
 interface Props extends CaseProps {
@@ -39,15 +40,20 @@ export function TicketView({ incident, lessons, work, scene, onHint, onClose }: 
   const text = drillTexts(useLang());
   const [wantsToGiveUp, setGivingUp] = useState(false);
   const met = useGoalsMet(incident, scene);
+  const fold = useTicketFold(incident.exercise.title, met);
   const isRestored = met.every(Boolean);
   const isConfirmingGiveUp = wantsToGiveUp && !isRestored;
   const shown = work.hints.value;
   const isReady = work.isReady.value;
   const outdated = work.outdated.value;
   const help = HELP_BY_HINTS_LEFT[work.hintsMax - shown] ?? 'hint';
+  const showing = (act: () => void) => () => {
+    fold.open();
+    act();
+  };
   const offer = {
     label: text(`offer.${help}`, { number: shown + 1, hints: work.hintsMax }),
-    give: help === 'giveUp' ? () => setGivingUp(true) : onHint,
+    give: showing(help === 'giveUp' ? () => setGivingUp(true) : onHint),
   };
   const actions = (
     <>
@@ -57,7 +63,7 @@ export function TicketView({ incident, lessons, work, scene, onHint, onClose }: 
       {isConfirmingGiveUp || (isRestored && help === 'giveUp') ? null : <HelpButton offer={offer} />}
       <Button
         isPrimary={isRestored || isConfirmingGiveUp}
-        onClick={() => (isRestored ? onClose() : setGivingUp(!isConfirmingGiveUp))}
+        onClick={isRestored ? onClose : showing(() => setGivingUp(!isConfirmingGiveUp))}
       >
         {text(isConfirmingGiveUp ? 'carryOn' : 'close')}
       </Button>
@@ -67,7 +73,13 @@ export function TicketView({ incident, lessons, work, scene, onHint, onClose }: 
     <TaskPaneFrame
       class="drill drill-ticket"
       stepKey="ticket"
-      position={[text('from', { from: incident.from }), <LookUp key="look-up" lessons={lessons} />]}
+      position={
+        <>
+          <span>{text('from', { from: incident.from })}</span>
+          <LookUp lessons={lessons} />
+          {fold.button}
+        </>
+      }
       title={incident.exercise.title}
       actions={isReady ? actions : null}
     >

@@ -31,6 +31,7 @@ import { DebriefView } from '../drill/DebriefView.tsx';
 import type { LessonLinks } from '../drill/FurtherReading.tsx';
 import { saveReachedGoals } from '../drill/save-goals.ts';
 import { drillTexts } from '../drill/texts.ts';
+import { useTicketFold } from '../drill/useTicketFold.tsx';
 import { WaitButton } from '../drill/WaitButton.tsx';
 import '../drill/drill.css';
 import { ServerRoom } from '../drill/ServerRoom.tsx';
@@ -97,6 +98,7 @@ export function IncidentView({ attempt, drawn, incident, lessons }: Props) {
     save(quickSave(scene), { isSolved: isFixed(judged), isHarmless: judged.harms.length === 0 });
   };
   const met = useGoalsMet(incident, scene);
+  const fold = useTicketFold(incident.exercise.title, met);
   const isRestored = met.every(Boolean);
 
   const isPassed = isIncidentPassed(drawn);
@@ -111,7 +113,8 @@ export function IncidentView({ attempt, drawn, incident, lessons }: Props) {
       position={
         <>
           <Timer attempt={attempt} onExpired={close} />
-          {drillTexts(lang)('from', { from: incident.from })}
+          <span>{drillTexts(lang)('from', { from: incident.from })}</span>
+          {fold.button}
         </>
       }
       actions={
@@ -159,6 +162,7 @@ export function IncidentView({ attempt, drawn, incident, lessons }: Props) {
       clockLabel={text('simulatedTime')}
       back={{ href: pagePath(lang, 'exam'), label: text('pause') }}
       offersInputMode
+      hidesBanner
       picture={result ? undefined : <ServerRoom key={scene.runs.value} incident={incident} scene={scene} />}
     />
   );

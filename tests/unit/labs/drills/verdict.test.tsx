@@ -22,7 +22,7 @@ const resultOf = (found: object, lang: 'de' | 'en' = 'en') => {
 
 it('says beside the goals that redundancy is checked too', () => {
   const html = htmlIn('en', <TicketBrief incident={incidentFor('vm-start-1', 1)} met={[]} />);
-  expect(html).toMatch(/<\/ul><\/div><p [^>]+>The debrief also checks [^<]+redundancy/);
+  expect(html).toMatch(/<\/ul><\/div><p [^>]+>When you close the ticket, [^<]+redundancy/);
 });
 
 it.each([

@@ -7,12 +7,14 @@ import { ticketSummaries } from '../../../../../src/site/exercises/tickets.ts';
 import Drill from '../../../../../src/widgets/activities/drill/Drill.tsx';
 import {
   chooseInMenu,
+  click,
   closePage,
   enter,
   find,
   findAll,
   openPage,
   press,
+  textsOf,
   until,
   untilText,
 } from '../../workbench/page.tsx';
@@ -43,6 +45,7 @@ it('a solution that was shown counts as help after a reset and a reload', async 
   await press('Give up and close');
   await answer('I do not know.');
   await untilText('.guide h2:focus', 'Not resolved');
+  expect(find('.guide-result')).toBeNull();
   await chooseInMenu('Reset');
   await untilText('.drill-ticket', 'Close ticket');
   await reload();
@@ -54,6 +57,25 @@ it('a solution that was shown counts as help after a reset and a reload', async 
   await reload();
   await untilText('.drill-help', '1× solution shown');
   await untilText('.drill-answer', 'Not quite.');
+  await untilText(
+    '.guide-result',
+    /You fixed the cause.*found no harm.*Reached: .*you named the wrong cause/,
+  );
   await press('Next: Clues');
   expect(findAll('.drill-clues [data-status=found]')).toHaveLength(1);
+});
+
+it('the ticket folds when the learner types, opens for a hint, and then stays as the learner set it', async () => {
+  const isOpen = () => find('.ticket-fold').getAttribute('aria-expanded') === 'true';
+  await openCase(caseNumberOf(TICKETS, 'replication-1', 3));
+  expect([isOpen(), textsOf('.term-log')]).toEqual([true, ['']]);
+  await enter('qm list');
+  expect(isOpen()).toBe(false);
+  await press('Help: hint 1 of 3');
+  expect(isOpen()).toBe(true);
+  await click('.term-keys button');
+  await until(() => expect(isOpen()).toBe(false));
+  await click('.ticket-fold');
+  await enter('qm list');
+  expect(isOpen()).toBe(true);
 });
