@@ -57,7 +57,10 @@ test('a lab is done by keyboard, and the attempt survives a link to the lesson a
   await page.goto('/en/clustering/what-a-cluster-is/');
   await expect(page.getByRole('link', { name: 'Continue lab' })).toBeHidden();
   await page.getByRole('link', { name: /^Practise it in a lab/ }).click();
-  await expect(page.locator('.lab-figures')).toHaveText(`Cluster time: ${figures?.[0]} · Inputs: 6`, PATIENT);
+  await expect(page.locator('.lab-figures')).toHaveText(
+    `Simulated time: ${figures?.[0]} · Your actions: 6`,
+    PATIENT,
+  );
 });
 
 test('a paper lab is reached by its old anchor and keeps its answers', async ({ page }) => {

@@ -246,7 +246,7 @@ describe('the description', () => {
     type('PMX1', 'qm create 100 --name web --scsi0 vmdata:8');
     type('PMX1', 'qm start 100');
     type('PMX1', "pvesr create-local-job 100-0 PMX2 --schedule '*/5'");
-    expect(said()).toContain('VM 100 will have a replica on PMX2 once a run is complete.');
+    expect(said()).toContain('VM 100 will have a replica on PMX2 once a replication has finished.');
     type('PMX1', 'pvesr schedule-now 100-0');
     type('PMX1', 'ha-manager add vm:100');
     wait(180_000);

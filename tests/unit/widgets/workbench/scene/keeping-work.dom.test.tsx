@@ -55,7 +55,7 @@ it.each([
   expect(scene.hasWork).toBe(true);
   type();
   expect(savedFields(name)).toEqual({ run });
-  expect(page.getByRole('status').textContent).toContain('Your saved run stays as it is.');
+  expect(page.getByRole('status').textContent).toContain('Your earlier work is still saved.');
   press('Replace the saved run');
   playFrames(300);
   expect(savedFields(name).run).not.toBe(run);
