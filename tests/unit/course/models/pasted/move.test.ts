@@ -113,7 +113,7 @@ describe('the commands for the new pool', () => {
   });
 
   it('come with a warning, which names the checks that they turn off', () => {
-    expect(pageOf(MORE_PARITY)).toMatch(/These disks are erased(?!.*turns off).*zpool create/s);
+    expect(pageOf(MORE_PARITY)).toMatch(/These disks are erased(?!.*(?:turns off|With -f)).*zpool create/s);
     expect(pageOf(WITH_HELPERS)).toMatch(/These disks are erased.*turns off only.*zpool create/s);
   });
 

@@ -24,7 +24,7 @@ function textOf(Widget, fields: string, awaited: RegExp): Promise<string> {
 
 const POOL = 'level:free,disks:4*hdd4~2*ssd960,vdevs:raidz2.0-3,used:10';
 const SPECIAL = `${POOL},ask:plan,wanted:raidz2.4.hdd4~special.mirror.2.ssd960`;
-const IN_USE = /-f turns off .* whether a disk is in use/;
+const IN_USE = /With -f, ZFS no longer refuses .* disks that are in use/;
 
 it.each([SPECIAL, `${POOL},moves:add.-f.tank.special.mirror.sde.sdf`])(
   'turns off only one check for %s',
@@ -64,7 +64,7 @@ it.each([
   ['ask:widen', /zfs list shows/],
   ['ask:larger', /zfs list shows/],
   ['ask:plan,wanted:raidz2.5.hdd4', /Move to a new pool/],
-  ['ask:plan,wanted:raidz1.4.hdd4', /Preview|old blocks|Go on/],
+  ['ask:plan,wanted:raidz1.4.hdd4', /Preview|existing data is spread|Continue with/],
 ])('gives a boot pool no command for %s', async (question, awaited) => {
   const pool = 'level:free,names:boot-pool!ada0p2~ada1p2~ada2p2!0,disks:3*hdd4,vdevs:raidz1.0-2,used:10';
   const text = await textOf(FromAToB, `${pool},${question}`, awaited);

@@ -71,7 +71,7 @@ it.each([
   press(otherChange);
   expect(textsOf('.widget-result').join()).toContain(answer);
   expect(commands()).toBe('');
-  expect(screen().queryByRole('button', { name: /Go on|Copy$/ })).toBeNull();
+  expect(screen().queryByRole('button', { name: /Continue with|Copy$/ })).toBeNull();
 });
 
 it('warns of a pool that boots, and gives no command for it', () => {

@@ -26,7 +26,7 @@ import { commands, preparePage } from './tool-page.ts';
 preparePage();
 
 const openGame = (settings: string) => open(<ExpansionGame lang="en" />, `#?expansion-game=${settings}`);
-const expectNoWayOn = () => expect(() => button(/^(Copy$|Go on)/)).toThrow('is not among');
+const expectNoWayOn = () => expect(() => button(/^(Copy$|Continue with)/)).toThrow('is not among');
 
 /** The names of the buttons that make a move: what is moved, and where to. */
 function buttonsOf(pool, move): string[] {

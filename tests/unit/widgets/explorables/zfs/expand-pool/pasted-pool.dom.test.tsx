@@ -100,7 +100,7 @@ it('refuses a removal for the reservations in zfs list', async () => {
   await paste(statusText(TWO_MIRRORS) + TWO_MIRRORS_LIST + datasetText('2.80T', '727G'));
   expect(textOf('.pool-notes')).toContain('2.80T of 3.51T is in use (80 %)');
   press('remove a vdev?');
-  expect(textOf('.pool-feedback strong')).toBe('No, it cannot be removed.');
+  expect(textOf('.pool-feedback strong')).toBe('No, the vdev cannot be removed.');
   expect(textOf('.pool-feedback')).toMatch(/at most 1\.\d+T as USED/);
 });
 

@@ -67,7 +67,7 @@ describe('the removal of a vdev', () => {
   it('explains its verdict in both languages', () => {
     expect(sentence('de', settingsOf('mirrors'))).toMatch(/^Ja, .*im laufenden Betrieb/);
     expect(sentence('en', settingsOf('beside-raidz'))).toMatch(
-      /^No, it cannot be removed\..*pool with RAIDZ.*If the single disk fails.*mirror it/,
+      /^No, the vdev cannot be removed\..*pool with RAIDZ.*If the single disk fails.*mirror it/,
     );
     expect(sentence('en', settingsOf('special'))).not.toContain('mirror it');
     expect(sentence('de', settingsOf('last'))).toMatch(/Das letzte vdev/);
