@@ -43,13 +43,13 @@
     de: Ein ZFS-Pool verteilt seine Daten auf drei Mirrors. Die Disk sdc ist defekt.
     en: A ZFS pool spreads its data over three mirrors. The disk sdc has failed.
   question:
-    de: Welche Disks dürfen jetzt nicht ausfallen?
-    en: Which disks must not fail now?
+    de: Welche Disks müssen jetzt intakt bleiben?
+    en: Which disks must keep working?
   answers:
     - { de: Alle fünf, en: All five, options: [sda, sdb, sdd, sde, sdf] }
     - { de: sda und sdb, en: sda and sdb, options: [sda, sdb] }
     - { de: Nur sdd, en: Only sdd, options: [sdd] }
-    - { de: Eine beliebige darf ausfallen, en: Any one may fail, options: [none] }
+    - { de: Beliebige vier der fünf, en: Any four of the five, options: [none] }
   explanation:
     de: Nur sdd hat noch die Daten von mirror-1. Fällt auch sie aus, ist der ganze Pool verloren.
     en: Only sdd still has the data of mirror-1. If it fails too, the whole pool is lost.
@@ -112,13 +112,13 @@
     de: Ceph hält drei Kopien und braucht zwei zum Schreiben. Die Disk von PMX2 ist defekt.
     en: Ceph keeps three copies and needs two to write. The disk of PMX2 has failed.
   question:
-    de: Welche Nodes dürfen jetzt nicht ausfallen?
-    en: Which nodes must not fail now?
+    de: Welche Nodes müssen weiterlaufen?
+    en: Which nodes must keep working?
   answers:
     - { de: Nur PMX2, en: Only PMX2, options: [PMX2] }
     - { de: PMX1 und PMX3, en: PMX1 and PMX3, options: [PMX1, PMX3] }
     - { de: Alle drei, en: All three, options: [PMX1, PMX2, PMX3] }
-    - { de: Ein beliebiger darf ausfallen, en: Any one may fail, options: [none] }
+    - { de: Beliebige zwei der drei, en: Any two of the three, options: [none] }
   explanation:
     de: PMX1 und PMX3 haben die letzten beiden Kopien. Fällt einer aus, kann Ceph nicht mehr schreiben.
     en: PMX1 and PMX3 hold the last two copies. If either fails, Ceph can no longer write.

@@ -24,7 +24,7 @@ steps:
   two-of-two:
     chapter: Quorum
     title: Quorum mit zwei Nodes
-    task: Jeder Server hat eine Stimme, und handeln darf nur die Mehrheit, das Quorum. Darf einer der beiden ausfallen?
+    task: Jeder Server hat eine Stimme, und handeln darf nur die Mehrheit (Quorum). Was, wenn einer ausfällt?
     done: Das Quorum braucht beide Stimmen. Fällt ein Server aus, darf der andere nicht übernehmen.
     notes: Der Cluster ist jetzt anfälliger als ein einzelner Server, weil er von zwei Rechnern abhängt. Zwei Nodes brauchen eine dritte Stimme.
   witness:
@@ -51,7 +51,7 @@ steps:
   pool-status:
     title: Pool prüfen
     task: Wir prüfen die Kompression und den Zustand der Disks.
-    done: Der Mirror ist intakt (ONLINE). Auf jedem Node darf eine Disk ausfallen.
+    done: Der Mirror ist intakt (ONLINE). Jeder Pool übersteht den Ausfall einer Disk.
     notes: Die Kompression ist seit OpenZFS 2.2 standardmäßig aktiv. Der Mirror schützt vor einer defekten Disk, aber nicht vor dem Ausfall des ganzen Nodes.
   storage:
     title: Storage hinzufügen

@@ -24,7 +24,7 @@ steps:
   two-of-two:
     chapter: Quorum
     title: Quorum with two nodes
-    task: "Each server has one vote, and only a majority may act: the quorum. Can one of the two fail?"
+    task: Each server has one vote, and it takes a majority (quorum) to act. What if one of the two fails?
     done: Quorum needs both votes, so if one server fails, the other is not allowed to take over.
     notes: The cluster is now more fragile than a single server, because it depends on two machines. Two nodes need a third vote.
   witness:
@@ -51,7 +51,7 @@ steps:
   pool-status:
     title: Check the pool
     task: We check compression and the state of the disks.
-    done: The mirror is healthy (ONLINE). Each node can lose one disk.
+    done: The mirror is healthy (ONLINE). Each pool survives the failure of one disk.
     notes: Compression has been on by default since OpenZFS 2.2. The mirror protects against a failed disk, but not against losing the whole node.
   storage:
     title: Add the storage

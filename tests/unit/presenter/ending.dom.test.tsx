@@ -21,7 +21,7 @@ describe('the answer to the bet', () => {
   }
 
   it('comes from the reference run if the demo was skipped', () => {
-    expect(shown()).toEqual(['Power cut with two servers: downtime 3 min 42 s, lost work 32 s', 'C']);
+    expect(shown()).toEqual(['Power cut on PMX1: downtime 3 min 42 s, lost work 32 s', 'C']);
   });
 
   it('follows what the demo has measured', () => {
