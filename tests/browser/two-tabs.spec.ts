@@ -22,7 +22,7 @@ const expectOutput = (page: Page, word: string) =>
   expect(page.locator('.term-log')).toContainText(`${word}-42`, PATIENT);
 
 async function enter(page: Page, word: string): Promise<void> {
-  await expect(page.locator('.term-log')).toContainText(/\S/, PATIENT);
+  await expect(page.locator('.term-status')).toContainText(/Ready|exit code/, PATIENT);
   await page.locator('.term-entry input').fill(`echo ${word}-$((6*7))`);
   await page.keyboard.press('Enter');
   await expectOutput(page, word);
