@@ -38,14 +38,38 @@ test('the search loads on demand, says how well its hits fit, and works by keybo
   await page.keyboard.press('Control+k');
   await expect(field).toBeFocused();
   await field.fill('<b>TASK ERROR: VM is locked (backup)</b>');
-  await page.keyboard.press('Enter');
   await expect(status).toContainText('<b>TASK ERROR');
   await expect(hits.first()).toContainText(/Unlock a guest How-to guide.*left its lock behind/);
   await expectNoViolations(page, DIALOG);
   await expectNoSidewaysScroll(page);
-  await dialog.getByRole('link').first().press('Enter');
+  const links = hits.getByRole('link');
+  for (const [key, focused] of [
+    ['ArrowDown', links.first()],
+    ['ArrowDown', links.nth(1)],
+    ['ArrowUp', links.first()],
+    ['ArrowUp', field],
+    ['ArrowDown', links.first()],
+    ['Backspace', field],
+    ['ArrowDown', links.first()],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect(focused).toBeFocused();
+  }
+  await expect(field).toHaveValue(/<\/b$/);
+  await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/\/en\/how-to\/unlock-guest\/$/);
   expect(complaints).toEqual([]);
+});
+
+test('Enter opens the first hit, even before the search has loaded', async ({ page }) => {
+  const entered = Promise.withResolvers<void>();
+  await page.route(/search-results/, (route) => entered.promise.then(() => route.continue()));
+  await page.goto('/about/');
+  await page.keyboard.press('Control+k');
+  await page.keyboard.insertText('Replikation funktioniert nicht');
+  await page.keyboard.press('Enter');
+  entered.resolve();
+  await expect(page).toHaveURL(/\/how-to\/repair-replication\/$/);
 });
 
 test('a message that no guide cures leads to its entry, and an unknown one to upstream', async ({ page }) => {

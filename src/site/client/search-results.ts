@@ -38,16 +38,14 @@ function hitElement(hit: Hit, indexUrl: URL, labels: Labels): HTMLLIElement {
   link.href = new URL(anchor === '' ? page.path : `${page.path}#${anchor}`, new URL('./', indexUrl)).href;
   const excerpt = pieces.map(({ text, isFound }) => (isFound ? element('mark', text) : text));
   const label = [!isMessage && labels[page.kind], hit.isWeak && labels.partial].filter(Boolean).join(', ');
-  return element('li', link, ' ', element('small', label), element('p', ...excerpt));
+  const kind = element('small', label);
+  link.ariaDescribedByElements = [kind];
+  return element('li', link, ' ', kind, element('p', ...excerpt));
 }
 
-function upstreamElements(
-  { chapters = [], forumWords }: Search,
-  query: string,
-  labels: Labels,
-): HTMLElement[] {
-  const chapter = chapterFor(query, chapters);
-  return upstreamLinks((key) => labels[key] ?? '', chapter, forumWords(query)).map(({ href, label }) =>
+function upstreamElements(search: Search, query: string, labels: Labels): HTMLElement[] {
+  const chapter = chapterFor(query, search.chapters ?? []);
+  return upstreamLinks((key) => labels[key] ?? '', chapter, search.forumWords(query)).map(({ href, label }) =>
     element('p', Object.assign(element('a', label), { href, rel: 'noreferrer' })),
   );
 }
@@ -59,11 +57,8 @@ async function fetchSearch(indexUrl: URL): Promise<Search> {
   return { ...index, hitsFor: createSearch(index), forumWords: createForumWords(index) };
 }
 
-function statusSentence(
-  { none = '', weak = '', unknown = '', one = '', other = '' }: DOMStringMap,
-  hits: readonly Hit[],
-  query: string,
-): string {
+function statusSentence(labels: Labels, hits: readonly Hit[], query: string): string {
+  const { none = '', weak = '', unknown = '', one = '', other = '' } = labels;
   const words = query.length > ECHO_LENGTH_MAX ? `${query.slice(0, ECHO_LENGTH_MAX)}…` : query;
   if (hits[0]?.isWeak) return fillPlaceholders(hits[0].isUnknownMessage ? unknown : weak, { words });
   const count = hits.length;
@@ -73,10 +68,11 @@ function statusSentence(
 
 export function handleSearchInput(host: HTMLElement, field: HTMLInputElement): void {
   const indexUrl = new URL(host.dataset.index ?? '', location.href);
-  const labels: Labels = JSON.parse(host.dataset.kinds ?? '{}');
+  const labels: Labels = JSON.parse(host.dataset.labels ?? '{}');
   const furtherLinks = Object.assign(element('div'), { className: 'search-hand-on' });
   let loading: ReturnType<typeof fetchSearch> | undefined;
   let timer: number | undefined;
+  const stops = () => [...host.querySelectorAll<HTMLElement>('input, .search-results a')];
 
   function show(hits: readonly Hit[], sentence: string, links: readonly HTMLElement[] = []): void {
     const items = hits.slice(0, MAX_HITS).map((hit) => hitElement(hit, indexUrl, labels));
@@ -89,21 +85,39 @@ export function handleSearchInput(host: HTMLElement, field: HTMLInputElement): v
   }
 
   async function answer(): Promise<void> {
+    clearTimeout(timer);
     loading ??= fetchSearch(indexUrl);
     const search = await loading.catch(() => undefined);
     if (!search) {
       loading = undefined;
-      return show([], host.dataset.unavailable ?? '');
+      return show([], labels.unavailable ?? '');
     }
     const words = field.value.trim();
     if (words === '') return show([], '');
     const hits = search.hitsFor(words);
-    show(hits, statusSentence(host.dataset, hits, words), upstreamElements(search, words, labels));
+    show(hits, statusSentence(labels, hits, words), upstreamElements(search, words, labels));
+    // `search.ts` notes the query at Enter, which may come before this module has loaded.
+    if (field.dataset.entered === field.value && document.activeElement === field) stops()[1]?.click();
+    delete field.dataset.entered;
+  }
+
+  /** The arrow keys move the focus itself, so a screen reader reads each link and Enter follows it. */
+  async function moveFocus(event: KeyboardEvent): Promise<void> {
+    const at = stops().findIndex((stop) => stop.matches(':focus'));
+    if (at < 0 || event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;
+    // Typing on a result continues the query.
+    if (event.key.length === 1 || event.key === 'Backspace') return field.focus();
+    if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;
+    event.preventDefault();
+    if (at === 0) await answer();
+    stops()[event.key === 'ArrowDown' ? at + 1 : at - 1]?.focus();
   }
 
   field.addEventListener('input', () => {
     clearTimeout(timer);
     timer = window.setTimeout(answer, DEBOUNCE_MS);
   });
+  field.form?.addEventListener('submit', answer);
+  host.addEventListener('keydown', moveFocus);
   void answer();
 }

@@ -13,8 +13,8 @@ class SiteSearch extends HTMLElement {
     opener.addEventListener('click', open);
     dialog.addEventListener('click', (event) => {
       const isOutside = event.target === dialog;
-      const isFollowed = event.target instanceof Element && event.target.closest('a') !== null;
-      if (isOutside || isFollowed) dialog.close();
+      const isLeaving = event.target instanceof Element && event.target.closest('a, .search-close') !== null;
+      if (isOutside || isLeaving) dialog.close();
     });
     document.addEventListener('keydown', (event) => {
       if (!(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== 'k') return;
@@ -22,8 +22,10 @@ class SiteSearch extends HTMLElement {
       if (dialog.open) dialog.close();
       else open();
     });
-    input.form?.addEventListener('submit', (event) => event.preventDefault());
-    this.querySelector('.search-close')?.addEventListener('click', () => dialog.close());
+    input.form?.addEventListener('submit', (event) => {
+      event.preventDefault();
+      input.dataset.entered = input.value;
+    });
   }
 }
 
