@@ -8,7 +8,7 @@ synonyms:
   - pool zpool storage datastore speicher
   - space capacity platz speicherplatz kapazität
   - usable nutzbar nutzkapazität nettokapazität
-  - replication replicate replicated pvesr replikation replizierung replizieren repliziert
+  - replication replicate replicated pvesr replikation replizierung replizieren repliziert replikationsjob
   - replica replikat replik
   - qdevice witness qnetd tiebreaker arbiter zeuge schiedsrichter
   - quorum quorate beschlussfähig
@@ -25,7 +25,7 @@ synonyms:
   - remove removal delete decommission delnode evict kick rid entfernen löschen rausnehmen herausnehmen
   - grow expand expansion extend enlarge increase vergrößern erweitern erweiterung
   - shrink reduce verkleinern schrumpfen
-  - add hinzufügen ergänzen
+  - add adding hinzufügen ergänzen
   - join beitreten beitritt
   - import importieren
   - rollback rollen zurückrollen
@@ -34,13 +34,13 @@ synonyms:
   - unreachable unresponsive unerreichbar
   - grey gray grau
   - cdrom cd dvd iso
-  - create setup build anlegen erstellen einrichten aufbauen aufsetzen
+  - create setup build anlegen erstellen einrichten einrichtung aufbauen aufsetzen
   - change modify renumber ändern änderung änderbar umstellen
   - install installieren einspielen aufspielen
   - config configuration konfiguration konfig
   - shutdown shuttingdown powerdown poweroff herunterfahren runterfahren
   - abort aborted abbruch abbrechen abgebrochen bricht
-  - gui webgui webui weboberfläche webinterface
+  - gui ui webgui webui weboberfläche webinterface
   - usage utilisation utilization auslastung füllstand belegung
   - repair fix reparieren beheben
   - update upgrade patch patching aktualisieren aktualisierung updaten patchen
@@ -49,6 +49,13 @@ synonyms:
   - migration migrate migrieren umziehen verschieben move
   - lock locked unlock sperre gesperrt entsperren
   - failed failure dead died broken faulty defective crashed dying down ausgefallen ausfall defekt kaputt tot abgestürzt fehlgeschlagen
+    dies broke ausfällt ausfallen fehlschlägt scheitert gescheitert streikt spinnt
+  - calculate calculation berechnen berechnet berechnung ausrechnen
+  - two zwei
+  - three drei
+  - benefit advantage vorteil
+  - login anmelden anmeldung einloggen
+  - many viele wieviele anzahl
   - degraded beeinträchtigt
   - error fehler fehlermeldung fehlerzustand
   - hang stuck frozen freeze hängt hängen eingefroren
@@ -80,15 +87,19 @@ ignored: >-
   hi hello thanks solved urgent problem problems issue issues howto tutorial best practice recommended possible
   today yesterday since suddenly still always anymore constantly just really also actually accidentally
   ok okay proper properly correctly safely anything something anyone seems trying tried make much
+  work works working mean means meaning definition define explain explained difference differences
+  exactly good better worth happen point purpose
   unable gets use using shows says keeps stays remains appears nearly almost
   tun geht gehts gibt bitte warum wieso weshalb wann mehr passiert lässt
   hallo danke hilfe gelöst dringend frage probleme vorgehen vorgehensweise empfehlung möglich
   heute gestern seit plötzlich immer ständig schon mal einfach eigentlich leider versehentlich trotz obwohl
   richtig korrekt besten jemand möchte brauche braucht darf beim ab nutzen benutzen verwenden
   steht stehen bleibt zeigt meldet sagt wirkt bringt klappt taucht weiterhin trotzdem fast
+  funktioniert funktionieren schlägt schlagen schlug fehl wozu wofür wieviel bedeutet bedeuten bedeutung heißt macht genau
+  unterschied unterschiede erklärt erklärung sinnvoll lohnt besser dürfen müssen greift dient versteht verstehen brauchen benötigt benötige
 
-# Stop words that do have a meaning here.
-kept: down off
+# Stop words that do have a meaning here. Without its apostrophe, the last is "ID".
+kept: down off i'd
 
 # Words that a longer query mentions without being about them. They affect the order, but never make a page fit.
 incidentals:
@@ -123,6 +134,47 @@ messageSigns:
     ich, mein, meine, wir, wie, warum, der, die, das, dem, den, ein, eine, und, oder, aber, ist, nicht, kein, keine,
     mit, ohne, nach, seit, bei, beim, auf, aus, von, vom, im, zu, zum, für, wegen, trotz
 
+# What tells a question from an emergency. The first list that has a phrase of the query decides, and without one the query is a task.
+# An ellipsis stands for up to six words, and ^ for the start of the query.
+purposeSigns:
+  # A lesson or the glossary leads, even if the query speaks of a failure.
+  theory: >-
+    what happens, what would happen, what if, how many, how much, how long, how often, difference, differences,
+    can fail, may fail, survive, survives, tolerate, tolerates,
+    was passiert, was geschieht, was ist wenn, was wenn, wie viele, wie viel, wieviele, wieviel, wie lange, wie oft,
+    unterschied, unterschiede, ausfallen, verkraften, verkraftet,
+    why … with two, why … with only two, warum … mit zwei, wieso … mit zwei
+  # A guide or an error message leads. The query counts as having the word "failed".
+  failure: >-
+    not … work, not … working, doesn't … work, don't … work, didn't … work, won't … work, isn't … working, aren't … working,
+    no longer works, no longer working, stopped working, stops working, never works, did not happen, didn't happen,
+    fails, failing, failed, fail, broken, broke,
+    funktioniert … nicht, funktionieren … nicht, nicht … funktioniert, funktioniert … kein, funktioniert … keine,
+    klappt … nicht, geht … nicht, gehen … nicht, greift … nicht, schlägt … fehl, schlagen … fehl, schlug … fehl,
+    fehlschlägt, fehlgeschlagen, scheitert, gescheitert, kaputt, streikt, spinnt
+  # A guide or an error message leads.
+  symptom: >-
+    what to do, what do i do, what should i do, what can i do, what now, won't, will not, does not, doesn't,
+    not starting, not booting, not responding, not arriving, not reachable, unreachable, not available,
+    stuck, hangs, died, crashed, faulted, aborts,
+    was tun, was nun, was jetzt, was mache ich, startet … nicht, starten … nicht, bootet … nicht, läuft … nicht, laufen … nicht,
+    kommt … nicht, kommen … nicht, reagiert … nicht, antwortet … nicht, lässt sich … nicht, lassen sich … nicht, nicht erreichbar,
+    nicht verfügbar, bricht … ab, hängt, hängen, ausgefallen, abgestürzt, defekt, defekte, defekten
+  # The reader wants steps, although the query is a question.
+  task: how to, how do i, how can i, how do you, how do we, how should i, wie kann ich, wie kann man, was muss ich
+  # The glossary leads if it has the term, and otherwise a lesson.
+  definition: >-
+    what is, what's, what are, what does, what do, meaning, definition, define, stand for,
+    was ist, was genau ist, was versteht man, was sind, was bedeutet, was bedeuten, was heißt, was macht, bedeutung, wofür steht
+  # A lesson or the glossary leads.
+  explanation: >-
+    ^what, why, ^which, ^where, when does, when should, when to, how does, how do, how is, how are, how full, how big, how large,
+    how fast, how safe, ^can i, ^can the, ^can a, ^can you, ^do, ^does, ^is, ^are, ^should, do i need, worth, vs, versus,
+    better, explain, explained, benefits, advantages, disadvantages,
+    ^was, warum, wieso, weshalb, wozu, wofür, ^welche, ^welcher, ^welches, ^welchen, ^wann, ^wo, wie funktioniert,
+    wie funktionieren, wie arbeitet, wie läuft, wie voll, wie groß, wie schnell, wie sicher, ^kann man, ^darf, ^ist, ^sind,
+    ^soll, ^sollte, ^braucht, brauche ich, braucht man, reicht, reichen, lohnt, sinnvoll, besser, erklärt, erklärung, vorteile, nachteile
+
 # Further terms for pages, by address. A guide's usually belong in its front matter.
 # A ticket's terms name its symptom, never a cause.
 pages:
@@ -136,11 +188,11 @@ pages:
     en: [flash cards, flashcards, quiz, quizzes, daily puzzle, practice questions, ready for the exam]
     de: [Karteikarten, Lernkarten, Quiz, Rätsel des Tages, Übungsfragen, Prüfungsvorbereitung]
   how-to/node-down/:
-    en: [emergency, VM does not start, VMs do not start, "node dead, VMs won’t start", dead node, hardware failure, "server or box won’t boot", cluster is down after a power outage, Connection timed out (595), Connection refused (595)]
-    de: [Notfall, VM startet nicht, VMs starten nicht, Hardwaredefekt, Server fährt oder kommt nicht mehr hoch, Cluster nach Stromausfall kaputt, Connection timed out (595), Connection refused (595), Verbindungsfehler 595]
+    en: [emergency, HA failed, failover failed, HA does not restart the VM on the other node, node does not boot, VM does not start, VMs do not start, "node dead, VMs won’t start", dead node, hardware failure, "server or box won’t boot", cluster is down after a power outage, Connection timed out (595), Connection refused (595)]
+    de: [Notfall, HA fehlgeschlagen, Failover fehlgeschlagen, Knoten bootet nicht, VM startet nicht, VMs starten nicht, Hardwaredefekt, Server fährt oder kommt nicht mehr hoch, Cluster nach Stromausfall kaputt, Connection timed out (595), Connection refused (595), Verbindungsfehler 595]
   how-to/rejoin-node/:
-    en: [node does not rejoin after being offline for days or weeks, Unable to get local IP address]
-    de: [Knoten war tagelang oder wochenlang offline, Knoten ist nicht mehr im Cluster sichtbar, Knoten kommt nicht mehr in den Cluster, Unable to get local IP address, beide Knoten sehen sich nicht mehr]
+    en: [node does not rejoin after being offline for days or weeks, Unable to get local IP address, network is down]
+    de: [Knoten war tagelang oder wochenlang offline, Knoten ist nicht mehr im Cluster sichtbar, Knoten kommt nicht mehr in den Cluster, Unable to get local IP address, beide Knoten sehen sich nicht mehr, Netzwerk ausgefallen]
   how-to/start-without-quorum/:
     en: [second node is switched off and no VM autostarts on the first, cannot write to /etc/pve]
     de: [zweiter Knoten ist ausgeschaltet und keine VM startet automatisch, "zweiter Knoten läuft nur bei Bedarf, um Strom zu sparen"]
@@ -148,11 +200,11 @@ pages:
     en: [remove an old server from the cluster, removed node is still in the GUI]
     de: [alten Server aus dem Cluster entfernen, entfernter Knoten steht noch in der GUI]
   how-to/repair-replication/:
-    en: [replication has stopped or no longer runs, has been modified since most recent snapshot]
-    de: [Replikation läuft nicht mehr, Replikation zum Zielknoten geht nicht mehr, has been modified since most recent snapshot]
+    en: [replication has stopped or no longer runs, has been modified since most recent snapshot, replication is slow]
+    de: [Replikation läuft nicht mehr, Replikation zum Zielknoten geht nicht mehr, has been modified since most recent snapshot, Replikation ist langsam]
   how-to/replace-data-disk/:
-    en: [Sufficient replicas exist for the pool to continue functioning in a degraded state, replace a ZFS disk]
-    de: [Sufficient replicas exist for the pool to continue functioning in a degraded state, ZFS-Festplatte tauschen]
+    en: [Sufficient replicas exist for the pool to continue functioning in a degraded state, replace a ZFS disk, mirror failed]
+    de: [Sufficient replicas exist for the pool to continue functioning in a degraded state, ZFS-Festplatte tauschen, Mirror defekt]
   how-to/unlock-guest/:
     en: &other-locks ['CT is locked (mounted, rollback, clone, create, disk)']
     de: *other-locks
@@ -166,14 +218,20 @@ pages:
     en: [must the disks of a mirror be the same size, two bigger disks for a mirror]
     de: [müssen die Disks eines Mirrors gleich groß sein, zwei größere Platten für den Mirror]
   how-to/add-node/:
-    en: [second node cannot join the cluster]
-    de: [zweiter Knoten kann dem Cluster nicht beitreten]
+    en: [second node cannot join the cluster, adding a node failed, reinstall a node, replace a broken server]
+    de: [zweiter Knoten kann dem Cluster nicht beitreten, Knoten hinzufügen fehlgeschlagen, Knoten neu installieren, defekten Server ersetzen]
   how-to/start-from-replica/:
     en: [get the VMs off a dead node]
     de: [VMs von einem toten Knoten holen]
+  how-to/set-up-alerts/:
+    en: ["no email arrives, email failed"]
+    de: ["keine Mail kommt an, Mailversand fehlgeschlagen"]
+  how-to/replace-boot-disk/:
+    en: [boot disk failed, rpool disk failed]
+    de: [Bootplatte defekt, Systemplatte defekt, Disk im rpool defekt]
   how-to/error-messages/:
-    en: ['dissolve, destroy or delete a cluster', 'leave the cluster, go back to standalone, make a node standalone again without reinstalling', undo pvecm create, live migration fails, "VM won’t migrate", error codes, remove a node and keep its VMs, Migrate button is greyed out or disabled]
-    de: ['Cluster auflösen, löschen oder rückgängig machen', 'Cluster verlassen, Knoten ohne Neuinstallation wieder als Standalone betreiben', Live-Migration schlägt fehl, Migration geht nicht, Fehlercodes, "Cluster auflösen, ohne die VMs zu verlieren", Schaltfläche Migrieren ist ausgegraut]
+    en: ['dissolve, destroy or delete a cluster', 'leave the cluster, go back to standalone, make a node standalone again without reinstalling', undo pvecm create, migration fails, live migration fails, "VM won’t migrate", error codes, remove a node and keep its VMs, Migrate button is greyed out or disabled]
+    de: ['Cluster auflösen, löschen oder rückgängig machen', 'Cluster verlassen, Knoten ohne Neuinstallation wieder als Standalone betreiben', Migration fehlgeschlagen, Live-Migration fehlgeschlagen, Migration geht nicht, Migration bricht ab, Fehlercodes, "Cluster auflösen, ohne die VMs zu verlieren", Schaltfläche Migrieren ist ausgegraut]
   how-to/error-messages/#waiting-for-quorum:
     en: [cluster join hangs]
     de: [Cluster-Beitritt hängt]
@@ -187,8 +245,8 @@ pages:
     en: [Corosync is unstable or has token timeouts during backups]
     de: [Corosync ist instabil oder hat Token-Timeouts während des Backups]
   how-to/error-messages/#no-web-interface:
-    en: [web interface or GUI is not reachable on port 8006]
-    de: [Weboberfläche auf Port 8006 nicht erreichbar]
+    en: [web interface or GUI is not reachable on port 8006, web GUI is down]
+    de: [Weboberfläche auf Port 8006 nicht erreichbar, Weboberfläche ausgefallen]
   how-to/error-messages/#login-failed:
     en: [cannot log in to the web interface any more, cannot log in while the other node is off]
     de: [kann mich nicht mehr an der Weboberfläche anmelden, Anmeldung fehlgeschlagen, "Login geht nicht, wenn der andere Knoten aus ist"]
@@ -217,8 +275,8 @@ pages:
     en: [not enough RAM to start a VM]
     de: [zu wenig RAM für den Start einer VM]
   how-to/error-messages/#shutdown-timeout:
-    en: [VM does not shut down, shutdown of a VM hangs]
-    de: [VM lässt sich nicht herunterfahren, VM fährt nicht herunter]
+    en: [VM does not shut down, shutdown of a VM hangs, VM does not stop]
+    de: [VM lässt sich nicht herunterfahren, VM fährt nicht herunter, VM geht nicht aus]
   how-to/error-messages/#local-cdrom:
     en: [migration fails with a mounted ISO, "can’t migrate local cdrom drive"]
     de: [Migration schlägt wegen eingelegtem ISO fehl, "can’t migrate local cdrom drive"]
@@ -238,8 +296,8 @@ pages:
     en: [cannot migrate a container with a bind mount]
     de: [Container mit Bind-Mount lässt sich nicht migrieren]
   how-to/error-messages/#no-snapshots:
-    en: [cannot take a snapshot of a VM or container, snapshot button is greyed out, bind mount point prevents snapshots]
-    de: [Snapshot einer VM oder eines Containers lässt sich nicht erstellen, Snapshot kann nicht erstellt werden, Snapshot ist ausgegraut, Bind-Mount verhindert Snapshots]
+    en: [cannot take a snapshot of a VM or container, snapshot button is greyed out, bind mount point prevents snapshots, snapshot failed]
+    de: [Snapshot einer VM oder eines Containers lässt sich nicht erstellen, Snapshot kann nicht erstellt werden, Snapshot ist ausgegraut, Bind-Mount verhindert Snapshots, Snapshot fehlgeschlagen]
   how-to/error-messages/#not-most-recent-snapshot:
     en: [cannot roll back to an older or earlier snapshot, rollback fails]
     de: [Rollback auf einen älteren oder früheren Snapshot geht nicht, Rollback schlägt fehl]
@@ -259,8 +317,8 @@ pages:
     en: [scrub found data errors that it cannot repair]
     de: [Scrub findet nicht reparierbare Datenfehler]
   how-to/error-messages/#storage-offline:
-    en: [NFS or SMB storage is offline or unreachable, "NAS is gone, and df or pvesm status hangs", node hangs after an NFS share has gone offline]
-    de: [NFS- oder SMB-Storage ist offline oder nicht erreichbar, "NAS ist weg, df oder pvesm status hängt", "Knoten hängt, weil die NFS-Freigabe weg ist"]
+    en: [NFS or SMB storage is offline or unreachable, "NAS is gone, and df or pvesm status hangs", node hangs after an NFS share has gone offline, storage is not available]
+    de: [NFS- oder SMB-Storage ist offline oder nicht erreichbar, "NAS ist weg, df oder pvesm status hängt", "Knoten hängt, weil die NFS-Freigabe weg ist", Storage ist nicht verfügbar]
   how-to/error-messages/#node-certificate:
     en: [certificate error after joining]
     de: [Zertifikatsfehler nach dem Beitritt]
@@ -349,32 +407,32 @@ pages:
     en: [migration aborted, cannot migrate VM, live migration failed]
     de: [migration aborted, VM lässt sich nicht migrieren, Live-Migration fehlgeschlagen]
   clustering/what-a-cluster-is/:
-    en: [create a cluster, add or join a node, pvecm create, pvecm add]
-    de: [Cluster erstellen, Knoten hinzufügen oder beitreten, pvecm create, pvecm add]
+    en: [create a cluster, add or join a node, pvecm create, pvecm add, benefits of a cluster, difference between a cluster and HA, what Corosync and pmxcfs do]
+    de: [Cluster erstellen, Knoten hinzufügen oder beitreten, pvecm create, pvecm add, Vorteile eines Clusters, Unterschied zwischen Cluster und HA, was Corosync und pmxcfs machen]
   clustering/central-management/:
-    en: [datacenter view, central management, cluster-wide or local settings]
-    de: [Rechenzentrum, zentrale Verwaltung, clusterweite oder lokale Einstellungen]
+    en: [datacenter view, central management, cluster-wide or local settings, what is stored in /etc/pve]
+    de: [Rechenzentrum, zentrale Verwaltung, clusterweite oder lokale Einstellungen, was in /etc/pve gespeichert ist]
   clustering/live-migration/:
-    en: [move a VM, move a running VM to another node, vMotion, CPU type and EVC, different or mixed CPUs in a cluster, migration is slow or never ends, VM crashes or hangs after a migration]
-    de: [VM verschieben, laufende VM auf einen anderen Knoten verschieben, vMotion, CPU-Typ und EVC, unterschiedliche oder verschiedene CPUs im Cluster, Migration ist langsam oder dauert ewig, VM stürzt nach der Migration ab oder hängt]
+    en: [move a VM, move a running VM to another node, vMotion, CPU type and EVC, different or mixed CPUs in a cluster, migration is slow or never ends, VM crashes or hangs after a migration, difference between live migration and HA or failover]
+    de: [VM verschieben, laufende VM auf einen anderen Knoten verschieben, vMotion, CPU-Typ und EVC, unterschiedliche oder verschiedene CPUs im Cluster, Migration ist langsam oder dauert ewig, VM stürzt nach der Migration ab oder hängt, Unterschied zwischen Live-Migration und HA oder Failover]
   clustering/quorum/:
-    en: [no quorum, split brain, how many nodes or votes]
-    de: [kein Quorum, Split-Brain, wie viele Knoten oder Stimmen]
+    en: [no quorum, split brain, how many nodes or votes, why three nodes, odd or even number of nodes, minimum number of nodes for HA, how many nodes may fail, majority, why /etc/pve is read-only]
+    de: [kein Quorum, Split-Brain, wie viele Knoten oder Stimmen, warum drei Knoten, ungerade oder gerade Anzahl von Knoten, wie viele Knoten mindestens für HA, wie viele Knoten dürfen ausfallen, Mehrheit, warum /etc/pve schreibgeschützt ist]
   dual-node/architecture/:
     en: [two-node cluster, 2 node HA without shared storage, are two servers enough for HA, pool must have the same name on both nodes, HA and failover with local storage]
     de: [Cluster mit zwei Knoten, 2-Node-HA ohne gemeinsamen Speicher, reichen zwei Server für HA, Pool muss auf beiden Knoten gleich heißen, HA und Failover mit lokalem Speicher]
   dual-node/networks/:
-    en: [how many network cards or ports, dedicated Corosync network, wiring plan, which firewall ports must be open between the nodes and the QDevice, separate NIC for Corosync]
-    de: [wie viele Netzwerkkarten oder Ports, eigenes Netz für Corosync, Verkabelung, welche Firewall-Ports müssen zwischen Knoten und QDevice offen sein, eigene Netzwerkkarte für Corosync]
+    en: [how many network cards or ports, dedicated Corosync network, wiring plan, which firewall ports must be open between the nodes and the QDevice, separate NIC for Corosync, "how fast the network must be: 1 or 10 Gbit, bandwidth for replication", how many Corosync links]
+    de: [wie viele Netzwerkkarten oder Ports, eigenes Netz für Corosync, Verkabelung, welche Firewall-Ports müssen zwischen Knoten und QDevice offen sein, eigene Netzwerkkarte für Corosync, "wie schnell das Netzwerk sein muss: 1 oder 10 Gbit, Bandbreite für die Replikation", wie viele Corosync-Links]
   dual-node/replication/:
-    en: [set up replication, schedule and interval, how much data is lost, how often to replicate, replication is no backup]
-    de: [Replizierung einrichten, Zeitplan und Intervall, wie viele Daten gehen verloren, wie oft replizieren, Replikation ersetzt kein Backup]
+    en: [set up replication, schedule and interval, how much data is lost, how often to replicate, replication is no backup, replicate to a NAS or to a server outside the cluster, pve-zsync, what pending means in pvesr status, difference between replication and backup, data loss with replication]
+    de: [Replizierung einrichten, Zeitplan und Intervall, wie viele Daten gehen verloren, wie oft replizieren, Replikation ersetzt kein Backup, Replikation auf ein NAS oder einen Server außerhalb des Clusters, pve-zsync, was pending in pvesr status bedeutet, Unterschied zwischen Replikation und Backup, Datenverlust bei der Replikation]
   dual-node/qdevice/:
-    en: [witness, third vote on a Raspberry Pi, "where to run the QDevice: NAS, backup server or VM", what happens when the QDevice fails]
-    de: [Witness, dritte Stimme auf einem Raspberry Pi, "wo das QDevice laufen darf: NAS, Backup-Server oder VM", "was passiert, wenn das QDevice ausfällt"]
+    en: [witness, third vote on a Raspberry Pi, "where to run the QDevice: NAS, backup server or VM", what happens when the QDevice fails, QDevice as a VM on one of the nodes]
+    de: [Witness, dritte Stimme auf einem Raspberry Pi, "wo das QDevice laufen darf: NAS, Backup-Server oder VM", "was passiert, wenn das QDevice ausfällt", QDevice als VM auf einem der Knoten]
   dual-node/fencing/:
-    en: [how long a failover takes, why a node reboots itself, watchdog reset, speed up or shorten the failover time, where the MTTR comes from, HA guest stuck in the state fence]
-    de: [wie lange ein Failover dauert, warum ein Knoten von selbst neu startet, Watchdog-Reset, Failover beschleunigen, Failover-Zeit oder Umschaltzeit verkürzen, woher die MTTR kommt, HA-Gast hängt im Zustand fence]
+    en: [how long a failover takes, why a node reboots itself, watchdog reset, speed up or shorten the failover time, where the MTTR comes from, HA guest stuck in the state fence, CRM and LRM, how long until a VM restarts after a crash]
+    de: [wie lange ein Failover dauert, warum ein Knoten von selbst neu startet, Watchdog-Reset, Failover beschleunigen, Failover-Zeit oder Umschaltzeit verkürzen, woher die MTTR kommt, HA-Gast hängt im Zustand fence, CRM und LRM, wie lange eine VM bei einem Ausfall weg ist]
   from-vmware/:
     en: [vMotion, vSAN, witness, DRS, load balancing, 'shared storage: SAN, NAS, iSCSI, NFS', import or migrate VMs from VMware]
     de: [vMotion, vSAN, Witness, DRS, Lastverteilung oder Load Balancing, 'gemeinsamer Speicher: SAN, NAS, iSCSI, NFS', VMs von VMware importieren oder migrieren]
@@ -388,8 +446,8 @@ pages:
     en: [set up HA, enable high availability for a VM, "HA groups are gone in Proxmox VE 9, node affinity rules", "turn off failback, nofailback"]
     de: [HA einrichten, HA für eine VM aktivieren, "HA-Gruppen fehlen in Proxmox VE 9, Node-Affinitätsregeln", "Failback abschalten, nofailback"]
   getting-started/arriving/:
-    en: [downtime and data loss, high availability at a glance, does HA help against ransomware]
-    de: [Ausfallzeit und Datenverlust, Hochverfügbarkeit im Überblick, Wiederanlaufzeit oder Wiederherstellungszeit, hilft HA gegen Ransomware]
+    en: [downtime and data loss, high availability at a glance, does HA help against ransomware, HA does not mean zero downtime]
+    de: [Ausfallzeit und Datenverlust, Hochverfügbarkeit im Überblick, Wiederanlaufzeit oder Wiederherstellungszeit, hilft HA gegen Ransomware, HA heißt nicht ohne Ausfallzeit]
   availability/formula/:
     en: [MTBF, MTTR, MTTF]
     de: [MTBF, MTTR, MTTF]
@@ -412,17 +470,29 @@ pages:
     en: [data loss on ZFS in a power outage or power failure, sync=disabled, ZFS write cache]
     de: [Datenverlust auf ZFS bei Stromausfall, sync=disabled, Schreibcache für ZFS]
   zfs/snapshots/:
-    en: [rollback to a snapshot]
-    de: [Rollback auf einen Snapshot]
+    en: [rollback to a snapshot, difference between a snapshot and a backup, how much space snapshots take up]
+    de: [Rollback auf einen Snapshot, Unterschied zwischen Snapshot und Backup, wie viel Platz Snapshots belegen]
   zfs-limits/usable-capacity/:
-    en: [mirror or RAIDZ for VMs, RAIDZ overhead]
-    de: [Mirror oder RAIDZ für VMs, RAIDZ-Overhead]
+    en: [mirror or RAIDZ for VMs, RAIDZ overhead, zpool list shows more space than zfs list, less space than expected, "RAIDZ1 or RAIDZ2: how many disks, and how many may fail"]
+    de: [Mirror oder RAIDZ für VMs, RAIDZ-Overhead, zpool list zeigt mehr Platz als zfs list, weniger Platz als erwartet, "RAIDZ1 oder RAIDZ2: wie viele Disks, und wie viele ausfallen dürfen"]
   zfs-limits/utilisation/:
     en: [thin provisioning, overprovisioning, discard and TRIM, space is not freed after deleting files, 80 per cent rule]
     de: [Thin Provisioning, Überprovisionierung, Discard und TRIM, Speicherplatz wird nach dem Löschen nicht freigegeben, 80-Prozent-Regel]
   zfs-limits/shrinking/:
     en: [remove a vdev, undo zpool add, convert RAIDZ1 to RAIDZ2 or to mirrors]
     de: [vdev entfernen, zpool add rückgängig machen, RAIDZ1 in RAIDZ2 oder Mirrors umwandeln]
+  live-demo/failure/:
+    en: [what happens when a node fails, what happens to the VMs when a node crashes, how HA works]
+    de: ["was passiert, wenn ein Knoten ausfällt", was mit den VMs beim Ausfall eines Knotens passiert, wie HA funktioniert]
+  zfs/basics/:
+    en: [difference between mirror and RAIDZ, what happens when a disk fails, RAID-10 or striped mirrors, difference between a zvol and a dataset, why ZFS, "vdev, pool and zvol", benefits of ZFS, which RAID level for VMs]
+    de: [Unterschied zwischen Mirror und RAIDZ, "was passiert, wenn eine Disk ausfällt", RAID-10 oder Striped Mirror, Unterschied zwischen Zvol und Dataset, warum ZFS, "vdev, Pool und Zvol", Vorteile von ZFS, welches RAID-Level für VMs]
+  zfs-limits/growing/:
+    en: [why a pool should stay below 80 per cent, whether a RAIDZ can grow by adding a single disk]
+    de: [warum ein Pool unter 80 Prozent bleiben soll, ob ein RAIDZ um eine einzelne Disk wachsen kann]
+  raid/silent-corruption/:
+    en: [bit rot]
+    de: [Bit Rot]
   tools/plan-a-cluster/:
     en: [sizing calculator, which hardware to buy, how much RAM and how many disks does a cluster need, architecture chooser, proposal for the manager]
     de: [Sizing-Rechner, welche Hardware kaufen, wie viel RAM und wie viele Disks braucht ein Cluster, Cluster dimensionieren, Vorschlag für die Geschäftsführung]
@@ -439,11 +509,11 @@ pages:
     en: [vdev removal check]
     de: [Entfernen eines vdevs prüfen]
   ceph/zfs-or-ceph/:
-    en: [Ceph or ZFS replication for three small nodes]
-    de: [Ceph oder ZFS-Replikation bei drei kleinen Knoten]
+    en: [Ceph or ZFS replication for three small nodes, how many nodes Ceph needs, difference between replication and shared storage]
+    de: [Ceph oder ZFS-Replikation bei drei kleinen Knoten, wie viele Knoten Ceph braucht, Unterschied zwischen Replikation und gemeinsamem Speicher]
   zfs/checksums/:
-    en: ["how often to scrub, scrub schedule"]
-    de: ["wie oft Scrub, Zeitplan für den Scrub"]
+    en: ["how often to scrub, scrub schedule", difference between scrub and resilver, "READ, WRITE and CKSUM in zpool status"]
+    de: ["wie oft Scrub, Zeitplan für den Scrub", Unterschied zwischen Scrub und Resilver, "READ, WRITE und CKSUM in zpool status"]
   presenter/:
     en: [presenting, PowerPoint]
     de: [Vortragen, PowerPoint]

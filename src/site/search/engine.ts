@@ -39,7 +39,7 @@ export function createSearch(index: SearchIndex): (query: string) => readonly Hi
   const vocabulary = createVocabulary(index);
   const wordIndex = createWordIndex(index, vocabulary);
   const { isName, subjectOf } = createSubjectFilter(vocabulary, index.incidentals);
-  const messages = createMessageReader(vocabulary, index.messageSigns);
+  const messages = createMessageReader(vocabulary, index.messageSigns, index.purposeSigns);
   const means =
     (written: string) =>
     ({ meaning }: Word): boolean =>
@@ -99,10 +99,9 @@ export function createSearch(index: SearchIndex): (query: string) => readonly Hi
     const form = messages.formOf(typed);
     const read = form === 'ending-only' ? vocabulary.words : messages.subjectWords;
     const quoted = quotations.map(vocabulary.words).filter(({ length }) => length > 0);
-    // To a reader, "replication exit code 255" means that replication failed.
-    const mayBeOwnWords = form === 'own-words' || form === 'maybe-printed';
-    const failure = mayBeOwnWords && messages.hasEnding(text) ? ' failed' : '';
-    const { words, incidental } = wordsOf(text + failure, volumeKinds, read);
+    const purpose = form === 'own-words' || form === 'maybe-printed' ? messages.purposeOf(text) : 'task';
+    // To a reader, "replication does not work" and "replication exit code 255" both mean that replication failed.
+    const { words, incidental } = wordsOf(purpose === 'failure' ? `${text} failed` : text, volumeKinds, read);
     const matches = matchesOf(words, form === 'own-words');
     const scored = [
       ...matches,
@@ -138,11 +137,8 @@ export function createSearch(index: SearchIndex): (query: string) => readonly Hi
         })
         .filter(({ inLabel }) => inLabel > 0)
         .sort((a, b) => b.inWholeLabel - a.inWholeLabel || b.inLabel - a.inLabel)[0]?.cause;
-    const ranked = rank(evidence, {
-      form,
-      isSingleWord: matches.length === 1,
-      asksToRemove: words.some(means('remove')),
-    });
+    const asksToRemove = words.some(means('remove'));
+    const ranked = rank(evidence, { form, purpose, asksToRemove, isSingleWord: matches.length === 1 });
     const isAnswered = ranked[0]?.isWeak === false;
     const isUnknownMessage = !isAnswered && (form === 'printed' || form === 'ending-only');
     const list = isUnknownMessage ? messageList.map((page) => ({ page, isWeak: true })) : [];

@@ -41,6 +41,11 @@ export interface Incidentals {
 /** Phrases that tell a program's message from a question. `content/search.yaml` explains each list. */
 export type MessageSigns = Readonly<Record<'endings' | 'diction' | 'trouble' | 'human', readonly string[]>>;
 
+/** What a reader may be after. If a query has the signs of several, the first counts. */
+export const PURPOSES = ['theory', 'failure', 'symptom', 'task', 'definition', 'explanation'] as const;
+export type Purpose = (typeof PURPOSES)[number];
+export type PurposeSigns = Readonly<Record<Purpose, readonly string[]>>;
+
 export interface SearchIndex {
   readonly lang: Lang;
   readonly pages: readonly SearchPage[];
@@ -49,6 +54,7 @@ export interface SearchIndex {
   readonly stopWords: readonly string[];
   readonly incidentals?: Incidentals;
   readonly messageSigns?: MessageSigns;
+  readonly purposeSigns?: PurposeSigns;
   /** The chapters of the admin guide, from the most specific to the most general. */
   readonly chapters?: readonly Chapter[];
 }

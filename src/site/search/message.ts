@@ -1,5 +1,5 @@
 /** Tells a program's message from a reader's words, and its subject from a stock ending like "Permission denied". */
-import type { MessageSigns } from './index-file.ts';
+import { type MessageSigns, PURPOSES, type Purpose, type PurposeSigns } from './index-file.ts';
 import { parseQuery, withoutValues } from './query.ts';
 import { isMeaningful, type Vocabulary, type Word } from './vocabulary.ts';
 
@@ -20,17 +20,22 @@ const PROGRAM_PUNCTUATION = /(?<!\p{L})['‘"][^\s'’"]+['’"]|\S: | - |\(\d+\
 /** An absolute path. It captures the first specific folder: "pve" in `/etc/pve/nodes`, and "dev" in `/dev/sdb`. */
 const PATH = /(?<![\w/])\/(?:(?:etc|var|run|usr|lib)\/)*([\w-]+)[\w./-]*/;
 
-/** Captures any of the phrases as whole words, with any punctuation: "failed exit code" finds "failed: exit code". */
+/** Captures any of the phrases as whole words. A space stands for any punctuation, and " … " for a few words. */
 function patternOf(phrases: readonly string[] = []): RegExp {
-  const choices = phrases.map((phrase) => phrase.replaceAll(' ', '\\W+').replaceAll("'", "['’]?"));
+  const choices = phrases.map((phrase) =>
+    phrase.replaceAll(' … ', ' (?:\\w+ ){0,6}').replaceAll(' ', '\\W+').replaceAll("'", "['’]?"),
+  );
   return new RegExp(`(?<![\\p{L}/-])(${choices.join('|') || '(?!)'})(?![\\p{L}/])`, 'iu');
 }
 
-export function createMessageReader(vocabulary: Vocabulary, signs?: MessageSigns) {
+export function createMessageReader(vocabulary: Vocabulary, signs?: MessageSigns, asking?: PurposeSigns) {
   const ending = patternOf(signs?.endings); // "got timeout"
   const programWording = patternOf(signs?.diction); // "unable to"
   const failureWord = patternOf(signs?.trouble); // "missing"
   const readerWord = patternOf(signs?.human); // "why"
+  const purposes = PURPOSES.map((name) => ({ name, pattern: patternOf(asking?.[name]) }));
+  const purposeOf = (text: string): Purpose =>
+    ending.test(text) ? 'failure' : (purposes.find(({ pattern }) => pattern.test(text))?.name ?? 'task');
 
   function formOf(query: string): QueryForm {
     if (ending.test(query) && !hasSubject(parseQuery(query).text)) return 'ending-only';
@@ -63,5 +68,5 @@ export function createMessageReader(vocabulary: Vocabulary, signs?: MessageSigns
     return hasSubject(withoutValues(label)) ? 'undecided' : 'different';
   }
 
-  return { formOf, subjectWords, compareFiles, hasEnding: (text: string) => ending.test(text) };
+  return { formOf, purposeOf, subjectWords, compareFiles };
 }

@@ -14,6 +14,8 @@ const VALUE = /[\d@]|\/.*\//;
 const VOLUME = /[\w./:-]{0,200}\b(?:vm|subvol|base|basevol)-\d+-([a-z]+)[\w@.-]*/g;
 /** Any other dataset of the system pool, or a snapshot of a dataset. */
 const DATASET = /(?<![\w./-])(?=rpool\/|[\w.-]+\/[\w./-]+@)[\w./-]+(?:@[\w.:-]*\w)?/g;
+/** Unlike other numbers, the one in "2 nodes" or "3-node cluster" belongs to the subject. */
+const NODE_COUNT = /(?<!\S)[23](?=[ -](?:node|host|server|knoten))/gi;
 const QUOTATION = /["„“«»]([^"„“”«»]+)["“”«»]|^['‘‚](.+)['’‘]$/gu;
 
 export interface Query {
@@ -33,7 +35,7 @@ export function parseQuery(input: string): Query {
   const typed = input.trim().slice(0, QUERY_LENGTH_MAX);
   const text = [QUOTED_NAME, VOLUME, DATASET].reduce(
     (rest, part) => rest.replaceAll(part, ' '),
-    withoutLogPrefixes(typed),
+    withoutLogPrefixes(typed).replaceAll(NODE_COUNT, (digit) => (digit === '2' ? 'two' : 'three')),
   );
   return {
     typed,

@@ -4,6 +4,7 @@ import { parse } from 'yaml';
 import { LANGUAGES, type Lang } from '../../i18n/language.ts';
 import { contentFile } from '../build/content-file.ts';
 import { currentLessonPage } from '../course/merged-lessons.ts';
+import { PURPOSES } from './index-file.ts';
 
 const FILE = 'content/search.yaml';
 
@@ -15,6 +16,7 @@ const schema = z.strictObject({
   kept: words,
   incidentals: z.strictObject({ names: words, events: words, prepositions: words }),
   messageSigns: z.strictObject({ endings: phrases, diction: phrases, trouble: phrases, human: phrases }),
+  purposeSigns: z.record(z.enum(PURPOSES), phrases),
   pages: z.record(z.string(), z.record(z.enum(LANGUAGES), z.array(z.string()))),
 });
 

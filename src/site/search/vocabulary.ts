@@ -46,7 +46,8 @@ function isTypo(typed: string, word: string, distance: number): boolean {
 }
 
 export function createVocabulary({ lang, synonyms, stopWords }: SearchIndex): Vocabulary {
-  const stemOf = STEMMERS[lang];
+  // "UPS" is no plural of "up".
+  const stemOf = (letters: string): string => (letters.length > 3 ? STEMMERS[lang](letters) : letters);
   const stops = new Set(stopWords.map(plain));
   const meanings = new Map(
     synonyms.flatMap((group, index) => group.map((one) => [stemOf(plain(one)), `~${index}`] as const)),

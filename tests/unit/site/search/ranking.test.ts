@@ -10,7 +10,7 @@ const search = createSearch({
   lang: 'en',
   synonyms: [
     ['node', 'host'],
-    ['remove', 'delete'],
+    ['remove', 'delete', 'delnode'],
     ['failed', 'dead'],
   ],
   stopWords: 'a all be from is no not of on out the this to with'.split(' '),
@@ -142,6 +142,53 @@ describe('the first hit', () => {
 
   it('does not take a short stem for the beginning of another word', () => {
     expect(find('failed').map((hit) => hit.page.path)).toEqual(['recover']);
+  });
+});
+
+describe('the purpose of a query', () => {
+  const find = createSearch({
+    lang: 'en',
+    synonyms: [['two', 'zwei']],
+    stopWords: 'a an does from happens how if is my not of the to what why work'.split(' '),
+    purposeSigns: {
+      theory: ['what happens'],
+      failure: ['not … work', 'fails'],
+      symptom: ['does not'],
+      task: ['how to'],
+      definition: ['what is'],
+      explanation: ['why', '^does'],
+    },
+    pages: [
+      page('repair', 'guide', 'Repair replication', 'Use an odd number of jobs.', ['replication failed']),
+      page('recover', 'guide', 'Recover guests', 'Act soon.', [
+        'migrate the last running VM from a failed node',
+      ]),
+      page('copies', 'lesson', 'Replication', 'An odd job is no large number.', ['runs that fail']),
+      page('pair', 'lesson', 'Two nodes', 'They need a witness.'),
+      page('server', 'lesson', 'Nodes', 'Nodes run guests.'),
+      page('entry', 'term', 'replication', 'A copy at intervals.'),
+      page('drill', 'drill', 'Replication fails', 'Replication has failed.'),
+    ],
+  });
+
+  it.each([
+    ['what is replication', 'entry'],
+    ['why replication', 'copies'],
+    ['what happens if replication fails', 'copies'],
+    ['replication does not work', 'repair'],
+    ['why does replication not seem to work', 'repair'],
+    ['replication fails', 'repair'],
+    ['how to repair replication', 'repair'],
+    ['why 2 nodes', 'pair'],
+  ])('makes "%s" lead to %s', (query, path) => {
+    expect(find(query)[0]?.page.path).toBe(path);
+  });
+
+  it.each([
+    ['why an odd number of jobs', 'repair'],
+    ['migration fails', 'recover'],
+  ])('makes a guide that only has the words of "%s" a partial match', (query, guide) => {
+    expect(find(query).find((hit) => hit.page.path === guide)?.isWeak).toBe(true);
   });
 });
 
