@@ -1,5 +1,5 @@
 title: Vier Fehler vergleichen
-intro: Der Simulator aus der Lektion kennt weitere Szenarien mit den Nummern F1 bis F11. Vier davon spielen Sie auf Single Node, Dual Node und Ceph durch und vergleichen Ausfallzeit und Datenverlust.
+intro: Der Simulator kennt elf Szenarien mit den Nummern F1 bis F11. Vier davon spielen Sie auf Single Node, Dual Node und Ceph durch und vergleichen Ausfallzeit und Datenverlust.
 onHardware: "Proben Sie einmal im Jahr in einem Wartungsfenster einen Stromausfall: Sichern und replizieren Sie alle Gäste, ziehen Sie den Stecker, messen Sie die Ausfallzeit und sehen Sie nach, welche Daten fehlen. Prüfen Sie regelmäßig `pvesr status`, damit eine stehende Replikation auffällt."
 steps:
   master:

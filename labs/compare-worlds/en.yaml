@@ -1,5 +1,5 @@
 title: Compare four faults
-intro: The lesson’s simulator has more scenarios, numbered F1 to F11. Run four of them on a single node, a dual node and Ceph, and compare downtime and data loss.
+intro: The simulator has eleven scenarios, numbered F1 to F11. Run four of them on a single node, a dual node and Ceph, and compare downtime and data loss.
 onHardware: "Rehearse a power cut once a year in a maintenance window: back up and replicate all guests, pull the plug, time the outage and check for lost data. Check `pvesr status` regularly, so that stalled replication does not go unnoticed."
 steps:
   master:

@@ -1,5 +1,5 @@
 title: Das Write Hole nachrechnen
-intro: Sie rechnen das Write Hole aus der Lektion mit echter XOR-Parität nach. Ein RAID-5-Stripe enthält die Bytes D1 = {d1}, D2 = {d2} und D3 = {d3}. Das 0x kennzeichnet eine Hexadezimalzahl. Antworten Sie in dieser Form oder dezimal.
+intro: Das Beispiel der Lektion nimmt eine Summe als Parität. Echtes RAID-5 nutzt XOR und hat dasselbe Write Hole. Ihr Stripe enthält die Bytes D1 = {d1}, D2 = {d2} und D3 = {d3}. Das 0x kennzeichnet eine Hexadezimalzahl. Antworten Sie in dieser Form oder dezimal.
 onHardware: Ein RAID-Controller schließt das Write Hole mit einem batteriegepufferten Cache. Prüfen Sie den Zustand seiner Batterie.
 steps:
   parity:

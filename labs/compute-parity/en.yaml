@@ -1,5 +1,5 @@
 title: Work through the write hole
-intro: Work through the lesson’s write hole with real XOR parity. A RAID-5 stripe holds the bytes D1 = {d1}, D2 = {d2} and D3 = {d3}. The prefix 0x marks a hexadecimal number. Answer in that form or in decimal.
+intro: The lesson’s example uses a sum as its parity. Real RAID-5 uses XOR, and has the same write hole. Your stripe holds the bytes D1 = {d1}, D2 = {d2} and D3 = {d3}. The prefix 0x marks a hexadecimal number. Answer in that form or in decimal.
 onHardware: A RAID controller closes the write hole with a battery-backed cache. Check the state of its battery.
 steps:
   parity:

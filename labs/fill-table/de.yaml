@@ -1,5 +1,5 @@
 title: Ausfallzeiten pro Quartal berechnen
-intro: Die Tabelle des Vortrags nennt die Ausfallzeit pro Jahr, doch der Vertrag Ihres Kunden misst sie pro Quartal. Rechnen Sie die Tabelle für ein Quartal mit {quarter} h neu.
+intro: Die vier Verfügbarkeitsklassen begrenzen die Ausfallzeit pro Jahr, doch der Vertrag Ihres Kunden misst sie pro Quartal. Berechnen Sie die Grenzen für ein Quartal mit {quarter} h.
 onHardware: Fragen Sie bei jeder zugesagten Verfügbarkeit, über welchen Zeitraum sie gemessen wird und ob Wartung als Ausfallzeit zählt.
 steps:
   table:

@@ -1,5 +1,5 @@
 title: Calculate downtime per quarter
-intro: The talk’s table gives the downtime per year, but your customer’s contract measures it per quarter. Work out the table again for a quarter, which has {quarter} h.
+intro: The four availability classes limit the downtime per year, but your customer’s contract measures it per quarter. Work out the limits for a quarter, which has {quarter} h.
 onHardware: Whenever somebody promises an availability, ask over what period it is measured, and whether maintenance counts as downtime.
 steps:
   table:

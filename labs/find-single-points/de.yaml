@@ -1,5 +1,5 @@
 title: Die letzten Single Points of Failure finden
-intro: „Kein SPoF“ gilt nur für die Server, also prüfen Sie den Rest dieses Dual Node. PMX1 und PMX2 haben gespiegelte Disks, je zwei Netzteile, Replikation und HA. Beide hängen an einem Switch und einer unterbrechungsfreien Stromversorgung (USV). Das QDevice läuft als VM auf PMX1.
+intro: Ein Single Point of Failure (SPoF) ist ein Teil, dessen Ausfall den Dienst stoppt. Suchen Sie solche Teile in diesem Dual Node. PMX1 und PMX2 haben gespiegelte Disks, je zwei Netzteile, Replikation und HA. Beide hängen an einem Switch und einer unterbrechungsfreien Stromversorgung (USV). Das QDevice läuft als VM auf PMX1.
 onHardware: Verfolgen Sie im Rack jedes Kabel bis zur Wand. Sein Ausfall kann einen Node abstürzen lassen, also sichern und replizieren Sie zuerst alle Gäste. Ziehen Sie dann in einem Wartungsfenster ein Kabel nach dem anderen.
 steps:
   built:

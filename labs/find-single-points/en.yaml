@@ -1,5 +1,5 @@
 title: Find the last single points of failure
-intro: “No SPoF” holds only for the servers, so check the rest of this dual node. PMX1 and PMX2 have mirrored disks, two power supplies each, replication and HA. They share one switch and one uninterruptible power supply (UPS). The QDevice runs as a VM on PMX1.
+intro: A single point of failure (SPoF) is a part that stops the service when it fails. Find those of this dual node. PMX1 and PMX2 have mirrored disks, two power supplies each, replication and HA. They share one switch and one uninterruptible power supply (UPS). The QDevice runs as a VM on PMX1.
 onHardware: Trace every cable in the rack to the wall. Pulling one can crash a node, so back up and replicate all guests first. Then unplug each one in turn in a maintenance window.
 steps:
   built:

@@ -4,7 +4,7 @@ onHardware: Ihre eigene Kette ist länger, denn auch Strom, Kühlung, DNS und Ze
 steps:
   chain:
     title: Die Kette berechnen
-    task: Berechnen Sie die Verfügbarkeit des ganzen Dienstes auf zwei Nachkommastellen. Sie können auch das Blockdiagramm auf dieser Seite nutzen, wenn Sie seine Blöcke anpassen.
+    task: Berechnen Sie die Verfügbarkeit des ganzen Dienstes auf zwei Nachkommastellen. Das Blockdiagramm zeigt zunächst die Kette des Shops. Passen Sie seine Blöcke an, um Ihr Ergebnis zu prüfen.
     hints:
       - "Multiplizieren Sie alle vier Verfügbarkeiten: 0,995 · 0,9995 · …"
     questions:

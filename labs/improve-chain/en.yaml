@@ -4,7 +4,7 @@ onHardware: Your own chain is longer, because it includes power, cooling, DNS an
 steps:
   chain:
     title: Calculate the chain
-    task: Calculate the availability of the whole service to two decimals. You can also use the block diagram on this page, if you change its blocks to match.
+    task: Calculate the availability of the whole service to two decimals. The block diagram starts with the shop’s chain. Change its blocks to check your result.
     hints:
       - "Multiply all four availabilities: 0.995 · 0.9995 · …"
     questions:

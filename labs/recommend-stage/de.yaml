@@ -1,10 +1,10 @@
 title: Eine Ausbaustufe empfehlen
-intro: In der Lektion haben zwei Grenzwerte entschieden, welche Ausbaustufe ein Betrieb braucht. Jetzt wählen Sie für drei andere Kunden und begründen eine Empfehlung.
+intro: Zwei Grenzwerte entscheiden, welche Ausbaustufe ein Betrieb braucht. Wählen Sie für drei Kunden und begründen Sie eine Empfehlung.
 onHardware: Lassen Sie sich RTO und RPO schriftlich geben, und zwar von der Person, die die Kosten eines Ausfalls verantwortet.
 steps:
   match:
     title: Die Stufen zuordnen
-    task: Wählen Sie für jeden Kunden die einfachste Stufe, die seine maximale Ausfallzeit (RTO) und seinen maximalen Datenverlust (RPO) einhält.
+    task: Wählen Sie für jeden Kunden die einfachste Stufe, die seine Grenzen für Ausfallzeit (RTO) und Datenverlust (RPO) einhält.
     hints:
       - Sollen keine Daten verloren gehen, brauchen alle Nodes einen gemeinsamen Storage, der jede bestätigte Änderung hat. Ein Wiederanlauf in Minuten braucht mindestens zwei Nodes.
     questions:

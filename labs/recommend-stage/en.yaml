@@ -1,5 +1,5 @@
 title: Recommend an architecture
-intro: In the lesson, two limits decided which architecture the factory needs. Now choose for three other customers, and justify one recommendation.
+intro: Two limits decide which architecture a business needs. Choose for three customers, and justify one recommendation.
 onHardware: Get the RTO and RPO in writing, from the person who would bear the cost of an outage.
 steps:
   match:
