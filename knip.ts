@@ -29,6 +29,7 @@ const entry = [
   'src/site/components/Guide{Step,Cases}.astro',
   'src/site/route-data.ts',
   'src/site/routes/*.{ts,astro}',
+  'src/site/labs/PaperDesk.astro',
   'src/site/client/{reached-directive,island-renderer}.ts',
   'src/site/embed/{frame,host}.ts',
   'src/site/forwarding/script.ts',

@@ -127,6 +127,17 @@ test('the HTML of every lab has its first step and its buttons, in both language
     }
 });
 
+test('every paper lab shows a figure or tool beside its question, on the first screen', async ({ page }) => {
+  test.slow();
+  for (const { id } of LABS.de.filter(({ start }) => !start)) {
+    await page.goto(`/${labSlug(id)}/`);
+    const picture = page.locator('.lab-tool astro-island:not([ssr]) :is(.widget-stage, .live-stages)');
+    await expect(picture, id).toBeInViewport({ ratio: 0.5, ...PATIENT });
+    await expect(page.locator('.question :is(input, select)').last(), id).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('.lab-tool [data-phase="still"]'), `${id} hides its result`).toHaveCount(0);
+  }
+});
+
 // German has the longer texts.
 for (const [at, { lab, kinds }] of hardestOfEachKind(LABS.de).entries()) {
   test(`${lab.id} (${kinds.join(', ')}) fits the screen at its first step and breaks no rule`, async ({

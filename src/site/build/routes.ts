@@ -4,47 +4,26 @@
  */
 import type { AstroIntegration } from 'astro';
 
+/** The file below `src/site/` that answers each address. */
+const ROUTES = {
+  '/404': 'routes/404.astro',
+  '/[...locale]/questions/[file].json': 'routes/questions.ts',
+  '/[...locale]/paper-labs.json': 'routes/paper-labs.ts',
+  '/[...locale]/demo-steps/[version]/[file].bin': 'routes/demo-steps.ts',
+  '/[...locale]/outline.json': 'routes/outline.ts',
+  '/[...locale]/offline': 'routes/offline.astro',
+  '/[...locale]/first-hour': 'routes/first-hour.astro',
+  '/[...locale]/labs/[lab]': 'routes/lab.astro',
+  '/[...locale]/labs/[paperLab]': 'labs/PaperDesk.astro',
+};
+
 export function siteRoutes(): AstroIntegration {
   return {
     name: 'quorate-routes',
     hooks: {
       'astro:config:setup': ({ injectRoute }) => {
-        injectRoute({ pattern: '/404', entrypoint: './src/site/routes/404.astro', prerender: true });
-        injectRoute({
-          pattern: '/[...locale]/questions/[file].json',
-          entrypoint: './src/site/routes/questions.ts',
-          prerender: true,
-        });
-        injectRoute({
-          pattern: '/[...locale]/paper-labs.json',
-          entrypoint: './src/site/routes/paper-labs.ts',
-          prerender: true,
-        });
-        injectRoute({
-          pattern: '/[...locale]/demo-steps/[version]/[file].bin',
-          entrypoint: './src/site/routes/demo-steps.ts',
-          prerender: true,
-        });
-        injectRoute({
-          pattern: '/[...locale]/outline.json',
-          entrypoint: './src/site/routes/outline.ts',
-          prerender: true,
-        });
-        injectRoute({
-          pattern: '/[...locale]/offline',
-          entrypoint: './src/site/routes/offline.astro',
-          prerender: true,
-        });
-        injectRoute({
-          pattern: '/[...locale]/first-hour',
-          entrypoint: './src/site/routes/first-hour.astro',
-          prerender: true,
-        });
-        injectRoute({
-          pattern: '/[...locale]/labs/[lab]',
-          entrypoint: './src/site/routes/lab.astro',
-          prerender: true,
-        });
+        for (const [pattern, file] of Object.entries(ROUTES))
+          injectRoute({ pattern, entrypoint: `./src/site/${file}`, prerender: true });
       },
     },
   };

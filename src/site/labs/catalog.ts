@@ -9,7 +9,8 @@ import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { type CourseLesson, LESSON_PAGES, lessonSlug } from '../course/course-map.ts';
 import { currentLessonId } from '../course/merged-lessons.ts';
 import { BUILD_A_CLUSTER_ID, DUAL_NODE_ID, guideOf, isLessonLab, labSlug } from '../exercises/catalog.ts';
-import { CATALOG, labName, loadExercise } from '../exercises/index.ts';
+import { CATALOG, labIds, labName, loadExercise } from '../exercises/index.ts';
+import { ROUTE_LOCALES } from '../lang.ts';
 import { OVERVIEW_SLUG } from '../navigation/sections.ts';
 
 /** A lesson's labs. Those that have the id of a lesson merged into it come last, with that lesson's page. */
@@ -38,6 +39,19 @@ export const LESSON_LABS = LESSON_PAGES.flatMap(({ module, lesson }) =>
 export const GUIDE_LABS: readonly string[] = CATALOG.filter(
   (entry) => guideOf(entry) || entry.id === DUAL_NODE_ID,
 ).map(({ id }) => id);
+
+/** The pages of the labs with a cluster, or of those without, by the route's parameter. The first hour has its own route. */
+export async function labRoutes(parameter: 'lab' | 'paperLab') {
+  const labs = await Promise.all(labIds.map((id) => loadExercise(id)));
+  return labs
+    .filter(({ id, start }) => id !== BUILD_A_CLUSTER_ID && parameter === (start ? 'lab' : 'paperLab'))
+    .flatMap(({ id }) =>
+      ROUTE_LOCALES.map(({ lang, locale }) => ({
+        params: { locale, [parameter]: labName(id) },
+        props: { lang, id },
+      })),
+    );
+}
 
 export function labPath(lang: Lang, id: string): string {
   return pagePath(lang, labSlug(id));

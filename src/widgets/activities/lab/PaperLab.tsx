@@ -47,6 +47,13 @@ function PaperLab({ name, ...props }: Props) {
   const step = steps[progress.step];
   const { hints = [], questions = [] } = step ?? {};
   const question = questions.find((one) => !progress.answered.includes(one.id));
+  // A step's result is shorter than its task, and could end up above a phone's screen.
+  const acceptAnswer: typeof answer = (...given) => {
+    answer(...given);
+    requestAnimationFrame(() =>
+      document.querySelector('.guide-result')?.scrollIntoView({ block: 'nearest' }),
+    );
+  };
   const revealAnswer = (): void => {
     countHelp('solutions');
     setRevealed(question);
@@ -77,7 +84,7 @@ function PaperLab({ name, ...props }: Props) {
               id={`${name}-${step.id}`}
               answered={progress.answered}
               revealed={revealed === question ? question?.id : undefined}
-              onRight={answer}
+              onRight={acceptAnswer}
               onWrong={() => countHelp('retries')}
             />
             <Hints hints={hints} shown={progress.hints} />

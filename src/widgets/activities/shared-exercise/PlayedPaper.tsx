@@ -1,5 +1,5 @@
 /** Runs a shared or assigned exercise that needs no cluster, using the task pane of the pen-and-paper labs. */
-import { useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
 import PaperLab from '../lab/PaperLab.tsx';
 import type { ExercisePageContext } from './page-context.ts';
 import type { PaperExercise } from './paper.ts';
@@ -16,8 +16,13 @@ export function PlayedPaper({
   const { lang, attempt, back } = setting;
   const { title, tool, ...lab } = paper;
   const store = useMemo(() => new StepsStore(attempt, paper), []);
+  useLayoutEffect(() => {
+    const pane = document.querySelector(`.lab-tool[data-tool="${tool}"]`);
+    pane?.removeAttribute('hidden');
+    return () => pane?.setAttribute('hidden', '');
+  }, [tool]);
   return (
-    <div class="played-paper" data-tool={tool}>
+    <div class="played-paper">
       <a href={back.href}>← {back.label}</a>
       <h2>{title}</h2>
       <Note setting={setting} />

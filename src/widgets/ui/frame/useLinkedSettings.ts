@@ -12,7 +12,7 @@ export interface SettingsCodec<Settings> {
   readonly id: string;
   /** The default settings, shown in print, slides, tools and embeds. A link's settings are applied on top of them. */
   readonly initial: Settings;
-  /** The healthy state that a lesson shows instead of `initial`, until the reader changes something. */
+  /** The healthy state that a lesson or lab shows instead of `initial`, until the reader changes something. */
   readonly opening?: Settings;
   readonly shortForm?: ShortForm;
   encode(settings: Settings): Fields;
@@ -29,7 +29,7 @@ interface BoundField<Value> {
 /**
  * Where the current settings came from:
  * - `still`: the defaults that the build rendered
- * - `opening`: the healthy state with which a lesson opens the widget
+ * - `opening`: the healthy state with which a lesson or lab opens the widget
  * - `changed`: the reader's own input
  * - `linked`: the URL
  */
@@ -65,7 +65,7 @@ export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): Lin
   const isPrinting = usePrinting();
 
   const restoreDefaults = () => {
-    const opening = 'lessonPage' in document.documentElement.dataset ? codec.opening : undefined;
+    const opening = document.querySelector('[data-lesson-page], .lab-tool') ? codec.opening : undefined;
     setSettings(opening ?? codec.initial);
     setPhase(opening === undefined ? 'still' : 'opening');
   };

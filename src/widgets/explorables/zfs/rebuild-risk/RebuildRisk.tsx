@@ -144,8 +144,9 @@ function Curve({ view: { text, setup, rebuild, values } }: Props) {
   );
 }
 
-function RebuildRisk() {
-  const linked = useLinkedSettings<RebuildSettings>(codec);
+/** `array` replaces values of the healthy array with which the widget opens. */
+function RebuildRisk({ array }: { readonly array?: Partial<RebuildSettings> }) {
+  const linked = useLinkedSettings<RebuildSettings>({ ...codec, opening: { ...codec.opening, ...array } });
   const setup = linked.settings;
   const view = viewOf(useLang(), setup);
   const { text, rebuild, values } = view;
