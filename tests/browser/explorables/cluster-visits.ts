@@ -22,7 +22,7 @@ export const CLUSTER_VISITS: Record<string, Visit> = {
     [press('1 minute'), press('Cut off PMX1'), key('slider', 'Lock timeout', 'Home')],
     /For 30\ss, the VM runs twice and writes conflicting data/,
   ),
-  'failover-mttr': embedded([key('checkbox', 'PMX1 is the master')], /Use 230\ss in the calculator/),
+  'failover-mttr': embedded([key('checkbox', 'PMX1 is the HA master')], /Use 230\ss in the calculator/),
   replication: inLesson(
     [press('Crash PMX1 during a run'), key('slider', 'Failed runs', 'End'), key('slider', 'Crash at', 'End')],
     /of data are lost/,

@@ -16,7 +16,7 @@ test('a lesson lets the reader guess and cause the damage; print, embed and link
   ];
   const widget = await openWidget(page, lesson, id);
   const height = async () => (await widget.boundingBox())?.height;
-  await expect(widget).toContainText('Both disks hold the same');
+  await expect(widget).toContainText('Both disks store the balance');
   const opened = await height();
 
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
@@ -48,7 +48,7 @@ test('a result is announced once, after the input pauses', async ({ page }) => {
 
 test('the downtime of a failover goes into the calculator', async ({ page }) => {
   const widget = await openWidget(page, '/en/dual-node/fencing/#failover-mttr', 'failover-mttr');
-  await widget.getByRole('checkbox', { name: 'PMX1 is the master' }).check();
+  await widget.getByRole('checkbox', { name: 'PMX1 is the HA master' }).check();
   await widget.getByRole('link', { name: /Use 230\ss in the calculator/ }).click();
   const calculator = await waitForWidget(page, 'calculator');
   await expect(calculator.getByRole('textbox', { name: /MTTR/ })).toHaveValue(/^230/);

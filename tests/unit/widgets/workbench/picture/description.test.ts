@@ -149,7 +149,7 @@ describe('the description', () => {
     expect(said()).toEqual([
       'zeuge provides a vote to the cluster.',
       'PMX1 has quorum: 3 of 3 votes, 2 needed.',
-      'PMX1 has not yet noticed that the connection to PMX2 is gone.',
+      'PMX1 has not yet noticed that it can no longer reach PMX2.',
       'PMX2 has no power.',
     ]);
     wait(30_000);

@@ -88,7 +88,7 @@ describe('a failover in the cluster picture', () => {
     }
     expect(seconds().lost).toBe(130);
     expect([...sentences].join()).toMatch(
-      /connection to PMX1 is gone.*waits to see if PMX1 comes back.*s left.*Fencing.*s left.*booting on PMX2/,
+      /no longer reach PMX1.*waits to see if PMX1 comes back.*s left.*Fencing.*s left.*booting on PMX2/,
     );
     expect([...sentences].join()).not.toMatch(/lock|master|[{}]/);
     expect(view().nodes.map(({ guests }) => guests)).toMatchObject([
