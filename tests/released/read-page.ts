@@ -46,12 +46,13 @@ export function readSettings(): string[] {
     .flatMap((setting) => setting?.replace(/\s/g, '') || []);
 }
 
-/** Two answers of "A node is down" quote what the reader sees, and their samples name them differently. */
-const REWORDED_ANSWERS: Readonly<Record<string, string>> = {
+/** Labels that their samples name differently: two answers of "A node is down", and a part, which has no number. */
+const REWORDED_LABELS: Readonly<Record<string, string>> = {
   'Without quorum': 'No quorum or Quorate: No',
   'With HA': 'started, fence or recovery, on the failed node',
+  '3. ZFS': 'ZFS',
 };
 
 /** A sample's settings as `readSettings` returns them. */
 export const wantedSettings = (settings: readonly string[] = []) =>
-  settings.map((one) => squeeze(REWORDED_ANSWERS[one] ?? one));
+  settings.map((one) => squeeze(REWORDED_LABELS[one] ?? one));

@@ -29,7 +29,7 @@ import { adoptParts, writeAnchor } from '../../../src/widgets/ui/frame/address.t
 import { parseFragment } from '../../../src/widgets/ui/frame/fragment.ts';
 import { localBackend } from '../../../src/widgets/ui/progress/backend.ts';
 import { progressStore } from '../../../src/widgets/ui/progress/store.ts';
-import { readSettings, readText, squeeze } from '../../released/read-page.ts';
+import { readSettings, readText, squeeze, wantedSettings } from '../../released/read-page.ts';
 import { madeAt, pathOf } from '../../released/samples.ts';
 import { OPENED } from './opened.ts';
 import { LOADING, serveQuestions } from './questions.ts';
@@ -109,7 +109,7 @@ test.each(OPENED.pages)('$name', async (sample) => {
     // A part's quiz used to be chosen with a radio button. Now the open quiz has the part's name.
     const openQuiz = squeeze(document.querySelector('.quiz')?.getAttribute('aria-label') ?? '');
     expect([...readSettings(), openQuiz]).toEqual(
-      expect.arrayContaining([...settings, ...answer.flatMap((one) => one.split('|'))].map(squeeze)),
+      expect.arrayContaining(wantedSettings([...settings, ...answer.flatMap((one) => one.split('|'))])),
     );
     for (const count of counts) expect(readText()).toMatch(new RegExp(count.replace('/', ' (of|von) ')));
     if (verdict) expect(document.querySelector('[data-verdict]').dataset.verdict).toBe(verdict);
