@@ -5,15 +5,13 @@ import { Cable } from '../../../widgets/ui/drawings/cast/Cable.tsx';
 import { Disk, Order } from '../../../widgets/ui/drawings/cast/Disk.tsx';
 import type { Box, Route } from '../../../widgets/ui/drawings/cast/geometry.ts';
 import { Badge, Label } from '../../../widgets/ui/drawings/cast/Label.tsx';
-import { NetworkSwitch, Server, type ServerState } from '../../../widgets/ui/drawings/cast/Server.tsx';
+import { NetworkSwitch, Server } from '../../../widgets/ui/drawings/cast/Server.tsx';
 import { EmptyLot, Shop } from '../../../widgets/ui/drawings/cast/Shop.tsx';
 import { useLang } from '../../../widgets/ui/frame/lang.ts';
 import { type Layout, WIDTHS } from '../../../widgets/ui/live-figure/figure.ts';
 import { figureTexts } from '../figure-texts.ts';
 import { Still } from '../live/Still.tsx';
 
-/** How many copies must be reachable: the default of a pool’s `min_size`. */
-const MIN_SIZE = 2;
 const TOP = 44;
 const SWITCH = { y: 12, width: 72 };
 const DISK_HEIGHT = 72;
@@ -57,10 +55,10 @@ function uplinkOf(layout: Layout, at: number): Route {
 }
 
 /** A folded map, which is what a monitor keeps, with its name. */
-function Monitor({ layout, isOff }: { readonly layout: Layout; readonly isOff: boolean }) {
+function Monitor({ layout }: { readonly layout: Layout }) {
   const isWide = layout === 'wide';
   return (
-    <At {...PLANS[layout].monitor} opacity={isOff ? 0.65 : 1}>
+    <At {...PLANS[layout].monitor}>
       <At x={isWide ? 0 : -22} y={0} scale={isWide ? 1 : 0.6}>
         <g stroke="var(--cable)" stroke-width={1.8}>
           <path d="M-21-13l14-5l14 5l14-5v31l-14 5l-14-5l-14 5z" fill="var(--panel)" />
@@ -102,51 +100,41 @@ function Storage({ layout }: { readonly layout: Layout }) {
   );
 }
 
-interface Props {
-  /** How many nodes have failed, from the right. */
-  readonly down: number;
-}
-
-export function CephCluster({ down }: Props) {
+export function CephCluster() {
   const text = figureTexts(useLang());
-  const alive = POOL_SIZE - down;
-  const isBlocked = alive < MIN_SIZE;
-  const toneWhileServing = down === 0 ? 'healthy' : 'degraded';
-  const tone = isBlocked ? 'blocked' : toneWhileServing;
-  const liveState: ServerState = isBlocked ? 'blocked' : 'on';
-  const values = { alive, copies: POOL_SIZE, needed: MIN_SIZE };
+  const values = { copies: POOL_SIZE };
   const draw = (layout: Layout) => {
     const { shopX, disks } = PLANS[layout];
-    const nodes = NODES.map((node, at) => ({ ...node, at, box: serverOf(layout, at), isOff: at >= alive }));
+    const nodes = NODES.map((node, at) => ({ ...node, at, box: serverOf(layout, at) }));
     return (
       <>
         <NetworkSwitch x={WIDTHS[layout] / 2} {...SWITCH} />
-        {nodes.map(({ name, at, box, isOff }) => (
+        {nodes.map(({ name, at, box }) => (
           <g key={name}>
             <Cable route={uplinkOf(layout, at)} plugs={at === 1 ? 'start' : 'both'} />
-            <Server {...box} name={name} state={isOff ? 'off' : liveState}>
-              {at === 0 && <Shop x={shopX} y={42} open={1} tone={isBlocked ? 'blocked' : undefined} />}
+            <Server {...box} name={name}>
+              {at === 0 && <Shop x={shopX} y={42} open={1} />}
               {at > 0 && <EmptyLot x={shopX} y={42} />}
-              <Monitor layout={layout} isOff={isOff} />
+              <Monitor layout={layout} />
             </Server>
           </g>
         ))}
         <Storage layout={layout} />
-        {nodes.map(({ name, at, box, isOff, copyOn }) => (
+        {nodes.map(({ name, at, box, copyOn }) => (
           <At key={name} x={box.x} y={box.y}>
             {disks.map((disk, slot) => (
-              <Disk key={slot} {...disk} label={`osd.${2 * at + slot}`} state={isOff ? 'missing' : 'present'}>
-                {slot === copyOn && !isOff && <Order x={disk.width / 2} y={51} number={1} />}
+              <Disk key={slot} {...disk} label={`osd.${2 * at + slot}`}>
+                {slot === copyOn && <Order x={disk.width / 2} y={51} number={1} />}
               </Disk>
             ))}
           </At>
         ))}
-        <Badge x={WIDTHS[layout] / 2} y={HEIGHTS[layout] - 25} tone={tone}>
-          {text(`ceph.${tone}`, values)}
+        <Badge x={WIDTHS[layout] / 2} y={HEIGHTS[layout] - 25} tone="healthy">
+          {text('ceph.healthy', values)}
         </Badge>
       </>
     );
   };
-  const description = `${text('ceph.desc', values)} ${text(`ceph.${tone}Desc`, values)}`;
+  const description = `${text('ceph.desc', values)} ${text('ceph.healthyDesc')}`;
   return <Still heights={HEIGHTS} description={description} draw={draw} />;
 }
