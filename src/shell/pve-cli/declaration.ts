@@ -92,6 +92,14 @@ export function stringOption(name: string, description: string): OptionDeclarati
   return { name, type: 'string', description };
 }
 
+/** The `--delete` option of the commands that change settings. */
+export const deleteOption: OptionDeclaration = {
+  name: 'delete',
+  type: 'string',
+  isList: true,
+  description: 'Settings to remove, separated by commas.',
+};
+
 /** Creates a validator for an enumeration, with the upstream schema's error message. */
 export function enumValidator(words: readonly string[]): (value: string) => string | undefined {
   return (value) => valueError({ type: 'string', choices: words }, value);

@@ -8,7 +8,12 @@ import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
 import { groupSections, requireGroups } from '../../api/ha-rules.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
+import {
+  type CommandDeclaration,
+  deleteOption,
+  type OptionDeclaration,
+  type Parameters,
+} from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -113,16 +118,7 @@ export const groupCommands: readonly CommandDeclaration[] = [
     words: ['groupset'],
     implementedBy: API_MODULE,
     arguments: [groupArgument],
-    options: [
-      ...SETTINGS,
-      NODES_OPTION,
-      {
-        name: 'delete',
-        type: 'string',
-        isList: true,
-        description: 'Settings to remove, separated by commas.',
-      },
-    ],
+    options: [...SETTINGS, NODES_OPTION, deleteOption],
     description: 'Change the settings of an HA group.',
     run: (process, parameters) => catchPveError(process, () => set(process, parameters)),
   },

@@ -5,7 +5,12 @@ import { hasQuorum } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
 import { areGroupsMigrated } from '../../api/ha-rules.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import { type CommandDeclaration, enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
+import {
+  type CommandDeclaration,
+  deleteOption,
+  enumValidator,
+  type OptionDeclaration,
+} from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -152,15 +157,7 @@ export const resourceCommands: readonly CommandDeclaration[] = [
     words: ['set'],
     implementedBy: API_MODULE,
     arguments: [{ ...sidArgument, candidates: knownSids }],
-    options: [
-      ...RESOURCE_OPTIONS,
-      {
-        name: 'delete',
-        type: 'string',
-        isList: true,
-        description: 'Settings to remove, separated by commas.',
-      },
-    ],
+    options: [...RESOURCE_OPTIONS, deleteOption],
     description: 'Change the settings of an HA resource.',
     run: (process, { text }) => catchPveError(process, () => set(process, text.sid ?? '', settingsOf(text))),
   },

@@ -6,7 +6,7 @@ import { readGroups, readRules } from '../../../simulator/ha/rules/parse.ts';
 import type { DroppedRule, Group, Rule } from '../../../simulator/ha/rules/types.ts';
 import { readSections, type Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { clusterNodes } from '../../pve-cli/cluster-nodes.ts';
-import { enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
+import { deleteOption, enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 import { knownSids } from './resource-config.ts';
@@ -95,11 +95,7 @@ export const ADD_OPTIONS: readonly OptionDeclaration[] = [
   ...FURTHER_OPTIONS,
 ];
 
-export const SET_OPTIONS: readonly OptionDeclaration[] = [
-  resourcesOption,
-  ...FURTHER_OPTIONS,
-  { name: 'delete', type: 'string', isList: true, description: 'Settings to remove, separated by commas.' },
-];
+export const SET_OPTIONS: readonly OptionDeclaration[] = [resourcesOption, ...FURTHER_OPTIONS, deleteOption];
 
 function textOf({ ctx, host }: HostContext, path: string): string {
   return readText(ctx.world, host, path) ?? '';

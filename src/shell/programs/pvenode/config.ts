@@ -6,6 +6,7 @@ import { propertyString, REQUIRED_TEXT, TEXT } from '../../../simulator/settings
 import { splitList } from '../../../simulator/settings/values.ts';
 import {
   type CommandDeclaration,
+  deleteOption,
   enumValidator,
   type OptionDeclaration,
   optionNames,
@@ -107,15 +108,7 @@ export const configCommands: readonly CommandDeclaration[] = [
     words: ['config', 'set'],
     implementedBy: API_MODULE,
     arguments: [],
-    options: [
-      ...SETTINGS,
-      {
-        name: 'delete',
-        type: 'string',
-        isList: true,
-        description: 'Settings to remove, separated by commas.',
-      },
-    ],
+    options: [...SETTINGS, deleteOption],
     description: 'Change the settings of this node.',
     run: (process, parameters) => catchPveError(process, () => syncProgram(() => set(process, parameters))),
   },

@@ -7,7 +7,12 @@ import { waitForDelivery } from '../../cluster-wait.ts';
 import { readFile, writeFile } from '../../files.ts';
 import { expandNames } from '../../not-simulated.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
-import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
+import {
+  type CommandDeclaration,
+  deleteOption,
+  type OptionDeclaration,
+  type Parameters,
+} from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { strerror } from '../../strerror.ts';
@@ -48,7 +53,7 @@ export const setClusterOptions: CommandDeclaration = {
     { ...CRS, ...propertyString({ ha }), until: '7.4' },
     { ...CRS, ...propertyString({ ha, 'ha-rebalance-on-start': OFF }), since: '7.4', until: '9' },
     { ...CRS, since: '9' },
-    { name: 'delete', type: 'string', isList: true, description: 'Settings to remove, separated by commas.' },
+    deleteOption,
     option('ha', 'What happens to HA resources when their node shuts down, such as shutdown_policy=migrate.'),
     option('mac_prefix', 'Prefix for the MAC addresses that are generated for guests.'),
     option(

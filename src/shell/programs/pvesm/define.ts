@@ -15,7 +15,12 @@ import { mountpointOf } from '../../../simulator/zfs/dataset/effective.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
-import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
+import {
+  type CommandDeclaration,
+  deleteOption,
+  enumValidator,
+  type Parameters,
+} from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -195,12 +200,7 @@ export const defineCommands: readonly CommandDeclaration[] = [
     options: [
       ...DEFINITION_OPTIONS.filter(({ name }) => !FIXED.includes(name)),
       unsimulatedOption('digest'),
-      {
-        name: 'delete',
-        type: 'string',
-        isList: true,
-        description: 'Settings to remove, separated by commas.',
-      },
+      deleteOption,
     ],
     description: 'Change the settings of a storage.',
     run: (process, parameters) => catchPveError(process, () => set(process, parameters)),

@@ -5,7 +5,7 @@ import type { ReplicationJob } from '../../../simulator/replication/types.ts';
 import { replicatedVolumes } from '../../../simulator/replication/volumes.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
-import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
+import { type CommandDeclaration, deleteOption } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 import { jobArgument, settingOptions, withReplicationLock } from './arguments.ts';
@@ -156,15 +156,7 @@ export const changeCommands: readonly CommandDeclaration[] = [
     words: ['update'],
     implementedBy: 'PVE::API2::ReplicationConfig',
     arguments: [jobArgument],
-    options: [
-      ...settingOptions,
-      {
-        name: 'delete',
-        type: 'string',
-        isList: true,
-        description: 'Settings to remove, separated by commas.',
-      },
-    ],
+    options: [...settingOptions, deleteOption],
     description: 'Change the settings of a replication job.',
     run: (process, { text }) =>
       catchPveError(process, () => withReplicationLock(process, () => update(process, text.id ?? '', text))),

@@ -13,7 +13,7 @@ import { applyPending, type VmChange, withPending } from '../../../simulator/gue
 import { readProperties } from '../../../simulator/settings/property-string.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
-import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
+import { type CommandDeclaration, deleteOption } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import { awaitLock } from '../../pve-cli/file-lock.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
@@ -165,7 +165,7 @@ export const setCommand: CommandDeclaration = {
   arguments: [vmidArgument],
   options: [
     ...settingOptions,
-    { name: 'delete', type: 'string', isList: true, description: 'Settings to remove, separated by commas.' },
+    deleteOption,
     digestOption,
     {
       name: 'force',

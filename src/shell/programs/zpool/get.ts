@@ -15,14 +15,9 @@ import { jsonText, outputVersion } from '../openzfs/json.ts';
 import { jsonProperty } from '../openzfs/property-json.ts';
 import { valueText } from '../openzfs/value-text.ts';
 import { allPoolColumns, poolColumnValue, readPoolColumns } from './pool-columns.ts';
-import { jsonPool, jsonVdev } from './pool-json.ts';
+import { JSON_OPTIONS, jsonPool, jsonVdev } from './pool-json.ts';
 
 const FIELDS: readonly Field[] = ['name', 'property', 'value', 'source'];
-const JSON_OPTIONS = [
-  { name: 'json', key: 'j' },
-  { name: 'json-int', key: 'json-int' },
-  { name: 'json-pool-key-guid', key: 'json-pool-key-guid' },
-];
 
 function printRows(
   call: Invocation,

@@ -13,7 +13,7 @@ import { checkTimestamp, timestampLine } from '../openzfs/timestamp.ts';
 import { valueText } from '../openzfs/value-text.ts';
 import { vdevRows } from './list-text.ts';
 import { allPoolColumns, poolColumnValue, readPoolColumns } from './pool-columns.ts';
-import { jsonPool } from './pool-json.ts';
+import { JSON_OPTIONS, jsonPool } from './pool-json.ts';
 import { jsonVdevList } from './vdev-json.ts';
 import { labelFor, nameWidth } from './vdev-label.ts';
 import { statsSections } from './vdev-stats.ts';
@@ -127,11 +127,7 @@ export const list: Subcommand = {
   options: {
     short: 'gjHLo:pPT:v',
     reportsMissingValue: true,
-    long: [
-      { name: 'json', key: 'j' },
-      { name: 'json-int', key: 'json-int' },
-      { name: 'json-pool-key-guid', key: 'json-pool-key-guid' },
-    ],
+    long: JSON_OPTIONS,
   },
   operands: ['pool'],
   run: listPools,

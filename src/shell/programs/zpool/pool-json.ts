@@ -9,6 +9,13 @@ import type { Invocation } from '../openzfs/invocation.ts';
 import type { Json } from '../openzfs/json.ts';
 import { jsonNumber } from '../openzfs/property-json.ts';
 
+/** The long options with which `zpool get` and `zpool list` print JSON. */
+export const JSON_OPTIONS = [
+  { name: 'json', key: 'j' },
+  { name: 'json-int', key: 'json-int' },
+  { name: 'json-pool-key-guid', key: 'json-pool-key-guid' },
+];
+
 /** The transaction group in which a new pool's configuration is written. */
 const CONFIG_TXG = '4';
 /** The pool version that denotes feature flags, and the newest file system version. */
