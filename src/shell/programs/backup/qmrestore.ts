@@ -3,7 +3,6 @@
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError } from '../../pve-cli/errors.ts';
 import { singleCommandProgram } from '../../pve-cli/tool.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
@@ -61,11 +60,7 @@ const command: CommandDeclaration = {
     unsimulatedOption('live-restore'),
   ],
   description: 'Restore a VM from a backup.',
-  run: (process, parameters) =>
-    catchPveError(process, () => {
-      const { vmid = '', pool } = parameters.text;
-      return createInPool(process, vmid, pool, () => run(process, parameters));
-    }),
+  run: createInPool('vmid', run),
 };
 
 export const qmrestore: Program = singleCommandProgram('qmrestore', command, {

@@ -3,8 +3,8 @@
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import { userConfigOf } from '../../access/rows.ts';
 import { formatUserConfig, USER_CFG } from '../../access/user-config.ts';
-import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { fail } from '../../pve-cli/errors.ts';
+import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 
 export const poolOption: OptionDeclaration = {
@@ -25,20 +25,22 @@ function join({ ctx, host }: Process, vmid: string, name: string): void {
 }
 
 /**
- * Creates a guest with `make` and adds it to the pool, if one is given.
- * @throws PveError if the pool does not exist
+ * Returns the `run` of a command that creates a guest with `make` and adds it to the pool, if one is given. It fails
+ * if the pool does not exist.
  */
-export function* createInPool(
-  process: Process,
-  vmid: string,
-  pool: string | undefined,
-  make: () => ProgramRun,
-): ProgramRun {
-  const { pools } = userConfigOf(process.ctx.world, process.host);
-  if (pool !== undefined && !pools[pool]) {
-    fail(`403 Permission check failed (pool '${pool}' does not exist)`);
-  }
-  const exitCode = yield* make();
-  if (exitCode === 0 && pool !== undefined) join(process, vmid, pool);
-  return exitCode;
+export function createInPool(
+  idParameter: 'vmid' | 'newid',
+  make: (process: Process, parameters: Parameters) => ProgramRun,
+): CommandDeclaration['run'] {
+  return (process, parameters) =>
+    catchPveError(process, function* () {
+      const { [idParameter]: vmid = '', pool } = parameters.text;
+      const { pools } = userConfigOf(process.ctx.world, process.host);
+      if (pool !== undefined && !pools[pool]) {
+        fail(`403 Permission check failed (pool '${pool}' does not exist)`);
+      }
+      const exitCode = yield* make(process, parameters);
+      if (exitCode === 0 && pool !== undefined) join(process, vmid, pool);
+      return exitCode;
+    });
 }

@@ -15,7 +15,7 @@ import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { type CommandDeclaration, type Parameters, stringOption } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import { awaitLock } from '../../pve-cli/file-lock.ts';
 import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
@@ -162,9 +162,5 @@ export const cloneCommand: CommandDeclaration = {
     { ...storageArgument, description: 'Storage for the volumes of a full clone.' },
   ],
   description: 'Clone a container or a container template.',
-  run: (process, parameters) =>
-    catchPveError(process, () => {
-      const { newid = '', pool } = parameters.text;
-      return createInPool(process, newid, pool, () => clone(process, parameters));
-    }),
+  run: createInPool('newid', clone),
 };

@@ -21,7 +21,7 @@ import { waitForDelivery } from '../../cluster-wait.ts';
 import { readFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
+import { fail, PveError } from '../../pve-cli/errors.ts';
 import { holdLock } from '../../pve-cli/file-lock.ts';
 import { ignoredOption, unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
@@ -256,9 +256,5 @@ export const createCommand: CommandDeclaration = {
   ],
   options: containerOptions('create', CREATE_ONLY_OPTIONS),
   description: 'Create a container from a template.',
-  run: (process, parameters) =>
-    catchPveError(process, () => {
-      const { vmid = '', pool } = parameters.text;
-      return createInPool(process, vmid, pool, () => create(process, parameters));
-    }),
+  run: createInPool('vmid', create),
 };

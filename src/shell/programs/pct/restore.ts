@@ -11,7 +11,7 @@ import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, failParameter, PveError } from '../../pve-cli/errors.ts';
+import { fail, failParameter, PveError } from '../../pve-cli/errors.ts';
 import { holdLock } from '../../pve-cli/file-lock.ts';
 import { ignoredOption, unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
@@ -184,9 +184,5 @@ export const restoreCommand: CommandDeclaration = {
     { name: 'unique', type: 'boolean', description: 'Give the network devices new random MAC addresses.' },
   ]),
   description: 'Restore a container from a backup.',
-  run: (process, parameters) =>
-    catchPveError(process, () => {
-      const { vmid = '', pool } = parameters.text;
-      return createInPool(process, vmid, pool, () => restore(process, parameters));
-    }),
+  run: createInPool('vmid', restore),
 };

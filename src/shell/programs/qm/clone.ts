@@ -17,7 +17,7 @@ import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { type CommandDeclaration, type Parameters, stringOption } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { fail } from '../../pve-cli/errors.ts';
 import { valueOrFail } from '../../pve-cli/storage-result.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
@@ -157,9 +157,5 @@ export const cloneCommand: CommandDeclaration = {
     unsimulatedOption('target'),
   ],
   description: 'Clone a VM or a VM template.',
-  run: (process, parameters) =>
-    catchPveError(process, () => {
-      const { newid = '', pool } = parameters.text;
-      return createInPool(process, newid, pool, () => clone(process, parameters));
-    }),
+  run: createInPool('newid', clone),
 };

@@ -6,7 +6,7 @@ import { configLock } from '../../../simulator/guests/locks.ts';
 import { completeVm } from '../../../simulator/guests/new-vm.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
+import { fail, PveError } from '../../pve-cli/errors.ts';
 import { holdLock } from '../../pve-cli/file-lock.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
@@ -86,9 +86,5 @@ export const createCommand: CommandDeclaration = {
     ...RESTORE.map((name) => unsimulatedOption(name)),
   ],
   description: 'Create a VM.',
-  run: (process, parameters) =>
-    catchPveError(process, () => {
-      const { vmid = '', pool } = parameters.text;
-      return createInPool(process, vmid, pool, () => create(process, parameters));
-    }),
+  run: createInPool('vmid', create),
 };

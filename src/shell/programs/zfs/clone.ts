@@ -9,7 +9,7 @@ import { logHistory } from '../openzfs/history.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { missingParents, poolForNewDataset } from './new-name.ts';
 import { DATASETS, FILESYSTEM_OR_VOLUME, openDatasetOrExit } from './open-dataset.ts';
-import { type Assignments, addAssignment } from './property-arguments.ts';
+import { type Assignments, assignTo } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';
 
 function sourceAndTarget(call: Invocation, operands: readonly string[]): readonly [string, string] {
@@ -28,11 +28,7 @@ function makeParents(call: Invocation, name: string, isWanted: boolean): void {
 
 function clone(call: Invocation): number {
   const props: Assignments = new Map();
-  const given = call.options({
-    o: (value) => {
-      if (!addAssignment(call, props, value)) call.end(1);
-    },
-  });
+  const given = call.options({ o: assignTo(call, props) });
   const [source, target] = sourceAndTarget(call, given.operands);
   const { dataset } = openDatasetOrExit(call, source, ['snapshot']);
   const pool = poolForNewDataset(call, target);

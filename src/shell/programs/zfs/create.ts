@@ -14,7 +14,7 @@ import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { openPool } from '../openzfs/open-pool.ts';
 import { askForEncryption } from './new-encryption.ts';
 import { missingParents, poolForNewDataset } from './new-name.ts';
-import { type Assignments, addAssignment } from './property-arguments.ts';
+import { type Assignments, assignTo } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';
 
 function takeSize(call: Invocation, props: Assignments, property: string, what: string, value: string): void {
@@ -29,9 +29,7 @@ function* create(call: Invocation): ProgramRun {
     {
       V: (value) => takeSize(call, props, 'volsize', 'volume', value),
       b: (value) => takeSize(call, props, 'volblocksize', 'volume block', value),
-      o: (value) => {
-        if (!addAssignment(call, props, value)) call.end(1);
-      },
+      o: assignTo(call, props),
     },
     { missing: 'missing size argument' },
   );

@@ -18,7 +18,7 @@ import { walkDatasets } from './dataset-walk.ts';
 import { askForKey, encryptionRefusalText } from './key-material.ts';
 import { keyRefusalText, loadOneKey } from './load-key.ts';
 import { FILESYSTEM_OR_VOLUME, findDatasetOrReport, lookUpDataset } from './open-dataset.ts';
-import { type Assignments, addAssignment } from './property-arguments.ts';
+import { type Assignments, assignTo } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';
 
 /** The exit status that results from `return (-1)` in C. */
@@ -126,11 +126,7 @@ function* takeNewKey(
 
 function* changeKey(call: Invocation): ProgramRun {
   const props: Assignments = new Map();
-  const given = call.options({
-    o: (value) => {
-      if (!addAssignment(call, props, value)) call.end(1);
-    },
-  });
+  const given = call.options({ o: assignTo(call, props) });
   if (given.has('i') && props.size > 0) call.usage('Properties not allowed for inheriting');
   const [name, ...more] = given.operands;
   if (name === undefined) call.usage('Missing dataset argument');

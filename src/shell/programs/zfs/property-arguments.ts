@@ -20,6 +20,11 @@ export function addAssignment(call: Invocation, props: Assignments, word: string
   return true;
 }
 
+/** Returns the handler of `-o`, which ends the command if an assignment is refused. */
+export const assignTo = (call: Invocation, props: Assignments) => (word: string) => {
+  if (!addAssignment(call, props, word)) call.end(1);
+};
+
 /** Adds a `receive -x` property, whose value in the stream is ignored. */
 export function addExclusion(
   call: Invocation,

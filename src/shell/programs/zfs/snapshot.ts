@@ -14,15 +14,11 @@ import {
   lookUpDataset,
   openDatasetOrExit,
 } from './open-dataset.ts';
-import { type Assignments, addAssignment } from './property-arguments.ts';
+import { type Assignments, assignTo } from './property-arguments.ts';
 
 function snapshot(call: Invocation): number {
   const props: Assignments = new Map();
-  const given = call.options({
-    o: (value) => {
-      if (!addAssignment(call, props, value)) call.end(1);
-    },
-  });
+  const given = call.options({ o: assignTo(call, props) });
   if (given.operands.length === 0) call.usage('missing snapshot argument');
   for (const name of given.operands) {
     const at = name.indexOf('@');
