@@ -1,6 +1,7 @@
 /** The debrief of a drill: the judge's verdict, what is left to do, downtime, data loss and the clues that were found. */
 import { shellDefinition } from '../../shell/on-demand.ts';
 import '../../simulator/all-rules.ts';
+import { memoizeWeakly } from '../../simulator/kernel/memoize.ts';
 import { importedPools } from '../../simulator/zfs/pool-state.ts';
 import { runSync } from '../base/task.ts';
 import type { Goal, World } from '../exercise/exercise.ts';
@@ -56,23 +57,17 @@ export function dataErrorsOf({ nodes }: Incident, world: World): Debrief['dataEr
     .filter(({ count }) => count > 0);
 }
 
-const baselines = new WeakMap<Incident, Baseline>();
-
 /**
  * Builds and caches the baseline against which work on an incident is judged. All of the shell's programs must be
  * loaded.
  */
-export function ticketBaseline(incident: Incident): Baseline {
-  const known = baselines.get(incident);
-  if (known) return known;
+export const ticketBaseline = memoizeWeakly((incident: Incident): Baseline => {
   const { world } = runSync(buildStart(incident.start, { define: shellDefinition }));
   const harms = incident.harms.filter(({ isUnavoidable }) => !isUnavoidable);
   const wording = { lang: incident.exercise.lang, sentences: incident.sentences };
   const removals = [...TICKET_REMOVALS, ...backupRemovals(incident.exercise.backups)];
-  const baseline = new Baseline(world, [incident.step], harms, wording, removals);
-  baselines.set(incident, baseline);
-  return baseline;
-}
+  return new Baseline(world, [incident.step], harms, wording, removals);
+});
 
 /** Judges the learner's work and builds the debrief. `entries` are the inputs that led to `world`. */
 export function debriefOf(incident: Incident, world: World, entries: RunState['entries']): Debrief {

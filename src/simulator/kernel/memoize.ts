@@ -31,6 +31,18 @@ export function memoize<T extends object, Q = string>(compute: (key: Q) => T, si
   return Object.assign(lookup, { prime });
 }
 
+/** Memoises a function of an immutable object. A result is kept for as long as its object. */
+export function memoizeWeakly<Q extends object, T>(compute: (key: Q) => T): (key: Q) => T {
+  const results = new WeakMap<Q, T>();
+  return (key) => {
+    const cached = results.get(key);
+    if (cached !== undefined) return cached;
+    const value = compute(key);
+    results.set(key, value);
+    return value;
+  };
+}
+
 /**
  * Memoises a function that builds a string, so that it returns the same instance each time. That speeds up repeated
  * lookups by the string.

@@ -1,4 +1,6 @@
 /** Finding blocks of the dedup table by their content (`ddt_lookup()`). */
+
+import { memoizeWeakly } from '../../kernel/memoize.ts';
 import { sliceContent } from '../../os/files/content.ts';
 import type { Pool } from '../types.ts';
 import type { BlockRun, StoredObject } from './types.ts';
@@ -28,12 +30,8 @@ export function blockKey(
 
 type Keys = ReadonlyMap<string, BlockRun>;
 
-const cache = new WeakMap<StoredObject, Keys>();
-
 /** An object's deduplicated blocks by key. Empty for a dirty object, whose content no longer matches its blocks. */
-function keysOf(object: StoredObject): Keys {
-  const found = cache.get(object);
-  if (found) return found;
+const keysOf = memoizeWeakly((object: StoredObject): Keys => {
   const keys = new Map<string, BlockRun>();
   const runs = object.dirty.length > 0 ? [] : object.runs.filter(({ shared }) => shared === 'dedup');
   for (const run of runs) {
@@ -41,9 +39,8 @@ function keysOf(object: StoredObject): Keys {
       keys.set(blockKey(object, id, run), blockOf(run, id));
     }
   }
-  cache.set(object, keys);
   return keys;
-}
+});
 
 /** The table while a transaction group is written: what is on disk, and what has been written since. */
 export class DedupTable {

@@ -1,5 +1,6 @@
 /** Finds the directory tables (microzap) that have changed and calculates their size. */
 
+import { memoizeWeakly } from '../../kernel/memoize.ts';
 import { parentOf } from '../dataset/tree-change.ts';
 import { roundUp } from '../space/rounding.ts';
 import type { MetadataBlock } from './metadata-blocks.ts';
@@ -15,20 +16,15 @@ const EMBEDDED_BYTES = 112;
 
 type Names = ReadonlyMap<string, readonly string[]>;
 
-const cache = new WeakMap<ObjectTree['objects'], Names>();
-
 /** Entries of each directory by its path, each as `name id`. */
-export function entriesOf(objects: ObjectTree['objects']): Names {
-  const found = cache.get(objects);
-  if (found) return found;
+export const entriesOf = memoizeWeakly((objects: ObjectTree['objects']): Names => {
   const names = new Map<string, string[]>();
   for (const [path, { kind }] of Object.entries(objects)) if (kind === 'directory') names.set(path, []);
   for (const [path, { id }] of Object.entries(objects)) {
     if (path !== '') names.get(parentOf(path))?.push(`${path.slice(path.lastIndexOf('/') + 1)} ${id}`);
   }
-  cache.set(objects, names);
   return names;
-}
+});
 
 function tableOf(entries: readonly string[], isEncrypted: boolean): MetadataBlock | undefined {
   const compressedBytes = entries.reduce<number>(

@@ -1,4 +1,6 @@
 /** The planner's search states and the keys that identify equivalent ones. */
+
+import { memoizeWeakly } from '../../kernel/memoize.ts';
 import { layoutKeyword } from './format.ts';
 import type { PlanDisk, PlanVdev, VdevPurpose, WantedVdev } from './task.ts';
 
@@ -24,16 +26,10 @@ export function shapeKey(vdev: WantedVdev): string {
   return `${purposeOf(vdev)} ${layoutKeyword(vdev.layout)} ${vdev.sizes.toSorted((a, b) => a - b).join(',')}`;
 }
 
-/** The cache for `vdevKey`. Vdevs are immutable and mostly shared between states. */
-const vdevKeys = new WeakMap<PlanVdev, string>();
-
-export function vdevKey(vdev: PlanVdev): string {
-  const known = vdevKeys.get(vdev);
-  if (known !== undefined) return known;
-  const key = shapeKey({ ...vdev, sizes: diskSizes(vdev.disks) });
-  vdevKeys.set(vdev, key);
-  return key;
-}
+/** Cached, because vdevs are immutable and mostly shared between states. */
+export const vdevKey = memoizeWeakly((vdev: PlanVdev): string =>
+  shapeKey({ ...vdev, sizes: diskSizes(vdev.disks) }),
+);
 
 /** A key for the layout, treating disks of equal size and vdevs of equal shape as interchangeable. */
 export function poolKey({ vdevs }: Pick<PlanState, 'vdevs'>): string {

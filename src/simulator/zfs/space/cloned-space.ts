@@ -1,4 +1,6 @@
 /** How much space is shared by cloned blocks (the block reference table, `brt_get_*()`). */
+
+import { memoizeWeakly } from '../../kernel/memoize.ts';
 import type { BlockRun } from '../blocks/types.ts';
 import type { PoolContent } from '../types.ts';
 import type { Range } from '../vdev/types.ts';
@@ -91,9 +93,8 @@ function clonedOn(ownedRanges: readonly OwnedRange[]): ClonedSpace {
   return space;
 }
 
-const cache = new WeakMap<PoolContent, ClonedSpace>();
-
-function compute(content: PoolContent): ClonedSpace {
+/** Returns the pool's totals, cached per content object. */
+export const clonedSpace = memoizeWeakly((content: PoolContent): ClonedSpace => {
   const ownedRanges = ownedRangesOf(content);
   if (!ownedRanges.some(({ isClone }) => isClone)) return NONE;
   const vdevs = [...new Set(ownedRanges.map(({ vdev }) => vdev))];
@@ -103,11 +104,4 @@ function compute(content: PoolContent): ClonedSpace {
       usedBytes: a.usedBytes + b.usedBytes,
       savedBytes: a.savedBytes + b.savedBytes,
     }));
-}
-
-/** Returns the pool's totals, cached per content object. */
-export function clonedSpace(content: PoolContent): ClonedSpace {
-  const found = cache.get(content) ?? compute(content);
-  cache.set(content, found);
-  return found;
-}
+});

@@ -1,4 +1,6 @@
 /** Space used by a dataset's head and snapshots, shared and unique. */
+
+import { memoizeWeakly } from '../../kernel/memoize.ts';
 import type { BlockRun, ObjectTree, StoredObject } from '../blocks/types.ts';
 import type { Dataset, Snapshot } from '../dataset-types.ts';
 import { lengthOf, subtractRanges } from './ranges.ts';
@@ -37,14 +39,8 @@ function sum(runs: Iterable<BlockRun>): TreeSpace {
   return total;
 }
 
-const referenced = new WeakMap<ObjectTree, TreeSpace>();
-
 /** Space that the tree references, including shared blocks. */
-export function referencedSpace(tree: ObjectTree): TreeSpace {
-  const found = referenced.get(tree) ?? sum(runsOf(tree));
-  referenced.set(tree, found);
-  return found;
-}
+export const referencedSpace = memoizeWeakly((tree: ObjectTree): TreeSpace => sum(runsOf(tree)));
 
 /** Do both runs hold the same block under the same id? */
 function isSamePlace(a: BlockRun, b: BlockRun): boolean {
@@ -67,17 +63,10 @@ function blocksNotIn(run: BlockRun, others: readonly BlockRun[]): number {
   return lengthOf(subtractRanges([{ from: run.first, to: run.first + run.count }], shared));
 }
 
-function byId(tree: ObjectTree): ReadonlyMap<number, StoredObject> {
-  return new Map(Object.values(tree.objects).map((object) => [object.id, object]));
-}
-
-const idMaps = new WeakMap<ObjectTree, ReadonlyMap<number, StoredObject>>();
-
-function objectsById(tree: ObjectTree): ReadonlyMap<number, StoredObject> {
-  const found = idMaps.get(tree) ?? byId(tree);
-  idMaps.set(tree, found);
-  return found;
-}
+const objectsById = memoizeWeakly(
+  (tree: ObjectTree): ReadonlyMap<number, StoredObject> =>
+    new Map(Object.values(tree.objects).map((object) => [object.id, object])),
+);
 
 function* runsNotIn(tree: ObjectTree, other: ObjectTree): Generator<readonly [BlockRun, number]> {
   if (tree === other) return;

@@ -1,4 +1,6 @@
 /** A pool's allocated space: the union of all blocks that a head, a snapshot or the checkpoint references. */
+
+import { memoizeWeakly } from '../../kernel/memoize.ts';
 import type { BlockRun, ObjectTree } from '../blocks/types.ts';
 import type { Pool, PoolContent } from '../types.ts';
 import type { Range } from '../vdev/types.ts';
@@ -33,7 +35,8 @@ function reachableRuns(content: PoolContent): ReadonlySet<BlockRun> {
 
 type UsedSpace = ReadonlyMap<number, Ranges>;
 
-function usedBy(content: PoolContent): UsedSpace {
+/** `PoolContent` is immutable, so results can be cached by identity. */
+const contentSpace = memoizeWeakly((content: PoolContent): UsedSpace => {
   const ranges = new Map<number, Range[]>();
   for (const { dvas, count } of reachableRuns(content)) {
     for (const { vdev, offset, allocatedBytes } of dvas) {
@@ -42,16 +45,7 @@ function usedBy(content: PoolContent): UsedSpace {
     }
   }
   return new Map([...ranges].map(([vdev, list]) => [vdev, normaliseRanges(list)]));
-}
-
-/** `PoolContent` is immutable, so results can be cached by identity. */
-const cache = new WeakMap<PoolContent, UsedSpace>();
-
-function contentSpace(content: PoolContent): UsedSpace {
-  const found = cache.get(content) ?? usedBy(content);
-  cache.set(content, found);
-  return found;
-}
+});
 
 /**
  * Raw byte ranges in use, by top-level vdev. What was freed since the last transaction group on disk still counts:

@@ -1,4 +1,6 @@
 /** Statistics of the dedup table (`ddt_get_dedup_stats()`), computed from the references to its blocks. */
+
+import { memoizeWeakly } from '../../kernel/memoize.ts';
 import type { BlockRun } from '../blocks/types.ts';
 import type { Dataset } from '../dataset-types.ts';
 import { normaliseRanges, type Ranges, subtractRanges, uniteRanges } from '../space/ranges.ts';
@@ -111,7 +113,8 @@ function floorLog2(value: number): number {
   return 31 - Math.clz32(value);
 }
 
-function compute(content: PoolContent): DedupStats {
+/** Returns the pool's statistics, cached per content object. */
+export const dedupStats = memoizeWeakly((content: PoolContent): DedupStats => {
   const histogram = new Map<number, DedupBucket>();
   let total = EMPTY;
   for (const runs of Map.groupBy(references(content), ({ dvas }) => dvas[0]?.vdev).values()) {
@@ -122,16 +125,7 @@ function compute(content: PoolContent): DedupStats {
     }
   }
   return { histogram: new Map([...histogram].sort(([a], [b]) => a - b)), total };
-}
-
-const cache = new WeakMap<PoolContent, DedupStats>();
-
-/** Returns the pool's statistics, cached per content object. */
-export function dedupStats(content: PoolContent): DedupStats {
-  const found = cache.get(content) ?? compute(content);
-  cache.set(content, found);
-  return found;
-}
+});
 
 /** Charged bytes that deduplication saves. */
 export function dedupSavedBytes(content: PoolContent): number {
