@@ -173,3 +173,11 @@ export function buildVdevs(
   groups.forEach(markResilvering);
   return { vdevs, flatLine: groups.find(({ isFlat }) => isFlat)?.row.line };
 }
+
+/** Equal for two pools whose vdevs have the same classes, types and widths, in any order. */
+export function shapeOf(vdevs: readonly PastedVdev[]): string {
+  return vdevs
+    .map((vdev) => `${vdev.class} ${vdev.type} ${vdev.disks.length}`)
+    .sort()
+    .join();
+}

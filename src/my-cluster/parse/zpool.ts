@@ -4,9 +4,9 @@ import { addFlaw, addNote, type Context, noteOtherNode, parseSize, type Reader }
 import { checkHealth, reportValue } from './health.ts';
 import type { Line } from './line.ts';
 import { ELLIPSIS } from './lines.ts';
-import type { PastedPool, PastedVdev } from './paste.ts';
+import type { PastedPool } from './paste.ts';
 import { isNoise } from './sections.ts';
-import { buildVdevs, CLASS_HEADINGS, isGroupName, type Row } from './vdev-tree.ts';
+import { buildVdevs, CLASS_HEADINGS, isGroupName, type Row, shapeOf } from './vdev-tree.ts';
 
 const STATE = 'ONLINE|DEGRADED|FAULTED|OFFLINE|UNAVAIL|REMOVED|SUSPENDED|AVAIL|INUSE|SPLIT';
 const STATE_WORD = new RegExp(`^(?:${STATE})$`);
@@ -33,13 +33,6 @@ const DEVICE_NAME =
 const HEAD_LINES_MAX = 40;
 /** The position of HEALTH among the columns after ALLOC in a complete row of `zpool list`. */
 const HEALTH_COLUMN = 7;
-
-function layoutOf(vdevs: readonly PastedVdev[]): string {
-  return vdevs
-    .map((vdev) => `${vdev.class} ${vdev.type} ${vdev.disks.length}`)
-    .sort()
-    .join();
-}
 
 const hasTrouble = ({ state, hasErrors, hasDamagedData }: Omit<PastedPool, 'vdevs'>) =>
   state !== 'ONLINE' || Boolean(hasErrors || hasDamagedData);
@@ -74,7 +67,7 @@ function addPool(context: Context, head: Omit<PastedPool, 'vdevs'>, rows: readon
     return;
   }
   const before = known?.vdevs ?? [];
-  if (known && before.length > 0 && layoutOf(before) !== layoutOf(vdevs))
+  if (known && before.length > 0 && shapeOf(before) !== shapeOf(vdevs))
     addNote(paste, {
       code: 'layoutConflict',
       line: head.line,

@@ -1,6 +1,7 @@
 /** Groups the lines of pasted `zpool` and `zfs` output by the node and pool that they describe. */
 import type { Line } from '../parse/line.ts';
 import type { Paste, PastedPool } from '../parse/paste.ts';
+import { shapeOf } from '../parse/vdev-tree.ts';
 import type { PoolLines } from './shown-pool.ts';
 
 export interface PoolOutput extends PoolLines {
@@ -36,12 +37,6 @@ function statusOf(lines: readonly Line[], name: string): Pick<PoolOutput, 'statu
   return { status: isCut ? [] : lines.slice(start, end + 1), isCut };
 }
 
-const shapeOf = ({ vdevs }: PastedPool): string =>
-  vdevs
-    .map((vdev) => `${vdev.class} ${vdev.type} ${vdev.disks.length}`)
-    .sort()
-    .join();
-
 export function poolOutputs({ pools: byKey, notes }: Paste, lines: readonly Line[]): PoolOutput[] {
   const pools = [...byKey.values()];
   const byHost = linesByHost(lines, new Set(pools.map(({ host }) => host)));
@@ -56,7 +51,7 @@ export function poolOutputs({ pools: byKey, notes }: Paste, lines: readonly Line
     const next = first.host
       ? undefined
       : pools.find(({ name, host }) => name === first.name && host && host === firstHost);
-    const fits = next && new Set([first, next].map(shapeOf).filter(Boolean)).size <= 1;
+    const fits = next && new Set([first, next].map(({ vdevs }) => shapeOf(vdevs)).filter(Boolean)).size <= 1;
     return fits && !(hasStatus(first) && hasStatus(next)) ? next : undefined;
   };
   const continued = pools.map(continuationOf);

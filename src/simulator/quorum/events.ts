@@ -14,6 +14,14 @@ interface QuorumChange {
   readonly quorum: number;
 }
 
+interface LinkChange {
+  readonly pid: number;
+  readonly peerNodeId: number;
+  readonly linkNumber: number;
+  readonly bestLink?: number;
+  readonly priority?: number;
+}
+
 export interface AddressChange {
   readonly link: number;
   readonly from: string;
@@ -49,20 +57,8 @@ declare module '../kernel/types.ts' {
      * A link to a peer came up or went down. `bestLink` now carries the traffic to that peer; it is absent when no
      * link is left.
      */
-    'quorum.link-up': {
-      pid: number;
-      peerNodeId: number;
-      linkNumber: number;
-      bestLink?: number;
-      priority?: number;
-    };
-    'quorum.link-down': {
-      pid: number;
-      peerNodeId: number;
-      linkNumber: number;
-      bestLink?: number;
-      priority?: number;
-    };
+    'quorum.link-up': LinkChange;
+    'quorum.link-down': LinkChange;
     /** A reload has changed the link to a peer, or its priority. */
     'quorum.best-link': { pid: number; peerNodeId: number; bestLink?: number; priority?: number };
     'quorum.token-late': { pid: number; ms: number };

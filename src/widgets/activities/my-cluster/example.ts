@@ -1,3 +1,20 @@
+/** Both nodes of the example have the same boot pool. */
+const BOOT_POOL_STATUS = `  pool: rpool
+ state: ONLINE
+config:
+
+	NAME           STATE     READ WRITE CKSUM
+	rpool          ONLINE       0     0     0
+	  mirror-0     ONLINE       0     0     0
+	    nvme0n1p3  ONLINE       0     0     0
+	    nvme1n1p3  ONLINE       0     0     0
+
+errors: No known data errors`;
+const BOOT_POOL_LIST = `rpool           444G  8.88G   435G        -         -     1%     2%  1.00x    ONLINE  -
+  mirror-0      444G  8.88G   435G        -         -     1%  2.00%      -    ONLINE
+    nvme0n1p3   446G      -      -        -         -      -      -      -    ONLINE
+    nvme1n1p3   446G      -      -        -         -      -      -      -    ONLINE`;
+
 /**
  * Example input for "My cluster": the output of `COLLECT_COMMAND` on a made-up cluster. Its weak points: VM `mail`
  * has no replica, a single disk was added to the pool on node `atlas`, VM `files` depends on one NAS, container
@@ -160,17 +177,7 @@ nas            nfs     active      4000000000      1000000000      3000000000   
 vault          pbs     active      8000000000      2400000000      5600000000   30.00%
 vmdata     zfspool     active      7500000000       750000000      6750000000   10.00%
 root@atlas:~# zpool status
-  pool: rpool
- state: ONLINE
-config:
-
-	NAME           STATE     READ WRITE CKSUM
-	rpool          ONLINE       0     0     0
-	  mirror-0     ONLINE       0     0     0
-	    nvme0n1p3  ONLINE       0     0     0
-	    nvme1n1p3  ONLINE       0     0     0
-
-errors: No known data errors
+${BOOT_POOL_STATUS}
 
   pool: tank
  state: ONLINE
@@ -186,10 +193,7 @@ config:
 errors: No known data errors
 root@atlas:~# zpool list -v
 NAME            SIZE  ALLOC   FREE  CKPOINT  EXPANDSZ   FRAG    CAP  DEDUP    HEALTH  ALTROOT
-rpool           444G  8.88G   435G        -         -     1%     2%  1.00x    ONLINE  -
-  mirror-0      444G  8.88G   435G        -         -     1%  2.00%      -    ONLINE
-    nvme0n1p3   446G      -      -        -         -      -      -      -    ONLINE
-    nvme1n1p3   446G      -      -        -         -      -      -      -    ONLINE
+${BOOT_POOL_LIST}
 tank           7.25T   742G  6.53T        -         -     6%    10%  1.00x    ONLINE  -
   mirror-0     3.62T   556G  3.08T        -         -     9%  15.0%      -    ONLINE
     sda        3.64T      -      -        -         -      -      -      -    ONLINE
@@ -227,17 +231,7 @@ nas            nfs     active      4000000000      1000000000      3000000000   
 vault          pbs     active      8000000000      2400000000      5600000000   30.00%
 vmdata     zfspool     active      3750000000       750000000      3000000000   20.00%
 root@boreas:~# zpool status
-  pool: rpool
- state: ONLINE
-config:
-
-	NAME           STATE     READ WRITE CKSUM
-	rpool          ONLINE       0     0     0
-	  mirror-0     ONLINE       0     0     0
-	    nvme0n1p3  ONLINE       0     0     0
-	    nvme1n1p3  ONLINE       0     0     0
-
-errors: No known data errors
+${BOOT_POOL_STATUS}
 
   pool: tank
  state: ONLINE
@@ -252,10 +246,7 @@ config:
 errors: No known data errors
 root@boreas:~# zpool list -v
 NAME            SIZE  ALLOC   FREE  CKPOINT  EXPANDSZ   FRAG    CAP  DEDUP    HEALTH  ALTROOT
-rpool           444G  8.88G   435G        -         -     1%     2%  1.00x    ONLINE  -
-  mirror-0      444G  8.88G   435G        -         -     1%  2.00%      -    ONLINE
-    nvme0n1p3   446G      -      -        -         -      -      -      -    ONLINE
-    nvme1n1p3   446G      -      -        -         -      -      -      -    ONLINE
+${BOOT_POOL_LIST}
 tank           3.62T   742G  2.90T        -         -     9%    20%  1.00x    ONLINE  -
   mirror-0     3.62T   742G  2.90T        -         -     9%  20.0%      -    ONLINE
     sda        3.64T      -      -        -         -      -      -      -    ONLINE
