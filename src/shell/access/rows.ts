@@ -3,7 +3,6 @@ import type { World } from '../../simulator/cluster.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
 import type { Section } from '../../simulator/pmxcfs/section-config.ts';
 import type { ApiObject } from '../api/schema.ts';
-import type { OptionDeclaration } from '../pve-cli/declaration.ts';
 import { fail } from '../pve-cli/errors.ts';
 import { realmsOf } from './realms.ts';
 import { specialRoles } from './roles.ts';
@@ -53,15 +52,6 @@ interface UserFilter {
   /** If `1`, each user's groups and tokens are included. */
   readonly full?: string;
 }
-
-export const userListOptions: readonly OptionDeclaration[] = [
-  {
-    name: 'enabled',
-    type: 'boolean',
-    description: 'List only enabled users (1) or only disabled users (0).',
-  },
-  { name: 'full', type: 'boolean', description: 'Also show the groups and API tokens of each user.' },
-];
 
 /** Lists the users (`/access/users`). */
 export function userRows(world: World, host: string, { enabled, full }: UserFilter): readonly ApiObject[] {

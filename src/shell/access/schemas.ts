@@ -1,5 +1,15 @@
-/** Response schemas of the `/access` endpoints. */
+/** Options and response schemas of the `/access` endpoints. */
 import { flag, integer, optional, type ResponseSchema, text } from '../api/schema.ts';
+import type { OptionDeclaration } from '../pve-cli/declaration.ts';
+
+export const userListOptions: readonly OptionDeclaration[] = [
+  {
+    name: 'enabled',
+    type: 'boolean',
+    description: 'List only enabled users (1) or only disabled users (0).',
+  },
+  { name: 'full', type: 'boolean', description: 'Also show the groups and API tokens of each user.' },
+];
 
 export const users: ResponseSchema = {
   kind: 'list',

@@ -8,16 +8,7 @@ import { typedProperties } from '../../simulator/pmxcfs/section-config.ts';
 import { guestOption } from '../../simulator/settings/guest-options.ts';
 import { readProperties } from '../../simulator/settings/property-string.ts';
 import { realmRows } from '../access/realms.ts';
-import {
-  groupOf,
-  groupRows,
-  permissionRows,
-  roleOf,
-  roleRows,
-  userListOptions,
-  userOf,
-  userRows,
-} from '../access/rows.ts';
+import { groupOf, groupRows, permissionRows, roleOf, roleRows, userOf, userRows } from '../access/rows.ts';
 import * as access from '../access/schemas.ts';
 import { enumValidator, type OptionDeclaration } from '../pve-cli/declaration.ts';
 import { fail, failParameter } from '../pve-cli/errors.ts';
@@ -286,7 +277,7 @@ export const endpoints: Readonly<Record<string, Endpoint>> = {
   '/access/roles': { returns: access.roles, get: roleRows },
   '/access/users': {
     returns: access.users,
-    options: userListOptions,
+    options: access.userListOptions,
     get: userRows,
   },
   '/pools': { returns: schemas.pools, options: poolListOptions, get: poolRows },

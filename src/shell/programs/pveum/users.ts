@@ -3,7 +3,7 @@
 import { splitList } from '../../../simulator/settings/values.ts';
 import { removePassword, setPassword } from '../../access/passwords.ts';
 import { allPrivilegesOf, privilegesAt } from '../../access/permissions.ts';
-import { userListOptions, userRows } from '../../access/rows.ts';
+import { userRows } from '../../access/rows.ts';
 import * as schemas from '../../access/schemas.ts';
 import { NEW_USER, type User, type UserConfig } from '../../access/user-config.ts';
 import { type Properties, text, titled } from '../../api/schema.ts';
@@ -227,7 +227,7 @@ export const userCommands: readonly CommandDeclaration[] = [
     { options: [], description: 'Delete a user and the permissions granted to that user.' },
     (process, { userid = '' }) => remove(process, userid),
   ),
-  declareListCommand(['user', API_MODULE], schemas.users, userRows, userListOptions),
+  declareListCommand(['user', API_MODULE], schemas.users, userRows, schemas.userListOptions),
   {
     words: ['user', 'permissions'],
     implementedBy: ACCESS,
