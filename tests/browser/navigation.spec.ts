@@ -12,7 +12,7 @@ test('each section opens a page of its name, and lists its pages there or in the
   await page.goto('/en/');
   for (const [name, entries] of Object.entries({
     Course: [],
-    Practice: ['Labs', 'Incident drills', 'Sandbox', 'Final exam'],
+    Practice: ['Labs', 'Incident drills', 'Sandbox', 'first commands', 'Final exam'],
     'How-to guides': ['Cheat sheet', 'Glossary', 'VMware', 'own hardware', 'Simulator accuracy'],
     Tools: [],
     'Webinar & teaching': [],
@@ -27,10 +27,6 @@ test('each section opens a page of its name, and lists its pages there or in the
     for (const { slug } of entries)
       await expect(page.locator(`main a[href="/${slug}/"]`).first(), id).toBeVisible();
   }
-  await page.goto('/en/sandbox/');
-  await page.getByRole('link', { name: 'First commands' }).click();
-  await expect(page).toHaveURL('/en/terminal/');
-  await expect(sectionsOf(page).locator('[aria-current]')).toHaveText('Practice');
 });
 
 test('the sidebar scrolls to a late lesson', async ({ page }) => {

@@ -9,11 +9,6 @@ interface PageLink {
   readonly label: NavigationText;
 }
 
-interface Entry extends PageLink {
-  /** Pages that share this sidebar entry, including its own. */
-  readonly tabs?: readonly PageLink[];
-}
-
 interface Section {
   readonly id: 'course' | 'practice' | 'guides' | 'tools' | 'teach';
   /** The slug of the page that the section's header link opens. Its title is the section's name. */
@@ -21,7 +16,7 @@ interface Section {
   /** Whether that page lists all that the sidebar would, and therefore has none. */
   readonly isIndex?: boolean;
   /** The section's fixed sidebar entries. The sidebar adds the parts to Course, and the how-to guides to Guides. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly PageLink[];
   /** Further pages and folders that belong to the section. */
   readonly unlisted?: readonly string[];
 }
@@ -55,14 +50,8 @@ export const SECTIONS: readonly Section[] = [
     entries: [
       { slug: 'labs', label: 'labs' },
       { slug: 'drills', label: 'drills' },
-      {
-        slug: 'sandbox',
-        label: 'sandbox',
-        tabs: [
-          { slug: 'sandbox', label: 'sandbox.failover' },
-          { slug: 'terminal', label: 'sandbox.terminal' },
-        ],
-      },
+      { slug: 'sandbox', label: 'sandbox' },
+      { slug: 'terminal', label: 'sandbox.terminal' },
       { slug: 'exam/final', label: 'exam' },
     ],
     unlisted: ['assignment', 'exercise'],
@@ -105,14 +94,11 @@ export const SECTIONS: readonly Section[] = [
   },
 ];
 
-const isEntryOf = (entry: Entry, slug: string): boolean =>
-  (entry.tabs ?? [entry]).some((page) => page.slug === slug);
-
 /** Returns a page's section. A page that no section lists inherits its folder's. The landing page has none. */
 export function sectionOf(slug: string): Section | undefined {
   const section = SECTIONS.find(
     ({ home, entries, unlisted }) =>
-      home === slug || unlisted?.includes(slug) || entries.some((entry) => isEntryOf(entry, slug)),
+      home === slug || unlisted?.includes(slug) || entries.some((entry) => entry.slug === slug),
   );
   return section ?? (slug.includes('/') ? sectionOf(slug.slice(0, slug.lastIndexOf('/'))) : undefined);
 }
@@ -120,10 +106,6 @@ export function sectionOf(slug: string): Section | undefined {
 /** Whether the page itself shows what its sidebar would. */
 export const replacesSidebar = (slug: string): boolean =>
   slug === 'progress' || SECTIONS.some(({ home, isIndex }) => isIndex && home === slug);
-
-export function entryOf(slug: string): Entry | undefined {
-  return sectionOf(slug)?.entries.find((entry) => isEntryOf(entry, slug));
-}
 
 export function slugOf({ pathname }: URL, base: string = import.meta.env.BASE_URL): string {
   return splitLanguage(pathname.slice(base.length)).rest.replace(/\/$/, '');

@@ -3,13 +3,7 @@ import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { LANGUAGES, languageFolder } from '../../../../src/i18n/language.ts';
 import { coursePath } from '../../../../src/site/course/course-path.ts';
-import {
-  entryOf,
-  FOOTER_PAGES,
-  SECTIONS,
-  sectionOf,
-  slugOf,
-} from '../../../../src/site/navigation/sections.ts';
+import { FOOTER_PAGES, SECTIONS, sectionOf, slugOf } from '../../../../src/site/navigation/sections.ts';
 import { navigationTexts } from '../../../../src/site/navigation/texts.ts';
 
 it('puts every page except the landing page into a section', () => {
@@ -39,10 +33,6 @@ it.each([
   expect(sectionOf(slug)?.id).toBe(id);
 });
 
-it('shows the first commands as a tab of the sandbox', () => {
-  expect(entryOf('terminal')?.slug).toBe('sandbox');
-});
-
 it.each(LANGUAGES)(
   'calls each page by its title in the header, the sidebar, the footer and the path: %s',
   (lang) => {
@@ -65,7 +55,7 @@ it.each(LANGUAGES)(
 );
 
 it('lists no page twice', () => {
-  const pages = SECTIONS.flatMap(({ entries }) => entries.flatMap((entry) => entry.tabs ?? [entry]));
+  const pages = SECTIONS.flatMap(({ entries }) => entries);
   const slugs = [...[...pages, ...FOOTER_PAGES].map(({ slug }) => slug), ...SECTIONS.map(({ home }) => home)];
   expect(slugs).toEqual([...new Set(slugs)]);
 });
