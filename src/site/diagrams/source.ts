@@ -8,11 +8,6 @@ export interface DiagramSource {
   readonly lang: Lang;
   /** The caption, from the first line: `%% caption: …`. */
   readonly caption: string;
-  /**
-   * Set by the line `%% reconstruction`: the diagram recreates a lost picture of the slides from what is known about
-   * it.
-   */
-  readonly isReconstruction: boolean;
   /** Short name of the picture, `accTitle: …`. */
   readonly title: string;
   /** The text alternative, `accDescr: …` or `accDescr { … }`. */
@@ -41,16 +36,7 @@ export function readDiagram(file: string, text: string): DiagramSource {
   if (!title || !desc)
     throw new Error(`content/diagrams/${file}: accTitle and accDescr must say what it shows.`);
   const drawable = text.replace(TITLE, '').replace(DESC, '');
-  return {
-    name,
-    lang,
-    caption,
-    isReconstruction: /^%% reconstruction$/m.test(text),
-    title,
-    desc,
-    text,
-    drawable,
-  };
+  return { name, lang, caption, title, desc, text, drawable };
 }
 
 /** Returns the SVG's file name, which includes a hash of the source and the renderer. */

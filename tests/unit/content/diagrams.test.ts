@@ -29,7 +29,6 @@ describe('diagrams', () => {
     expect(shapeCounts(diagramFor(name, 'en').svg)).toEqual(shapeCounts(diagramFor(name, 'de').svg));
     const statements = (lang: 'de' | 'en') => diagramFor(name, lang).drawable.match(/^.*\S.*$/gm)?.length;
     expect(statements('en')).toBe(statements('de'));
-    expect(diagramFor(name, 'en').isReconstruction).toBe(diagramFor(name, 'de').isReconstruction);
   });
 
   it.each(both)('%s.%s has a title and description, and no scripts, styles or links', (name, lang) => {
@@ -73,7 +72,6 @@ describe('diagrams', () => {
 describe('a diagram’s source', () => {
   const text = [
     '%% caption: Ein Bild.',
-    '%% reconstruction',
     'flowchart TB',
     '  accTitle: Titel',
     '  accDescr {',
@@ -88,7 +86,6 @@ describe('a diagram’s source', () => {
       name: 'one-box',
       lang: 'de',
       caption: 'Ein Bild.',
-      isReconstruction: true,
       title: 'Titel',
       desc: 'Ein Kasten und ein Pfeil.',
     });
