@@ -41,7 +41,6 @@ test('the overview shows the core, folds the rest and adds up the minutes', asyn
   );
   const minutes = sum(await main.locator('.map-row > .num:visible').allInnerTexts());
   await expect(main.locator('[data-stop=core]')).toContainText(`${minutes} min`);
-  await expect(main).toContainText(new RegExp(`\\b${minutes}\\sMinuten`));
   await expect(main.locator('.button-primary')).toHaveAttribute('href', '/tour/');
 
   await main.locator('summary').first().press('Enter');

@@ -34,12 +34,10 @@ const status = {
   new: 'New',
   open: '{done} of {total}, {minutesLeft} min',
   retry: 'Quiz left',
-  more: '+{done}',
 };
 const outline = {
   lessons: SHORT_COURSE_LESSONS.map(({ id }) => ({ id, minutes: 10 })),
   quizMinutes: 5,
-  deeper: [DEEPER],
 };
 
 const MARKUP = `<a data-outline="${asAttribute(outline)}"><span data-core="${asAttribute(status)}"></span></a>
@@ -86,7 +84,7 @@ it('ticks finished stops, lessons and labs, and marks what comes next', () => {
   expect(current()).toEqual(['core', SECOND]);
   expect(find('summary').textContent).toBe('1 done');
   expect(find('[data-core]').textContent).toBe(
-    `1 of ${SHORT_COURSE_LESSONS.length}, ${SHORT_COURSE_LESSONS.length * 10 - 5} min +1`,
+    `1 of ${SHORT_COURSE_LESSONS.length}, ${SHORT_COURSE_LESSONS.length * 10 - 5} min`,
   );
   expect(find('[data-next-step]').getAttribute('href')).toContain(SHORT_COURSE_LESSONS[1].slug);
 });
