@@ -81,7 +81,7 @@ describe('the figure on the length of the lock', () => {
 
   it('has its limit at the time of the watchdog', () => {
     const claiming = (pattern) => values.filter((value) => pattern.test(withLock(value).result));
-    expect(claiming(/never runs twice/)).toEqual([80, 90, 100, 110, HA_TIMEOUTS.lockS]);
+    expect(claiming(/never runs on both/)).toEqual([80, 90, 100, 110, HA_TIMEOUTS.lockS]);
     expect(claiming(/the limit/)).toEqual([HA_TIMEOUTS.watchdogS]);
     expect(claiming(/still runs on PMX1/)).toEqual([60]);
     expect(claiming(/^The shop runs twice/)).toEqual([20, 30, 40, 50]);
@@ -106,7 +106,7 @@ it.each([
     'phases',
     [/loses power/, /notices/, /PMX2 waits/, /starts the shop from its replica/, /open again.*about 4\smin/],
   ],
-  ['timers', [/never runs twice.*safety margin of 50\ss/, /^The shop runs twice/]],
+  ['timers', [/never runs on both.*safety margin of 50\ss/, /^The shop runs twice/]],
 ])('keeps the meaning of the released states of the view %s', (view, meanings) => {
   const figure = FIGURES[view];
   for (const [at, meaning] of meanings.entries()) {

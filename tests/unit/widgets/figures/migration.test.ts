@@ -56,7 +56,7 @@ describe('over the fast network', () => {
     const frame = frameOf(figure, rest);
     expect(squaresIn(frame, 'current')[0]).toBe(SQUARES);
     expect(squaresIn(frame, 'stale')).toEqual([]);
-    expect(frame.result).toContain('open on PMX2');
+    expect(frame.result).toContain('runs on PMX2');
   });
 });
 
@@ -76,7 +76,7 @@ it.each(frameOf(FIGURES.network, momentWith({})).sliders[0].values)(
   (gigabits) => {
     const frame = frameOf(FIGURES.network, momentWith({ gigabits }));
     const catchesUp = (gigabits * 1e9) / 8 > 0.2 * 2 ** 30;
-    expect(frame.result).toMatch(catchesUp ? /open on PMX2/ : /never get shorter/);
+    expect(frame.result).toMatch(catchesUp ? /reaches PMX2/ : /never get shorter/);
     expect(squaresIn(frame, 'stale')[0]).toBe(catchesUp ? undefined : SQUARES);
   },
 );
@@ -90,8 +90,8 @@ it('counts the rounds that it has no room to draw', () => {
 
 it.each([
   ['copy', [/runs on PMX1/, /^Round 2/]],
-  ['rounds', [/^Round 2/, /^Round 3/, /pauses/, /open on PMX2/]],
-  ['network', [/open on PMX2/, /never get shorter/]],
+  ['rounds', [/^Round 2/, /^Round 3/, /pauses/, /runs on PMX2/]],
+  ['network', [/reaches PMX2/, /never get shorter/]],
 ])('keeps the meaning of the states that slides ask of "%s"', (view, results) => {
   const figure = FIGURES[view];
   expect((figure.states ?? figure.stills).map((moment) => frameOf(figure, moment).result)).toEqual(

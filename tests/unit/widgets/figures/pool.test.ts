@@ -77,7 +77,7 @@ it('a large write fits into one gap up to 80 %, and is split above, in whatever 
 
 it('new data fits into one gap of a half-full pool, and is split in a nearly full one', () => {
   const [half, nearlyFull] = [50, 95].map((level) => frameOf(LIMITS.fill, momentWith({ level })));
-  expect(`${half.result} ${half.detail}`).toMatch(/fits into one gap.*enough room/);
+  expect(`${half.result} ${half.detail}`).toMatch(/fits into one gap.*large enough gap/);
   expect(`${nearlyFull.result} ${nearlyFull.detail}`).toMatch(
     /split into \d+ pieces.*no gap is large enough/,
   );

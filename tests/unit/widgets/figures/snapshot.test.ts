@@ -37,7 +37,7 @@ describe('a snapshot', () => {
 
   it('loses the later order in a rollback, as in the simulator', () => {
     expect(frameAfter(FIGURES.snapshot, 'snapshot', 'attack', 'rollback').result).toContain(
-      'without order 6',
+      'order 6 is missing',
     );
     play(
       'pair',

@@ -62,7 +62,7 @@ describe('the prompt', () => {
   it('points to the steps when the figure does not play by itself', () => {
     open(Failover, 'phases', true);
     press('Cut PMX1 off');
-    expect(prompt()).toEqual(['Go to the next step below.', 'bold']);
+    expect(prompt()).toEqual(['Click the next dot below the picture.', 'bold']);
   });
 
   it('stays while the reader only moves a slider', () => {

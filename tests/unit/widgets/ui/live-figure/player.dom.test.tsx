@@ -191,9 +191,9 @@ describe('a story', () => {
   it('keeps its last result in view through the next run', () => {
     open({ view: 'captions' });
     for (const name of ['Step 3', 'Again', 'cut']) press(name);
-    expect(lastResult()).toBe('Your last try: It runs twice.');
+    expect(lastResult()).toBe('Your previous result: It runs twice.');
     press('Again');
-    expect(lastResult()).toBe('Your last try: It runs twice.');
+    expect(lastResult()).toBe('Your previous result: It runs twice.');
   });
 
   it('draws attention to its handle only until the reader has operated it', () => {
@@ -243,5 +243,5 @@ it('keeps the last value of each slider, and has no clock to control then', () =
   expect(spoken()).toEqual(['0', 'b20,a40']);
   expect(document.querySelectorAll('button, [type=radio]')).toHaveLength(1);
   press('Again');
-  expect(lastResult()).toBe('Your last try: 0');
+  expect(lastResult()).toBe('Your previous result: 0');
 });
