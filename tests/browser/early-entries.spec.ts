@@ -26,7 +26,7 @@ test('settings changed and a button pressed before hydration take effect', async
   await calculator.getByLabel('Time between failures (MTBF)', { exact: true }).fill('5');
   await expandSection(calculator, /^Definitions/);
   await calculator.getByRole('radio', { name: '8,784 h' }).check();
-  await expandSection(calculator, /^Reach a target/);
+  await expandSection(calculator, /^Reach an availability target/);
   await calculator.getByRole('button', { name: 'Halve the MTTR' }).click();
   hydrate();
   await expect(calculator.locator('.widget-happened')).toContainText(/MTBF 5.*MTTR 4/);

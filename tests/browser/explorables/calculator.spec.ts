@@ -43,7 +43,7 @@ test('a short link opens an availability, to which service hours and a chain are
   await expect(field(widget, 'per-year')).toHaveValue(/^52\.6.min$/);
   await type(page, field(widget, 'goal'), '99.9');
   await expect(page).toHaveURL(/calculator\/#99\.9$/);
-  await expandSection(widget, /^Periods/);
+  await expandSection(widget, /^Downtime by period/);
   await field(widget, 'service').fill('Monday to Friday, 8 to 18');
   await page.reload();
   await expect(field(widget, 'per-year')).toHaveValue(/^2\.61.h$/);
@@ -54,8 +54,8 @@ test('a short link opens an availability, to which service hours and a chain are
   await expect(field(widget, 'goal')).toHaveValue('99.9003');
   await expect(widget.locator('.calc-chain')).toContainText('around the clock');
   await page.setViewportSize({ width: 1366, height: 768 });
-  await expandSection(widget, /^Reach a target/);
-  await widget.getByRole('link', { name: /chain of components/ }).click();
+  await expandSection(widget, /^Reach an availability target/);
+  await widget.getByRole('link', { name: /combined availability/ }).click();
   const chain = await waitForWidget(page, 'block-builder');
   await expect(chain).toContainText(/Firewall.*99\.30/s);
   await expect(chain.locator('.widget-head')).not.toContainText('UPS');
@@ -68,7 +68,7 @@ test.describe('the scale', () => {
 
   test('is clicked, dragged and tapped', async ({ page }) => {
     const widget = await openWidget(page, `/en/${TOOL}`, 'calculator');
-    await expandSection(widget, /^Reach a target/);
+    await expandSection(widget, /^Reach an availability target/);
     const track = await widget.locator('.ruler-track').boundingBox();
     if (!track) throw new Error('The scale is not shown.');
     const at = (nines: number) =>

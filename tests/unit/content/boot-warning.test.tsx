@@ -93,7 +93,7 @@ describe('the boot loader warning', () => {
       <FromAToB key="steps" lang={lang} puzzle="grow" />,
       <FromAToB key="new-pool" lang={lang} puzzle="parity" />,
       <RemoveCheck key="removal" lang={lang} />,
-      // The page loads the extras when the reader opens "Notes for a real pool".
+      // The page loads the extras when the reader opens "Before you change a real pool".
       <ExpandPool key="way" codec={codecWith({ question: 'add' })} extras={EXTRAS} />,
       <ExpandPool key="boot-pool" codec={codecWith({ names: BOOT_POOL, question: 'add' })} />,
       <NextMoves key="builder" design={presetDesigns['six-raidz2']} moves={[]} />,

@@ -149,7 +149,7 @@ describe('the capacity calculator', () => {
     open(<CapacityCalculator lang="en" />);
     unfold();
     press('Add: Special');
-    expectShown('a mirror of 3 disks. In a pool with RAIDZ, it can never be removed.');
+    expectShown('a mirror of 3 disks. In a pool with RAIDZ, a special vdev can never be removed.');
     const widths = [...document.querySelectorAll('label')].filter(
       (one) => one.textContent === 'Disks per vdev',
     );

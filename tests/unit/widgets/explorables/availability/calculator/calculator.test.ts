@@ -52,9 +52,9 @@ describe('the calculator', () => {
     const view = calculate(server);
     expect(view).toMatchObject({ kind: 'result', slideClass: { id: 'raised' } });
     expect(plain(summaryText('de', server, view))).toBe(
-      'MTBF 3 a, MTTR 8 h: Der Dienst ist zu 99,9696 % verfügbar und steht im Mittel 2,67 h im Jahr oder 13,3 min im Monat. ' +
+      'MTBF 3 a, MTTR 8 h: Der Dienst ist zu 99,9696 % verfügbar. Im Mittel fällt er 2,67 h im Jahr aus, also 13,3 min im Monat. ' +
         'Klasse: Erhöhte Verfügbarkeit. ' +
-        'Für Cluster-Verfügbarkeit (99,99 %) senken Sie die MTTR auf 2,62 Stunden oder erhöhen die MTBF auf 9,14 Jahre.',
+        'Für Cluster-Verfügbarkeit (99,99 %) muss die MTTR auf 2,62 Stunden sinken oder die MTBF auf 9,14 Jahre steigen.',
     );
     expect(plain(summaryText('en', server, view))).toContain(
       'up 99.9696 % of the time and down 2.67 h per year',
@@ -65,7 +65,7 @@ describe('the calculator', () => {
     const view = calculate(failover);
     expect(shownTime('mtbf', failover)).toEqual({ value: 278, unit: 'd' });
     expect(plain(summaryText('de', failover, view))).toContain(
-      'Für im Mittel 5,26 min Ausfallzeit im Jahr muss die MTBF bei dieser MTTR mindestens 278 Tage betragen.',
+      'Die MTBF muss mindestens 278 Tage betragen, damit es im Mittel bei 5,26 min Ausfallzeit im Jahr bleibt.',
     );
   });
 
@@ -138,13 +138,13 @@ describe('the advice', () => {
     ],
     [
       { ...server, mttr: { value: 1, unit: 's' } },
-      /Class: cluster.*99\.99 %.*at most 2\.62 hours\. Do not promise more/i,
+      /Class: cluster.*99\.99 %.*at most 2\.62 hours\. Do not promise 99\.999 %/i,
     ],
     [
       { ...server, mttr: { value: 4, unit: 'min' } },
-      /99\.9997.*Class: cluster.*99\.99 %.*Do not promise more/i,
+      /99\.9997.*Class: cluster.*99\.99 %.*Do not promise 99\.999 %/i,
     ],
-    [{ ...server, mttr: { value: 2, unit: 'h' } }, /a single outage takes longer than the 52\.6 min/],
+    [{ ...server, mttr: { value: 2, unit: 'h' } }, /a single outage exceeds the 52\.6 min/],
     [{ ...server, sought: 'mttr', goal: 0.99999 }, /cannot promise this with a cluster/],
     [{ ...server, mttr: { value: 1e8, unit: 'h' } }, /cut the MTTR to 5\.5 days\.$/],
     [{ ...close, convention: 'cycle' }, /to 30 minutes or/],

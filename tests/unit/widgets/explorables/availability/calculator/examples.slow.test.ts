@@ -44,10 +44,10 @@ describe('the architectures in the calculator', () => {
     const [, dual, ceph] = ARCHITECTURE_RESULTS;
     expect(ceph.annualHours).toBe(dual.annualHours);
     expect(talkText('en')).toMatch(
-      /Basic, Cluster and High.*node reaches Increased.*Ceph stays at Cluster.* 4.min/,
+      /Basic, Cluster and High.*node reaches Increased.*Ceph reaches only Cluster.* 4.min/,
     );
     expect(talkText('de')).toMatch(
-      /„Einfach“, „Cluster“ und „Hoch“.*Node „Erhöht“.*Ceph bleibt bei „Cluster“/,
+      /„Einfach“, „Cluster“ und „Hoch“.*Node „Erhöht“.*Ceph erreicht nur „Cluster“/,
     );
   });
 

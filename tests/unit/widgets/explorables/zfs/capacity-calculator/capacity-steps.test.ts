@@ -56,7 +56,7 @@ it('shows what small blocks cost on a RAIDZ2 of eight disks', () => {
   );
   expect(lines.slice(-3)).toEqual([
     'capacity that ZFS reports: 22.6 TB',
-    'padding and parity for blocks of 8 KiB: -12 TB',
+    'correction for your block size of 8 KiB: -12 TB',
     'usable for your data: 10.6 TB',
   ]);
 });

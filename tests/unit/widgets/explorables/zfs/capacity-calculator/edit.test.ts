@@ -99,7 +99,7 @@ describe('special, log, cache and spare', () => {
     const rule = (purpose: 'special' | 'spare', data: VdevRow) =>
       purposeRule('en', purpose, [{ layout: layoutOfRow(data), count: data.count }]);
     expect(rule('special', row('raidz2', 6))).toMatch(
-      /a mirror of 3 disks\. In a pool with RAIDZ, it can never be removed/,
+      /a mirror of 3 disks\. In a pool with RAIDZ, a special vdev can never be removed/,
     );
     expect(rule('special', row('mirror', 2))).toMatch(/a mirror of 2 disks\. It can be removed/);
     expect(rule('special', row('stripe', 1))).not.toContain('mirror');

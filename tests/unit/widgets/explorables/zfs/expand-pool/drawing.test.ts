@@ -113,7 +113,7 @@ describe('special, log, cache and spare', () => {
     'warn of a special vdev beside RAIDZ before it is added',
     (fields) => {
       const { body } = feedbackOn('en', plan('add tank special mirror sdd sde', fields).view);
-      expect(body).toMatch(/destroys the pool.*never be removed/);
+      expect(body).toMatch(/the whole pool is lost.*never be removed/);
     },
   );
 
@@ -168,7 +168,7 @@ describe('special, log, cache and spare', () => {
 describe('the figures', () => {
   it('quote zfs list in its own notation', () => {
     const { view } = plan('attach tank raidz1-0 sdd', { disks: '4*3000000000000' });
-    expect(detailsOn('de', view)).toMatch(/USED und AVAIL zusammen 7\.14T/);
+    expect(detailsOn('de', view)).toMatch(/zfs list zeigt dafür 7\.14T/);
   });
 
   it.each([

@@ -65,7 +65,7 @@ describe('the puzzles of the course', () => {
     const request = { ...puzzles.expand, version: '2.3' } as const;
     expect(outcome(request)).toEqual(expectedPlans.expand);
     expect(summary('de', request)).toEqual([
-      'Es geht mit 3 Befehlen.',
+      'Der Umbau braucht 3 Befehle.',
       '7,85 → 14,9 TB',
       'Eine beliebige Disk',
       'Nein',

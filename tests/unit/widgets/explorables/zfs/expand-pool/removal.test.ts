@@ -70,7 +70,7 @@ describe('the removal of a vdev', () => {
       /^No, the vdev cannot be removed\..*pool with RAIDZ.*If the single disk fails.*mirror it/,
     );
     expect(sentence('en', settingsOf('special'))).not.toContain('mirror it');
-    expect(sentence('de', settingsOf('last'))).toMatch(/Das letzte vdev/);
+    expect(sentence('de', settingsOf('last'))).toMatch(/das letzte vdev/);
   });
 
   it.each([{ used: 90 }, { trouble: 'checkpoint' }] as const)(
