@@ -3,7 +3,7 @@
 - id: bet
   slide: slide-3
   situation:
-    de: Der Server des Shops verliert den Strom. Ein zweiter übernimmt automatisch.
+    de: Der Server des Shops hat Stromausfall. Ein zweiter übernimmt automatisch.
     en: The shop’s server loses power. A second one takes over automatically.
   question:
     de: Wie lange ist der Shop geschlossen?
@@ -51,7 +51,7 @@
     - { de: Nur sdd, en: Only sdd, options: [sdd] }
     - { de: Beliebige vier der fünf, en: Any four of the five, options: [none] }
   explanation:
-    de: Nur sdd hat noch die Daten von mirror-1. Fällt auch sie aus, ist der ganze Pool verloren.
+    de: Nur sdd hat noch die Daten von mirror-1. Fällt auch sdd aus, ist der ganze Pool verloren.
     en: Only sdd still has the data of mirror-1. If it fails too, the whole pool is lost.
   notes:
     ask:

@@ -3,7 +3,7 @@ steps:
   look-around:
     chapter: Cluster
     title: Voraussetzungen prüfen
-    task: "Zwei frisch installierte Nodes: Stimmen Version, Uhrzeit und Latenz?"
+    task: "Zwei neue Nodes: Sind Version und Uhrzeit gleich, ist die Latenz klein?"
     done: Die Versionen sind gleich, die Uhren synchron, und die Latenz ist niedrig genug für einen Cluster.
     notes: Die beiden Nodes kennen einander noch nicht. Prüfen Sie Version, Uhrzeit und Latenz vor jedem Cluster-Aufbau. Corosync braucht eine Latenz unter 5 ms.
   create:
@@ -13,7 +13,7 @@ steps:
     notes: Der Cluster wird nur auf einem Node erstellt. Wählen Sie den Namen mit Bedacht, denn er lässt sich später nicht mehr ändern.
   alone:
     title: Quorum mit einem Node
-    task: Jeder Node hat eine Stimme, und ein Cluster braucht die Mehrheit, das Quorum. Wie viele Stimmen sind das bei einem Node?
+    task: Jeder Node hat eine Stimme. Die Mehrheit der Stimmen heißt Quorum. Wie viele Stimmen braucht ein einzelner Node dafür?
     done: Eine Stimme genügt. Ein einzelner Node hat immer die Mehrheit.
     notes: Die Zeile „Quorum“ von pvecm status nennt die Stimmen, die der Cluster zum Arbeiten braucht. Behalten Sie diese Zahl im Auge.
   join:
@@ -61,7 +61,7 @@ steps:
   storage-everywhere:
     title: Storage auf PMX2 prüfen
     task: Auf PMX2 haben wir nichts eingetragen. Kennt der Node den Storage?
-    done: vmdata ist auch auf PMX2 aktiv, verwendet dort aber den eigenen Pool des Nodes.
+    done: Der Storage „vmdata“ ist auch auf PMX2 aktiv, nutzt dort aber den Pool von PMX2.
     notes: Der gleiche Name bedeutet nicht, dass die Daten gleich sind. Was PMX1 schreibt, ist ohne Replikation auf PMX2 nicht vorhanden.
   vm:
     chapter: Gäste

@@ -13,7 +13,7 @@ steps:
     notes: The cluster is created on one node only. Choose the name carefully, because you cannot change it later.
   alone:
     title: Quorum with one node
-    task: Each node has one vote, and a cluster needs a majority of them, called quorum. How many is that with one node?
+    task: Each node has one vote, and a majority of the votes is called quorum. How many votes does a single node need?
     done: One vote is enough. A single node always has the majority.
     notes: The “Quorum” line of pvecm status shows how many votes the cluster needs to operate. Keep an eye on this number.
   join:
@@ -61,7 +61,7 @@ steps:
   storage-everywhere:
     title: Check the storage on PMX2
     task: We have not configured anything on PMX2. Can it use the storage?
-    done: vmdata is active on PMX2 too, but it uses that node’s own pool.
+    done: The storage is active on PMX2 too, where it uses PMX2’s own pool.
     notes: The same name does not mean the same data. Without replication, nothing that PMX1 writes reaches PMX2.
   vm:
     chapter: Guests
@@ -120,7 +120,7 @@ steps:
     notes: The downtime starts now. PMX2 cannot tell a power cut from a network failure, so the guests might still be running on PMX1.
   recovery:
     title: Wait for fencing
-    task: PMX1 might only be unreachable. PMX2 waits until PMX1 is certainly off, so that the shop never runs twice.
+    task: PMX1 might only be unreachable. PMX2 waits until PMX1 is safely off, so the shop never runs on both nodes.
     done: If PMX1 were only unreachable, it would have stopped itself by now (fencing), so PMX2 takes over.
     notes: "If PMX1 were still running without quorum, its watchdog would have reset it by now. Never start a guest by hand before “fencing: acknowledged”, or you risk running two copies."
   boot:

@@ -91,7 +91,7 @@ export function PictureFields(props: Props): JSX.Element {
     );
   };
   const count = rights.some(isLeftOut) ? text('found', { found, count: rights.length }) : '';
-  const remark = `${count} ${reasonOf(question, given) ?? ''}`.trim();
+  const remark = `${reasonOf(question, given) ?? ''} ${count}`.trim();
   const result = isSettled && (
     <span class="picture-result" data-state={verdict}>
       {verdict === 'right' ? <Check /> : <X />}

@@ -108,7 +108,7 @@ it('asks for a host that the script needs, and does not take a migration for its
   // Here the script itself has switched off PMX1.
   await playback.seek(indexOf('recovery'));
   expect(scene.world && clusterView(scene.world, 'en').summary?.text).toMatch(
-    /s left\)\. Then it waits for PMX1\.$/,
+    /s left\)\. Fencing follows\.$/,
   );
   await power('power-off', 'PMX2');
   playback.handBack();

@@ -119,7 +119,7 @@ it('plays the twin without counting its answer', async () => {
   await vi.waitFor(() => expect(event()).toBe('waiting'), LOADING);
   expect(chosen()).toEqual([]);
   expect(one('.cast').getAttribute('aria-label')).not.toBe(description);
-  expect(document.activeElement.textContent).toContain('does not count');
+  expect(document.activeElement.textContent).toContain('not scored');
   tap(FIRST);
   press(POOL.action);
   expect(document.activeElement).toBe(button('Next'));

@@ -120,7 +120,7 @@ describe('a failover in the cluster picture', () => {
       operate(startDualNode())
         .actions('host  PMX1')
         .map(({ label }) => label),
-    ).toEqual(['Cut power', 'Turn UPS off (whole rack)', 'Unplug all networks']);
+    ).toEqual(['Cut power', 'Turn UPS off (whole rack)', 'Unplug all network cables']);
   });
 });
 
@@ -166,7 +166,7 @@ describe('nodes and links', () => {
       fault: { kind: 'partition', groups: [['PMX1'], ['PMX2', 'PMX3']] },
     });
     expect(view().networks[1]?.cables.map(({ tone }) => tone)).toEqual(['failed', 'healthy', 'healthy']);
-    choose('host  PMX1', 'Deliver all packets of this host');
+    choose('host  PMX1', 'Stop dropping packets');
     expect(simulation.world.hardware.pathCuts).toEqual([]);
   });
 
