@@ -126,7 +126,7 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
       ),
     );
     expect(migration).toHaveLength(4);
-    expect(migration[3].result).toContain('open on PMX2');
+    expect(migration[3].result).toContain('runs on PMX2');
     for (const frame of migration) expect(benefits.map(textsIn)).not.toContainEqual(textsIn(frame));
   });
 
