@@ -4,7 +4,7 @@ onHardware: Ein RAID-Controller schließt das Write Hole mit einem batteriegepuf
 steps:
   parity:
     title: Die Parität berechnen
-    task: Schreiben Sie die drei Bytes binär untereinander und verknüpfen Sie sie mit XOR (⊕). Jede Hexadezimalziffer steht für vier Bits, A bis F für 10 bis 15. 0x5C ist also `0101 1100`. Der Windows-Rechner kann das im Modus „Programmierer“.
+    task: Schreiben Sie die drei Bytes binär untereinander und verknüpfen Sie sie mit XOR (⊕). Jede Hexadezimalziffer steht für vier Bits, A bis F für 10 bis 15. 0x5C ist also `0101 1100`. Der Windows-Rechner kann das im Modus „Programmierer“; setzen Sie 0x vor sein Ergebnis.
     hints:
       - Zählen Sie in jeder Spalte die Einsen. Eine ungerade Anzahl ergibt 1, eine gerade 0.
       - "In der Shell: `printf '0x%02X\\n' $(({d1} ^ {d2} ^ {d3}))`"

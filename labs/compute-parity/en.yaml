@@ -4,7 +4,7 @@ onHardware: A RAID controller closes the write hole with a battery-backed cache.
 steps:
   parity:
     title: Calculate the parity
-    task: Write the three bytes in binary, one per row, and combine them with XOR (⊕). Each hexadecimal digit stands for four bits, with A to F for 10 to 15, so 0x5C is `0101 1100`. The Windows calculator can do this in Programmer mode.
+    task: Write the three bytes in binary, one per row, and combine them with XOR (⊕). Each hexadecimal digit stands for four bits, with A to F for 10 to 15, so 0x5C is `0101 1100`. The Windows calculator can do this in Programmer mode; put 0x in front of its result.
     hints:
       - Count the ones in each column. An odd number of ones gives 1, and an even number gives 0.
       - "In a shell: `printf '0x%02X\\n' $(({d1} ^ {d2} ^ {d3}))`"

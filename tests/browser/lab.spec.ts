@@ -56,7 +56,7 @@ test('a lab is done by keyboard, and the attempt survives a link to the lesson a
   await expect(page.getByRole('link', { name: 'Continue: Live migration' })).toBeVisible(PATIENT);
   await page.goto('/en/clustering/what-a-cluster-is/');
   await expect(page.getByRole('link', { name: 'Continue lab' })).toBeHidden();
-  await page.getByRole('link', { name: /^Practise it in a lab/ }).click();
+  await page.getByRole('link', { name: /^Try it in a lab/ }).click();
   await expect(page.locator('.lab-figures')).toHaveText(
     `Simulated time: ${figures?.[0]} · Your actions: 6`,
     PATIENT,

@@ -30,6 +30,10 @@ interface Props extends PaperSteps {
   readonly ending?: TaskPaneScreen;
 }
 
+/** On a phone, a new result or hint can lie outside the screen. */
+const scrollToNew = (selector: string): number =>
+  requestAnimationFrame(() => document.querySelector(selector)?.scrollIntoView({ block: 'nearest' }));
+
 function PaperLab({ name, ...props }: Props) {
   const lang = useLang();
   const { id, lesson, steps, ending } = props;
@@ -47,12 +51,9 @@ function PaperLab({ name, ...props }: Props) {
   const step = steps[progress.step];
   const { hints = [], questions = [] } = step ?? {};
   const question = questions.find((one) => !progress.answered.includes(one.id));
-  // A step's result is shorter than its task, and could end up above a phone's screen.
   const acceptAnswer: typeof answer = (...given) => {
     answer(...given);
-    requestAnimationFrame(() =>
-      document.querySelector('.guide-result')?.scrollIntoView({ block: 'nearest' }),
-    );
+    scrollToNew('.guide-result');
   };
   const revealAnswer = (): void => {
     countHelp('solutions');
@@ -66,7 +67,10 @@ function PaperLab({ name, ...props }: Props) {
   };
   const hint = {
     label: text('offer.hint', { number: progress.hints + 1, hints: hints.length }),
-    give: showHint,
+    give: () => {
+      showHint();
+      scrollToNew('.lab-hints > :last-child');
+    },
   };
   const solution = revealed === question ? undefined : { label: text('offer.answer'), give: revealAnswer };
   const restartButton = progress.step + progress.answered.length > 0 && (
