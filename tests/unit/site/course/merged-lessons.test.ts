@@ -39,7 +39,7 @@ describe('a forwarding page', () => {
 
   it('leads from the flash cards to the practice page, and from the quizzes to its list of them', async () => {
     const pages = await forwardingPages('/');
-    expect(String(pages.get('flash-cards/index.html'))).toContain('<a href="/practice/">Üben</a>');
+    expect(String(pages.get('flash-cards/index.html'))).toContain('<a href="/practice/">Training</a>');
     expect(String(pages.get('en/quiz/index.html'))).toContain('<a href="/en/practice/#quiz">Practice</a>');
   });
 
