@@ -60,7 +60,7 @@ test('the picture works by keyboard at 320 px, and its menu leaves the drawing v
 
 test('new and returning learners get one primary button and at most 45 links', async ({ page }) => {
   const primary = page.locator('.button-primary:visible');
-  const progress = page.locator('.site-progress .num');
+  const progress = page.locator('.path [data-core]');
   const practice = page.locator('a[data-practice]');
   const expectShortPage = async (): Promise<void> => {
     await page.goto('/en/');
@@ -71,7 +71,7 @@ test('new and returning learners get one primary button and at most 45 links', a
   };
   await expectShortPage();
   await expect(primary).toHaveAttribute('href', '/en/tour/');
-  await expect(progress).toBeHidden();
+  await expect(progress).toHaveText(/^18 lessons/);
   await expect(practice).toBeHidden();
   await page.locator('.cards li', { hasText: 'wrong price' }).click();
   await expect(page.locator('#part-3')).toBeInViewport();
@@ -85,7 +85,7 @@ test('new and returning learners get one primary button and at most 45 links', a
   await page.waitForURL(/live-migration/);
   await expectShortPage();
   await expect(primary).toHaveAttribute('href', '/en/clustering/live-migration/');
-  await expect(progress).toHaveText('1 of 18');
+  await expect(progress).toHaveText(/^1 of 18/);
   await expect(page.locator('.path li:has(.read-mark:visible)')).toHaveAttribute('data-stop', 'tour');
   await expect(page.locator('.path [aria-current]')).toHaveAttribute('data-stop', 'core');
   await expect(page.locator('.recap')).toContainText(/You last read “.*”: .{20}/);

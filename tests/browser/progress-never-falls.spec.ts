@@ -8,7 +8,7 @@ import {
   type SavedProgress,
   withEntry,
 } from '../../src/course/progress/saved-progress.ts';
-import { LESSONS, SHORT_COURSE_LESSONS } from '../../src/site/course/course-map.ts';
+import { LESSONS } from '../../src/site/course/course-map.ts';
 import { TEST_SEED } from '../seed.ts';
 import { openFully } from './support/quiet-network.ts';
 import { test } from './support/test.ts';
@@ -16,8 +16,7 @@ import { test } from './support/test.ts';
 const PAGES = ['', 'course/', 'progress/', 'exam/final/', 'labs/', 'drills/'];
 const HOUR_MS = 3_600_000;
 /** Each of these is read by itself, and the rest of the page as one. */
-const PLACES =
-  '.site-progress, [data-core], [data-total], [data-stop], [data-list=quizzes] li, .exam-coverage, main li[id]';
+const PLACES = '[data-core], [data-total], [data-stop], [data-list=quizzes] li, .exam-coverage, main li[id]';
 /** Not progress: the exam's rules, the result of one attempt, a lesson's summary and the title of the next step. */
 const IGNORED =
   'script, style, noscript, [hidden], .exam-parts, .exam-page:has(.exam-headline) > :not(.exam-coverage), .recap, .button';
@@ -56,8 +55,7 @@ function show(page: Page, record: SavedProgress) {
 
 /** The numbers in a text, each named by its place, the word before it and its total. A changed total is thus a loss. */
 function numbersIn(place: string, text: string): [string, number][] {
-  const total = SHORT_COURSE_LESSONS.length;
-  const plain = text.replace(/\s+/g, ' ').replace(/^ Short course ✓/, ` ${total} of ${total} ✓`);
+  const plain = text.replace(/\s+/g, ' ');
   const found = plain.matchAll(/([A-Za-z]+:? )?(\d+) ?(of \d+|\/\d+|%|without help|named correctly|solved)/g);
   return [
     [`${place} ticks`, plain.split('✓').length - 1],
@@ -108,7 +106,7 @@ test('no count, percentage or tick on any page falls, in whatever order the lear
       const fallen = pages.flatMap((page, at) => {
         if (
           [...after[at]].some(
-            ([name, value]) => !name.includes('site-progress') && value > (before[at].get(name) ?? 0),
+            ([name, value]) => !name.startsWith('nav.sidebar') && value > (before[at].get(name) ?? 0),
           )
         )
           risen.add(page);

@@ -244,11 +244,9 @@ test('after the last lesson, the closing quiz finishes the short course', async 
   });
   await page.goto('/en/course/quiz/');
   await expect(page.locator('.core-heading p')).toContainText('quiz not yet passed');
-  await expect(page.locator('header .site-progress')).toContainText(/(\d+) of \1/);
   await answerByKeyboard(page, 'en', true);
   await quizOf(page).getByRole('button', { name: 'Show result' }).click();
   await expect(page.locator('.quiz-score')).toHaveText('You have finished the short course.');
   await expect(page.locator('.core-heading p')).toContainText('finished');
-  await expect(page.locator('header .site-progress')).toContainText(/Short course\s✓/);
   await expect(page.locator('.quiz .button-primary')).toHaveText(/^Now build a cluster yourself/);
 });

@@ -41,10 +41,10 @@ test('a read lesson shows in the sidebar and on the map, leads on into the core,
     '/en/clustering/what-a-cluster-is/',
   );
   await page.goto('/about/');
-  await expect(page.locator('header .site-progress')).toHaveAccessibleName(/ 1 von \d+$/);
+  await expect(page.locator('[data-core]')).toHaveText(/^1 von \d+/);
   await page.getByRole('button', { name: 'Alles löschen' }).click();
   await page.getByRole('button', { name: 'Endgültig löschen' }).click();
-  await expect(page.locator('header .site-progress .num')).toBeEmpty();
+  await expect(page.locator('[data-core]')).toHaveText(/^\d+ Lektionen/);
 });
 
 /** The index of a question's right option. */

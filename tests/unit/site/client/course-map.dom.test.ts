@@ -40,7 +40,7 @@ const outline = {
   quizMinutes: 5,
 };
 
-const MARKUP = `<a data-outline="${asAttribute(outline)}"><span data-core="${asAttribute(status)}"></span></a>
+const MARKUP = `<p data-core="${asAttribute({ outline, templates: status })}"></p>
   <a data-next-step="${asAttribute({ lang: 'en', path })}"></a>
   <nav data-path="${asAttribute({ path, counts })}">${['tour', 'core', 'first-hour', 'drills', 'exam'].map(stop).join('')}</nav>
   ${row(FIRST)}${row(SECOND)}<a data-lesson="LAB-01" data-section="labs">${TICK}</a>
