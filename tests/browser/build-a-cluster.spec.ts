@@ -85,7 +85,7 @@ test('a newcomer builds the cluster by clicking, and sees it lose quorum', async
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/');
-  await page.getByRole('link', { name: 'Build it Build a cluster' }).click();
+  await page.getByRole('link', { name: 'Build a cluster' }).click();
   await expect(page.locator('.guide h2')).toHaveText('Create a cluster', LONG_TIMEOUT);
   await expect(page.locator('.lab-where')).toContainText('demo');
   await expect(admin.tree).toBeVisible(LONG_TIMEOUT);

@@ -63,8 +63,8 @@ test('all pages that show a learner’s progress agree on their counts', async (
   const done = FIRST_MODULE.length + 1;
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('/en/course/');
-  await expect(page.locator('.button-primary')).toBeInViewport({ ratio: 1 });
-  await expect(page.locator('.button-primary')).toContainText(
+  await expect(page.locator('a[data-next-step]')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('a[data-next-step]')).toContainText(
     SHORT_COURSE_LESSONS[FIRST_MODULE.length].title.en,
   );
   await expect(page.locator('[data-growing] text:visible')).toHaveText(['PMX2', 'PMX1']);

@@ -70,7 +70,12 @@ test('the placement test works by keyboard, survives a reload and moves the star
   );
   const next = await page.locator('[data-control=next-step]').innerText();
   expect(next).toBe('Start the short course');
-  await expect(page.locator('.placement-parts strong')).toHaveText([/^1\. /, /^2\. /, /^3\. /, /^4\. /]);
+  await expect(page.locator('.placement-parts strong')).toHaveText([
+    'Cluster',
+    'Availability',
+    'ZFS',
+    'Failover',
+  ]);
   await page.getByText('Your answers and how they count').press('Enter');
   await expect(page.locator('.answer-review summary')).toHaveCount(keys.filter((key) => key === '0').length);
   await page.locator('.answer-review summary').first().press('Enter');

@@ -21,7 +21,7 @@ test('an outage is drawn and moved with the mouse', async ({ page }) => {
   await expect(widget.getByRole('textbox', { name: 'Ausfall 2: Dauer' })).toHaveValue('10');
   await drag(15, 25);
   await expect(widget.getByRole('textbox', { name: 'Ausfall 2: Beginn' })).toHaveValue('20');
-  await expect(widget).toContainText(/2 Ausfälle: A.=.81,82.%/);
+  await expect(widget).toContainText(/2 Ausfälle.*81,82.%/);
 });
 
 test('a block is dragged beside another one', async ({ page }) => {

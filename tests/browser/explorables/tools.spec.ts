@@ -4,7 +4,7 @@ import { openWidget, waitForWidget } from '../support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('each tool is linked from the sidebar and opens with its result in view', async ({ page }) => {
+test('each tool is linked from the tools’ page and opens with its result in view', async ({ page }) => {
   for (const [name, id] of [
     ['Verfügbarkeitsrechner', 'calculator'],
     ['ZFS-Pool erweitern', 'expansion-game'],
@@ -12,15 +12,15 @@ test('each tool is linked from the sidebar and opens with its result in view', a
   ] as const) {
     // From another pool tool, a tool would open with that tool's pool instead of its own example.
     await page.goto('/tools/');
-    const menu = page.getByRole('button', { name: 'Menu', exact: true });
-    if (await menu.isVisible()) await menu.click();
-    await page.getByRole('navigation').getByRole('link', { name }).click();
+    await page.getByRole('main').getByRole('link', { name }).click();
     await expect(page.locator(`#${id} .widget-headline`)).toBeInViewport({ ratio: 1 });
   }
 });
 
 test('the pool tools pass the pool on in both directions', async ({ page }) => {
   const openTool = async (name: string, id: string): Promise<void> => {
+    const menu = page.getByRole('button', { name: 'Menu', exact: true });
+    if (await menu.isVisible()) await menu.click();
     await page.getByRole('navigation').getByRole('link', { name }).click();
     await waitForWidget(page, id);
   };

@@ -30,6 +30,7 @@ export const SCANNED_SLUGS = [
   'how-to/build-cluster/',
   'how-to/error-messages/',
   'how-to/update-node/',
+  'labs/',
   'live-demo/setting-up/',
   'nested-lab/',
   'offline/',
