@@ -174,7 +174,7 @@ simulatorOnly:
   content/i18n/placement#lost: [restart something]
   content/i18n/power-cut#*: [shut down a node]
   content/i18n/proxmox-ve*: [restart something, delete data]
-  content/i18n/quorum#*: [shut down a node, pull a cable]
+  content/i18n/quorum#*: [shut down a node, pull a cable, pvecm expected]
   content/i18n/shared-blocks#*: [delete data]
   labs/build-dual-node:
     - --force
@@ -245,6 +245,8 @@ named:
   content/i18n/my-cluster-fixes#fix.note.bootPool: [delete data]
   content/quizzes/*: [shut down a node, reboot a node, pull a cable, pull a disk, delete data]
   content/diagrams/remove-vdev: [zpool remove]
+  content/i18n/boot-warning#link: [pull a disk]
+  content/i18n/figure-failover#expired.detail: [reboot a node]
   content/i18n/link-preview#expansion.alt: [zpool attach]
   content/i18n/picture-expansion#question.remove: [zpool remove]
   content/i18n/scene#damaged.bench-lines: [zpool create]

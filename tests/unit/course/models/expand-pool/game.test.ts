@@ -80,15 +80,15 @@ describe('the expansion game', () => {
     protect: ['add.tank.sdb', 'sdb', 'zpool remove tank sdb'],
     'second-mirror': ['add.-f.tank.sdc.sdd', 'sdd', 'zpool remove tank sdd'],
     larger: ['add.-f.tank.sdc', 'sdc', 'zpool remove tank sdc'],
-    widen: ['add.-f.tank.sdd', 'sdd', 'cannot remove the disk'],
+    widen: ['add.-f.tank.sdd', 'sdd', 'can never be removed'],
     stray: ['remove.tank.sdc~add.-f.tank.sdc', 'sdc', 'zpool remove tank sdc'],
-    'second-raidz': ['add.-f.tank.sdd.sde.sdf', 'sdf', 'cannot remove the disk'],
-    contain: ['add.tank.sde', 'sde', 'cannot remove the disk'],
+    'second-raidz': ['add.-f.tank.sdd.sde.sdf', 'sdf', 'can never be removed'],
+    contain: ['add.tank.sde', 'sde', 'can never be removed'],
     regroup: ['detach.tank.sdc~add.-f.tank.sdc', 'sdc', 'zpool remove tank sdc'],
     consolidate: ['add.-f.tank.sde', 'sde', 'zpool remove tank sde'],
     smaller: ['add.-f.tank.sdc.sdd', 'sdd', 'zpool remove tank sdd'],
     sort: ['detach.tank.sdb~add.tank.sdb', 'sdb', 'zpool remove tank sdb'],
-    reuse: ['add.-f.tank.sdf.sdg', 'sdg', 'cannot remove the disk'],
+    reuse: ['add.-f.tank.sdf.sdg', 'sdg', 'can never be removed'],
   };
 
   it.each(LEVEL_IDS)(
