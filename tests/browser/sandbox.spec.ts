@@ -23,7 +23,7 @@ const powerButton = (panel: Locator, action: string, host: string) =>
 /** Opens the text description and switches to real time, so that no state passes before it is checked. */
 async function describeCluster(page: Page): Promise<Locator> {
   const workbench = await waitForWidget(page, 'sandbox');
-  await chooseInMenu(workbench, /^(Cluster als Text beschreiben|Describe the cluster in words)$/);
+  await chooseInMenu(workbench, /^(Zustand des Clusters als Text zeigen|Describe the cluster in words)$/);
   await expect(workbench.locator('.pic-description li').first()).toBeVisible();
   await workbench.locator('.wb-controls select').selectOption('1');
   return workbench;

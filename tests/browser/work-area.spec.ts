@@ -42,7 +42,7 @@ test("the shortcut leads to the full terminal's prompt and back", async ({ page 
   const prompt = page.locator('.xterm-helper-textarea');
   const answer = page.locator('.lab-predict input').first();
   await expect(prompt).toBeAttached(PATIENT);
-  await expect(page.locator(HINT)).toHaveText('To the terminal or web interface: Ctrl+comma', PATIENT);
+  await expect(page.locator(HINT)).toHaveText('Go to terminal or web interface: Ctrl+comma', PATIENT);
   await answer.focus(PATIENT);
   await page.keyboard.press(SHORTCUT);
   await expect(prompt).toBeFocused();

@@ -107,7 +107,7 @@ test('the clicker plays a figure in both windows, and Back, a reload and reduced
   await speaker.keyboard.press('PageUp');
   expect(await motionIn(speaker).count()).toBe(0);
   await speaker.keyboard.press('PageUp');
-  await expectCaption(/^Failure or broken cable/);
+  await expectCaption(/^Failed node or broken cable/);
   await speaker.keyboard.press('PageUp');
   await expectCaption(/^Replication/);
 });

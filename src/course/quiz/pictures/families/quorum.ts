@@ -103,7 +103,7 @@ function ask(facts: Quorum, lang: Lang): AskedCase {
     .map((id) => tallyOf(network, id))
     .toSorted((a, b) => b.votes - a.votes);
   const note = noteOf(facts, network);
-  const count = text(`cause.${acting.length > 0}`, best);
+  const count = text(`cause.${acting.length > 0}`, { ...best, nodes: names(acting) });
   const cuts = cut.length + Number(split);
   const description = [
     text('is.rows', { upper: names(upper), lower: names(lower) }),

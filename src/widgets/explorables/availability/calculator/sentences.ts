@@ -57,6 +57,7 @@ export function adviceText(lang: Lang, settings: CalculatorSettings, view: Calcu
     const needed = text(`advice.${settings.sought}`, {
       ...summarize(lang, settings, view),
       found: spellDuration(shownTime(settings.sought, settings), lang),
+      mtbf: spellDuration(shownTime('mtbf', settings), lang),
     });
     return view.slideClass?.id === 'high' ? `${needed} ${text('advice.noPromise')}` : needed;
   }

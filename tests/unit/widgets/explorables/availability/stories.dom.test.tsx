@@ -28,7 +28,7 @@ describe('the calculator', () => {
   it('gives the MTTR for a target, keeps it in the link, and is reset', () => {
     open(<Calculator lang="de" />);
     write(/^Verfügbarkeit$/, '99.95');
-    expectShown(/Wiederherstellung darf höchstens 13,1 Stunden/);
+    expectShown(/3 Jahre beträgt, darf die Wiederherstellung 13,1 Stunden/);
     expectLinkRestores();
     expect(field(/MTTR/).value).toBe('13,1');
     reset();

@@ -100,7 +100,7 @@ describe('healthy replication', { timeout: TIMEOUT_MS }, () => {
     const ids = steps.map(({ id }) => id);
     expect([...alarmed]).toEqual(ids.slice(ids.indexOf('plug'), ids.indexOf('replicate-back') + 1));
     expect([...texts]).toEqual(
-      expect.arrayContaining(['First run pending', 'Replication running', 'Last replication']),
+      expect.arrayContaining(['First replication pending', 'Replication running', 'Last replication']),
     );
   });
 
@@ -123,7 +123,7 @@ describe('healthy replication', { timeout: TIMEOUT_MS }, () => {
     run('PMX1', "pvesr create-local-job 101-0 PMX2 --schedule '*/5'");
     watch(400, 5000);
     expect([...states]).toEqual(['first', 'running']);
-    expect([...texts]).toEqual(expect.arrayContaining(['transferring', 'first run pending']));
+    expect([...texts]).toEqual(expect.arrayContaining(['transferring', 'replica pending']));
     watch(1500, 5000);
     expect([...alarms]).toEqual([]);
     expect([...states]).toEqual(expect.arrayContaining(['due', 'fresh']));

@@ -145,7 +145,7 @@ describe('the advice', () => {
       /99\.9997.*Class: cluster.*99\.99 %.*Do not promise 99\.999 %/i,
     ],
     [{ ...server, mttr: { value: 2, unit: 'h' } }, /a single outage exceeds the 52\.6 min/],
-    [{ ...server, sought: 'mttr', goal: 0.99999 }, /cannot promise this with a cluster/],
+    [{ ...server, sought: 'mttr', goal: 0.99999 }, /No cluster can guarantee so little downtime/],
     [{ ...server, mttr: { value: 1e8, unit: 'h' } }, /cut the MTTR to 5\.5 days\.$/],
     [{ ...close, convention: 'cycle' }, /to 30 minutes or/],
   ])('covers the ends of the scale and exact limits (%#)', (given, says) => {
