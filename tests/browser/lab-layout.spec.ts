@@ -138,6 +138,24 @@ test('every paper lab shows a figure or tool beside its question, on the first s
   }
 });
 
+test('on a phone, a paper lab’s next question and hint appear above its row of buttons', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto(`/en/${labSlug('L2.2')}/`);
+  const lab = page.locator('astro-island:not([ssr]) .lab-paper');
+  const gapBelow = async (selector: string): Promise<number> => {
+    const [box, buttons] = await Promise.all(
+      [selector, '.guide-actions'].map((one) => lab.locator(one).boundingBox()),
+    );
+    return buttons.y - box.y - box.height;
+  };
+  await lab.getByRole('textbox').fill('10.95', PATIENT);
+  await page.keyboard.press('Enter');
+  await expect(lab.getByRole('textbox')).toBeEmpty();
+  await expect.poll(() => gapBelow('input')).toBeGreaterThanOrEqual(0);
+  await lab.getByRole('button', { name: /^Help/ }).click();
+  await expect.poll(() => gapBelow('.lab-hints li')).toBeGreaterThanOrEqual(0);
+});
+
 // German has the longer texts.
 for (const [at, { lab, kinds }] of hardestOfEachKind(LABS.de).entries()) {
   test(`${lab.id} (${kinds.join(', ')}) fits the screen at its first step and breaks no rule`, async ({

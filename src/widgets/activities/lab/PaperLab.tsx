@@ -8,6 +8,7 @@ import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../ui/frame/lang.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { HelpButton } from '../../workbench/task-pane/HelpButton.tsx';
+import { reveal } from '../../workbench/task-pane/reveal.ts';
 import { workbenchTexts } from '../../workbench/texts.ts';
 import { Answered } from './Answered.tsx';
 import { ContinueButton, Credit } from './Credit.tsx';
@@ -30,10 +31,6 @@ interface Props extends PaperSteps {
   readonly ending?: TaskPaneScreen;
 }
 
-/** On a phone, a new result or hint can lie outside the screen. */
-const scrollToNew = (selector: string): number =>
-  requestAnimationFrame(() => document.querySelector(selector)?.scrollIntoView({ block: 'nearest' }));
-
 function PaperLab({ name, ...props }: Props) {
   const lang = useLang();
   const { id, lesson, steps, ending } = props;
@@ -51,9 +48,10 @@ function PaperLab({ name, ...props }: Props) {
   const step = steps[progress.step];
   const { hints = [], questions = [] } = step ?? {};
   const question = questions.find((one) => !progress.answered.includes(one.id));
+  // A step's result is shorter than its task, and could end up above a phone's screen.
   const acceptAnswer: typeof answer = (...given) => {
     answer(...given);
-    scrollToNew('.guide-result');
+    requestAnimationFrame(() => reveal(document.querySelector('.guide-result')));
   };
   const revealAnswer = (): void => {
     countHelp('solutions');
@@ -67,10 +65,7 @@ function PaperLab({ name, ...props }: Props) {
   };
   const hint = {
     label: text('offer.hint', { number: progress.hints + 1, hints: hints.length }),
-    give: () => {
-      showHint();
-      scrollToNew('.lab-hints > :last-child');
-    },
+    give: showHint,
   };
   const solution = revealed === question ? undefined : { label: text('offer.answer'), give: revealAnswer };
   const restartButton = progress.step + progress.answered.length > 0 && (

@@ -1,12 +1,13 @@
 /**
  * Scrolls the task pane, but not the page, just far enough to show an element. If the element is too tall, its top
- * is shown.
+ * is shown. A paper lab has no pane of its own, and scrolls with the page.
  */
 export function reveal(element: Element | null): void {
   // As a ref callback this runs before the rest of the task pane has its final layout.
   queueMicrotask(() => {
     const scrollArea = element?.closest('.guide-text');
     if (!element || !scrollArea) return;
+    if (element.closest('.lab-paper')) return element.scrollIntoView({ block: 'nearest' });
     const elementBox = element.getBoundingClientRect();
     const scrollAreaBox = scrollArea.getBoundingClientRect();
     scrollArea.scrollTop += Math.min(
