@@ -27,6 +27,8 @@ const WITHOUT_UNIT_TEST = [
   'demo: kept changes and the speed, after a reload',
   'demo: the embed code',
   'demo: embedded at a step',
+  'demo: a copied link to a step of the short version',
+  'deck 3: stored, on its slides',
 ];
 
 /** A unit test replays these runs, but only their page shows that it still finds the first release's storage keys. */

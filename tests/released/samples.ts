@@ -121,6 +121,7 @@ export const RELEASES = [
   readRelease('1.0.0', '2d456361'),
   readRelease('1.1.0', 'a7c87a51'),
   readRelease('1.1.0', '5fcf19aa'),
+  readRelease('2.0.0', '7d24b9b0'),
 ];
 
 export const [
@@ -203,7 +204,8 @@ export function linkKind(sample: Sample): string {
   if (link.includes('&pool=')) return link.includes(`&${sample.id}=`) ? 'changed pool' : 'passed pool';
   if (link.includes('/labs/')) return 'lab';
   if (widget.startsWith('lab-')) return 'lab in a lesson';
-  return /=(run|case|v|file|assignment):/.test(link) ? widget : 'explorable';
+  if (/=(run|case|v|file|assignment):/.test(link)) return widget;
+  return sample.id ? 'explorable' : 'whole page';
 }
 
 /** The widget's fields in the sample's link, or in what its tab had kept. */

@@ -76,6 +76,14 @@ test('answers of three days ago do not count until the reader continues', () => 
   expect(open({ ...sample, presses: undefined }, madeAt(sample))).toMatchObject({ answers: [], ticked: [] });
 });
 
+test('answers and ticks that were stored with their subject do not count for another guest', () => {
+  const sample = OPENED.guides.find(({ local }) => local?.['quorate-incident']?.includes('"subject"'));
+  const incident = JSON.parse(sample.local['quorate-incident']);
+  incident.entries['guest:guest'].value = '148';
+  const local = { 'quorate-incident': JSON.stringify(incident) };
+  expect(open({ ...sample, local }, madeAt(sample))).toMatchObject({ answers: [], ticked: [] });
+});
+
 test('the plan takes back a name that 0.6.0 shared under another id', () => {
   const shared = 'node%3Anode=keller&node%3Anode+from=%2Fhow-to%2Fbuild-cluster%2F';
   const sample = {

@@ -12,8 +12,9 @@ const withoutBrowser = (fits: (sample: Sample) => unknown) =>
 const hasRecord = ({ local, file, suspendData, database }: Sample) =>
   local?.['quorate.record /'] || file?.of === 'record' || suspendData || database;
 
-const PROGRESS_PAGE = /^\/(progress|exam\/final|placement|(course\/|zfs\/)?quiz|drills)\/$/;
-const TOOL_PAGE = /^\/(tools\/availability-calculator|embed\/calculator)\/$/;
+const PROGRESS_PAGE = /^\/(progress|exam\/final|placement|(course\/|zfs\/)?quiz|drills|practice)\/$/;
+const TOOL_PAGE =
+  /^\/(tools\/(availability-calculator|plan-a-cluster)|embed\/(calculator|choose-storage))\/$/;
 const WORKBENCH_PAGE = /^\/(labs\/.+|first-hour|sandbox|terminal)\/$/;
 
 const hasDeck = ({ file, local = {} }: Sample) =>
@@ -22,6 +23,8 @@ const hasDeck = ({ file, local = {} }: Sample) =>
 const isAboutSlides = ({ expected }: Sample) =>
   expected.kept.pictures || /\d/.test(expected.kept.matches?.join() ?? '');
 const asksExpandPool = ({ link }: Sample) => link?.includes(',ask:');
+const hasChecksum = ({ link }: Sample) => link?.includes('=sum:');
+const isPuzzle = ({ link }: Sample) => link?.includes('?practice=puzzle:');
 
 export const OPENED = {
   firstProgress: samplesOf('progress'),
@@ -36,6 +39,8 @@ export const OPENED = {
     (sample) =>
       TOOL_PAGE.test(pathOf(sample)) ||
       asksExpandPool(sample) ||
+      hasChecksum(sample) ||
+      isPuzzle(sample) ||
       (PROGRESS_PAGE.test(pathOf(sample)) && hasRecord(sample) && !sample.asks),
   ),
   guides: where(({ page }) => page?.includes('/how-to/')),
@@ -50,7 +55,7 @@ export const OPENED = {
   savedRuns: where((sample) => hasRecord(sample) && WORKBENCH_PAGE.test(pathOf(sample))),
   exercises: where(({ file }) => file?.of === 'exercise'),
   decks: where((sample) => hasDeck(sample) && !isAboutSlides(sample)),
-  deckContents: where((sample) => hasDeck(sample) && isAboutSlides(sample)),
+  deckContents: withoutBrowser((sample) => hasDeck(sample) && isAboutSlides(sample)),
   presenters: where(({ kind, local }) => kind !== 'talk' && local?.['quorate.presenter.name']),
   assignmentFiles: where(({ file }) => file?.of === 'assignment'),
   drafts: where(({ file }) => file?.of.endsWith('-draft')),

@@ -1,6 +1,7 @@
 /** Samples in the widget of their page, with the texts and settings that a browser test would look for. */
 import { fireEvent, render } from '@testing-library/preact/pure';
 import { afterEach, expect, test, vi } from 'vitest';
+import { BLOCKS } from '../../../src/course/exam/blueprint.ts';
 import { formatProgress } from '../../../src/course/progress/format.ts';
 import { SHORT_COURSE_QUIZ } from '../../../src/course/progress/short-course.ts';
 import { MODULE_QUIZ_SIZE, SHORT_COURSE_QUIZ_SIZE } from '../../../src/course/quiz/draw.ts';
@@ -15,13 +16,17 @@ import { ticketSummaries } from '../../../src/site/exercises/tickets.ts';
 import { localBank } from '../../../src/site/quizzes/bank.ts';
 import { partQuizzes } from '../../../src/site/quizzes/part-quizzes.ts';
 import { placementModules } from '../../../src/site/quizzes/placement.ts';
+import { practiceCatalog } from '../../../src/site/quizzes/practice.ts';
 import DrillList from '../../../src/widgets/activities/drill/DrillList.tsx';
 import Exam from '../../../src/widgets/activities/exam/Exam.tsx';
 import Calculator from '../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
+import ClusterPlanner from '../../../src/widgets/explorables/availability/cluster-planner/ClusterPlanner.tsx';
+import CapacityCalculator from '../../../src/widgets/explorables/zfs/capacity-calculator/CapacityCalculator.tsx';
 import ExpansionGame from '../../../src/widgets/explorables/zfs/expand-pool/ExpansionGame.tsx';
 import FromAToB from '../../../src/widgets/explorables/zfs/expand-pool/FromAToB.tsx';
 import RemoveCheck from '../../../src/widgets/explorables/zfs/expand-pool/RemoveCheck.tsx';
 import Placement from '../../../src/widgets/study/placement/Placement.tsx';
+import Practice from '../../../src/widgets/study/practice/Practice.tsx';
 import Progress from '../../../src/widgets/study/progress/Progress.tsx';
 import PartQuizzes from '../../../src/widgets/study/quiz/PartQuizzes.tsx';
 import Quiz from '../../../src/widgets/study/quiz/Quiz.tsx';
@@ -55,6 +60,9 @@ const WIDGETS = {
   '/course/quiz/': (lang) => <Quiz lang={lang} {...shortCourseQuiz} />,
   '/zfs/quiz/': (lang) => <Quiz lang={lang} {...zfsQuiz} />,
   '/quiz/': (lang) => <PartQuizzes {...partQuizzes(lang)} />,
+  '/practice/': (lang) => (
+    <Practice {...partQuizzes(lang)} blockNames={idsOf(BLOCKS)} catalog={practiceCatalog(lang)} />
+  ),
   '/placement/': (lang) => (
     <Placement
       lang={lang}
@@ -64,6 +72,9 @@ const WIDGETS = {
   ),
   '/tools/availability-calculator/': (lang) => <Calculator lang={lang} isTool />,
   '/embed/calculator/': (lang) => <Calculator lang={lang} isTool />,
+  '/tools/plan-a-cluster/': (lang) => <ClusterPlanner lang={lang} />,
+  '/embed/choose-storage/': (lang) => <ClusterPlanner lang={lang} preset="storage" />,
+  '/tools/vdev-builder/': (lang) => <CapacityCalculator lang={lang} isTool />,
   '/tools/vdev-expansion/': (lang) => <ExpansionGame lang={lang} level="free" />,
   '/tools/pool-planner/': (lang) => <FromAToB lang={lang} puzzle="grow" />,
   '/tools/vdev-removal/': (lang) => <RemoveCheck lang={lang} />,

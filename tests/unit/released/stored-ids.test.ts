@@ -7,9 +7,11 @@ import { findLesson } from '../../../src/site/course/course-map.ts';
 import { currentLessonPage } from '../../../src/site/course/merged-lessons.ts';
 import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
 import { localBank, retiredBank } from '../../../src/site/quizzes/bank.ts';
+import { builtPictureQuestion } from '../../../src/site/quizzes/pictures.ts';
+import { cardFaces } from '../../../src/site/quizzes/practice.ts';
 import { workshopSlots } from '../../../src/site/workshop/plan.ts';
 import { checkTimetableSlides } from '../../../src/site/workshop/timetable.ts';
-import { releasedIds } from '../../released/samples.ts';
+import { ALL_SAMPLES, releasedIds } from '../../released/samples.ts';
 
 test('each lesson is in the course, or has a successor', () => {
   expect(releasedIds('lesson').filter((page) => !findLesson(currentLessonPage(page)))).toEqual([]);
@@ -18,6 +20,17 @@ test('each lesson is in the course, or has a successor', () => {
 test('each question is in the bank, or among the retired ones', () => {
   const known = new Set([...localBank('en'), ...retiredBank('en')].map(({ id }) => id));
   expect(releasedIds('question').filter((id) => !known.has(id))).toEqual([]);
+});
+
+test('the key of each picture question, in the list or in a sample, still makes a question', () => {
+  const inSamples = JSON.stringify(ALL_SAMPLES).match(/M\d+-P\d+~[\w-]+/g);
+  const keys = new Set([...releasedIds('picture'), ...inSamples]);
+  expect([...keys].filter((key) => !builtPictureQuestion(key, 'en'))).toEqual([]);
+});
+
+test('each flash card still exists', () => {
+  const known = new Set(cardFaces('en').map(({ id }) => id));
+  expect(releasedIds('card').filter((id) => !known.has(id))).toEqual([]);
 });
 
 test.each(LANGUAGES)('a timetable can show each slide, for the whole time of its slot (%s)', (lang) => {

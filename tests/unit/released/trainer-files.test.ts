@@ -82,6 +82,7 @@ test.each([
   ['3verzocs6u', readTrainerFile('assignment.json')],
   ['1w3hn79l1rh', sampleFiles('assignment')[0]?.text ?? ''],
   ['16tt5sq00rk', sampleFiles('assignment')[1]?.text ?? ''],
+  ['p0autf15rr', sampleFiles('assignment').find(({ text }) => JSON.parse(text).version === 3)?.text ?? ''],
 ])('the assignment %s keeps its id and its tasks', (id, text) => {
   const { title, note, tasks } = JSON.parse(text);
   const assignment = opened(readAssignment(text));

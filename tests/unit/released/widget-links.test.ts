@@ -10,6 +10,7 @@ import {
   calculatorCodec,
   calculatorPresets,
 } from '../../../src/widgets/explorables/availability/calculator/settings.ts';
+import { plannerCodec } from '../../../src/widgets/explorables/availability/cluster-planner/settings.ts';
 import { rulerCodec } from '../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
 import {
   timelineCodec,
@@ -44,6 +45,8 @@ const CODECS: readonly SettingsCodec<unknown>[] = [
   calculatorCodec('calculator', calculatorPresets.server),
   fillCodec('fill-level'),
   ...Object.values(puzzles).map((puzzle) => planCodec('from-a-to-b', puzzle)),
+  plannerCodec(),
+  plannerCodec('storage'),
   rulerCodec('nines-ruler', 'year'),
   ...Object.values(REMOVALS).map((preset) => removalCodec('remove-check', preset)),
   timelineCodec('timeline-scale', timelinePresets.tight),
@@ -136,7 +139,8 @@ test.each(OPENED.explorables)('$name keeps every field', (sample) => {
 test.each(OPENED.pools)('$name keeps the pool', (sample) => {
   const fields = fieldsOf({ ...sample, id: 'pool' });
   const pool = decodePool(fields);
-  expect(pool && encodePool(pool)).toEqual(fields);
+  const { sum: _sum, ...described } = fields;
+  expect(pool && encodePool(pool)).toEqual(described);
 });
 
 test.each(OPENED.passedPools)(
