@@ -24,7 +24,7 @@ function fitDetails(frame: Element): void {
   }
 }
 
-/** A hidden slide has no size, so its details are fitted when it appears. */
+/** Fits a slide's details when it appears or is observed anew. Fitting at once would lay the deck out for each slide. */
 let appearances: ResizeObserver | undefined;
 
 function fill(place: HTMLElement, lines: readonly string[]): void {
@@ -36,10 +36,10 @@ function fill(place: HTMLElement, lines: readonly string[]): void {
   if (spans.length === 0) place.textContent = defaults.get(place) ?? '';
   const frame = place.closest('.slide-frame');
   if (!frame) return;
-  fitDetails(frame);
   appearances ??= new ResizeObserver((entries) => {
     for (const { target } of entries) fitDetails(target);
   });
+  appearances.unobserve(frame);
   appearances.observe(frame);
 }
 
