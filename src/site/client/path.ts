@@ -43,8 +43,6 @@ export function initPaths(): void {
     const { path, counts }: PathData = JSON.parse(nav.dataset.path ?? '');
     const drills = nav.querySelector('[data-stop=drills] p');
     const noDrills = drills?.textContent ?? '';
-    const placement = document.querySelector<HTMLElement>('[data-when-placed]');
-    const offer = placement?.textContent ?? '';
     const draw = (): void => {
       const { record } = progressStore;
       const finished = finishedStops(record, path);
@@ -57,8 +55,6 @@ export function initPaths(): void {
         else item.removeAttribute('aria-current');
       }
       drawFolds();
-      const isPlaced = progressStore.get('placement', 'result') !== undefined;
-      if (placement) placement.textContent = isPlaced ? (placement.dataset.whenPlaced ?? '') : offer;
       const done = solvedDrills(record);
       const count = fillPlaceholders(counts[finished.drills ? 'finished' : 'open'], {
         done,
