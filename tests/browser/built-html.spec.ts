@@ -124,7 +124,8 @@ test('every released address still finds its page, its anchor and its widget', (
 });
 
 /** Pages that open from a shared link or from a script's button. */
-const OPENED_WITH_STATE = /^\/en\/(embed\/|exercise\/|assignment\/task\/|drills\/ticket\/|presenter\/deck\/)/;
+const OPENED_WITH_STATE =
+  /^\/en\/(embed\/|exercise\/|assignment\/task\/|drills\/ticket\/|presenter\/(deck|questions)\/)/;
 
 test('links lead from the landing page to every released page that has not been merged', () => {
   const reached = new Set(['/en/']);

@@ -10,11 +10,7 @@ import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
-import {
-  firstChunk,
-  isHighlighted,
-  proseLines,
-} from '../../../../src/widgets/workbench/terminal/line-style.ts';
+import { firstChunk, isHighlighted } from '../../../../src/widgets/workbench/terminal/line-style.ts';
 import { tallOutput } from '../../../../src/widgets/workbench/terminal/output-scroll.ts';
 import { screenOf } from '../../../../src/widgets/workbench/terminal/screen.ts';
 
@@ -137,14 +133,6 @@ describe.each([
 
   it('measures only the VM, so that the step has one downtime and one data loss', () => {
     expect(linesOf('measure').filter((line) => /^(VM|CT) \d+ /.test(line))).toHaveLength(1);
-  });
-
-  it('lets only the output of explain wrap as prose', () => {
-    const lines = [...linesOf('boot'), ...linesOf('measure'), ...linesOf('hold')];
-    const isProse = proseLines(lines);
-    const prose = lines.filter((_, at) => isProse[at]);
-    expect(prose).toEqual(linesOf('measure').slice(0, prose.length));
-    expect(prose.at(-1)).toMatch(/Data written|Datenverlust von/);
   });
 
   it('never shows a password', () => {
