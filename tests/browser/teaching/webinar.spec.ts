@@ -102,7 +102,7 @@ test('the clicker plays a figure in both windows, and Back, a reload and reduced
   await audience.emulateMedia({ reducedMotion: 'reduce' });
   await speaker.keyboard.press('PageDown');
   await expect(motionIn(speaker)).toBeAttached();
-  await expectCaption(/^One of two/);
+  await expectCaption(/^One vote is not enough/);
   expect(await motionIn(audience).count()).toBe(0);
   await speaker.keyboard.press('PageUp');
   expect(await motionIn(speaker).count()).toBe(0);
@@ -151,7 +151,7 @@ test('a question is copied for a poll, played in both windows, and answered on a
   await speaker.keyboard.press('PageDown');
   for (const window of [speaker, audience]) {
     await expect(currentSlide(window).locator('[data-right]')).toHaveText('A Only PMX1', PATIENT);
-    await expect(currentSlide(window).getByText('Only PMX1 has quorum')).toBeVisible(PATIENT);
+    await expect(currentSlide(window).getByText('so PMX1 has two of three votes')).toBeVisible(PATIENT);
   }
 
   const phone = await context.newPage();
