@@ -18,7 +18,7 @@ function metAsShown({ game, round }) {
       hasAllSafeguards && isRepair && result.includes('lost for good') && !/disk/.test(game.moves.join()),
     spareServer: game.without.join() === 'qdevice' && broken.join() === 'pmx2' && isClosed,
     missTen: hasAllSafeguards && broken.length <= 2 && snapshot.missing.length >= 10,
-    sellTwice: result.startsWith('Two shops are open'),
+    sellTwice: result.startsWith('The shop runs on both servers'),
   };
   return Object.keys(met).filter((challenge) => met[challenge]);
 }
