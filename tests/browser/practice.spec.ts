@@ -30,7 +30,7 @@ test('a round of pictures, questions and cards is played by keyboard, and contin
   await page.goto('/en/practice/');
   await page.evaluate((text) => localStorage.setItem('quorate.record /', text), record);
   await page.reload();
-  await expect(page.locator('.practice-start')).toContainText('8 questions on what you have learned');
+  await expect(page.locator('.practice-start')).toContainText('8 questions on the topics of the tour and');
   await expect(page.locator('.readiness li')).toHaveCount(6);
   await expectNoViolations(page, { within: '.practice', state: 'home' });
   await page.locator('.practice-start .button').press('Enter');

@@ -16,7 +16,7 @@ export const AVAILABILITY_VISITS: Record<string, Visit> = {
   'calculator-offers': {
     lang: 'de',
     states: [
-      { by: [write(/^Verfügbarkeit$/, '99,99')], says: /höchstens 2,62.Stunden.*0,53.h/s },
+      { by: [write(/^Verfügbarkeit$/, '99,99')], says: /2,62.Stunden dauern.*0,53.h/s },
       { by: [press(/^Ceph/)], says: /alle Nodes und dauern 8.Stunden/ },
       { by: [write(/MTTR/, 'acht')], says: /„acht“ ist keine Zahl/, isScanned: true },
     ],
