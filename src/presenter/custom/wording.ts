@@ -72,15 +72,14 @@ function shrink(box: HTMLElement, fits: () => boolean): number {
   return 0;
 }
 
-/** Measures a slide's body with each of its stages shown in turn, because the shown stage is the largest. */
-function greatestHeight(body: HTMLElement): number {
+/** Measures a slide's body with each of its stages shown in turn, because the shown stage is the largest. Switching is slow. */
+function forEachStage(body: HTMLElement, measure: () => number): number[] {
   const stages = [...body.querySelectorAll('.slide-stage')];
   const current = stages.find((stage) => stage.hasAttribute('data-shown'));
-  const heights = [...stages, current].map((shown) => {
+  return [...stages, current].map((shown) => {
     for (const stage of stages) stage.toggleAttribute('data-shown', stage === shown);
-    return body.scrollHeight;
+    return measure();
   });
-  return Math.max(...heights);
 }
 
 function fitWords(sheet: Element): Fit {
@@ -93,11 +92,10 @@ function fitWords(sheet: Element): Fit {
     : 1;
   // A figure may reach beyond the body by itself, which smaller words do not change.
   body.style.setProperty('--words-fit', '0');
-  const room = greatestHeight(body) + 1;
-  const size = Math.min(
-    titleSize,
-    shrink(body, () => greatestHeight(body) <= room),
-  );
+  const room = Math.max(...forEachStage(body, () => body.scrollHeight)) + 1;
+  const bodySize = Math.min(...forEachStage(body, () => shrink(body, () => body.scrollHeight <= room)));
+  body.style.setProperty('--words-fit', Math.max(bodySize, SMALLEST).toFixed(2));
+  const size = Math.min(titleSize, bodySize);
   return size === 0 ? 'cut' : size < LEGIBLE ? 'small' : 'good';
 }
 
