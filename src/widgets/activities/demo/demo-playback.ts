@@ -93,7 +93,9 @@ export class DemoPlayback {
   }
 
   get shown(): PlaybackSnapshot {
-    return { play: this.play.value, memory: this.#elsewhere ?? this.#player.memory };
+    // Until the demo has opened, its status does not have the chosen input mode.
+    const play = { ...this.play.value, form: this.screen.form };
+    return { play, memory: this.#elsewhere ?? this.#player.memory };
   }
 
   /** The current run, encoded for a link. */

@@ -56,3 +56,11 @@ describe.each(['link', 'talk'])(
     });
   },
 );
+
+it('a window that leads before its demo has opened passes on the chosen input mode', async () => {
+  const [speaker, audience] = [await setUp(), await setUp()];
+  for (const { playback } of [speaker, audience]) playback.screen.choose('click');
+  speaker.playback.follow(audience.playback.shown);
+  await speaker.playback.takeLead();
+  expect([speaker.status(), speaker.playback.play.value.form]).toEqual(['look-around ready paused', 'click']);
+});
