@@ -8,7 +8,7 @@ export function listItems(slide: Element): readonly Element[] {
   return [...slide.querySelectorAll('.slide-body li:not(.not-content *, li li, .demo-titles *)')];
 }
 
-const stagesOf = (slide: Element) => [...slide.querySelectorAll('.slide-stage')];
+export const stagesOf = (slide: Element) => [...slide.querySelectorAll('.slide-stage')];
 
 export const hasAnswer = (slide: Element): boolean =>
   slide.matches('[data-reveal="answer"]') || slide.querySelector('[data-hides-answer]') !== null;
@@ -20,11 +20,16 @@ export function revealCount(slide: HTMLElement): number {
   return Math.max(1, reveal === 'items' ? listItems(slide).length : 0, stagesOf(slide).length) - 1;
 }
 
+/** Marks one stage or none. Their list is marked too, because `:has([data-shown])` would restyle the whole deck. */
+export function showStage(stages: readonly Element[], shown: Element | undefined): void {
+  for (const stage of stages) stage.toggleAttribute('data-shown', stage === shown);
+  stages[0]?.parentElement?.toggleAttribute('data-stepped', shown !== undefined);
+}
+
 export function showRevealed(slide: HTMLElement, revealed: number): void {
   const stages = stagesOf(slide);
   // With no stage marked, a preview shows the one that is printed.
-  const shown = Number.isFinite(revealed) ? Math.min(revealed, stages.length - 1) : undefined;
-  for (const [index, stage] of stages.entries()) stage.toggleAttribute('data-shown', index === shown);
+  showStage(stages, Number.isFinite(revealed) ? (stages[revealed] ?? stages.at(-1)) : undefined);
   if (slide.dataset.reveal === undefined && !hasAnswer(slide)) return;
   slide.dataset.revealed = String(revealed);
   for (const [index, item] of listItems(slide).entries())

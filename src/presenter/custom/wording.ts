@@ -1,4 +1,5 @@
 /** Replaces a built-in slide's title and bullet points with the presenter's wording, and shrinks the text to fit. */
+import { showStage, stagesOf } from '../reveals.ts';
 import type { Wording } from './deck.ts';
 import type { Fit } from './FittedBody.tsx';
 
@@ -72,12 +73,12 @@ function shrink(box: HTMLElement, fits: () => boolean): number {
   return 0;
 }
 
-/** Measures a slide's body with each of its stages shown in turn, because the shown stage is the largest. Switching is slow. */
+/** Measures a slide's body with each of its stages shown in turn, because the shown stage is the largest. */
 function forEachStage(body: HTMLElement, measure: () => number): number[] {
-  const stages = [...body.querySelectorAll('.slide-stage')];
+  const stages = stagesOf(body);
   const current = stages.find((stage) => stage.hasAttribute('data-shown'));
   return [...stages, current].map((shown) => {
-    for (const stage of stages) stage.toggleAttribute('data-shown', stage === shown);
+    showStage(stages, shown);
     return measure();
   });
 }
