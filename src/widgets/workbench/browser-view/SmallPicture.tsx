@@ -9,17 +9,12 @@ import { useLang } from '../../ui/frame/lang.ts';
 import { Building } from '../picture/Building.tsx';
 import { type Controls, Part, PowerButton, StatusIcon } from '../picture/Part.tsx';
 import { PictureFrame, type PictureProps } from '../picture/PictureFrame.tsx';
-import { loadModel, usePicture } from '../picture/usePicture.ts';
+import { type ClusterSource, useClusterPicture } from '../picture/usePicture.ts';
 import type { ClusterView, Item, NodeItem, Summary } from '../picture/view.ts';
 import { workbenchTexts } from '../texts.ts';
 import './small-picture.css';
 
 const HOUR_MS = 3_600_000;
-
-interface Props extends PictureProps {
-  readonly initial: ClusterView | undefined;
-  readonly adapt: ((view: ClusterView) => ClusterView) | undefined;
-}
 
 function SmallNode({ controls, node }: { readonly controls: Controls; readonly node: NodeItem }) {
   const guests = node.guests.filter(({ isReplica }) => !isReplica);
@@ -114,19 +109,10 @@ function Counters({ summary }: { readonly summary: Summary }) {
   );
 }
 
-export function SmallPicture({ scene, canFault = true, conceal = false, initial, adapt }: Props) {
-  const lang = useLang();
-  const text = workbenchTexts(lang);
-  const picture = usePicture(
-    scene,
-    loadModel,
-    (model, world) => {
-      const view = model.clusterView(world, lang, conceal);
-      return adapt?.(view) ?? view;
-    },
-    [conceal, adapt],
-    initial,
-  );
+export function SmallPicture(props: PictureProps & ClusterSource) {
+  const { canFault = true, conceal } = props;
+  const text = workbenchTexts(useLang());
+  const picture = useClusterPicture(props);
   return (
     <section class="small-picture" aria-label={text('smallPicture')}>
       <PictureFrame kind="cluster" canFault={canFault} picture={picture}>

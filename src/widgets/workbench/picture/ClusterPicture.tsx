@@ -14,7 +14,7 @@ import { NodeBox } from './NodeBox.tsx';
 import type { Controls } from './Part.tsx';
 import { PictureFrame, type PictureProps } from './PictureFrame.tsx';
 import { useGuestMoves } from './useGuestMoves.ts';
-import { loadModel, usePicture } from './usePicture.ts';
+import { type ClusterSource, useClusterPicture } from './usePicture.ts';
 import type { ClusterView, Counter, NodeItem, Summary } from './view.ts';
 
 const MINUTE_MS = 60_000;
@@ -91,10 +91,7 @@ const countsOf = ({ nodes, networks, witnesses }: ClusterView) => ({
   '--links': networks.length + witnesses.length,
 });
 
-interface Props extends PictureProps {
-  /** The view to show until the simulator has loaded, for example one rendered on the server. */
-  readonly initial?: ClusterView | undefined;
-  readonly adapt?: ((view: ClusterView) => ClusterView) | undefined;
+interface Props extends PictureProps, ClusterSource {
   /**
    * A text description to show instead of the counters and the status sentence. The caller loads it, so that other
    * pages stay small.
@@ -105,18 +102,8 @@ interface Props extends PictureProps {
 }
 
 export function ClusterPicture(props: Props) {
-  const lang = useLang();
-  const { scene, canFault = true, conceal = false, initial, adapt, description, belowGuests } = props;
-  const picture = usePicture(
-    scene,
-    loadModel,
-    (model, world) => {
-      const view = model.clusterView(world, lang, conceal);
-      return adapt?.(view) ?? view;
-    },
-    [conceal, adapt],
-    initial,
-  );
+  const { canFault = true, conceal = false, description, belowGuests } = props;
+  const picture = useClusterPicture(props);
   return (
     <PictureFrame kind="cluster" canFault={canFault} picture={picture}>
       {(view, controls) => (

@@ -10,7 +10,7 @@ import type { Input } from '../../../simulator/kernel/types.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { useLang } from '../../ui/frame/lang.ts';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
-import type { FaultAction } from './view.ts';
+import type { ClusterView, FaultAction } from './view.ts';
 
 type Model = typeof import('./model/index.ts');
 
@@ -130,4 +130,22 @@ export function usePicture<Module, View>(
       refresh.current?.();
     },
   };
+}
+
+export interface ClusterSource {
+  readonly scene: PictureScene;
+  readonly conceal?: boolean | undefined;
+  /** The view to show until the simulator has loaded, for example one rendered on the server. */
+  readonly initial?: ClusterView | undefined;
+  readonly adapt?: ((view: ClusterView) => ClusterView) | undefined;
+}
+
+export function useClusterPicture(source: ClusterSource): Picture<ClusterView> {
+  const { scene, conceal = false, initial, adapt } = source;
+  const lang = useLang();
+  const build = ({ clusterView }: Model, world: World): ClusterView => {
+    const view = clusterView(world, lang, conceal);
+    return adapt?.(view) ?? view;
+  };
+  return usePicture(scene, loadModel, build, [conceal, adapt], initial);
 }
