@@ -43,8 +43,8 @@
     de: Ein ZFS-Pool verteilt seine Daten auf drei Mirrors. Die Disk sdc ist defekt.
     en: A ZFS pool spreads its data over three mirrors. The disk sdc has failed.
   question:
-    de: Welche Disks müssen jetzt intakt bleiben?
-    en: Which disks must keep working?
+    de: Welche Disks braucht der Pool zum Überleben?
+    en: Which disks must work for the pool to survive?
   answers:
     - { de: Alle fünf, en: All five, options: [sda, sdb, sdd, sde, sdf] }
     - { de: sda und sdb, en: sda and sdb, options: [sda, sdb] }
@@ -77,8 +77,8 @@
     - { de: Beide, en: Both, options: [PMX1, PMX2] }
     - { de: Keiner, en: Neither, options: [none] }
   explanation:
-    de: Das QDevice stimmt für den Node mit der kleineren ID. So hat PMX1 zwei von drei Stimmen.
-    en: The QDevice votes for the node with the lower ID, so PMX1 has two of three votes.
+    de: Das QDevice stimmt für PMX1, weil er die kleinere ID hat. So hat er zwei von drei Stimmen.
+    en: PMX1 has the lower node ID, so the QDevice votes for it. That makes two of three votes.
   notes:
     ask:
       de: Nehmen wir das QDevice dazu, die kleine Maschine mit der dritten Stimme. Wieder reißt das Kabel zwischen den Nodes, aber beide erreichen das QDevice noch. Wer hat jetzt mehr als die Hälfte der Stimmen und darf handeln?

@@ -151,7 +151,7 @@ test('a question is copied for a poll, played in both windows, and answered on a
   await speaker.keyboard.press('PageDown');
   for (const window of [speaker, audience]) {
     await expect(currentSlide(window).locator('[data-right]')).toHaveText('A Only PMX1', PATIENT);
-    await expect(currentSlide(window).getByText('so PMX1 has two of three votes')).toBeVisible(PATIENT);
+    await expect(currentSlide(window).getByText('That makes two of three votes')).toBeVisible(PATIENT);
   }
 
   const phone = await context.newPage();

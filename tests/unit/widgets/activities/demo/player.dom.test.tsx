@@ -114,7 +114,7 @@ it('seeks by key, plays the failover at the chosen speed, and then shows how it 
   );
   expect(textsOf('.demo-phases')[0]).toMatch(/^Wait for fencing: 3.min Shop starts: 42.s$/);
   await untilStep('two-of-two', 'ready');
-  await untilText('.demo-caption', /^How was this built\?/);
+  await untilText('.demo-caption', /^How was this cluster built\?/);
   fireEvent.keyDown(find('[role=slider]'), { key: 'End' });
   await untilStep('arm', 'done');
   expect(textsOf('.demo-play')).toEqual(['Play again']);
