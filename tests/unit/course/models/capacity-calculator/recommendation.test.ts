@@ -22,7 +22,7 @@ const nameOf = ({ vdevs }: Design) =>
   ).replace(/\s/g, ' ');
 
 it.each<[BlockSizeKind, number[], string, string]>([
-  ['file', equal(1), 'stripe: 1 single disk', 'noRedundancy'],
+  ['file', equal(1), '1 single disk', 'noRedundancy'],
   ['file', equal(2), 'mirror of 2 disks', 'onlyRedundant'],
   ['file', equal(3), 'RAIDZ1 of 3 disks', 'space'],
   ['file', equal(4), 'RAIDZ2 of 4 disks', 'twoFailures'],
@@ -30,7 +30,7 @@ it.each<[BlockSizeKind, number[], string, string]>([
   ['file', equal(24), '2 × RAIDZ2 of 12 disks', 'twoFailures'],
   ['file', equal(100), '10 × RAIDZ2 of 10 disks', 'twoFailures'],
   ['file', [18, 18, 1, 1], '2 × mirror of 2 disks', 'space'],
-  ['volume', equal(1), 'stripe: 1 single disk', 'noRedundancy'],
+  ['volume', equal(1), '1 single disk', 'noRedundancy'],
   ['volume', equal(2), 'mirror of 2 disks', 'onlyRedundant'],
   ['volume', equal(3), 'mirror of 3 disks', 'iops'],
   ['volume', [8, 8, 1], 'mirror of 2 disks', 'iops'],

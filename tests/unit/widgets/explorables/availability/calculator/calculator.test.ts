@@ -54,7 +54,7 @@ describe('the calculator', () => {
     expect(plain(summaryText('de', server, view))).toBe(
       'MTBF 3 a, MTTR 8 h: Der Dienst ist zu 99,9696 % verfügbar. Im Mittel fällt er 2,67 h im Jahr aus, also 13,3 min im Monat. ' +
         'Klasse: Erhöhte Verfügbarkeit. ' +
-        'Für Cluster-Verfügbarkeit (99,99 %) muss die MTTR auf 2,62 Stunden sinken oder die MTBF auf 9,14 Jahre steigen.',
+        'Für die Klasse „Cluster-Verfügbarkeit“ (99,99 %) muss die MTTR auf 2,62 Stunden sinken oder die MTBF auf 9,14 Jahre steigen.',
     );
     expect(plain(summaryText('en', server, view))).toContain(
       'up 99.9696 % of the time and down 2.67 h per year',
@@ -134,11 +134,11 @@ describe('the advice', () => {
   it.each<[CalculatorSettings, RegExp]>([
     [
       close,
-      /below the lowest availability class\. To reach basic availability \(99\.5 %\), cut the MTTR to 30\.1 minutes/,
+      /below the lowest availability class\. To reach the class “basic availability” \(99\.5 %\), cut the MTTR to 30\.1 minutes/,
     ],
     [
       { ...server, mttr: { value: 1, unit: 's' } },
-      /Class: cluster.*99\.99 %.*at most 2\.62 hours\. Do not promise 99\.999 %/i,
+      /Class: cluster.*99\.99 %.*up to an MTTR of 2\.62 hours\. Do not promise 99\.999 %/i,
     ],
     [
       { ...server, mttr: { value: 4, unit: 'min' } },

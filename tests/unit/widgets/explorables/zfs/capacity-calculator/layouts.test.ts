@@ -27,7 +27,7 @@ const sizesIn = ({ rack, vdevs }: Design) => vdevs.map(({ disks }) => disks.map(
 
 describe('the layouts of some disks', () => {
   it.each([
-    [1, ['stripe: 1 single disk']],
+    [1, ['1 single disk']],
     [2, ['mirror of 2 disks', 'stripe: 2 single disks']],
     [3, ['mirror of 2 disks and Spare', 'mirror of 3 disks', 'RAIDZ1 of 3 disks']],
     [
@@ -89,7 +89,7 @@ describe('entering other disks', () => {
     ['six-raidz2', 2, 'mirror of 2 disks'],
     ['six-mirrors', 9, '4 × mirror of 2 disks and Spare'],
     ['draid', 24, 'dRAID2 of 24 disks'],
-    ['accident', 4, 'stripe: 1 single disk and RAIDZ1 of 3 disks'],
+    ['accident', 4, '1 single disk and RAIDZ1 of 3 disks'],
     ['empty', 4, '2 × mirror of 2 disks'],
   ] as const)('turns %s with %d disks into %s', (preset, count, name) => {
     const design = withDisks(presetDesigns[preset], equal(count, 18e12));

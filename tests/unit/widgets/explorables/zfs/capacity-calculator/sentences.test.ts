@@ -34,7 +34,7 @@ describe("the builder's texts", () => {
     expect(summaryIn('de', 'six-mirrors')).toBe(
       '3 × Mirror mit 2 Disks: 11,8 TB nutzbar. Verkraftete Disk-Ausfälle: immer 1, mit Glück bis zu 3.',
     );
-    expect(summaryIn('en', 'accident')).toMatch(/^stripe: 1 single disk and RAIDZ1 of 3 disks: /);
+    expect(summaryIn('en', 'accident')).toMatch(/^1 single disk and RAIDZ1 of 3 disks: /);
     expect(summaryIn('en', 'empty')).toBe('Enter your disks or add a data vdev to see the capacity.');
     const narrow = { ...six, vdevs: [{ layout: { type: 'raidz', parity: 3 }, disks: [0, 1] } as const] };
     expect(summaryText('de', narrow, capacityViewOf(narrow))).toBe(

@@ -63,7 +63,7 @@ it('goes on from a way, keeps its commands, and takes the whole way back', () =>
 
 it.each([
   ['disks:3*hdd4,vdevs:raidz1.0-2', /disk without redundancy/, 'mismatched replication level'],
-  ['disks:3*hdd4,vdevs:raidz1.0-2', /more parity/, 'You need a new pool'],
+  ['disks:3*hdd4,vdevs:raidz1.0-2', /more parity/, 'you need a new pool'],
   ['disks:3*hdd4,vdevs:raidz1.0-2', /remove a disk/, 'only applicable to mirror'],
   ['disks:2*hdd4,vdevs:mirror.0-1', /remove a disk/, 'the next failure can destroy the pool'],
 ])('gives no command for the wish on %s about %s', (pool, otherChange, answer) => {
@@ -111,7 +111,7 @@ it('returns from the puzzles to the pool and its question', () => {
 it('says beside the commands of a swap that they need free bays, and what a swap without one risks', () => {
   open('disks:2*hdd4,vdevs:mirror.0-1,ask:larger');
   expect(textsOf('.pool-feedback').join()).toContain('no redundancy during each swap');
-  expect(textsOf('.pool-next .widget-note').join()).toContain('installed beside the old ones');
+  expect(textsOf('.pool-next .widget-note').join()).toContain('assume free bays for the new disks');
 });
 
 it('counts no free disks that the capacity calculator does not show', () => {
