@@ -29,7 +29,7 @@ test.describe('at 320 px with reduced motion', () => {
     };
     const hear = (text: RegExp) => expect.poll(() => said.join(), ANSWERING).toMatch(text);
     await press('Cut LAN 1 of PMX1', 'Cut LAN 2 of PMX1');
-    await hear(/HA does not watch the LAN/);
+    await hear(/HA does not notice a LAN failure/);
     await hear(/solved: Close the shop for good/);
     await expect(game.getByRole('button', { name: 'Repair LAN 2 of PMX1' })).toBeFocused();
     await press('Next challenge');
