@@ -4,20 +4,20 @@ onHardware: Setzen Sie die Preise Ihres Angebots ein, und rechnen Sie Strom, War
 steps:
   ceph:
     title: Ceph auf drei Servern
-    task: Berechnen Sie die Nutzkapazität. Ceph hält drei Kopien, eine pro Server, und warnt ab {nearfull} % Belegung. Darunter soll es auch nach dem Ausfall einer Disk bleiben. Ziehen Sie {uneven} % ab, weil sich Disks ungleichmäßig füllen.
+    task: Berechnen Sie die Nutzkapazität. Ceph hält drei Kopien, eine pro Server, und warnt ab {nearfull} % Belegung. Darunter soll es auch nach dem Ausfall einer Disk bleiben. Planen Sie {uneven} % Reserve ein, weil sich Disks ungleichmäßig füllen.
     hints:
-      - Erst alle Disks zusammenzählen, dann durch die Kopien teilen.
-      - "Nutzbar: 3 · {disks} · {diskTb} TB / 3. Warnschwelle: {nearfull} % davon. Nach dem Ausfall einer Disk: {nearfull} % von ({disks} − 1) · {diskTb} TB, abzüglich {uneven} %."
+      - Alle Disks zusammen, geteilt durch die Kopien, ergeben den nutzbaren Platz. Die beiden anderen Werte sind Anteile davon.
+      - "Nutzbar: 3 · {disks} · {diskTb} TB / 3. Warnschwelle: {nearfull} % davon. Nach dem Ausfall einer Disk: {nearfull} % von ({disks} − 1) · {diskTb} TB, geteilt durch (100 % + {uneven} %)."
     questions:
       usable:
-        question: Wie viel Platz haben Ihre VMs?
+        question: Wie viel Platz haben Ihre VMs, wenn Sie noch keine Reserve abziehen?
         why: Bei drei Kopien bleibt ein Drittel der Summe, also so viel, wie die Disks eines Servers fassen.
         errors:
           raw: Das ist der Platz aller Disks, ohne Abzug für die Kopien.
           two-copies: Das gälte für zwei Kopien, Ceph hält aber drei.
       nearfull:
         question: Ab welcher Belegung warnt Ceph?
-        why: Bei diesem Füllstand kann Ceph eine ausgefallene Disk schon nicht mehr ausgleichen.
+        why: Wenn die Warnung kommt, kann Ceph eine ausgefallene Disk schon nicht mehr ausgleichen.
       healable:
         question: Wie viele Daten dürfen Sie speichern, damit Ceph eine ausgefallene Disk ohne Warnung ausgleichen kann?
         why: Jeder Server hält eine ganze Kopie. Sie muss also auf seine übrigen Disks passen.

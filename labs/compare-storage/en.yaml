@@ -6,18 +6,18 @@ steps:
     title: Ceph on three servers
     task: Calculate the usable capacity. Ceph keeps three copies, one per server, and warns at {nearfull} % usage. It should stay below that even after a disk has failed. Allow {uneven} % for disks that fill unevenly.
     hints:
-      - First add up all disks, then divide by the copies.
-      - "Usable: 3 · {disks} · {diskTb} TB / 3. Warning threshold: {nearfull} % of that. After a disk failure: {nearfull} % of ({disks} − 1) · {diskTb} TB, less {uneven} %."
+      - All disks together, divided by the copies, give the usable space. The other two answers are shares of it.
+      - "Usable: 3 · {disks} · {diskTb} TB / 3. Warning threshold: {nearfull} % of that. After a disk failure: {nearfull} % of ({disks} − 1) · {diskTb} TB, divided by (100 % + {uneven} %)."
     questions:
       usable:
-        question: How much space is available to your VMs?
+        question: How much space is available to your VMs, before any reserve?
         why: Three copies leave a third of the total, which equals the disks of one server.
         errors:
           raw: That is the space of all disks, before you allow for the copies.
           two-copies: That would be right for two copies, but Ceph keeps three.
       nearfull:
         question: At how much stored data does Ceph warn?
-        why: At this level, it is already too late to heal a failed disk.
+        why: When the warning comes, it is already too late to heal a failed disk.
       healable:
         question: How much data may you store, so that Ceph can heal a failed disk without a warning?
         why: Each server holds one whole copy, so that copy must fit on the server’s remaining disks.
