@@ -107,6 +107,10 @@ function isMultiHostCode(code: Fact['code']): code is (typeof MULTI_HOST_CODES)[
   return MULTI_HOST_CODES.some((shared) => shared === code);
 }
 
+/** Without a terminal, as on the landing page, the picture does not show the QDevice's host name. */
+const hostName = (world: World, host: string): string =>
+  'shell' in world || world.hardware.hosts[host]?.role !== 'witness' ? host : 'QDevice';
+
 /** Groups facts that differ only in their host. */
 function groupAcrossHosts(facts: readonly Fact[]): readonly (readonly [Fact, ...Fact[]])[] {
   const groups = new Map<string, [Fact, ...Fact[]]>();
@@ -133,7 +137,7 @@ export function describeFacts(
   return groupAcrossHosts(facts).map((group) => {
     const [fact] = group;
     const values = valuesOf(fact, world.kernel.nowMs, lang);
-    const hosts = group.flatMap((one) => ('host' in one ? [one.host] : []));
+    const hosts = group.flatMap((one) => ('host' in one ? [hostName(world, one.host)] : []));
     const sentence = () => {
       if (fact.code === 'obstacle') return describeObstacle(fact.obstacle);
       if (!isMultiHostCode(fact.code)) return text(`fact.${fact.code}`, values);
