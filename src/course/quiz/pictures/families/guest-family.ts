@@ -43,7 +43,9 @@ function canAsk(facts: GuestFacts, rules: GuestRules): boolean {
 /** Names the target of each guest, because the free memory of several nodes does not add up. */
 function whyOf(facts: GuestFacts, { id }: GuestRules, evacuation: Evacuation, lang: Lang): string {
   const [text, { node, moves, verdict }, { votes, all }] = [guestTexts(lang), evacuation, votesOf(facts)];
-  const places = moves.map(([{ gib }, to]) => text('place', { node: to.name, gib }));
+  const places = [...Map.groupBy(moves, ([, to]) => to.name)].map(([name, arrivals]) =>
+    text('place', { node: name, gib: arrivals.map(([{ gib }]) => gib).join(' + ') }),
+  );
   const gib = node.guests.find((guest) => moves.every(([moved]) => moved !== guest))?.gib ?? 0;
   const reason = verdict === 'room' && moves.length === 0 ? 'large' : verdict;
   const values = { node: node.name, places: formatList(places, lang), gib, votes, all };
