@@ -114,7 +114,7 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await expectStep(page, 'create', 'ready');
   expect(await demo(page).boundingBox()).toEqual({ x: 0, y: 0, width: 1366, height: 768 });
   await takeOver(page);
-  await button(page, 'Click path for this step').click();
+  await button(page, 'Where to click in this step').click();
   await expect(demo(page).locator('.click-path')).toContainText(/Datacenter.+Cluster.+Create Cluster/);
   await button(page, 'Return to demo').click();
   await expectStep(page, 'create', 'ready');

@@ -356,15 +356,15 @@ export const waitPhrases: {
   },
   'lock-lifetime': {
     de: (span, since) =>
-      `über ${span} auf den Ablauf des Locks, der zuletzt um ${since} erneuert wurde, und eine weitere Runde, um ihn zu übernehmen`,
+      `über ${span} auf den Ablauf des Locks, der zuletzt um ${since} erneuert wurde, und dann bis zum nächsten Versuch, ihn zu übernehmen`,
     en: (span, since) =>
-      `over ${span} for the lock to expire, which was last renewed at ${since}, and one more round to take it over`,
+      `over ${span} for the lock to expire, which was last renewed at ${since}, then until the next attempt to take it`,
   },
   'lrm-round': {
     de: (span) => `${span} bis zur nächsten Runde des LRM`,
     en: (span) => `${span} until the next LRM round`,
   },
-  boot: { de: (span) => `${span} für Start und Boot`, en: (span) => `${span} for start and boot` },
+  boot: { de: (span) => `${span} auf das Booten`, en: (span) => `${span} for the guest to boot` },
   watchdog: {
     de: (span, since) => `${span} seit dem letzten Signal an den Watchdog um ${since}`,
     en: (span, since) => `${span} since the last watchdog update at ${since}`,

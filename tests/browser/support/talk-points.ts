@@ -84,8 +84,8 @@ export const TALK_POINTS = {
     en: ['ZFS', 'Copy-on-write', 'Checksums', 'Self-healing', 'Scrub'],
   },
   'slide-10': {
-    de: ['Auslastung', 'Verkleinerung', 'Erweiterung nur in vdevs'],
-    en: ['Utilisation', 'Shrinking', 'Expansion only in vdevs'],
+    de: ['Auslastung', 'Verkleinerung', 'Erweiterung um ganze vdevs'],
+    en: ['Utilisation', 'Shrinking', 'Expansion by whole vdevs'],
   },
   'slide-11': {
     de: ['ZFS Dual Node', 'Pools', 'Replikation', 'QDevice'],

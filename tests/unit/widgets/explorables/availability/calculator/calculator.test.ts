@@ -144,7 +144,7 @@ describe('the advice', () => {
       { ...server, mttr: { value: 4, unit: 'min' } },
       /99\.9997.*Class: cluster.*99\.99 %.*Do not promise 99\.999 %/i,
     ],
-    [{ ...server, mttr: { value: 2, unit: 'h' } }, /a single outage exceeds the 52\.6 min/],
+    [{ ...server, mttr: { value: 2, unit: 'h' } }, /one outage already exceeds the 52\.6 min/],
     [{ ...server, sought: 'mttr', goal: 0.99999 }, /No cluster can guarantee so little downtime/],
     [{ ...server, mttr: { value: 1e8, unit: 'h' } }, /cut the MTTR to 5\.5 days\.$/],
     [{ ...close, convention: 'cycle' }, /to 30 minutes or/],
@@ -167,7 +167,7 @@ describe('the two offers, double MTBF and half MTTR,', () => {
   });
 
   it('name their starting values', () => {
-    expect(plain(assumptionText('en', halved))).toContain('MTBF 3 years, MTTR 8 hours');
+    expect(plain(assumptionText('en', halved))).toContain('MTBF was 3 years and the MTTR 8 hours');
   });
 
   it('start from what the reader has typed since', () => {
