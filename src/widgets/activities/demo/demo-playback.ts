@@ -93,9 +93,7 @@ export class DemoPlayback {
   }
 
   get shown(): PlaybackSnapshot {
-    // Until the demo has opened, its status does not have the chosen input mode.
-    const play = { ...this.play.value, form: this.screen.form };
-    return { play, memory: this.#elsewhere ?? this.#player.memory };
+    return { play: this.play.value, memory: this.#elsewhere ?? this.#player.memory };
   }
 
   /** The current run, encoded for a link. */
@@ -114,7 +112,8 @@ export class DemoPlayback {
     this.#elsewhere = memory;
     const isAtEnd = play.stepIndex >= this.selection.steps.length;
     this.play.value = { ...NOT_LOADED_STATUS, phase: isAtEnd ? 'done' : 'ready', ...play };
-    this.screen.choose(play.form ?? 'type');
+    // A demo that has not opened yet reports the default input mode instead of the chosen one.
+    if (play.state.kind !== 'asleep') this.screen.choose(play.form ?? 'type');
   }
 
   /** Stops playing here, because another window takes the lead. */

@@ -57,7 +57,7 @@ describe.each(['link', 'talk'])(
   },
 );
 
-it('a window that leads before its demo has opened passes on the chosen input mode', async () => {
+it('a window that leads before its demo has opened leaves the chosen input mode alone', async () => {
   const [speaker, audience] = [await setUp(), await setUp()];
   for (const { playback } of [speaker, audience]) playback.screen.choose('click');
   speaker.playback.follow(audience.playback.shown);
