@@ -81,7 +81,9 @@ test('all pages that show a learner’s progress agree on their counts', async (
   await page.goto('/en/labs/');
   await expect(page.locator('.map-row:visible')).toHaveCount(labs);
   const guides = await page.locator('details .map-row').count();
-  await expect(page.getByRole('main')).toContainText(`The lessons include ${labs} labs. Another ${guides} labs`);
+  await expect(page.getByRole('main')).toContainText(
+    `The lessons include ${labs} labs. Another ${guides} labs`,
+  );
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('/en/about/');
   await expect(page.locator('.agenda summary:has(.module-mark:visible)')).toHaveText([/Cluster/]);
