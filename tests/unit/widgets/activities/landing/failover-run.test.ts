@@ -31,3 +31,13 @@ it('stops by itself when no failover is possible', async () => {
   run.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'zeuge' } });
   expect(press(run).view.summary?.text).toBe('No node has quorum, so VM 100 cannot start.');
 });
+
+it.each(['de', 'en'])('calls the QDevice by the name that the picture shows (%s)', async (lang) => {
+  const run = new FailoverRun();
+  await run.wake();
+  run.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'zeuge' } });
+  while (run.phase.value === 'running') run.tick(500);
+  const { text } = clusterView(run.world, lang).summary;
+  expect(text).toContain('QDevice');
+  expect(text).not.toContain('zeuge');
+});
