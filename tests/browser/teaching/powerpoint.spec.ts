@@ -43,7 +43,6 @@ test("the PowerPoint file has a deck's pictures, and its titles, presenter and n
   context,
   baseURL,
 }) => {
-  test.slow();
   const options = {
     site: new URL(baseURL ?? '').href,
     lang: 'en',
