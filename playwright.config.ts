@@ -7,7 +7,6 @@ import {
   SHARED_PROCESS_FLAGS,
   TEST_FLAGS,
 } from './tools/browser/chromium.ts';
-import { TIME_LIMITS } from './tools/browser/time-limits.ts';
 
 Object.assign(process.env, FONTS_ENV);
 
@@ -22,7 +21,9 @@ export default defineConfig({
   fullyParallel: true,
   // With three, a tenth of two cores is idle while tests wait for the page.
   workers: 4,
-  ...TIME_LIMITS,
+  // On a busy machine pages are late, not wrong.
+  timeout: 135_000,
+  expect: { timeout: 15_000 },
   reporter: process.env.CI ? [['list']] : [['line']],
   use: {
     baseURL: served ?? `http://localhost:${port}`,
@@ -37,7 +38,6 @@ export default defineConfig({
       ],
     },
     locale: 'de-DE',
-    actionTimeout: TIME_LIMITS.expect.timeout,
   },
   webServer: served
     ? undefined

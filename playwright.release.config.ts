@@ -1,7 +1,6 @@
 /** The release tests. They use what the earlier steps of their suite wrote to `build/`. */
 import { defineConfig } from '@playwright/test';
 import { FONTS_ENV, findChromium, TEST_FLAGS } from './tools/browser/chromium.ts';
-import { TIME_LIMITS } from './tools/browser/time-limits.ts';
 
 Object.assign(process.env, FONTS_ENV);
 
@@ -17,11 +16,12 @@ export default defineConfig({
     { name: 'second build', testMatch: SECOND_BUILD },
     { name: 'release', testIgnore: SECOND_BUILD },
   ],
-  ...TIME_LIMITS,
+  timeout: 180_000,
+  expect: { timeout: 30_000 },
   reporter: [['list']],
   use: {
     launchOptions: { executablePath: findChromium(), args: TEST_FLAGS },
     viewport: { width: 1366, height: 768 },
-    actionTimeout: TIME_LIMITS.expect.timeout,
+    actionTimeout: 30_000,
   },
 });

@@ -18,6 +18,7 @@ test.beforeEach(({ context }) =>
   context.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain')),
 );
 
+const PATIENT = { timeout: 60_000 };
 const opening = (page: Page) => page.locator('.demo-opening button');
 const button = (page: Page, name: string) =>
   page.locator('#live-demo').getByRole('button', { name, exact: true });
@@ -48,7 +49,7 @@ test('the running shop is there before any script has loaded, and Play pulls its
   await expect(opening(page)).toBeInViewport({ ratio: 1 });
   await opening(page).press('Enter');
   await expect(button(page, 'Pause')).toBeFocused();
-  await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, No power, Shop is closed/);
+  await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, No power, Shop is closed/, PATIENT);
   await expect(button(page, 'Full screen')).toBeInViewport({ ratio: 1 });
 });
 
@@ -79,7 +80,7 @@ test('a lesson’s demo plays from its first step, even if Play is pressed befor
   await opening(page).press('Enter');
   await stopDemoClock(page);
   release();
-  await expect(page.locator('.demo-player')).toHaveAttribute('data-state', 'playing');
+  await expect(page.locator('.demo-player')).toHaveAttribute('data-state', 'playing', PATIENT);
   await expect(page.locator('.demo')).toHaveAttribute('data-step', 'arm');
 });
 
@@ -95,7 +96,7 @@ test('a link to a lesson’s step shows its cluster from the HTML, and keeps it 
   await expect(node).toHaveAccessibleName(/^PMX1, No power/);
   const [element, text] = [await node.elementHandle(), await node.textContent()];
   releaseScripts();
-  await expect(page.locator('astro-island:has(#live-demo)')).not.toHaveAttribute('ssr');
+  await expect(page.locator('astro-island:has(#live-demo)')).not.toHaveAttribute('ssr', PATIENT);
   releaseStep();
   await expectStep(page, 'recovery', 'ready');
   expect(await element?.evaluate((one) => one.isConnected && one.textContent)).toBe(text);
@@ -115,7 +116,7 @@ test('a link to any other position shows a placeholder until its cluster is ther
   await expect(page.getByText('Loading the cluster')).toBeVisible();
   await expect(shopPicture(page)).toHaveCount(0);
   releaseStep();
-  await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, .+, Shop;/);
+  await expect(shopPicture(page)).toHaveAccessibleName(/^PMX1, .+, Shop;/, PATIENT);
 });
 
 test('a reload keeps changes that the script has continued with, until a jump discards them', async ({

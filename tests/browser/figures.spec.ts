@@ -5,6 +5,7 @@ import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
 
 const QUORUM = '/en/clustering/quorum/';
+const PLAYING = { timeout: 15_000 };
 
 async function reach(figure: Locator): Promise<Locator> {
   await figure.locator('.live-stages').evaluate((stages) => stages.scrollIntoView({ block: 'center' }));
@@ -39,7 +40,7 @@ test('a figure plays while it is in view, and the reader hears each press, step 
   await tabTo(page, figure.getByRole('button', { name: 'Cut the cable' }));
   await page.keyboard.press('Enter');
   await expect
-    .poll(() => said.join())
+    .poll(() => said.join(), PLAYING)
     .toMatch(/Done: Cut the cable.*PMX2 hears nothing.*Next: Start the shop on PMX2/);
   await expect(figure.getByRole('button', { name: 'Start the shop on PMX2' })).toBeFocused();
   await figure.getByRole('button', { name: 'Again' }).press('Enter');

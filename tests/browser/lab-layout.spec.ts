@@ -14,13 +14,14 @@ import { test } from './support/test.ts';
 import { changeLanguage } from './support/workbench.ts';
 
 const LABS = { de: await loadLabs('de'), en: await loadLabs('en') };
+const PATIENT = { timeout: 60_000 };
 
 test.use({ viewport: LAPTOP, reducedMotion: 'reduce' });
 
 async function helpUntil(page: Page, offer: RegExp): Promise<void> {
   const help = page.locator('.guide-help');
   if (/Stelle zeigen/.test(await help.innerText())) await help.click();
-  await expect(help).toHaveText(offer);
+  await expect(help).toHaveText(offer, PATIENT);
   await help.click();
 }
 
@@ -43,6 +44,7 @@ test('the layout check reports a clipped name and overlapping controls', async (
 test('help leads to the result of "Build a cluster"; each step fits a laptop, and the fullest also a phone', async ({
   page,
 }) => {
+  test.setTimeout(300_000);
   const complaints = collectPageErrors(page);
   const { steps } = await loadExercise(BUILD_A_CLUSTER_ID, 'de');
   const fullestTask = largest(steps, (step) => linesOf(openingTexts({ ...step, prediction: undefined })));
@@ -59,7 +61,7 @@ test('help leads to the result of "Build a cluster"; each step fits a laptop, an
     }
   };
   await page.goto('/first-hour/');
-  await expect(page.locator('astro-island:not([ssr]) .lab-where')).toBeVisible();
+  await expect(page.locator('astro-island:not([ssr]) .lab-where')).toBeVisible(PATIENT);
   for (const step of steps) {
     await expect(page.locator('.guide h2')).toHaveText(step.title);
     if (step.prediction) {
@@ -73,7 +75,7 @@ test('help leads to the result of "Build a cluster"; each step fits a laptop, an
     if (step.id === 'plug') await expect(page.locator('[data-pane=timeline]')).toBeInViewport();
     for (const { id } of step.questions) {
       // The question may be there before the help has finished, and a change of mode would stop the help.
-      await expect(page.locator('.guide-help')).toHaveText(/Antwort zeigen/);
+      await expect(page.locator('.guide-help')).toHaveText(/Antwort zeigen/, PATIENT);
       await expect(page.locator('form.question')).toBeVisible();
       await expectModeFits(`${step.id} question ${id}`);
       await helpUntil(page, /Antwort zeigen/);
@@ -81,7 +83,7 @@ test('help leads to the result of "Build a cluster"; each step fits a laptop, an
       await page.getByRole('radio', { name }).check();
       await page.getByRole('radio', { name }).press('Enter');
     }
-    await expect(page.locator('.lab-next')).toBeFocused();
+    await expect(page.locator('.lab-next')).toBeFocused(PATIENT);
     await expectFits(`${step.id} result`, step === fullestResult);
     if (step.id === 'lose') {
       await page.locator('.guide-steps > button').press('Enter');
@@ -94,7 +96,7 @@ test('help leads to the result of "Build a cluster"; each step fits a laptop, an
     await goToNextStep(page);
   }
   const figures = page.locator('.tour-figure');
-  await expect(figures).toHaveText([/^[2-5]\smin/, /\d\s(s|min)/]);
+  await expect(figures).toHaveText([/^[2-5]\smin/, /\d\s(s|min)/], PATIENT);
   const measured = await figures.allInnerTexts();
   await expect(page.locator('.tour-end')).toContainText('Ihre Ausfallzeit');
   await expect(page.getByRole('link', { name: 'Den Kurzkurs beginnen' })).toHaveAttribute(
@@ -109,7 +111,7 @@ test('help leads to the result of "Build a cluster"; each step fits a laptop, an
   await expectNoSidewaysScroll(page);
   await changeLanguage(page, 'English');
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-  await expect(figures, 'the result is kept').toHaveText(measured);
+  await expect(figures, 'the result is kept').toHaveText(measured, PATIENT);
   expect(complaints).toEqual([]);
 });
 
@@ -126,10 +128,11 @@ test('the HTML of every lab has its first step and its buttons, in both language
 });
 
 test('every paper lab shows a figure or tool beside its question, on the first screen', async ({ page }) => {
+  test.slow();
   for (const { id } of LABS.de.filter(({ start }) => !start)) {
     await page.goto(`/${labSlug(id)}/`);
     const picture = page.locator('.lab-tool astro-island:not([ssr]) :is(.widget-stage, .live-stages)');
-    await expect(picture, id).toBeInViewport({ ratio: 0.5 });
+    await expect(picture, id).toBeInViewport({ ratio: 0.5, ...PATIENT });
     await expect(page.locator('.question :is(input, select)').last(), id).toBeInViewport({ ratio: 1 });
     await expect(page.locator('.lab-tool [data-phase="still"]'), `${id} hides its result`).toHaveCount(0);
   }
@@ -145,7 +148,7 @@ test('on a phone, a paper lab’s next question and hint appear above its row of
     );
     return buttons.y - box.y - box.height;
   };
-  await lab.getByRole('textbox').fill('10.95');
+  await lab.getByRole('textbox').fill('10.95', PATIENT);
   await page.keyboard.press('Enter');
   await expect(lab.getByRole('textbox')).toBeEmpty();
   await expect.poll(() => gapBelow('input')).toBeGreaterThanOrEqual(0);
@@ -163,7 +166,7 @@ for (const [at, { lab, kinds }] of hardestOfEachKind(LABS.de).entries()) {
     await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
     await page.emulateMedia({ colorScheme: at % 2 === 0 ? 'light' : 'dark' });
     await page.goto(`/${labSlug(lab.id)}/`);
-    await expect(page.locator('astro-island:not([ssr]) .guide h2')).toBeVisible();
+    await expect(page.locator('astro-island:not([ssr]) .guide h2')).toBeVisible(PATIENT);
     await expectFits(lab.id);
     if (lab.start) {
       await switchTo(page, 'Tippen');

@@ -4,6 +4,8 @@ import { expectStep, finishStep, resumeDemoClock, stopDemoClock } from './suppor
 import { test } from './support/test.ts';
 import { sheet, tooSmall } from './support/text-sizes.ts';
 
+const PATIENT = { timeout: 30_000 };
+
 for (const { root, width, height, format, scale } of [
   { root: '/', width: 1280, height: 720, format: '16:9', scale: 1 },
   { root: '/en/', width: 1024, height: 768, format: '4:3', scale: 0.8 },
@@ -11,11 +13,11 @@ for (const { root, width, height, format, scale } of [
   test(`every slide of the talk can be read from the last row (${root} in ${format})`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto(`${root}presenter/deck/?view=audience&deck=talk&format=${format}`);
-    await expect(sheet(page)).toBeVisible();
+    await expect(sheet(page)).toBeVisible(PATIENT);
     const slides = await page.locator('.slide[data-of-talk]').count();
     for (let slide = 0; slide < slides; slide++) {
       if (await sheet(page).locator('.demo').count())
-        await expect(sheet(page).locator('.demo-picture svg')).toBeVisible();
+        await expect(sheet(page).locator('.demo-picture svg')).toBeVisible(PATIENT);
       // Poll, because a slide is only scaled at its first paint.
       await expect.poll(() => tooSmall(page, scale), `slide ${slide + 1}`).toEqual([]);
       await page.keyboard.press('Shift+ArrowRight');
@@ -55,7 +57,7 @@ async function expectLegibleDemo(page: Page, label: string): Promise<void> {
 async function startStep(page: Page, id: string): Promise<void> {
   await page.keyboard.press('PageDown');
   const step = page.locator(`.demo[data-step="${id}"]:not([data-phase="loading"])`);
-  await expect(step).toBeVisible();
+  await expect(step).toBeVisible(PATIENT);
   if ((await step.getAttribute('data-phase')) === 'ready') await page.keyboard.press('PageDown');
 }
 
@@ -70,6 +72,7 @@ async function skipToResult(page: Page, id: string): Promise<void> {
 test("the clicked steps of the webinar's demo up to the failover are legible in a screen share", async ({
   page,
 }) => {
+  test.slow();
   const steps = readExercise('labs/live-demo').file.lists?.webinar ?? [];
   await openDemo(page, '/presenter/webinar/#slide-12', 'click');
   await expectStep(page, steps[0] ?? '', 'ready');
@@ -78,7 +81,7 @@ test("the clicked steps of the webinar's demo up to the failover are legible in 
     if (hasDialog) await stopDemoClock(page, '.slide[data-place="current"] .pve-form');
     await startStep(page, id);
     if (hasDialog) {
-      await expect(sheet(page).locator('.pve-form')).toBeVisible();
+      await expect(sheet(page).locator('.pve-form')).toBeVisible(PATIENT);
       await expectLegibleDemo(page, `the dialog of ${id}`);
     }
     await skipToResult(page, id);

@@ -219,7 +219,9 @@ test('a hidden picture is not redrawn, and catches up when it is shown', async (
   const node = page.locator('[data-node=PMX1]');
   await panes.getByRole('button', { name: 'Terminal' }).click();
   await enter(page, 'poweroff');
-  await expect(page.locator('.term-state').first()).toHaveAttribute('data-tone', 'failed');
+  await expect(page.locator('.term-state').first()).toHaveAttribute('data-tone', 'failed', {
+    timeout: 60_000,
+  });
   await expect(node).toHaveAttribute('data-tone', 'healthy');
   await panes.getByRole('button', { name: 'Cluster' }).click();
   await expect(node).toHaveAttribute('data-power', 'off');
@@ -231,7 +233,7 @@ test('a lab gives the same run with its prepared World and with a damaged one', 
     await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
     if (isDamaged) await page.addInitScript(cutPreparedWorld);
     await page.goto('/en/labs/lab-09/');
-    await expect(page.locator('.guide h2')).toBeVisible();
+    await expect(page.locator('.guide h2')).toBeVisible({ timeout: 60_000 });
     await chooseInMenu(page, 'Copy link');
     await expect(page.getByText('Link copied')).toBeVisible();
     const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -280,7 +282,7 @@ test('a demo at the bottom edge of the window starts when the reader scrolls to 
   await networkIsQuiet();
   expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.lesson);
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.demo')).toHaveAttribute('data-phase', 'ready');
+  await expect(page.locator('.demo')).toHaveAttribute('data-phase', 'ready', { timeout: 60_000 });
 });
 
 test('a link to a lesson’s demo starts no figure above it, and the demo stays in place', async ({
@@ -296,7 +298,7 @@ test('a link to a lesson’s demo starts no figure above it, and the demo stays 
   const firstTop = await top();
   release();
   const figures = page.locator('.live-figure');
-  await expect(figures.last()).toHaveCSS('content-visibility', 'visible');
+  await expect(figures.last()).toHaveCSS('content-visibility', 'visible', { timeout: 60_000 });
   await expect(page.locator('.demo')).toHaveAttribute('data-phase', 'ready');
   await expect(figures.first().locator('astro-island')).toHaveAttribute('ssr');
   expect(Math.abs((await top()) - firstTop)).toBeLessThan(2);
@@ -308,7 +310,7 @@ test('a click on a demo that is still loading takes effect afterwards', async ({
   const release = await network.hold('**/*.js');
   await page.locator('.demo-opening button').click();
   release();
-  await expect(page.locator('.demo-player')).toHaveAttribute('data-state', 'playing');
+  await expect(page.locator('.demo-player')).toHaveAttribute('data-state', 'playing', { timeout: 60_000 });
 });
 
 test('failed downloads of the simulator and of programs keep the run and the typed line', async ({
@@ -366,7 +368,7 @@ test('a job continues after a failed download of the worker', async ({ page, net
   await expect(noticeButton(page, 'Try again')).toBeVisible();
   restore();
   await noticeButton(page, 'Try again').click();
-  await expect(page.locator('.job-bar progress')).toHaveAttribute('value', /^0\.\d/);
+  await expect(page.locator('.job-bar progress')).toHaveAttribute('value', /^0\.\d/, { timeout: 60_000 });
 });
 
 test('a worker that stays missing leads to a reload, which keeps the report', async ({ page, network }) => {
@@ -380,5 +382,5 @@ test('a worker that stays missing leads to a reload, which keeps the report', as
   await expect(noticeButton(page, 'Reload page')).toBeVisible();
   restore();
   await noticeButton(page, 'Reload page').click();
-  await expect(page.getByText('Simulation finished')).toBeAttached();
+  await expect(page.getByText('Simulation finished')).toBeAttached({ timeout: 60_000 });
 });

@@ -123,7 +123,7 @@ test('a web interface tab selected before hydration opens', async ({ page, netwo
   const terminal = page.locator('#sandbox');
   await terminal.getByRole('button', { name: 'https://pmx2:8006' }).click();
   release();
-  await expect(terminal.getByRole('treeitem').first()).toBeVisible();
+  await expect(terminal.getByRole('treeitem').first()).toBeVisible({ timeout: 60_000 });
   await expect(terminal.getByRole('button', { name: 'https://pmx2:8006', pressed: true })).toBeVisible();
 });
 

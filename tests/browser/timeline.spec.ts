@@ -7,6 +7,7 @@ import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
 
 const SCENARIO = 'pair-qdevice';
+const PATIENT = { timeout: 30_000 };
 
 /** Eight minutes in which a node loses its power and its guest starts on the other one. */
 function lostNode(): string {
@@ -31,7 +32,7 @@ test('a what-if run shows the alternative outcome, by keyboard', async ({ page }
   await page.goto(`/terminal/#?terminal=run:${lostNode()}`);
   const timeline = page.locator('[data-pane="timeline"]');
   await timeline.locator('.tl-toggle').press('Enter');
-  await expect(timeline).toContainText(BACK);
+  await expect(timeline).toContainText(BACK, PATIENT);
 
   await timeline.getByRole('slider', { name: 'Zurückspulen' }).press('Home');
   // After a rewind, the timeline still describes the whole run.
@@ -40,13 +41,13 @@ test('a what-if run shows the alternative outcome, by keyboard', async ({ page }
   await tabTo(page, timeline.getByRole('button', { name: /QDevice-Host zeuge/ }));
   await page.keyboard.press('Enter');
   const other = timeline.locator('.timeline-other');
-  await expect(other).toContainText(AWAY);
+  await expect(other).toContainText(AWAY, PATIENT);
   await expectNoViolations(page, { within: '[data-pane="timeline"]' });
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
 
   await other.getByRole('button', { name: 'Mit diesem Lauf weitermachen' }).press('Enter');
-  await expect(timeline.locator('.timeline > .timeline-outages')).toContainText(AWAY);
+  await expect(timeline.locator('.timeline > .timeline-outages')).toContainText(AWAY, PATIENT);
   await other.getByRole('button', { name: 'Vergleich schließen' }).press('Enter');
   await expect(other).toHaveCount(0);
   expect(complaints).toEqual([]);

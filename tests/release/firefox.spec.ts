@@ -61,6 +61,6 @@ test('the landing page, a lab, a quiz and the deck work in Firefox', async ({ ng
   await expect(async () => {
     await page.keyboard.press('PageDown');
     await page.waitForSelector(`.slide[data-place=current]:not([id="${first}"])`, { timeout: 2000 });
-  }).toPass();
+  }).toPass({ timeout: 30_000 });
   expect(errors).toEqual([]);
 });

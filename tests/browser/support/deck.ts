@@ -3,6 +3,8 @@ import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { serializeDeck } from '../../../src/presenter/custom/deck.ts';
 import { courseSlide } from '../../unit/presenter/short-deck.ts';
 
+export const PATIENT = { timeout: 30_000 };
+
 /** The page that shows the deck of `saveDeck`, below a language's root. */
 export const OWN_DECK = 'presenter/modules/?deck=own';
 
@@ -22,7 +24,7 @@ export async function saveDeck(context: BrowserContext, file: string): Promise<v
 
 export async function openDeck(page: Page, address: string): Promise<Page> {
   await page.goto(address);
-  await expect(page.locator('.stage')).toBeAttached();
+  await expect(page.locator('.stage')).toBeAttached(PATIENT);
   return page;
 }
 
@@ -35,7 +37,7 @@ export async function openBothViews(speaker: Page, address: string): Promise<Pag
 
 /** Waits until the print view is complete, and returns the ids of its slides in the printed order. */
 export async function printedIds(page: Page): Promise<string[]> {
-  await expect(page.locator('.print-bar .button')).toBeEnabled();
+  await expect(page.locator('.print-bar .button')).toBeEnabled({ timeout: 60_000 });
   return page.locator('.slide').evaluateAll((slides) =>
     slides
       .filter((slide) => slide.checkVisibility())

@@ -4,7 +4,8 @@ import type { Step } from '../../../src/course/exercise/exercise.ts';
 import type { Phase } from '../../../src/widgets/activities/demo/model.ts';
 
 export async function expectStep(page: Page, id: string, phase: Phase): Promise<void> {
-  await page.locator(`.demo[data-step="${id}"][data-phase="${phase}"]`).waitFor();
+  // Allow a long timeout, because a jump simulates all the steps before its target.
+  await page.locator(`.demo[data-step="${id}"][data-phase="${phase}"]`).waitFor({ timeout: 60_000 });
 }
 
 /** The browser enters and leaves full screen some time after the page asks for it, so poll this. */

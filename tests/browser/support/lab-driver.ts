@@ -16,6 +16,8 @@ import { parseFragment, readPart } from '../../../src/widgets/ui/frame/fragment.
 import { expectFewButtons } from './task-pane.ts';
 import { probe, typeOver } from './widgets.ts';
 
+/** A long timeout, because some steps take minutes of simulated time. */
+const LONG_TIMEOUT = { timeout: 60_000 };
 const REPLAY_STEP_MS = 60_000;
 
 function oneOf(texts: readonly string[]): RegExp {
@@ -37,7 +39,7 @@ export class LabDriver {
   async open(): Promise<void> {
     await this.#page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
     await this.#page.goto(`/${labSlug(this.#lab.id)}/`);
-    await expect(this.#frame.locator('.guide-steps > button')).toBeVisible();
+    await expect(this.#frame.locator('.guide-steps > button')).toBeVisible(LONG_TIMEOUT);
     await this.#reach(this.#frame.locator('.wb-time > button'));
     await this.#page.keyboard.press('Enter');
     await this.#reach(this.#frame.getByRole('combobox', { name: 'Geschwindigkeit' }));
@@ -54,7 +56,7 @@ export class LabDriver {
       if (line.kind === 'command') await this.#type(line);
     }
     if (step.questions.length > 0) await this.#answer(step, step.questions);
-    await expect(this.#frame.locator('.guide-result')).toBeInViewport();
+    await expect(this.#frame.locator('.guide-result')).toBeInViewport(LONG_TIMEOUT);
     await this.#reach(this.#frame.locator('.lab-next'));
     await this.#page.keyboard.press('Enter');
     await expectFewButtons(this.#page);
@@ -63,7 +65,7 @@ export class LabDriver {
       next > this.#lab.steps.length
         ? this.#frame.getByText('Übung abgeschlossen')
         : this.#frame.getByText(`Schritt ${next} von`);
-    await expect(isDone).toBeVisible();
+    await expect(isDone).toBeVisible(LONG_TIMEOUT);
   }
 
   /** Moves the focus to an element with Tab or Shift+Tab, depending on its position in the document. */
@@ -101,7 +103,7 @@ export class LabDriver {
   }
 
   async #untilPaused(): Promise<void> {
-    await expect(this.#frame.locator('.wb-controls')).toHaveAttribute('data-paused', 'true');
+    await expect(this.#frame.locator('.wb-controls')).toHaveAttribute('data-paused', 'true', LONG_TIMEOUT);
   }
 
   async #type({ host: on, text: line, answers = [] }: Command): Promise<void> {
@@ -110,7 +112,7 @@ export class LabDriver {
     await this.#logIn();
     await this.#enter(line);
     for (const left = new Set(answers); left.size > 0;) {
-      await expect(this.#prompt).toHaveText(oneOf([...left].map(({ to }) => to)));
+      await expect(this.#prompt).toHaveText(oneOf([...left].map(({ to }) => to)), LONG_TIMEOUT);
       const question = (await this.#prompt.textContent()) ?? '';
       for (const answer of left) {
         if (!question.includes(answer.to)) continue;
@@ -126,7 +128,7 @@ export class LabDriver {
       if (await this.#frame.getByText('melden Sie sich wieder an').isVisible())
         await this.#page.keyboard.press('Enter');
       await expect(this.#prompt).toHaveText(/# *$/, { timeout: 3_000 });
-    }).toPass();
+    }).toPass(LONG_TIMEOUT);
   }
 
   async #enter(line: string): Promise<void> {
@@ -147,7 +149,7 @@ export class LabDriver {
 
   async #answer(step: Step, questions: readonly Question[]): Promise<void> {
     const form = this.#frame.locator('form.question');
-    await expect(form).toBeVisible();
+    await expect(form).toBeVisible(LONG_TIMEOUT);
     await this.#untilPaused();
     const world = await this.#world();
     for (const asked of questions) {

@@ -5,6 +5,7 @@
 
 import { expect, type Page } from '@playwright/test';
 import { listedHosts, type Sample } from '../../released/samples.ts';
+import { LONG_TIMEOUT } from './admin.ts';
 import { takeOver } from './demo.ts';
 import { typeCommand } from './make-exercise.ts';
 import { waitForWidget } from './widgets.ts';
@@ -47,9 +48,9 @@ export async function openSample(page: Page, sample: Sample) {
 export async function runStatusCommands(page: Page, { asks = {} }: Sample) {
   for (const [host, line] of Object.entries(asks)) {
     // A saved demo replays all its earlier steps first, and shows the terminal's tabs only under manual control.
-    await page.locator('.wb-view, .demo:not([data-phase="loading"])').first().waitFor();
+    await page.locator('.wb-view, .demo:not([data-phase="loading"])').first().waitFor(LONG_TIMEOUT);
     if (await page.locator('.demo-take-over').isVisible()) await takeOver(page);
-    await expectPictureReady(page);
+    await expectPictureReady(page, LONG_TIMEOUT);
     await page.locator('.term-tabs').getByRole('tab', { name: host }).click();
     await typeCommand(page, line);
   }

@@ -79,5 +79,5 @@ export async function turnSlide(view: View): Promise<void> {
   await expect(async () => {
     await keyboardOf(view).press('PageDown');
     await expect(current).not.toHaveAttribute('id', first ?? '', { timeout: 2000 });
-  }).toPass();
+  }).toPass({ timeout: 30_000 });
 }

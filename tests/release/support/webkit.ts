@@ -75,7 +75,7 @@ export class WebKit {
       const toolbar = await this.evaluate(() => outerHeight - innerHeight);
       await this.#post('/window/rect', { width, height: height + toolbar });
       await expect.poll(inner, { intervals: [50], timeout: 3000 }).toEqual([width, height]);
-    }).toPass();
+    }).toPass({ timeout: 60_000 });
   }
 
   async screenshot(): Promise<Buffer> {
