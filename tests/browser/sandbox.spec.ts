@@ -21,10 +21,10 @@ const powerButton = (panel: Locator, action: string, host: string) =>
   panel.getByRole('button', { name: new RegExp(`^${action}: .*${host}$`) });
 
 /** Opens the text description and switches to real time, so that no state passes before it is checked. */
-async function describeCluster(page: Page): Promise<Locator> {
+async function describeCluster(page: Page, wait = {}): Promise<Locator> {
   const workbench = await waitForWidget(page, 'sandbox');
   await chooseInMenu(workbench, /^(Zustand des Clusters als Text zeigen|Describe the cluster in words)$/);
-  await expect(workbench.locator('.pic-description li').first()).toBeVisible();
+  await expect(workbench.locator('.pic-description li').first()).toBeVisible(wait);
   await workbench.locator('.wb-controls select').selectOption('1');
   return workbench;
 }
@@ -163,7 +163,9 @@ test('a link with 200 inputs leads to the same World in the browser as in Node, 
   simulation.replay(journal);
   const run = encodeRun({ scenario, seed: 1, ...journal, outcome: outcomeOf(simulation.world) });
 
-  const panel = await openSandbox(page, `/sandbox/#sandbox?sandbox=run:${run}`);
+  await page.goto(`/sandbox/#sandbox?sandbox=run:${run}`);
+  // The description appears after the replay, which can take twenty seconds on a busy machine.
+  const panel = await describeCluster(page, { timeout: 60_000 });
   await expect(panel.locator('.pic-description')).toContainText('PMX');
   await expect(page.locator('.scene-notice')).toBeEmpty();
   const link = await copyLink(panel);
