@@ -26,7 +26,7 @@ const entry = [
   'src/site/presenter/{Slide,Notes,Cue}.astro',
   'src/site/presenter/pictures/*.astro',
   // The build adds these to every guide.
-  'src/site/components/Guide{Step,Cases}.astro',
+  'src/site/how-to/tags/Guide{Step,Cases}.astro',
   'src/site/route-data.ts',
   'src/site/routes/*.{ts,astro}',
   'src/site/labs/PaperDesk.astro',

@@ -5,7 +5,9 @@ import { splitLanguage } from '../../i18n/language.ts';
 import { withGuideParts } from './guide-source.ts';
 import { wrappedWidgets } from './wrappers.ts';
 
-const FOLDERS = ['../components/', '../figures/'].map((folder) => new URL(folder, import.meta.url));
+const FOLDERS = ['../components/', '../figures/', '../how-to/tags/'].map(
+  (folder) => new URL(folder, import.meta.url),
+);
 const FRONT_MATTER = /^---\r?\n[\s\S]*?\r?\n---\r?\n/;
 
 /** Component name → its file, for every component a lesson may use. */

@@ -4,7 +4,7 @@ import { readYaml } from '../../course/exercise/read.ts';
 import { type Instruction, type Outline, probesOf, stepsOf } from '../../course/how-to/outline.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { contentFile } from '../build/content-file.ts';
-import { type FormSetup, fieldsOfGuide, formSetup } from '../reader-entries/fields.ts';
+import { type FormSetup, fieldsOfGuide, formSetup } from './entries/fields.ts';
 import type { LoadedGuide } from './files.ts';
 
 const ids = z.optional(z.record(z.string(), z.nullable(z.string())));

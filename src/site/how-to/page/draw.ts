@@ -11,9 +11,9 @@
 import { itemsOf, probesOf, stepsOf } from '../../../course/how-to/outline.ts';
 import type { GuideState, PartState } from '../../../course/how-to/state.ts';
 import { isInVerification, namesAbout } from '../../../course/how-to/subject.ts';
-import { all, setAttribute, setText, showAll } from '../../reader-entries/dom.ts';
-import { labelOf, text } from '../../reader-entries/draw.ts';
-import type { NameForm } from '../../reader-entries/form.ts';
+import { all, setAttribute, setText, showAll } from '../entries/dom.ts';
+import { labelOf, text } from '../entries/draw.ts';
+import type { NameForm } from '../entries/form.ts';
 
 /** What the reader has unfolded since the page was loaded. */
 export interface Unfolded {

@@ -1,5 +1,5 @@
 /** Leads the reader from a notice to the place where a name is entered. */
-import { all } from '../../reader-entries/dom.ts';
+import { all } from '../entries/dom.ts';
 
 const isInView = (place: Element): boolean =>
   !place.closest('[hidden], details:not([open])') && place.getClientRects().length > 0;

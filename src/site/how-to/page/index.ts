@@ -2,9 +2,9 @@
 import { DONE, probesOf } from '../../../course/how-to/outline.ts';
 import { guideState, nextPart } from '../../../course/how-to/state.ts';
 import { markCurrentSection } from '../../page/on-this-page.ts';
-import { all, setText } from '../../reader-entries/dom.ts';
-import { text } from '../../reader-entries/draw.ts';
-import { form } from '../../reader-entries/page.ts';
+import { all, setText } from '../entries/dom.ts';
+import { text } from '../entries/draw.ts';
+import { form } from '../entries/page.ts';
 import { guideDrawer, partAt, titleOf, type Unfolded } from './draw.ts';
 import { goToField } from './go-to-field.ts';
 import { closeAlert, drawEarlier, showAlert, watchStorage } from './notices.ts';

@@ -1,9 +1,9 @@
 /** Tells the reader what is stored: entries from before or for another subject, a failed save, and changes from another tab. */
 import { UNKNOWN_TIME } from '../../../course/how-to/incident.ts';
 import { itemsOf } from '../../../course/how-to/outline.ts';
-import { all, setText, showAll } from '../../reader-entries/dom.ts';
-import { labelOf, text } from '../../reader-entries/draw.ts';
-import type { NameForm } from '../../reader-entries/form.ts';
+import { all, setText, showAll } from '../entries/dom.ts';
+import { labelOf, text } from '../entries/draw.ts';
+import type { NameForm } from '../entries/form.ts';
 import { partAt, titleOf } from './draw.ts';
 
 /** An entry in the words of the page. */

@@ -1,8 +1,8 @@
 /** The buttons that repeat a guide for the next node, guest or disk. */
 import { type GuideState, nextPart } from '../../../course/how-to/state.ts';
-import { all, announce, setText } from '../../reader-entries/dom.ts';
-import { text } from '../../reader-entries/draw.ts';
-import type { NameForm } from '../../reader-entries/form.ts';
+import { all, announce, setText } from '../entries/dom.ts';
+import { text } from '../entries/draw.ts';
+import type { NameForm } from '../entries/form.ts';
 import { partAt, titleOf } from './draw.ts';
 
 export function focusOn(element: HTMLElement | null | undefined): void {

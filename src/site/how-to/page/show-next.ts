@@ -1,8 +1,8 @@
 /** After an answer or a tick: brings what comes next into view, and tells a screen reader what has changed. */
 import { type Outline, stepsOf } from '../../../course/how-to/outline.ts';
 import { type GuideState, nextPart } from '../../../course/how-to/state.ts';
-import { all, announce } from '../../reader-entries/dom.ts';
-import { text } from '../../reader-entries/draw.ts';
+import { all, announce } from '../entries/dom.ts';
+import { text } from '../entries/draw.ts';
 import { partAt, titleOf } from './draw.ts';
 
 const isStep = (part: Element): boolean => part.matches('.guide-step');

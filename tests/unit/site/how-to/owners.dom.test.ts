@@ -3,10 +3,10 @@ import { globSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { fillCommand } from '../../../../src/course/how-to/fill-command.ts';
+import type { FormSetup } from '../../../../src/site/how-to/entries/fields.ts';
+import { NameForm } from '../../../../src/site/how-to/entries/form.ts';
 import { GUIDES_FOLDER, loadGuide } from '../../../../src/site/how-to/files.ts';
 import { setupOfGuide } from '../../../../src/site/how-to/setup.ts';
-import type { FormSetup } from '../../../../src/site/reader-entries/fields.ts';
-import { NameForm } from '../../../../src/site/reader-entries/form.ts';
 
 const setups = new Map<string, FormSetup>();
 

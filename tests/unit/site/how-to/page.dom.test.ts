@@ -2,12 +2,12 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { withVerify } from '../../../../src/course/how-to/outline.ts';
 import { guideState } from '../../../../src/course/how-to/state.ts';
+import { drawNames } from '../../../../src/site/how-to/entries/draw.ts';
+import { NameForm } from '../../../../src/site/how-to/entries/form.ts';
 import { guideDrawer, partAt } from '../../../../src/site/how-to/page/draw.ts';
 import { goToField } from '../../../../src/site/how-to/page/go-to-field.ts';
 import { drawEarlier, watchStorage } from '../../../../src/site/how-to/page/notices.ts';
 import { showNext } from '../../../../src/site/how-to/page/show-next.ts';
-import { drawNames } from '../../../../src/site/reader-entries/draw.ts';
-import { NameForm } from '../../../../src/site/reader-entries/form.ts';
 import { ALL_ANSWERS, setupOf } from '../../course/how-to/sample-page.ts';
 
 vi.hoisted(() => {

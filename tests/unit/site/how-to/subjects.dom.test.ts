@@ -3,9 +3,9 @@ import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { passingAnswers, probesOf } from '../../../../src/course/how-to/outline.ts';
 import { guideState } from '../../../../src/course/how-to/state.ts';
+import { NameForm } from '../../../../src/site/how-to/entries/form.ts';
 import { loadGuide } from '../../../../src/site/how-to/files.ts';
 import { setupOfGuide } from '../../../../src/site/how-to/setup.ts';
-import { NameForm } from '../../../../src/site/reader-entries/form.ts';
 import { TEST_SEED } from '../../../seed.ts';
 import { HARMFUL_STEPS } from './harmful-steps.ts';
 
