@@ -7,7 +7,7 @@ import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { DECK_FILE, parseDeck } from '../custom/deck.ts';
 import { deckProblemText } from '../custom/problem-text.ts';
 import { exportDeck } from '../custom/saved-deck.ts';
-import { LOOK_PARTS, type LookPart } from '../presenter.ts';
+import { LOOK_PARTS, type LookPart } from '../details/stored-details.ts';
 import type { Editing, Props } from './context.ts';
 import { addDeck, findDuplicateDeck } from './deck-library.ts';
 import { type FileMessage, FileMessages, type FileResult } from './fields.tsx';

@@ -3,8 +3,8 @@ import lists from 'virtual:exercise-demo-lists';
 import { planOfDeck } from '../../course/demo/plan.ts';
 import type { DeckSlide } from '../custom/deck.ts';
 import { DEMO_SLIDE } from '../custom/demo-plan.ts';
-import { listItems } from '../reveals.ts';
 import type { SlideInfo } from '../slides.ts';
+import { listItems } from '../talk/reveals.ts';
 
 /**
  * Converts a course slide to an entry of a custom deck. `deck` names the built-in deck being copied, whose selection

@@ -4,7 +4,7 @@ import { QrCode } from '../../widgets/ui/drawings/QrCode.tsx';
 import { useLang } from '../../widgets/ui/frame/lang.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../../widgets/ui/frame/public-address.ts';
-import { readableUrl } from '../audience-address.ts';
+import { readableUrl } from '../audience/audience-address.ts';
 import type { SlideOf } from './deck.ts';
 import { exercisePath } from './exercise-path.ts';
 import { TextBody, type TextOptions } from './TextBody.tsx';

@@ -6,7 +6,7 @@ import type { Lang } from '../../i18n/language.ts';
 import { QuestionForm } from '../../widgets/study/quiz/QuestionForm.tsx';
 import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { useLang } from '../../widgets/ui/frame/lang.ts';
-import type { LinkedQuestion } from '../question-link.ts';
+import type { LinkedQuestion } from '../audience/question-link.ts';
 import { SLIDE_SEED } from './questions.ts';
 import { deckTexts } from './texts.ts';
 import { useQuestion } from './useQuestion.ts';

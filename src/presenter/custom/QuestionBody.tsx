@@ -9,7 +9,7 @@ import { LetteredPicture } from '../../widgets/study/pictures/LetteredPicture.ts
 import { valueText } from '../../widgets/study/quiz/model.ts';
 import { useLang } from '../../widgets/ui/frame/lang.ts';
 import { InlineMarkdown } from '../../widgets/ui/text/InlineMarkdown.tsx';
-import { useEventState } from '../useEventState.ts';
+import { useEventState } from '../audience/useEventState.ts';
 import { SLIDE_SEED } from './questions.ts';
 import { deckTexts } from './texts.ts';
 

@@ -1,6 +1,6 @@
 /** The look with which a deck leaves this browser. */
-import { parseColor } from '../accent.ts';
-import { LOOK_PARTS, type LookPart, storedPresenter } from '../presenter.ts';
+import { parseColor } from '../details/accent.ts';
+import { LOOK_PARTS, type LookPart, storedPresenter } from '../details/stored-details.ts';
 import { type CustomDeck, isWithinLimits } from './deck.ts';
 
 /**

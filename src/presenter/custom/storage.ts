@@ -4,7 +4,7 @@
  */
 import { isObject, parseJson } from '../../course/base/json.ts';
 import { DocumentStore } from '../../widgets/ui/files/document-store.ts';
-import { type DeckLook, LOOK_PARTS } from '../presenter.ts';
+import { type DeckLook, LOOK_PARTS } from '../details/stored-details.ts';
 
 export const DECK_LIST_KEY = 'quorate.presenter.decks';
 

@@ -1,5 +1,5 @@
 /** Replaces a built-in slide's title and bullet points with the presenter's wording, and shrinks the text to fit. */
-import { showStage, stagesOf } from '../reveals.ts';
+import { showStage, stagesOf } from '../talk/reveals.ts';
 import type { Wording } from './deck.ts';
 import type { Fit } from './FittedBody.tsx';
 

@@ -1,7 +1,7 @@
 /** Rewinds a live demo when the speaker advances to its slide, so that it does not resume where a rehearsal ended. */
 import type { DemoPlayback } from '../../widgets/activities/demo/demo-playback.ts';
-import type { SlideShow } from '../state.ts';
 import type { LeaderElection } from '../sync/leader.ts';
+import type { SlideShow } from '../talk/state.ts';
 
 export class DemoRestart {
   readonly #demos = new Map<string, DemoPlayback>();

@@ -4,8 +4,8 @@
  */
 import { snapdom } from '@zumer/snapdom';
 import type { Lang } from '../../i18n/language.ts';
-import { COURSE_ACCENT } from '../accent.ts';
-import { fitDetails } from '../show-presenter.ts';
+import { COURSE_ACCENT } from '../details/accent.ts';
+import { fitDetails } from '../details/show-details.ts';
 import { type Addresses, replaceLocalLinks } from './local-links.ts';
 import { openInFrame } from './print-frame.ts';
 import { liftText, textOf } from './slide-text.ts';

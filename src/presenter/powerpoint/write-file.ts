@@ -2,7 +2,7 @@
 import JSZip from 'jszip';
 import PptxGenJS from 'pptxgenjs';
 import type { Lang } from '../../i18n/language.ts';
-import { shadesOf } from '../accent.ts';
+import { shadesOf } from '../details/accent.ts';
 import { FONT, type TextBox, type TextRun } from './slide-text.ts';
 
 export interface ExportedSlide {

@@ -8,9 +8,9 @@ import { adoptParts, followAddress, partsInAddress } from '../../widgets/ui/fram
 import { type ClusterScene, pageScenes } from '../../widgets/workbench/scene/page-scenes.ts';
 import { speedOf } from '../../widgets/workbench/speed.ts';
 import { pageTerminalControllers } from '../../widgets/workbench/terminal/terminal-controller.ts';
+import { demoResult } from '../demo/demo-result.ts';
 import { DemoRestart } from '../demo/restart.ts';
-import { demoResult } from '../demo-result.ts';
-import type { SlideShow } from '../state.ts';
+import type { SlideShow } from '../talk/state.ts';
 import type { LeaderElection } from './leader.ts';
 import { mirror } from './mirror.ts';
 import { mirrorBrowser } from './mirror-browser.ts';

@@ -1,6 +1,6 @@
 /** On the audience's page, shows the question of an own deck that the link names, in place of the webinar's. */
 import { toLang } from '../../i18n/language.ts';
-import { questionInFragment } from '../../presenter/question-link.ts';
+import { questionInFragment } from '../../presenter/audience/question-link.ts';
 import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
 
 export function showLinkedQuestion(): void {

@@ -1,5 +1,5 @@
 import { toLang } from '../../i18n/language.ts';
-import { publicUrlTexts } from '../../presenter/audience-address.ts';
+import { publicUrlTexts } from '../../presenter/audience/audience-address.ts';
 import { publicAddress, reachOf } from '../../widgets/ui/frame/public-address.ts';
 
 // Script of the workshop pages: writes out each link's full URL for printing, and enables the print button.

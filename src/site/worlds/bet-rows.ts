@@ -8,7 +8,7 @@ import { planCluster } from '../../course/models/cluster-planner/plan.ts';
 import { simulationTarget } from '../../course/script/target.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { resultTexts } from '../../presenter/result-texts.ts';
+import { resultTexts } from '../../presenter/demo/result-texts.ts';
 import {
   optionFigures,
   planFigures,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkPublicUrl, readableUrl } from '../../../src/presenter/audience-address.ts';
+import { checkPublicUrl, readableUrl } from '../../../src/presenter/audience/audience-address.ts';
 import { reachOf } from '../../../src/widgets/ui/frame/public-address.ts';
 
 const LOCAL = 'http://127.0.0.1:4321/';

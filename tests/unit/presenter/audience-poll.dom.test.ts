@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { questionOn } from '../../../src/presenter/audience-poll.ts';
-import { audienceUrlOf } from '../../../src/presenter/audience-url.ts';
+import { questionOn } from '../../../src/presenter/audience/audience-poll.ts';
+import { audienceUrlOf } from '../../../src/presenter/audience/audience-url.ts';
 import { audienceQuestion, pollText } from '../../../src/site/presenter/audience-questions.ts';
 
 const STEPS = ['replicate', 'arm', 'plug', 'recovery'].map((id) => ({ id }));

@@ -8,7 +8,7 @@ import Builder from '../../../src/presenter/builder/Builder.tsx';
 import { parseDeck } from '../../../src/presenter/custom/deck.ts';
 import { loadDeck, saveDeck } from '../../../src/presenter/custom/saved-deck.ts';
 import { customDecks } from '../../../src/presenter/custom/storage.ts';
-import { storePresenter } from '../../../src/presenter/presenter.ts';
+import { storePresenter } from '../../../src/presenter/details/stored-details.ts';
 import { ownExercises } from '../../../src/widgets/ui/files/document-store.ts';
 import { SHARED_DRILL } from '../course/exercise/shared-files.ts';
 import { chooseFiles } from '../support/choose-files.ts';

@@ -1,9 +1,9 @@
 /** The live demo on a slide. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { DemoRestart } from '../../../src/presenter/demo/restart.ts';
-import { SlideShow } from '../../../src/presenter/state.ts';
 import { LeaderElection } from '../../../src/presenter/sync/leader.ts';
 import { mirrorBrowser } from '../../../src/presenter/sync/mirror-browser.ts';
+import { SlideShow } from '../../../src/presenter/talk/state.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { demoQuestion } from '../../../src/site/presenter/audience-questions.ts';
 import Demo from '../../../src/widgets/activities/demo/Demo.tsx';

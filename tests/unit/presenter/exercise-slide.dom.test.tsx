@@ -2,7 +2,7 @@
 import { render } from 'preact';
 import { afterEach, expect, it } from 'vitest';
 import { caseNumberOf } from '../../../src/course/drill/case-number.ts';
-import { audienceUrlOf } from '../../../src/presenter/audience-url.ts';
+import { audienceUrlOf } from '../../../src/presenter/audience/audience-url.ts';
 import { type ExerciseTarget, serializeDeck } from '../../../src/presenter/custom/deck.ts';
 import { mountCustomDeck } from '../../../src/presenter/custom/mount.tsx';
 import { customDecks } from '../../../src/presenter/custom/storage.ts';

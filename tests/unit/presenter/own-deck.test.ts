@@ -11,7 +11,7 @@ import { readSeconds } from '../../../src/presenter/builder/fields.tsx';
 import { runInLink } from '../../../src/presenter/builder/Recorder.tsx';
 import { DECK_FILE, parseDeck, serializeDeck } from '../../../src/presenter/custom/deck.ts';
 import { deckProblemText } from '../../../src/presenter/custom/problem-text.ts';
-import { SlideShow } from '../../../src/presenter/state.ts';
+import { SlideShow } from '../../../src/presenter/talk/state.ts';
 import { parsePublicAddress, toPublic } from '../../../src/widgets/ui/frame/public-address.ts';
 
 const input = { kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX1' } };

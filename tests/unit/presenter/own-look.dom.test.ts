@@ -3,9 +3,9 @@ import { parseDeck, serializeDeck } from '../../../src/presenter/custom/deck.ts'
 import { mountCustomDeck } from '../../../src/presenter/custom/mount.tsx';
 import { customDecks } from '../../../src/presenter/custom/storage.ts';
 import { originalText, textPlacesOf } from '../../../src/presenter/custom/wording.ts';
-import { numberSlides, slidesOnPage } from '../../../src/presenter/place-slides.ts';
-import { storePresenter } from '../../../src/presenter/presenter.ts';
-import { showPresenterDetails } from '../../../src/presenter/show-presenter.ts';
+import { showPresenterDetails } from '../../../src/presenter/details/show-details.ts';
+import { storePresenter } from '../../../src/presenter/details/stored-details.ts';
+import { numberSlides, slidesOnPage } from '../../../src/presenter/talk/place-slides.ts';
 import { courseSlide } from './short-deck.ts';
 
 const slide = (id: string) => `

@@ -5,8 +5,8 @@ import { parseDeck, serializeDeck } from '../../../src/presenter/custom/deck.ts'
 import { mountCustomDeck } from '../../../src/presenter/custom/mount.tsx';
 import { loadDeck } from '../../../src/presenter/custom/saved-deck.ts';
 import { customDecks } from '../../../src/presenter/custom/storage.ts';
-import { addQuestionPage } from '../../../src/presenter/print-pages.ts';
-import { showRevealed } from '../../../src/presenter/reveals.ts';
+import { addQuestionPage } from '../../../src/presenter/print/print-pages.ts';
+import { showRevealed } from '../../../src/presenter/talk/reveals.ts';
 import { builtPictureQuestion, familyCases, pictureEntries } from '../../../src/site/quizzes/pictures.ts';
 import { serveQuestions } from '../released/questions.ts';
 import {

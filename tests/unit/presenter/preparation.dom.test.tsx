@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { customDecks } from '../../../src/presenter/custom/storage.ts';
-import Preparation from '../../../src/presenter/Preparation.tsx';
-import { storedPresenter, storePresenter } from '../../../src/presenter/presenter.ts';
+import { storedPresenter, storePresenter } from '../../../src/presenter/details/stored-details.ts';
+import Preparation from '../../../src/presenter/preparation/Preparation.tsx';
 import { talkInputMode } from '../../../src/widgets/activities/demo/demo-input-mode.ts';
 import {
   fieldOf,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parseDeck } from '../../../src/presenter/custom/deck.ts';
 import { loadDeck } from '../../../src/presenter/custom/saved-deck.ts';
 import { deckIdFromUrl } from '../../../src/presenter/custom/storage.ts';
-import { storedPresenter } from '../../../src/presenter/presenter.ts';
+import { storedPresenter } from '../../../src/presenter/details/stored-details.ts';
 import type { Sample } from '../../released/samples.ts';
 import { OPENED } from './opened.ts';
 import { expectTexts, withoutMarkup } from './support.ts';
